@@ -78,6 +78,13 @@ def test_the_public_form_has_limits(cluster):
         assert [client.post("/complain", data=sent).status_code for _ in range(2)] == [303, 429]
 
 
+def test_one_household_with_many_ipv6_addresses_counts_once(cluster):
+    client = cluster.client("patient")
+    with patch("govern.conduct.routes.complaining.COMPLAINTS_AN_HOUR", replace(COMPLAINTS_AN_HOUR, hits=2)):
+        answers = [client.post("/complain", environ_base={"REMOTE_ADDR": f"2001:db8::{last}"}) for last in (1, 2, 3)]
+    assert [answer.status_code for answer in answers] == [422, 422, 429]
+
+
 def test_members_talk_first_and_what_both_call_settled_is_not_published(cluster):
     case = cluster.complain("hotel").admit()
     assert (case.row.state, case.row.due_on) == ("talks", date(2026, 12, 4))

@@ -14,7 +14,7 @@ from govern.meetings.models import AgendaItem, Meeting
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.people import list_representatives
 from govern.people.bodies.rules import BodyKind
-from govern.people.members.actions.applications import conclude
+from govern.people.members.actions.applications import add_criterion, conclude
 from govern.people.members.actions.register import add_licence, add_minimum, add_site
 from govern.people.members.actions.status import (
     apply_due_changes,
@@ -24,7 +24,7 @@ from govern.people.members.actions.status import (
     save_class,
     set_by_laws,
 )
-from govern.people.members.models import Application, Category, Member
+from govern.people.members.models import Application, Category, Criterion, Member
 from govern.people.members.queries.composition import pending_items
 from govern.people.members.rules import ByLaws, MemberStatus, why_no_vote
 from govern.services.notifications.actions.queue import day_text
@@ -38,7 +38,7 @@ from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import factories
 from tests.support import membership as shared
 from tests.support.membership import TODAY, applied, brought_to_the_board, browse, decide, member, on_roll
-from tests.support.pages import text_in
+from tests.support.pages import flashed, text_in
 
 house = shared.house
 
@@ -284,3 +284,21 @@ def test_a_replaced_representative_loses_the_vote_at_once_and_the_new_one_has_it
 def test_representatives_are_listed_of_whoever_is_appointed(app, house):
     factories.delegate(member(house, "North"), name="Ada Bell")
     assert [row.User.name for row in list_representatives(house["North"], TODAY)] == ["Ada Bell"]
+
+
+def test_applications_from_one_ipv6_network_are_counted_together(app, house):
+    visitor = app.test_client()
+    sent = [
+        visitor.post("/members/apply?category=CLI", environ_base={"REMOTE_ADDR": f"2001:db8::{at}"}) for at in range(11)
+    ]
+    assert [answer.status_code for answer in sent] == [422] * 10 + [429]
+
+
+def test_a_criterion_that_was_removed_in_another_tab_says_so(app, house):
+    staff = app.test_client().as_user(factories.staff().id, "staff")
+    add_criterion(SYSTEM, question="Are you insured?")
+    address = (
+        f"/members/criteria/{db.session.scalar(select(Criterion.id).filter_by(question='Are you insured?'))}/retire"
+    )
+    assert flashed(staff.post(address, follow_redirects=True))
+    assert flashed(staff.post(address, follow_redirects=True), "warn")

@@ -20,6 +20,7 @@ from govern.config import secret
 from govern.database import start_writing
 from govern.extensions import csrf
 from govern.people.accounts.actions.login import count_attempt
+from govern.people.accounts.routes.login import remote_network
 from govern.people.accounts.rules import Limit
 from govern.services.jobs.rules import submission_key
 from govern.web.access import actor, allow, public
@@ -35,7 +36,7 @@ STEPS_BY_NETWORK, STEPS_BY_LINK = Limit("case-network", 120, _HOUR), Limit("case
 
 def _network() -> str:
     """One of 4,096 groups of addresses: enough to stop a machine, too few to tell who complained."""
-    return hmac.new(secret().encode(), (request.remote_addr or "").encode(), "sha256").hexdigest()[:3]
+    return hmac.new(secret().encode(), remote_network().encode(), "sha256").hexdigest()[:3]
 
 
 def count_complaint() -> None:

@@ -7,8 +7,8 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.people.accounts.actions.login import count_attempt
-from govern.people.accounts.routes.login import remote_address
-from govern.people.accounts.rules import Limit, address_key
+from govern.people.accounts.routes.login import remote_network
+from govern.people.accounts.rules import Limit
 from govern.people.witnesses import actions, queries, rules
 from govern.people.witnesses.forms import PastedMailForm, WitnessForm
 from govern.people.witnesses.models import Witness
@@ -56,6 +56,6 @@ def check() -> Response:
     form, answer = PastedMailForm(), None
     if form.validate_on_submit():
         release()
-        count_attempt((CHECKS, address_key(remote_address())))
+        count_attempt((CHECKS, remote_network()))
         answer = attempt(form, lambda: check_mail(read_checkpoint(text_value(form.mail).encode())))
     return page("witnesses/check.html", form=form, answer=answer)

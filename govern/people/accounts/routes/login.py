@@ -117,6 +117,11 @@ def remote_address() -> str:
     return request.remote_addr or ""
 
 
+def remote_network() -> str:
+    """What the attempts of this visitor are counted under."""
+    return rules.address_key(remote_address())
+
+
 def find_present() -> SignedIn | None:
     """Who is signed in with this browser, however little of the site that way in opens."""
     token = session.get("_user_id")

@@ -11,6 +11,7 @@ from werkzeug.wrappers import Response
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
 from govern.people.accounts.actions.login import count_attempt
+from govern.people.accounts.routes.login import remote_network
 from govern.people.accounts.rules import Limit
 from govern.people.members import rules
 from govern.people.members.actions import applications as actions
@@ -42,7 +43,7 @@ from govern.people.members.rules.admission import ApplicationState, state_of
 from govern.services.cluster.queries import today_here
 from govern.services.jobs.rules import submission_key
 from govern.web.access import actor, allow, public
-from govern.web.forms import PlainForm, accepted, attempt, flash_message, submitted, text_value
+from govern.web.forms import PlainForm, attempt, flash_message, run_and_flash, submitted, text_value
 from govern.web.pages import page
 
 # --- Signed addresses for applicants: whoever has one may see that application, and nobody else.
@@ -237,9 +238,7 @@ def criteria() -> Response:
 @bp.post("/criteria/<int:criterion_id>/retire")
 @allow(rules.may_manage_members, criterion=get_criterion)
 def retire_criterion(criterion: Criterion) -> Response:
-    form = PlainForm()
-    if form.validate_on_submit() and accepted(form, lambda: actions.retire_criterion(actor(), criterion)):
-        flash_message(_("Removed."))
+    run_and_flash(lambda: actions.retire_criterion(actor(), criterion), _("Removed."))
     return redirect(url_for("members.criteria"), code=303)
 
 
@@ -257,7 +256,7 @@ def _applicant(name: str) -> Actor:
 @public("Anybody may apply for membership")
 def apply_form() -> Response:
     if request.method == "POST":
-        count_attempt((BY_ADDRESS, request.remote_addr or ""))
+        count_attempt((BY_ADDRESS, remote_network()))
     code, closed = request.args.get("category", ""), not get_by_laws().open_to_public
     if not code or closed:
         if request.method == "POST":
