@@ -8,7 +8,6 @@ from flask import current_app
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.dues import handlers
 from govern.finance.dues.actions.invoicing import cancel_invoice, issue_invoices
 from govern.finance.dues.actions.payments import record_payment, reverse_payment
 from govern.finance.dues.actions.tariffs import adopt_document, open_year
@@ -16,6 +15,7 @@ from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.invoices import list_payments
 from govern.finance.dues.queries.statements import get_statement
 from govern.finance.dues.queries.totals import year_figures
+from govern.finance.dues.routes.payments import RECEIPT, receipt_paper
 from govern.finance.invoices.handlers import invoice_print
 from govern.finance.invoices.queries.papers import get_paper
 from govern.finance.invoices.rules import title_of
@@ -26,6 +26,7 @@ from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import Message
 from govern.services.audit.signals import checks
+from govern.web.pdf import render_print
 from tests.support import factories
 from tests.support.pages import text_in
 
@@ -78,7 +79,7 @@ def test_it_is_credited_when_all_is_paid_in_time_and_taken_back_with_the_payment
         (-50_00, False),
     ]
     credit = next(one for one in list_payments(STAFF, member.id) if one.amount_minor == 50_00)
-    assert "for paying early" in handlers.receipt_print(credit)
+    assert "for paying early" in render_print(RECEIPT, **receipt_paper(credit))
     with pytest.raises(RuleBrokenError, match="the payment that earned it"):
         reverse_payment(SYSTEM, credit, on=ON, reason="x")
     reverse_payment(SYSTEM, first, on=date(2026, 2, 5), reason="Returned by the bank")

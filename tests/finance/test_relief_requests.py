@@ -77,7 +77,7 @@ def test_a_plan_restores_the_vote_once_two_persons_agreed(late):
     # Who does not keep to it is late again, from the plan's own days.
     assert standing_of(member.id, date(2027, 1, 1)).overdue_minor == 1333_33
     assert not standing_of(member.id, date(2027, 3, 2)).good
-    assert find_last(member.id)[1] is RequestState.GRANTED
+    assert find_last(member.id).state is RequestState.GRANTED
     assert "is granted" in db.session.scalar(select(Mail.subject).order_by(Mail.id.desc()))
 
 
@@ -116,7 +116,7 @@ def test_no_says_why_and_nothing_changes(late):
     with pytest.raises(RuleBrokenError, match="Say why not"):
         decline_request(STAFF, asked, remark=" ")
     decline_request(STAFF, asked, remark="The board asks for half of it first.")
-    assert find_last(member.id)[1] is RequestState.DECLINED
+    assert find_last(member.id).state is RequestState.DECLINED
     mail = db.session.scalar(select(Mail).order_by(Mail.id.desc()))
     assert mail.to == get_user(asker.user_id).email
     assert "half of it first" in mail.text
@@ -124,7 +124,7 @@ def test_no_says_why_and_nothing_changes(late):
         take_up(STAFF, asked, member)
     again = take_up(STAFF, ask_plan(late), member)
     refuse_relief(OTHER, again)
-    assert find_last(member.id)[1] is RequestState.DECLINED
+    assert find_last(member.id).state is RequestState.DECLINED
     third = ask_plan(late)
     relief = take_up(STAFF, third, member)
     withdraw_request(asker, third)

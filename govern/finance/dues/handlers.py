@@ -1,22 +1,16 @@
-"""What other parts set off in dues: documents for the pages and the worker, and tariffs that a motion adopted."""
+"""What other parts set off in dues: the runs of a year, and tariffs that a motion adopted."""
 
 from collections.abc import Sequence
 from datetime import date
-from typing import Any, Protocol
+from typing import Protocol
 
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.tariffs import adopt_decided, withdraw_decided
-from govern.finance.dues.models import Payment
-from govern.finance.dues.queries.accounts import is_discount
 from govern.finance.dues.queries.invoices import list_unsent
-from govern.finance.dues.queries.statements import Statement
 from govern.finance.invoices.actions import send_invoices
-from govern.finance.invoices.queries.papers import party_of, sender_on
 from govern.kernel.actor import Actor
-from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.cluster.queries import today_here
 from govern.services.files.actions import ExportProgress, Maker
-from govern.web import pdf
-from govern.web.pdf import render_document, render_print
 
 # --- What an adopted motion does to dues.
 
@@ -35,12 +29,10 @@ class Subject(Protocol):
     """What is read of a subject of the motion: for a drafted tariff its kind and the draft's key as its code."""
 
     @property
-    def kind(self) -> str:
-        """What it is."""
+    def kind(self) -> str: ...
 
     @property
-    def code(self) -> str:
-        """Which one."""
+    def code(self) -> str: ...
 
 
 def adopt_tariffs(decision: Decided, _vote: object, _profile: object, subjects: Sequence[Subject]) -> None:
@@ -57,42 +49,9 @@ def withdraw_tariffs(actor: Actor, decision: Decided, _reason: str) -> list[str]
     return withdraw_decided(actor, number=decision.number)
 
 
-# --- Statements and receipts as HTML and PDF, and the runs of a year for the worker.
+# --- The runs of a year for the worker.
 
 INVOICES_A_STEP = 50
-
-
-def _statement_context(found: Statement) -> dict[str, Any]:
-    return {"found": found, "sender": found.sender, "currency": get_cluster().currency}
-
-
-def statement_print(found: Statement, notice: str = "") -> str:
-    language = get_cluster().locale
-    return render_print("dues/documents/statement.html", language=language, notice=notice, **_statement_context(found))
-
-
-def statement_document(found: Statement) -> pdf.Document:
-    html = render_document("dues/documents/statement.html", language=get_cluster().locale, **_statement_context(found))
-    return pdf.Document(html)
-
-
-def _receipt_context(payment: Payment) -> dict[str, Any]:
-    return {
-        "payment": payment,
-        "credited": is_discount(payment.id),
-        "sender": sender_on(payment.received_on),
-        "party": party_of(payment.member_id),
-    }
-
-
-def receipt_print(payment: Payment, notice: str = "") -> str:
-    language = get_cluster().locale
-    return render_print("dues/documents/receipt.html", language=language, notice=notice, **_receipt_context(payment))
-
-
-def receipt_document(payment: Payment) -> pdf.Document:
-    html = render_document("dues/documents/receipt.html", language=get_cluster().locale, **_receipt_context(payment))
-    return pdf.Document(html)
 
 
 def next_invoices(step: ExportProgress) -> int:

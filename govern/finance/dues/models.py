@@ -9,7 +9,7 @@ from sqlalchemy.orm import Mapped, mapped_column, relationship
 from govern.database import Instant, choice_type
 from govern.extensions import Model
 from govern.finance.dues.rules.account import MovementKind
-from govern.finance.dues.rules.declarations import DeclarationState, ReliefKind
+from govern.finance.dues.rules.declarations import DeclarationState, ReliefKind, RequestState
 from govern.finance.invoices.models import Instalment, Invoice
 from govern.people.members.models import Member
 from govern.services.audit.models import certified
@@ -113,6 +113,8 @@ class Payment(Model):
     entry_id: Mapped[int] = mapped_column(ForeignKey("entry.id"))
     reversed_on: Mapped[date | None]
     reversal_entry_id: Mapped[int | None] = mapped_column(ForeignKey("entry.id"))
+
+    member: Mapped[Member] = relationship(viewonly=True)
 
 
 @certified()
@@ -301,6 +303,8 @@ class UnitDeclaration(Model):
     decided_on: Mapped[date | None]
     remark: Mapped[str] = mapped_column(default="")
 
+    member: Mapped[Member] = relationship(viewonly=True)
+
 
 @certified()
 class Relief(Model):
@@ -382,3 +386,16 @@ class DuesRequest(Model):
     closed_at: Mapped[datetime | None] = mapped_column(Instant)
     closed_by: Mapped[str] = mapped_column(default="")
     remark: Mapped[str] = mapped_column(default="")
+
+    member: Mapped[Member] = relationship(viewonly=True)
+    relief: Mapped[Relief | None] = relationship()
+
+    @property
+    def state(self) -> RequestState:
+        if self.closed_at is not None:
+            return RequestState.DECLINED if self.remark else RequestState.WITHDRAWN
+        if self.relief is None:
+            return RequestState.ASKED
+        if self.relief.approved_at is not None:
+            return RequestState.GRANTED
+        return RequestState.PROPOSED if self.relief.refused_at is None else RequestState.DECLINED

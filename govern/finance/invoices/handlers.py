@@ -22,7 +22,7 @@ from govern.finance.invoices.rules import (
 )
 from govern.kernel.errors import RuleBrokenError
 from govern.services.cluster.queries import get_cluster, translated_for
-from govern.services.files.actions import ExportFile, ExportProgress, Maker
+from govern.services.files.actions import ExportFile, ExportProgress
 from govern.services.notifications.actions.sending import Enclosure
 from govern.web import formats, pdf
 from govern.web.pdf import render_document, render_print
@@ -159,7 +159,3 @@ def invoices_zip(step: ExportProgress) -> list[ExportFile]:
 def invoice_enclosure(invoice_id: int, _to: str) -> Enclosure:
     paper = get_paper(get_invoice(invoice_id))
     return Enclosure(f"{invoice_name(paper)}.pdf", "application/pdf", pdf.render(invoice_document(paper)))
-
-
-MAKERS = {INVOICES_ZIP: Maker(make=invoices_zip)}
-"""What the worker does in steps for invoices."""

@@ -48,7 +48,6 @@ def e_invoice(invoice: Invoice) -> Response:
 @bp.route("/invoices/<int:invoice_id>/order", methods=["GET", "POST"])
 @allow(rules.may_name_order, invoice=queries.get_invoice)
 def order(invoice: Invoice) -> Response:
-    """Put the payer's purchase order on the invoice."""
     form = editing(OrderForm, purchase_order=queries.find_order(invoice))
     if form.validate_on_submit():
         name_order(actor(), invoice, text_value(form.purchase_order))

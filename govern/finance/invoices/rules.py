@@ -13,6 +13,7 @@ from xml.etree import ElementTree as ET
 from stdnum import iban as iban_numbers
 from stdnum import iso11649
 from stdnum.eu import at_02
+from stdnum.iso7064 import mod_97_10
 
 from govern.finance.ledger.rules import may_read_books
 from govern.kernel.actor import Actor
@@ -606,8 +607,6 @@ def facturx_metadata() -> str:
 
 NUMBER = re.compile(r"(\d{4})-(\d{4,})")
 BODY = re.compile(r"RF\d{2}((?:19|2[012])\d{2})(\d{4,})")
-CHECK_BASE = 97
-CHECK_TOP = 98
 
 
 def reference_of(number: str) -> str:
@@ -616,9 +615,8 @@ def reference_of(number: str) -> str:
     if found is None:
         raise ValueError(f"{number!r} is not the number of an invoice")
     body = found.group(1) + found.group(2)
-    # ISO 11649: the letters RF count as 2715 and the check digits as 00, behind the body.
-    check = CHECK_TOP - int(f"{body}271500") % CHECK_BASE
-    return f"RF{check:02}{body}"
+    check = mod_97_10.calc_check_digits(f"{body}RF")  # ISO 11649: the letters count behind the body
+    return f"RF{check}{body}"
 
 
 def number_of(reference: str) -> str | None:

@@ -2,9 +2,9 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 
-from sqlalchemy import func, insert, select, text, update
+from sqlalchemy import insert, select, text, update
 
 from govern.extensions import db
 from govern.finance.ledger import signals
@@ -19,7 +19,13 @@ from govern.finance.ledger.queries.balances import (
     legs_of,
     list_promises,
 )
-from govern.finance.ledger.queries.reports import cash_by_fund, closed_through, digest_of, newest_closing
+from govern.finance.ledger.queries.reports import (
+    begin_of_open,
+    cash_by_fund,
+    closed_through,
+    digest_of,
+    newest_closing,
+)
 from govern.finance.ledger.rules import (
     CASH,
     CHART,
@@ -146,9 +152,11 @@ def close_period(  # noqa: PLR0913 - a period, its checklist and what is remarke
     closed already. What does not hold and does not block is kept with ``remarks``.
     """
     _close_alone()
-    named, through = check_name(name), closed_through()
-    check_closing(points, last_on, today, through)
-    first_on = through + timedelta(days=1) if through else _first_day(last_on)
+    named = check_name(name)
+    check_closing(points, last_on, today, closed_through())
+    first_on = begin_of_open()
+    if first_on is None or first_on > last_on:  # nothing was booked in the period
+        first_on = date(last_on.year, 1, 1)
     open_points = [point.text for point in points if not point.holds]
     count, digest = digest_of(last_on)
     closing = Closing(
@@ -167,11 +175,6 @@ def close_period(  # noqa: PLR0913 - a period, its checklist and what is remarke
     after = {"name": named, "from": first_on, "to": last_on, "entries": count, "digest": digest}
     record(actor, "period.closed", "closing", closing.id, after=after | {"remarks": closing.remarks})
     return closing
-
-
-def _first_day(last_on: date) -> date:
-    first = db.session.scalar(select(func.min(Entry.booked_on)).where(Entry.booked_on <= last_on))
-    return first or date(last_on.year, 1, 1)
 
 
 def ask_reopening(actor: Actor, closing: Closing, *, reason: str) -> None:

@@ -34,6 +34,18 @@ from govern.web.forms import EditForm, Required, text_value
 LONG = 300
 KEY_BYTES = 16
 LINES, MORE, MOST = 4, 4, 60
+KINDS = {
+    AccountKind.ASSET: _l("Asset"),
+    AccountKind.LIABILITY: _l("Liability"),
+    AccountKind.INCOME: _l("Income"),
+    AccountKind.EXPENSE: _l("Expense"),
+    AccountKind.EQUITY: _l("Equity"),
+}
+FUND_KINDS = {
+    FundKind.GENERAL: _l("General"),
+    FundKind.GRANT: _l("Grant of a department"),
+    FundKind.JOINT: _l("Joint campaign"),
+}
 
 
 def offer_use(uses: Iterable[tuple[str, str]]) -> list[SelectChoice]:
@@ -105,11 +117,8 @@ class EntryForm(OnceForm):
             except InputError as wrong:
                 faults.append(_("Line %(line)s: %(why)s", line=number, why=wrong.faults[0]))
                 continue
-            use = (
-                Use(text_value(line.use), text_value(self.supplier), text_value(self.invoice))
-                if text_value(line.use)
-                else None
-            )
+            key = text_value(line.use)
+            use = Use(key, text_value(self.supplier), text_value(self.invoice)) if key else None
             legs.append(LegDraft(account, minor if debit else -minor, fund=text_value(line.fund), use=use))
         if faults:
             raise InputError(faults)
@@ -132,12 +141,8 @@ class AskForm(FlaskForm):
 class AccountForm(FlaskForm):
     code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as %(code)s.", code="6210"))])
     name = StringField(_l("Name"), [Required()])
-    kind = SelectField(_l("Kind"))
+    kind = SelectField(_l("Kind"), choices=[SelectChoice(kind.value, name) for kind, name in KINDS.items()])
     cash = BooleanField(_l("It is a bank account or cash"))
-
-    def offer(self, kinds: dict[AccountKind, Any]) -> "AccountForm":
-        self.kind.choices = [SelectChoice(value=kind.value, label=str(label)) for kind, label in kinds.items()]
-        return self
 
 
 class NameForm(EditForm):
@@ -147,11 +152,10 @@ class NameForm(EditForm):
 class FundForm(FlaskForm):
     code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as %(code)s.", code="G-TOURISM"))])
     name = StringField(_l("Name"), [Required()])
-    kind = SelectField(_l("Kind"))
+    kind = SelectField(_l("Kind"), choices=[SelectChoice(kind.value, name) for kind, name in FUND_KINDS.items()])
     department = SelectField(_l("Department"), coerce=int, default=0)
 
-    def offer(self, kinds: dict[FundKind, Any], departments: Iterable[Any]) -> "FundForm":
-        self.kind.choices = [SelectChoice(value=kind.value, label=str(label)) for kind, label in kinds.items()]
+    def offer(self, departments: Iterable[Any]) -> "FundForm":
         self.department.choices = [SelectChoice(value=0, label=_("None"))]
         self.department.choices += [SelectChoice(value=d.id, label=d.name) for d in departments]
         return self

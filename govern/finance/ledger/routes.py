@@ -16,6 +16,8 @@ from govern.database import start_writing
 from govern.finance.ledger import actions, rules, signals
 from govern.finance.ledger.actions import note_delivery, record_promise
 from govern.finance.ledger.forms import (
+    FUND_KINDS,
+    KINDS,
     AccountForm,
     AskForm,
     CloseForm,
@@ -36,16 +38,12 @@ from govern.finance.ledger.queries.balances import (
     get_entry,
     get_fund,
     get_promise,
-    links_of,
     list_accounts,
     list_funds,
-    list_legs,
     list_promises,
     offer_uses,
     run,
-    select_legs,
     used_accounts,
-    warnings_of,
 )
 from govern.finance.ledger.queries.reports import (
     Span,
@@ -64,7 +62,7 @@ from govern.kernel.errors import NotFoundError
 from govern.services.cluster.queries import get_cluster, in_cluster_language, list_payers, today_here, translated_for
 from govern.services.files.queries import get_file
 from govern.services.files.routes import send_file, send_table
-from govern.services.files.rules import Checked, check_upload
+from govern.services.files.rules import check_upload
 from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.forms import (
@@ -114,22 +112,10 @@ def name_of_period(last_on: date, closed_through: date | None) -> str:
     return str(_("Until %(day)s", day=formats.current().day(last_on)))
 
 
-KINDS = {
-    AccountKind.ASSET: _l("Asset"),
-    AccountKind.LIABILITY: _l("Liability"),
-    AccountKind.INCOME: _l("Income"),
-    AccountKind.EXPENSE: _l("Expense"),
-    AccountKind.EQUITY: _l("Equity"),
-}
 SIDES = {
     AccountKind.ASSET: _l("What the cluster owns"),
     AccountKind.LIABILITY: _l("What the cluster owes"),
     AccountKind.EQUITY: _l("Equity"),
-}
-FUND_KINDS = {
-    FundKind.GENERAL: _l("General"),
-    FundKind.GRANT: _l("Grant of a department"),
-    FundKind.JOINT: _l("Joint campaign"),
 }
 
 
@@ -208,10 +194,7 @@ def journal() -> Response:
 def account(account: Account) -> Response:
     """What was booked on an account in a time, with the balance before and after it."""
     span = span_of()
-    chosen = select_legs(account).where(Entry.booked_on >= span.first, Entry.booked_on <= span.last)
-    if span.fund:
-        chosen = chosen.where(Leg.fund_code == span.fund)
-    statement, backwards = keyset(chosen, Leg.id)
+    statement, backwards = keyset(reports.select_legs(span, account.code), Leg.id)
     found = cut(run(statement), backwards=backwards)
     return page(
         "ledger/account.html",
@@ -258,8 +241,9 @@ def _behind(entry: Entry) -> str | None:
 @allow(rules.may_read_books, entry=get_entry)
 def show(entry: Entry) -> Response:
     """Both sides of an entry, its document, and what reverses it."""
-    legs = list_legs(entry)
+    legs = reports.legs_of_entries([entry.id])[entry.id]
     is_cost = any(leg.account_kind == AccountKind.EXPENSE for leg in legs)  # dues, whose income can move, have none
+    uses = signals.cost_uses.find() if is_cost else None
     return page(
         "ledger/show.html",
         entry=entry,
@@ -269,15 +253,15 @@ def show(entry: Entry) -> Response:
         voucher=find_voucher(entry),
         proof=signals.entry_proof.get()(entry.id) or _behind(entry),
         manages=rules.may_manage_books(actor()),
-        uses=links_of(entry) if is_cost else [],
-        warnings=warnings_of(entry) if is_cost else [],
+        uses=uses.links(entry.id) if uses else [],
+        warnings=uses.warnings(entry.id) if uses else [],
     )
 
 
 Table = tuple[str, Sequence[str], list[list[Cell]]]
 
 
-def _amount(minor: int, currency: str) -> Decimal:
+def amount_cell(minor: int, currency: str) -> Decimal:
     return Decimal(major_text(minor, currency))
 
 
@@ -288,9 +272,9 @@ def _trial() -> Table:
             row.code,
             row.name,
             row.kind.value,
-            *(_amount(n, row.currency) for n in (row.debit, row.credit, row.balance)),
+            *(amount_cell(n, row.currency) for n in (row.debit, row.credit, row.balance)),
             row.currency,
-            _amount(row.brought, row.currency),
+            amount_cell(row.brought, row.currency),
         ]
         for row in year_balance(on, request.args.get("fund", ""))
     ]
@@ -302,7 +286,7 @@ def _balance() -> Table:
     on = day_of("on", today_here())
     sheets = balance_sheets(year_balance(on, request.args.get("fund", "")), f"Result of {on.year}")
     rows: list[list[Cell]] = [
-        [kind.value, row.code, row.name, _amount(row.before, currency), _amount(row.now, currency), currency]
+        [kind.value, row.code, row.name, amount_cell(row.before, currency), amount_cell(row.now, currency), currency]
         for currency, sheet in sheets.items()
         for kind, positions in sheet.items()
         for row in positions
@@ -310,7 +294,7 @@ def _balance() -> Table:
     return f"balance-sheet-{on}", ("kind", "account", "name", "on 1 January", str(on), "currency"), rows
 
 
-def _lines(name: str, account: str = "") -> Table:
+def _lines(name: str = "journal", account: str = "") -> Table:
     span = span_of()
     head = ("entry", "booked on", "text", "source", "account", "name", "fund", "member", "debit", "credit", "currency")
     rows: list[list[Cell]] = [
@@ -323,17 +307,13 @@ def _lines(name: str, account: str = "") -> Table:
             row.account_name,
             row.fund_name,
             row.member_name or "",
-            _amount(max(row.minor, 0), row.currency),
-            _amount(max(-row.minor, 0), row.currency),
+            amount_cell(max(row.minor, 0), row.currency),
+            amount_cell(max(-row.minor, 0), row.currency),
             row.currency,
         ]
         for row in reports.list_lines(span, account)
     ]
     return f"{name}-{span.first}-{span.last}", head, rows
-
-
-def _journal() -> Table:
-    return _lines("journal")
 
 
 def _account() -> Table:
@@ -344,7 +324,7 @@ def _account() -> Table:
 def _income() -> Table:
     span = span_of()
     rows: list[list[Cell]] = [
-        [row.fund_name, row.code, row.name, row.kind, _amount(int(row.result), row.currency), row.currency]
+        [row.fund_name, row.code, row.name, row.kind, amount_cell(int(row.result), row.currency), row.currency]
         for row in reports.income_by_fund(span)
     ]
     return f"income-{span.first}-{span.last}", ("fund", "account", "name", "kind", "result", "currency"), rows
@@ -353,7 +333,7 @@ def _income() -> Table:
 def _cash() -> Table:
     on = day_of("on", today_here())
     rows: list[list[Cell]] = [
-        [row.fund_name, row.code, row.name, _amount(int(row.minor), row.currency), row.currency]
+        [row.fund_name, row.code, row.name, amount_cell(int(row.minor), row.currency), row.currency]
         for row in reports.cash_by_fund(on)
     ]
     return f"money-by-fund-{on}", ("fund", "account", "name", "amount", "currency"), rows
@@ -362,7 +342,7 @@ def _cash() -> Table:
 REPORTS: dict[str, Callable[[], Table]] = {
     "trial": _trial,
     "balance": _balance,
-    "journal": _journal,
+    "journal": _lines,
     "account": _account,
     "income": _income,
     "cash": _cash,
@@ -385,7 +365,7 @@ def export(report: Callable[[], Table]) -> Response:
 def _chart(form: AccountForm) -> Response:
     return page(
         "ledger/chart.html",
-        form=form.offer(KINDS),
+        form=form,
         accounts=list_accounts(),
         used=used_accounts(),
         kinds=KINDS,
@@ -402,7 +382,7 @@ def chart() -> Response:
 @bp.post("/accounts")
 @allow(rules.may_manage_books)
 def create_account() -> Response:
-    form = AccountForm().offer(KINDS)
+    form = AccountForm()
     if submitted(form, lambda: _add_account(form), _("Saved.")):
         return redirect(url_for("ledger.chart"), code=303)
     return _chart(form)
@@ -418,18 +398,17 @@ def _add_account(form: AccountForm) -> Account:
 @bp.route("/accounts/<string:account_id>/edit", methods=["GET", "POST"])
 @allow(rules.may_manage_books, account=get_account)
 def edit_account(account: Account) -> Response:
-    form, code = editing(NameForm, name=account.name), account.code
+    form = editing(NameForm, name=account.name)
     if submitted(form, lambda: actions.rename_account(actor(), account, name=text_value(form.name)), _("Saved.")):
-        return redirect(url_for("ledger.account", account_id=code), code=303)
+        return redirect(url_for("ledger.account", account_id=account.code), code=303)
     return page("ledger/edit_account.html", form=form, account=account)
 
 
 @bp.post("/accounts/<string:account_id>/close")
 @allow(rules.may_manage_books, account=get_account)
 def close_account(account: Account) -> Response:
-    code = account.code
     run_and_flash(lambda: actions.close_account(actor(), account, on=today_here()), _("Account closed"))
-    return redirect(url_for("ledger.account", account_id=code), code=303)
+    return redirect(url_for("ledger.account", account_id=account.code), code=303)
 
 
 def _funds(form: FundForm) -> Response:
@@ -446,13 +425,13 @@ def _funds(form: FundForm) -> Response:
 @bp.get("/funds")
 @allow(rules.may_read_books)
 def funds() -> Response:
-    return _funds(FundForm(formdata=None).offer(FUND_KINDS, list_payers()))
+    return _funds(FundForm(formdata=None).offer(list_payers()))
 
 
 @bp.post("/funds")
 @allow(rules.may_manage_books)
 def create_fund() -> Response:
-    form = FundForm().offer(FUND_KINDS, list_payers())
+    form = FundForm().offer(list_payers())
     if submitted(form, lambda: _add_fund(form), _("Saved.")):
         return redirect(url_for("ledger.funds"), code=303)
     return _funds(form)
@@ -492,9 +471,9 @@ def _closings_page(form: CloseForm) -> Response:
 @allow(rules.may_read_books)
 def closings() -> Response:
     """Closed periods, and what stands before closing the next: up to the day the address names, or the last end."""
-    form, today = CloseForm(formdata=None), today_here()
-    form.last_on.data = day_of("last_on", rules.last_end(today, begin_of_open() or today))
-    return _closings_page(form)
+    today = today_here()
+    last_on = day_of("last_on", rules.last_end(today, begin_of_open() or today))
+    return _closings_page(CloseForm(formdata=None, last_on=last_on))
 
 
 @bp.post("/closings")
@@ -532,13 +511,13 @@ def ask_reopen(closing: Closing) -> Response:
 @allow(rules.may_manage_books, closing=get_closing)
 def ask_reopen_create(closing: Closing) -> Response:
     """Ask for it; it stays closed until another person reopens it."""
-    form, key = AskForm(), closing.id
+    form = AskForm()
     if form.validate_on_submit() and accepted(
         form, lambda: actions.ask_reopening(actor(), closing, reason=text_value(form.reason))
     ):
         flash_message(_("Another person has to reopen it now."), kind="info")
         return redirect(url_for("ledger.closings"), code=303)
-    return page("ledger/reopen.html", form=form, closing=get_closing(key))
+    return page("ledger/reopen.html", form=form, closing=closing)
 
 
 @bp.post("/closings/<int:closing_id>/reopen")
@@ -557,21 +536,16 @@ def _opening() -> bool:
     return OPENING in {request.args.get("kind"), request.args.get("as")}  # the latter in addresses kept from before
 
 
-def _offer(form: EntryForm) -> EntryForm:
-    accounts = [one for one in list_accounts(usable=True) if one.code not in rules.KEPT_BY_DUES]
-    return form.offer(accounts, list_funds(usable=True), [] if _opening() else offer_uses())
-
-
 def _entry_page(form: EntryForm) -> Response:
-    return page("ledger/new_entry.html", form=_offer(form), opening=_opening(), currency=get_cluster().currency)
+    accounts = [one for one in list_accounts(usable=True) if one.code not in rules.KEPT_BY_DUES]
+    form.offer(accounts, list_funds(usable=True), [] if _opening() else offer_uses())
+    return page("ledger/new_entry.html", form=form, opening=_opening(), currency=get_cluster().currency)
 
 
 @bp.get("/entries/new")
 @allow(rules.may_manage_books)
 def new_entry() -> Response:
-    form = EntryForm(formdata=None)
-    form.booked_on.data = today_here()
-    return _entry_page(form)
+    return _entry_page(EntryForm(formdata=None, booked_on=today_here()))
 
 
 @bp.post("/entries")
@@ -590,7 +564,8 @@ def create_entry() -> Response:
 
 
 def _book(form: EntryForm) -> Entry:
-    file = _file(form)
+    upload = form.file.data
+    file = check_upload(upload.filename, upload.read()) if upload and upload.filename else None
     start_writing()
     legs, key = form.read_legs(get_cluster().currency), form.key("entry", actor().user_id or 0)
     on, named = date_value(form.booked_on), text_value(form.document)
@@ -601,11 +576,6 @@ def _book(form: EntryForm) -> Entry:
         return actions.book_opening(actor(), booked_on=on, document=named, legs=legs, file=file, key=key)
     text = text_value(form.text)
     return actions.book_by_hand(actor(), booked_on=on, text=text, document=named, legs=legs, file=file, key=key)
-
-
-def _file(form: EntryForm) -> Checked | None:
-    upload = form.file.data
-    return check_upload(upload.filename, upload.read()) if upload and upload.filename else None
 
 
 @bp.get("/entries/<int:entry_id>/document")
@@ -642,7 +612,6 @@ def _promises_page(form: PromiseForm) -> Response:
         "ledger/promises.html",
         form=form,
         rows=list_promises(actor(), today_here()),
-        today=today_here(),
         currency=get_cluster().currency,
         manages=manages,
         own=actor().department_id is not None,
@@ -659,8 +628,7 @@ def promises() -> Response:
 @allow(rules.may_manage_books)
 def create_promise() -> Response:
     form = PromiseForm()
-    if form.validate_on_submit() and attempt(form, lambda: _record(form)):
-        flash_message(_("The promise is recorded. The board and the department see it."))
+    if submitted(form, lambda: _record(form), _("The promise is recorded. The board and the department see it.")):
         return redirect(url_for("ledger.promises"), code=303)
     return _promises_page(form)
 
@@ -680,13 +648,11 @@ def _record(form: PromiseForm) -> list[Promise]:
 @allow(rules.may_manage_books, promise=get_promise)
 def deliver(promise: Promise) -> Response:
     form = prefilled(DeliveryForm, on=today_here())
-    if submitted(
-        form,
-        lambda: note_delivery(
-            actor(), promise, on=date_value(form.on), proof=text_value(form.reason), today=today_here()
-        ),
-        _("Saved."),
-    ):
+
+    def act() -> None:
+        note_delivery(actor(), promise, on=date_value(form.on), proof=text_value(form.reason), today=today_here())
+
+    if submitted(form, act, _("Saved.")):
         return redirect(url_for("ledger.promises"), code=303)
     return page("ledger/deliver.html", form=form, promise=promise)
 

@@ -83,12 +83,12 @@ def record_figure(  # noqa: PLR0913 - the fields of a declaration
     return approve_units(actor, made, on=on)
 
 
-def record_missing(actor: Actor, typed: Sequence[tuple[Missing, str]], *, year: int, on: date) -> int:
-    """Record what was typed for figures that a year still needs, all or none; returns how many.
+def record_missing(actor: Actor, typed: Sequence[tuple[Missing, str]], *, year: int, on: date) -> None:
+    """Record what was typed for figures that a year still needs, all or none.
 
     InputError naming each member whose figure nobody can have.
     """
-    faults, made = [], 0
+    faults = []
     for one, value in typed:
         payer = one.gap.payer
         same = value == one.last
@@ -103,12 +103,10 @@ def record_missing(actor: Actor, typed: Sequence[tuple[Missing, str]], *, year: 
                 evidence=in_cluster_language(evidence),
                 on=on,
             )
-            made += 1
         except InputError as refused:
             faults += [f"{payer.who}: {fault}" for fault in refused.faults]
     if faults:
         raise InputError(faults)
-    return made
 
 
 def _checked(made: engine.Tariff, member: Member, year: int, name: str, value: str) -> bool:
@@ -125,15 +123,8 @@ def approve_units(actor: Actor, made: UnitDeclaration, *, on: date) -> UnitDecla
     """The declared figure bills from now on; one approved before for the same year and unit is replaced."""
     if made.state is not DeclarationState.DECLARED:
         raise RuleBrokenError(_("This figure was answered already."))
-    earlier = db.session.scalars(
-        select(UnitDeclaration).where(
-            UnitDeclaration.member_id == made.member_id,
-            UnitDeclaration.year == made.year,
-            UnitDeclaration.unit == made.unit,
-            UnitDeclaration.state == DeclarationState.APPROVED,
-        )
-    )
-    for one in earlier:
+    same = select(UnitDeclaration).filter_by(member_id=made.member_id, year=made.year, unit=made.unit)
+    for one in db.session.scalars(same.filter_by(state=DeclarationState.APPROVED)):
         one.state = DeclarationState.REPLACED
     db.session.flush()
     _answer(actor, made, DeclarationState.APPROVED, on, "")
@@ -255,7 +246,7 @@ def take_up(actor: Actor, request: DuesRequest, member: Member) -> Relief:
         amount_minor=standing_of(member.id, today_here()).overdue_minor if request.kind is ReliefKind.PLAN else 0,
         parts=request.parts,
     )
-    request.relief_id = made.id
+    request.relief = made
     db.session.flush()
     return made
 

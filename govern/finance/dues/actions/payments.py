@@ -45,7 +45,7 @@ from govern.kernel.messages import gettext as _
 from govern.people.members.actions.status import move_member
 from govern.people.members.models import Member
 from govern.people.members.queries.membership import list_changes
-from govern.people.members.queries.register import get_member, member_card
+from govern.people.members.queries.register import get_member, list_names
 from govern.people.members.rules import MemberStatus
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
@@ -174,13 +174,12 @@ def record_payments(actor: Actor, received: Sequence[Received]) -> list[int]:
         _check_payment(one.amount_minor, one.received_on)
     book_alone()
     currency, owed = get_cluster().currency, balances_by_member(RECEIVABLES)
-    columns = select(member_card.c.id, member_card.c.code, member_card.c.name)
-    cards = {key: (code, name) for key, code, name in db.session.execute(columns)}
+    members = {member.id: member for member in list_names()}
     drafts = []
     for one in received:
         left = max(0, owed.get(one.member_id, 0))
         legs = (LegDraft(BANK, one.amount_minor), *_credits(one.member_id, one.amount_minor, left))
-        title = f"Payment by {cards[one.member_id][1]}"
+        title = f"Payment by {members[one.member_id].name}"
         drafts.append(EntryDraft(one.received_on, title, one.reference or "payment", legs))
         owed[one.member_id] = max(0, left - one.amount_minor)
     entries = post_entries(actor, drafts, currency=currency)
@@ -191,9 +190,8 @@ def record_payments(actor: Actor, received: Sequence[Received]) -> list[int]:
         return []
     keys = db.session.scalars(insert(Payment).returning(Payment.id, sort_by_parameter_order=True), rows).all()
     for key, one in zip(keys, received, strict=True):
-        after = one._asdict() | {"member": cards[one.member_id][0], "on": one.received_on}
-        told = {name: after[name] for name in ("member", "on", "amount_minor", "reference")}
-        record(actor, "payment.recorded", "payment", key, after=told)
+        after = {"on": one.received_on, "amount_minor": one.amount_minor, "reference": one.reference}
+        record(actor, "payment.recorded", "payment", key, after={"member": members[one.member_id].code} | after)
     settle(actor, {one.member_id for one in received}, on=max(one.received_on for one in received))
     review_discounts(actor, None, on=min(one.received_on for one in received))
     begin_members(actor, {one.member_id: one.received_on for one in sorted(received, key=lambda one: one.received_on)})

@@ -8,7 +8,7 @@ from govern.extensions import db
 from govern.finance.dues.actions.accounts import book_alone
 from govern.finance.dues.models import DuesRequest, Relief
 from govern.finance.dues.queries.accounts import list_open_items, standing_of
-from govern.finance.dues.queries.declarations import find_waiting, state_of_request
+from govern.finance.dues.queries.declarations import find_waiting
 from govern.finance.dues.queries.invoices import list_instalments
 from govern.finance.dues.rules.declarations import (
     ASKED_FOR,
@@ -102,8 +102,9 @@ def decline_request(actor: Actor, request: DuesRequest, *, remark: str) -> None:
 def _close(actor: Actor, request: DuesRequest, remark: str) -> None:
     book_alone()
     db.session.refresh(request)
-    relief = db.session.get(Relief, request.relief_id, populate_existing=True) if request.relief_id else None
-    if state_of_request(request, relief) not in WAITING:
+    if (relief := request.relief) is not None:
+        db.session.refresh(relief)
+    if request.state not in WAITING:
         raise RuleBrokenError(_("This request is decided already."))
     if relief is not None:
         relief.refused_at = clock.now()

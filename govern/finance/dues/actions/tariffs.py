@@ -92,18 +92,9 @@ def check_independence(made: engine.Tariff, year: int) -> None:
         raise RuleBrokenError(*over)
 
 
-def adopt_document(  # noqa: PLR0913 - the fields of an adopted tariff
-    actor: Actor,
-    text: str,
-    *,
-    from_year: int,
-    adopted_by: str,
-    suspend_after_days: int = 90,
-    exclude_after_days: int = 180,
-) -> Tariff:
+def adopt_document(actor: Actor, text: str, *, from_year: int, adopted_by: str) -> Tariff:
     """Put a tariff document in force from ``from_year``, adopted by ``adopted_by`` (a decision); lays out the chart.
 
-    After so many days late the vote is suspended and exclusion proposed, unless the document says otherwise.
 
     An earlier one from that year on is a draft again. InputError with the places of what cannot work; RuleBrokenError
     when dues rest on the earlier one, or when a vote adopted it and this comes by hand.
@@ -122,7 +113,7 @@ def adopt_document(  # noqa: PLR0913 - the fields of an adopted tariff
     if earlier := _check_replaceable(from_year):
         _withdraw(actor, earlier)
     seed_chart(actor)
-    tariff = terms_in_force(made, suspend_after_days, exclude_after_days)
+    tariff = terms_in_force(made)
     tariff.from_year, tariff.adopted_by = from_year, adopted_by
     db.session.add(tariff)
     db.session.flush()
@@ -277,7 +268,6 @@ RuleDraft = tuple[Category, str, int, int, int]
 """(category, unit, fixed, per unit, cap), amounts in minor units, cap 0 for none."""
 BandDraft = tuple[int | None, int]
 """(dues below this many minor units, votes); None = the top band."""
-THIRD = Fraction(1, 3)
 
 
 def adopt_tariff(  # noqa: PLR0913 - the fields of a tariff
@@ -289,43 +279,25 @@ def adopt_tariff(  # noqa: PLR0913 - the fields of a tariff
     rules: Sequence[RuleDraft],
     bands: Sequence[BandDraft],
     adopted_by: str,
-    due_month: int = 2,
     due_day: int = 28,
-    start_up_years: int = 3,
-    suspend_after_days: int = 90,
-    exclude_after_days: int = 180,
-    category_cap: Fraction | None = THIRD,
-    half_after: tuple[int, int] | None = (7, 1),
     joining_fees: int = 1,
 ) -> Tariff:
     """The dues scale from ``from_year`` on, adopted by ``adopted_by`` (a decision); lays out the chart of accounts.
 
-    ``half_after`` (month, day): who joins after it pays half in that year; None: never. ``joining_fees``: annual fees
-    charged once on joining. RuleBrokenError on a scale or weight table that cannot work, or a second one for the year.
+    ``due_day``: of February. ``joining_fees``: annual fees charged once on joining. RuleBrokenError on a scale or
+    weight table that cannot work, or a second one for the year.
     """
     scales = {category.code: Scale(unit, fixed, price, cap) for category, unit, fixed, price, cap in rules}
     for scale in scales.values():
         check_scale(scale)
-    check_bands([Band(below, votes) for below, votes in bands])
+    table = [Band(below, votes) for below, votes in bands]
+    check_bands(table)
     if not 1 <= due_day <= LAST_DUE_DAY:
         raise RuleBrokenError(_("The due day is from 1 to 28."))
     document = document_of_scales(
-        name,
-        scales,
-        [Band(below, votes) for below, votes in bands],
-        Terms(currency, half_after, start_up_years),
-        category_cap=category_cap,
-        joining_fees=joining_fees,
-        due=(due_month, due_day),
+        name, scales, table, Terms(currency), category_cap=Fraction(1, 3), joining_fees=joining_fees, due=(2, due_day)
     )
-    return adopt_document(
-        actor,
-        json.dumps(document, ensure_ascii=False),
-        from_year=from_year,
-        adopted_by=adopted_by,
-        suspend_after_days=suspend_after_days,
-        exclude_after_days=exclude_after_days,
-    )
+    return adopt_document(actor, json.dumps(document, ensure_ascii=False), from_year=from_year, adopted_by=adopted_by)
 
 
 def open_year(actor: Actor, year: int) -> list[Assessment]:

@@ -20,6 +20,7 @@ from wtforms import (
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, NumberRange, Optional, ValidationError
 
+from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dues.rules.standing import Standing
 from govern.finance.invoices.forms import SenderForm
 from govern.finance.ledger.forms import OnceForm
@@ -137,9 +138,22 @@ class QueryForm(FlaskForm):
     remark = TextAreaField(_l("Question"), [Required(), Length(max=LONG)])
 
 
+RELIEF_KINDS = {
+    ReliefKind.REDUCTION: _l("Less dues"),
+    ReliefKind.ZERO: _l("No dues"),
+    ReliefKind.IN_KIND: _l("Contribution in kind"),
+    ReliefKind.WAIVER: _l("Deferral: pay later"),
+    ReliefKind.HOLD: _l("Vote in spite of late dues"),
+    ReliefKind.PLAN: _l("Monthly parts"),
+    ReliefKind.WRITE_OFF: _l("Write-off"),
+}
+PROPOSED = tuple(kind for kind in RELIEF_KINDS if kind not in (ReliefKind.PLAN, ReliefKind.WRITE_OFF))
+"""Monthly parts begin with a request of the member, a write-off on its statement."""
+
+
 class ReliefForm(FlaskForm):
     member = StringField(_l("Member"), [InputRequired(_l("Type the name or the code of the member."))])
-    kind = SelectField(_l("Kind"))
+    kind = SelectField(_l("Kind"), choices=[SelectChoice(kind.value, RELIEF_KINDS[kind]) for kind in PROPOSED])
     percent = IntegerField(_l("Percentage"), [Optional(), NumberRange(0, 100)])
     amount = StringField(_l("Amount"))
     valid_from = DateField(_l("From"), [Required()])

@@ -56,17 +56,15 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
     (
         "starting",
         _l("Reliefs for a time"),
-        Shape((), (), (), (Rows("reliefs", "", _l("Add a relief"), RELIEF, _l("Relief")),)),
+        Shape(more_rows=(Rows("reliefs", "", _l("Add a relief"), RELIEF, _l("Relief")),)),
     ),
-    ("joining", _l("Joining"), Shape((), (), (*JOINING, *SHARING), (SHARES,))),
+    ("joining", _l("Joining"), Shape(more=(*JOINING, *SHARING), more_rows=(SHARES,))),
     (
         "paying",
         _l("Instalments"),
         Shape(
-            (),
-            (),
-            (Spot("instalments-from_amount", _l("For fees from"), hint=_l("Empty for all.")),),
-            (
+            more=(Spot("instalments-from_amount", _l("For fees from"), hint=_l("Empty for all.")),),
+            more_rows=(
                 Rows(
                     "instalments-parts",
                     "",
@@ -81,10 +79,7 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
         "early",
         _l("Less for who pays early"),
         Shape(
-            (),
-            (),
-            (),
-            (
+            more_rows=(
                 Rows(
                     "early_payment",
                     "",
@@ -106,9 +101,7 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
         "rising",
         _l("How amounts rise"),
         Shape(
-            (),
-            (),
-            (
+            more=(
                 Spot(
                     "indexation-of",
                     _l("What rises"),
@@ -119,7 +112,7 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
                 Spot("indexation-rounding-mode", _l("Rounding"), "choice", MODES),
                 Spot("indexation-rounding-to", _l("Rounded to")),
             ),
-            (
+            more_rows=(
                 Rows(
                     "indexation-rises",
                     "",
@@ -140,14 +133,12 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
         "weights",
         _l("Votes by dues"),
         Shape(
-            (),
-            (),
-            (
+            more=(
                 Spot("votes-category_cap", _l("No category above"), hint=_l("A share of all votes, such as 1/3.")),
                 Spot("votes-member_cap", _l("No member above")),
                 Spot("votes-formula", _l("Formula instead of bands"), hint=_l("Such as ceil(paid^0.7/1000).")),
             ),
-            (
+            more_rows=(
                 Rows(
                     "votes-bands",
                     _l("Bands"),
@@ -168,18 +159,14 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
         "counted",
         _l("What members count and are"),
         Shape(
-            (),
-            (),
-            (),
-            (
+            more_rows=(
                 Rows(
                     "units",
                     _l("Units"),
                     _l("Add a unit"),
                     Shape(
                         (Spot("name", _l("Name"), "names"), Spot("label", _l("In the singular"))),
-                        (),
-                        (
+                        more=(
                             Spot("plural", _l("In the plural")),
                             Spot("fractions", _l("Kind"), "choice", KINDS_OF_UNIT),
                             Spot("least", _l("Least possible")),

@@ -56,7 +56,7 @@ class Rows(NamedTuple):
 class Shape(NamedTuple):
     """What an object shows: at once, its lists, and what is shown where it is filled in or asked for."""
 
-    spots: tuple[Spot, ...]
+    spots: tuple[Spot, ...] = ()
     rows: tuple[Rows, ...] = ()
     more: tuple[Spot, ...] = ()
     more_rows: tuple[Rows, ...] = ()
@@ -109,11 +109,10 @@ PER = (
 )
 PERCENT = Spot("of", _l("Of"), "names", hint=_l("A unit; empty for the fee so far."))
 COMPONENTS = {
-    "fixed": Shape((Spot("fixed", _l("Amount")),), (), COMPONENT_MORE),
+    "fixed": Shape((Spot("fixed", _l("Amount")),), more=COMPONENT_MORE),
     "per_unit": Shape(
         (Spot("per_unit", _l("Counts"), "names", hint=COUNT_HINT), Spot("amount", _l("Price of one"))),
-        (),
-        (
+        more=(
             Spot("free", _l("Free units")),
             *PER,
             Spot("most_units", _l("Units charged at most")),
@@ -141,19 +140,18 @@ COMPONENTS = {
         ),
         COMPONENT_MORE,
     ),
-    "percent": Shape((Spot("percent", _l("Percentage")), PERCENT), (), COMPONENT_MORE),
-    "discount": Shape((Spot("discount", _l("Percentage taken off")), PERCENT), (), COMPONENT_MORE),
-    "surcharge": Shape((Spot("surcharge", _l("Percentage added")), PERCENT), (), COMPONENT_MORE),
+    "percent": Shape((Spot("percent", _l("Percentage")), PERCENT), more=COMPONENT_MORE),
+    "discount": Shape((Spot("discount", _l("Percentage taken off")), PERCENT), more=COMPONENT_MORE),
+    "surcharge": Shape((Spot("surcharge", _l("Percentage added")), PERCENT), more=COMPONENT_MORE),
     "share_of": Shape(
         (
             Spot("share_of", _l("Total that members share")),
             Spot("by", _l("Shared by"), "names", hint=_l("A unit, a formula, or votes; empty for all alike.")),
             Spot("label", _l("Text on the invoice"), hint=_l("Shares with the same text are of one total.")),
         ),
-        (),
-        tuple(spot for spot in COMPONENT_MORE if spot.key in ("when", "part", "indexed", "prorated")),
+        more=tuple(spot for spot in COMPONENT_MORE if spot.key in ("when", "part", "indexed", "prorated")),
     ),
-    "formula": Shape((Spot("formula", _l("Formula"), "names"),), (), COMPONENT_MORE),
+    "formula": Shape((Spot("formula", _l("Formula"), "names"),), more=COMPONENT_MORE),
 }
 KIND_NAMES = {
     "fixed": _l("Fixed amount"),
@@ -213,8 +211,7 @@ SHARES = Rows(
 )
 RULE = Shape(
     (Spot("fixed", _l("Fixed")), Spot("each", _l("Per unit")), Spot("cap", _l("At most"))),
-    (),
-    (
+    more=(
         Spot("category", _l("For the categories"), "categories", quiet=True),
         Spot("name", _l("Name"), quiet=True),
         Spot("unit", _l("Unit"), "names", hint=COUNT_HINT, quiet=True),
@@ -237,7 +234,7 @@ RULE = Shape(
         Spot("exempt-reason", _l("Why it is exempt")),
         Spot("exempt-approved_by", _l("Exemption approved by")),
     ),
-    (
+    more_rows=(
         OTHERS,
         Rows("components", _l("Other parts of the fee"), _l("Add")),
         SHARES,
@@ -251,8 +248,7 @@ RELIEF = Shape(
         Spot("annual_fees", _l("For so many annual fees")),
         Spot("share", _l("Pays of the fee"), hint=_l("Such as 1/2 or 0.")),
     ),
-    (),
-    (
+    more=(
         Spot("category", _l("For the categories"), "categories"),
         Spot("months", _l("For so many months")),
         Spot("until", _l("Until"), hint=_l("A condition that ends it.")),
@@ -263,5 +259,5 @@ RELIEF = Shape(
         Spot("joining_fee-asked", _l("Joining fee"), "choice", ASKED),
         Spot("joining_fee-amount", _l("Amount on joining")),
     ),
-    (OTHERS,),
+    more_rows=(OTHERS,),
 )

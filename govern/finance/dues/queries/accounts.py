@@ -261,7 +261,7 @@ def find_offer(invoice_id: int, on: date) -> tuple[date, int] | None:
 def discounts_to_change(member_id: int | None) -> tuple[list[Payment], list[Earned]]:
     """Credits that are not earned any more, and discounts to credit; of one member, or of all."""
     statement = select(EarlyOffer, Invoice.member_id, Invoice.number).join(Invoice, Invoice.id == EarlyOffer.invoice_id)
-    offers = db.session.execute(statement.where(*_only_member(Invoice, member_id))).all()
+    offers = db.session.execute(statement.where(_of(Invoice.member_id, member_id))).all()
     if not offers:
         return [], []
     credited = _credited(member_id)
@@ -276,14 +276,10 @@ def discounts_to_change(member_id: int | None) -> tuple[list[Payment], list[Earn
     return gone, sorted(new, key=lambda one: (one.day, one.offer.id))
 
 
-def _only_member(table: type[Invoice] | type[Payment], member_id: int | None) -> list[ColumnElement[bool]]:
-    return [] if member_id is None else [table.member_id == member_id]
-
-
 def _credited(member_id: int | None) -> Sequence[Any]:
     """(payment, offer) of every credit that stands."""
     statement = select(Payment, EarlyDiscount.offer_id).join(EarlyDiscount, EarlyDiscount.payment_id == Payment.id)
-    return db.session.execute(statement.where(Payment.reversed_on.is_(None), *_only_member(Payment, member_id))).all()
+    return db.session.execute(statement.where(Payment.reversed_on.is_(None), _of(Payment.member_id, member_id))).all()
 
 
 def _earned(members: set[int], offers: Sequence[EarlyOffer], credited: Sequence[Any]) -> dict[int, date]:

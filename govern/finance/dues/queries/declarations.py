@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from sqlalchemy import Row, Select, and_, case, exists, extract, func, or_, select, union_all
-from sqlalchemy.orm import aliased
+from sqlalchemy.orm import aliased, joinedload
 
 from govern import tariffs as engine
 from govern.database import fetch
@@ -20,13 +20,14 @@ from govern.finance.dues.models import (
     UnitDeclaration,
 )
 from govern.finance.dues.queries.tariffs import engine_of, find_tariff, read_document
-from govern.finance.dues.rules.declarations import AT_ASSESSMENT, DeclarationState, RequestState
+from govern.finance.dues.rules.declarations import AT_ASSESSMENT, DeclarationState
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries import find_live_invoice
 from govern.finance.invoices.rules import DUES
 from govern.kernel.actor import SYSTEM, Actor
 from govern.pending import select_item
-from govern.people.members.queries.register import get_card, list_categories, member_card
+from govern.people.members.models import Member
+from govern.people.members.queries.register import get_card, list_categories
 from govern.services.audit.queries import find_doer
 
 SHOWN = 200
@@ -37,20 +38,15 @@ def get_declaration(declaration_id: int) -> UnitDeclaration:
     return fetch(UnitDeclaration, declaration_id)
 
 
-def list_declarations(actor: Actor, year: int | None = None) -> Sequence[Row[Any]]:
-    """(declaration, member code, member name) of ``year``, and all that wait for an answer, which come first.
-
-    A member sees its own only.
-    """
+def list_declarations(actor: Actor, year: int | None) -> Sequence[UnitDeclaration]:
+    """Those of ``year``, and all that wait for an answer, which come first. A member sees its own only."""
     waits = case((UnitDeclaration.state == DeclarationState.DECLARED, 0), else_=1)
-    statement = select(UnitDeclaration, member_card.c.code, member_card.c.name).join(
-        member_card, member_card.c.id == UnitDeclaration.member_id
-    )
+    statement = select(UnitDeclaration).options(joinedload(UnitDeclaration.member))
     if actor.member_id is not None:
         statement = statement.where(UnitDeclaration.member_id == actor.member_id)
     if year is not None:
         statement = statement.where(or_(UnitDeclaration.year == year, waits == 0))
-    return db.session.execute(statement.order_by(waits, UnitDeclaration.id.desc()).limit(SHOWN)).all()
+    return db.session.scalars(statement.order_by(waits, UnitDeclaration.id.desc()).limit(SHOWN)).all()
 
 
 def list_declarable(member_id: int, year: int) -> list[tuple[str, str]]:
@@ -123,7 +119,7 @@ def _late() -> Any:
 
 
 def list_reliefs(year: int | None = None) -> Sequence[Row[Any]]:
-    """(relief, member code, member name, plan of an invoice or None, its number, late_id) that count in ``year``.
+    """(relief, plan of an invoice or None, its number, late_id) that count in ``year``.
 
     Those that wait for a second person come first, whatever their year.
 
@@ -131,8 +127,8 @@ def list_reliefs(year: int | None = None) -> Sequence[Row[Any]]:
     """
     answered = case((Relief.approved_at.is_not(None), 1), (Relief.refused_at.is_not(None), 2), else_=0)
     statement = (
-        select(Relief, member_card.c.code, member_card.c.name, InvoicePlan, Invoice.number, _late().label("late_id"))
-        .join(member_card, member_card.c.id == Relief.member_id)
+        select(Relief, InvoicePlan, Invoice.number, _late().label("late_id"))
+        .options(joinedload(Relief.member))
         .outerjoin(InvoicePlan, InvoicePlan.relief_id == Relief.id)
         .outerjoin(Invoice, Invoice.id == InvoicePlan.invoice_id)
     )
@@ -155,20 +151,8 @@ def list_drafts() -> Sequence[TariffDraft]:
 
 def find_voted_tariff(from_year: int) -> Tariff | None:
     """Return the tariff that one with this first year would replace, where a vote adopted it."""
-    earlier = select(Tariff).where(Tariff.from_year <= from_year).order_by(Tariff.from_year.desc()).limit(1)
-    found = db.session.scalar(earlier)
+    found = find_tariff(from_year)
     return found if found and find_doer("tariff.adopted", "tariff", found.id) == SYSTEM.user_id else None
-
-
-def state_of_request(request: DuesRequest, relief: Relief | None) -> RequestState:
-    """Derived from the request and the relief made of it."""
-    if request.closed_at is not None:
-        return RequestState.DECLINED if request.remark else RequestState.WITHDRAWN
-    if relief is None:
-        return RequestState.ASKED
-    if relief.approved_at is not None:
-        return RequestState.GRANTED
-    return RequestState.PROPOSED if relief.refused_at is None else RequestState.DECLINED
 
 
 def get_request(request_id: int) -> DuesRequest:
@@ -176,47 +160,30 @@ def get_request(request_id: int) -> DuesRequest:
     return fetch(DuesRequest, request_id)
 
 
-def _unanswered() -> Any:
-    open_relief = and_(Relief.approved_at.is_(None), Relief.refused_at.is_(None))
-    return and_(DuesRequest.closed_at.is_(None), or_(DuesRequest.relief_id.is_(None), open_relief))
-
-
 def find_waiting(member_id: int) -> DuesRequest | None:
     """The member's request that nobody has answered yet, or None."""
-    statement = select(DuesRequest).outerjoin(Relief, Relief.id == DuesRequest.relief_id)
-    return db.session.scalar(statement.where(DuesRequest.member_id == member_id, _unanswered()).limit(1))
+    unanswered = DuesRequest.closed_at.is_(None), Relief.approved_at.is_(None), Relief.refused_at.is_(None)
+    statement = select(DuesRequest).outerjoin(DuesRequest.relief)
+    return db.session.scalar(statement.where(DuesRequest.member_id == member_id, *unanswered).limit(1))
 
 
-def find_last(member_id: int) -> tuple[DuesRequest, RequestState] | None:
-    """The member's newest request and where it stands, or None."""
-    statement = (
-        select(DuesRequest, Relief)
-        .outerjoin(Relief, Relief.id == DuesRequest.relief_id)
-        .where(DuesRequest.member_id == member_id)
-        .order_by(DuesRequest.id.desc())
-        .limit(1)
-    )
-    row = db.session.execute(statement).first()
-    return None if row is None else (row[0], state_of_request(row[0], row[1]))
+def find_last(member_id: int) -> DuesRequest | None:
+    """The member's newest request, or None."""
+    statement = select(DuesRequest).where(DuesRequest.member_id == member_id).options(joinedload(DuesRequest.relief))
+    return db.session.scalar(statement.order_by(DuesRequest.id.desc()).limit(1))
 
 
-def list_requests() -> Sequence[Row[Any]]:
-    """(request, member code, member name) that nobody of the secretariat has taken up, the oldest first."""
-    return db.session.execute(
-        select(DuesRequest, member_card.c.code, member_card.c.name)
-        .join(member_card, member_card.c.id == DuesRequest.member_id)
-        .where(DuesRequest.closed_at.is_(None), DuesRequest.relief_id.is_(None))
-        .order_by(DuesRequest.id)
-    ).all()
+def list_requests() -> Sequence[DuesRequest]:
+    """Those that nobody of the secretariat has taken up, the oldest first."""
+    statement = select(DuesRequest).where(DuesRequest.closed_at.is_(None), DuesRequest.relief_id.is_(None))
+    return db.session.scalars(statement.options(joinedload(DuesRequest.member)).order_by(DuesRequest.id)).all()
 
 
 def needs_of_reliefs(actor: Actor) -> Select[Any]:
     """Requests to take up and reliefs that wait for a second person, for who may answer them (kind "relief")."""
 
     def need(table: Any) -> Select[Any]:
-        return select_item("relief", table.id, member_card.c.name, table.reason).join_from(
-            table, member_card, member_card.c.id == table.member_id
-        )
+        return select_item("relief", table.id, Member.name, table.reason).join(table.member)
 
     proposed = need(Relief).where(
         Relief.approved_at.is_(None), Relief.refused_at.is_(None), Relief.proposed_by_id != actor.user_id

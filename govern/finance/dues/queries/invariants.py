@@ -9,6 +9,7 @@ from govern.finance.dues.models import Assessment
 from govern.finance.dues.queries.accounts import list_outdated, load_facts
 from govern.finance.dues.queries.statements import list_lines
 from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.queries import never_cancelled
 from govern.finance.invoices.rules import DUES, lines_of
 from govern.finance.ledger.queries.balances import balances_by_member
 from govern.finance.ledger.rules import PREPAYMENTS, RECEIVABLES
@@ -29,10 +30,9 @@ def check_assessments() -> Finding:
                 f"The assessment of member {member_id} for {year} says {amount}, its lines sum to another amount."
             )
     faults += [f"Member {key[0]} has {count} assessments for {key[1]}." for key, count in seen.items() if count > 1]
-    cancelled = select(Invoice.cancels_id).where(Invoice.cancels_id.is_not(None))
     twice = (
         select(Invoice.member_id, Invoice.fiscal_year, func.count())
-        .where(Invoice.kind == DUES, Invoice.id.not_in(cancelled))
+        .where(Invoice.kind == DUES, never_cancelled())
         .group_by(Invoice.member_id, Invoice.fiscal_year)
         .having(func.count() > 1)
         .order_by(Invoice.member_id, Invoice.fiscal_year)
@@ -63,4 +63,3 @@ def check_balances() -> Finding:
 
 
 CHECKS = (check_assessments, check_balances)
-"""What ``govern check`` verifies of dues."""

@@ -15,7 +15,7 @@ from govern.finance.dues.queries.accounts import list_open_items
 from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.standing import AGES, age_of
 from govern.finance.invoices.models import EarlyOffer, Invoice
-from govern.finance.invoices.queries.papers import sender_on
+from govern.finance.invoices.queries.papers import party_of, sender_on
 from govern.finance.invoices.rules import NOTES, Party, Sender, title_of
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
@@ -66,7 +66,7 @@ def get_statement(member: Member, first: date, last: date) -> Statement:
         if line.on >= first:
             balance += line.minor
             movements.append((line, balance))
-    party, items = Party(member.code, member.name, member.address, member.country), list_open_items(last, member.id)
+    party, items = party_of(member.id), list_open_items(last, member.id)
     return Statement(sender_on(last), party, first, last, opening, movements, balance, items)
 
 

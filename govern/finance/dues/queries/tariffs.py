@@ -9,7 +9,7 @@ from fractions import Fraction
 from functools import lru_cache
 from typing import Any
 
-from sqlalchemy import and_, func, or_, select
+from sqlalchemy import and_, or_, select
 
 from govern import tariffs as engine
 from govern.extensions import db
@@ -192,7 +192,6 @@ def list_assessments(year: int) -> Sequence[Assessment]:
 
 
 def find_assessment(member_id: int, year: int) -> Assessment | None:
-    """The member's assessment for ``year``, or None."""
     return db.session.scalar(select(Assessment).where(Assessment.member_id == member_id, Assessment.year == year))
 
 
@@ -205,33 +204,22 @@ class Share:
 
 
 def find_share(member_id: int, year: int) -> Share | None:
-    """The member's assessment for ``year`` with its votes, or None."""
-    band = (
-        select(WeightBand.votes)
-        .where(
-            WeightBand.tariff_id == Assessment.tariff_id,
-            or_(WeightBand.below_minor.is_(None), Assessment.amount_minor < WeightBand.below_minor),
-        )
-        .order_by(WeightBand.id)
-        .limit(1)
-        .scalar_subquery()
-    )
-    kept = select(AssessmentVotes.votes).where(AssessmentVotes.assessment_id == Assessment.id).scalar_subquery()
-    statement = select(Assessment, func.coalesce(kept, band, 0))
-    found = db.session.execute(statement.where(Assessment.member_id == member_id, Assessment.year == year)).first()
-    return Share(*found) if found is not None else None
+    found = find_assessment(member_id, year)
+    return Share(found, weights(year, member_id).get(member_id, 0)) if found else None
 
 
-def weights(year: int) -> dict[int, int]:
-    """Votes of each member assessed for ``year``: as kept with it, else by the bands of its tariff."""
-    rows = db.session.execute(
+def weights(year: int, member_id: int | None = None) -> dict[int, int]:
+    """Votes of each member assessed for ``year``, or of one: as kept with it, else by the bands of its tariff."""
+    statement = (
         select(Assessment.member_id, Assessment.amount_minor, Assessment.tariff_id, AssessmentVotes.votes)
         .outerjoin(AssessmentVotes, AssessmentVotes.assessment_id == Assessment.id)
         .where(Assessment.year == year)
-    ).all()
+    )
+    if member_id is not None:
+        statement = statement.where(Assessment.member_id == member_id)
+    rows = db.session.execute(statement).all()
     bands: dict[int, list[Band]] = {}
-    if rows:
-        tariffs = {row.tariff_id for row in rows}
+    if tariffs := {row.tariff_id for row in rows if row.votes is None}:
         found = select(WeightBand).where(WeightBand.tariff_id.in_(tariffs)).order_by(WeightBand.id)
         for band in db.session.scalars(found):
             bands.setdefault(band.tariff_id, []).append(Band(band.below_minor, band.votes))
@@ -249,6 +237,8 @@ def category_cap(year: int) -> Fraction | None:
 
 
 LAST_DUE_DAY = 28
+SUSPEND_AFTER, EXCLUDE_AFTER = 90, 180
+"""Days late, where a document names none."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -260,16 +250,16 @@ class TariffWords:
     terms: list[tuple[str, str]]
 
 
-def terms_in_force(made: engine.Tariff, suspend_after: int = 90, exclude_after: int = 180) -> Tariff:
-    """Return the row, not yet stored, that a document gives; the days hold where the document names none."""
+def terms_in_force(made: engine.Tariff) -> Tariff:
+    """Return the row, not yet stored, that a document gives."""
     return Tariff(
         name=made.name,
         currency=made.currency,
         due_month=made.due.month if made.due else 2,
         due_day=min(made.due.day, LAST_DUE_DAY) if made.due else LAST_DUE_DAY,
         start_up_years=0,
-        suspend_after_days=made.suspend_after or suspend_after,
-        exclude_after_days=made.exclude_after or exclude_after,
+        suspend_after_days=made.suspend_after or SUSPEND_AFTER,
+        exclude_after_days=made.exclude_after or EXCLUDE_AFTER,
         category_cap=str(made.votes.category_cap) if made.votes and made.votes.category_cap else "",
         half_after_month=0,
         half_after_day=0,

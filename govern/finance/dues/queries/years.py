@@ -22,6 +22,7 @@ from govern.finance.dues.queries.tariffs import (
 from govern.finance.dues.rules.assessment import Computation, assess_all, is_spared
 from govern.finance.dues.rules.declarations import DeclarationState, Granted
 from govern.finance.invoices.models import Invoice, InvoiceSending
+from govern.finance.invoices.queries import never_cancelled
 from govern.finance.invoices.rules import DUES
 from govern.people.members.queries.membership import select_units
 from govern.people.members.queries.register import member_card
@@ -194,12 +195,12 @@ def _is_seen_to(row: Any) -> bool:
 
 def _done(year: int) -> Sequence[Any]:
     """What is assessed for the year, and for the one before."""
-    note, any_one = aliased(Invoice), aliased(Invoice)
+    any_one = aliased(Invoice)
     standing = and_(
         Invoice.member_id == Assessment.member_id,
         Invoice.fiscal_year == Assessment.year,
         Invoice.kind == DUES,
-        ~exists().where(note.cancels_id == Invoice.id),
+        never_cancelled(),
     )
     sent = exists().where(InvoiceSending.invoice_id == Invoice.id)
     last = select(func.max(any_one.id)).where(

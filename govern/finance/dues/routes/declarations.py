@@ -10,9 +10,10 @@ from werkzeug.wrappers import Response
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 
 from govern.finance.dues import rules
-from govern.finance.dues.actions import declarations, requests
 from govern.finance.dues.actions import declarations as actions
+from govern.finance.dues.actions import requests
 from govern.finance.dues.forms import (
+    RELIEF_KINDS,
     DeclineForm,
     PlanRequestForm,
     QueryForm,
@@ -41,7 +42,7 @@ from govern.people.members.models import Member
 from govern.people.members.queries.register import get_member, list_names
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.web.access import actor, allow
-from govern.web.amounts import minor_typed
+from govern.web.amounts import read_amount
 from govern.web.forms import (
     PlainForm,
     attempt,
@@ -55,28 +56,15 @@ from govern.web.forms import (
 from govern.web.pages import page
 from govern.web.years import asked_year
 
-KINDS = {
-    ReliefKind.REDUCTION: _l("Less dues"),
-    ReliefKind.ZERO: _l("No dues"),
-    ReliefKind.IN_KIND: _l("Contribution in kind"),
-    ReliefKind.WAIVER: _l("Deferral: pay later"),
-    ReliefKind.HOLD: _l("Vote in spite of late dues"),
-    ReliefKind.PLAN: _l("Monthly parts"),
-    ReliefKind.WRITE_OFF: _l("Write-off"),
-}
-PROPOSED = tuple(kind for kind in KINDS if kind not in (ReliefKind.PLAN, ReliefKind.WRITE_OFF))
-"""Monthly parts begin with a request of the member, a write-off on its statement."""
+ASKED = _l("Your request is with the secretariat. You get the answer by e-mail.")
 
 
 @bp.get("/units")
 @allow(rules.may_read_units)
 def units() -> Response:
     """What was declared: a member sees its own, the secretariat everybody's."""
-    return _units_page(_offered(_form_of()(formdata=None)), QueryForm(formdata=None))
-
-
-def _form_of() -> type[UnitsForm]:
-    return RecordUnitsForm if rules.may_manage_dues(actor()) else UnitsForm
+    form_class = RecordUnitsForm if rules.may_manage_dues(actor()) else UnitsForm
+    return _units_page(_offered(form_class(formdata=None)), QueryForm(formdata=None))
 
 
 def _offered(form: UnitsForm) -> UnitsForm:
@@ -111,7 +99,6 @@ def _units_page(form: UnitsForm, query: QueryForm) -> Response:
 @bp.post("/units")
 @allow(may_declare_units)
 def declare_units() -> Response:
-    """Declare a figure; it bills once it is approved."""
     form = _offered(UnitsForm())
     if form.validate_on_submit() and attempt(form, lambda: _declare(form, get_member(actor().member_id or 0))):
         flash_message(_("The secretariat checks the figure."))
@@ -125,8 +112,7 @@ def record_units() -> Response:
     """Record what the secretariat knows of a member; it bills at once."""
     form = RecordUnitsForm()
     _offered(form)
-    if form.validate_on_submit() and attempt(form, lambda: _declare(form, get_payer(text_value(form.member)))):
-        flash_message(_("Saved."))
+    if submitted(form, lambda: _declare(form, get_payer(text_value(form.member))), _("Saved.")):
         return redirect(url_for("dues.units"), code=303)
     return _units_page(form, QueryForm(formdata=None))
 
@@ -140,13 +126,7 @@ def _declare(form: UnitsForm, member: Member) -> UnitDeclaration:
 @bp.post("/units/<int:declaration_id>/approve")
 @allow(rules.may_manage_dues, declaration=queries.get_declaration)
 def approve_units(declaration: UnitDeclaration) -> Response:
-    form = PlainForm()
-    if form.validate_on_submit() and attempt(
-        form, lambda: actions.approve_units(actor(), declaration, on=today_here())
-    ):
-        flash_message(_("Declared figure approved"))
-    elif form.form_errors:
-        flash_message(str(form.form_errors[0]), kind="warn")
+    run_and_flash(lambda: actions.approve_units(actor(), declaration, on=today_here()), _("Declared figure approved"))
     return redirect(url_for("dues.units"), code=303)
 
 
@@ -167,12 +147,7 @@ def query_units(declaration: UnitDeclaration) -> Response:
 @allow(rules.may_read_ledger)
 def reliefs() -> Response:
     """Reliefs: those that wait for a second person, those that hold, those that ended."""
-    return _reliefs_page(_relief_form(ReliefForm(formdata=None)))
-
-
-def _relief_form(form: ReliefForm) -> ReliefForm:
-    form.kind.choices = [SelectChoice(kind.value, text) for kind, text in KINDS.items() if kind in PROPOSED]
-    return form
+    return _reliefs_page(ReliefForm(formdata=None))
 
 
 def _reliefs_page(form: ReliefForm) -> Response:
@@ -185,7 +160,7 @@ def _reliefs_page(form: ReliefForm) -> Response:
         year=year,
         members=list_names(),
         asked=list_requests(),
-        kinds=KINDS,
+        kinds=RELIEF_KINDS,
         fixed={one.relief_id: -one.amount_minor for one in movements if one.last_on},
         undone={one.relief_id for one in movements} - {one.relief_id for one in movements if not one.counter},
         today=today_here(),
@@ -199,10 +174,8 @@ def _reliefs_page(form: ReliefForm) -> Response:
 @bp.post("/reliefs")
 @allow(rules.may_manage_dues)
 def propose_relief() -> Response:
-    """Propose a relief; a second person approves it."""
-    form = _relief_form(ReliefForm())
-    if form.validate_on_submit() and attempt(form, lambda: _propose(form)):
-        flash_message(_("A second person has to approve the relief."))
+    form = ReliefForm()
+    if submitted(form, lambda: _propose(form), _("A second person has to approve the relief.")):
         return redirect(url_for("dues.reliefs"), code=303)
     return _reliefs_page(form)
 
@@ -213,7 +186,7 @@ def _propose(form: ReliefForm) -> Relief:
         get_payer(text_value(form.member)),
         kind=ReliefKind(text_value(form.kind)),
         percent=form.percent.data or 0,
-        amount_minor=minor_typed(text_value(form.amount), get_cluster().currency) if text_value(form.amount) else 0,
+        amount_minor=read_amount(text_value(form.amount), get_cluster().currency) or 0,
         valid_from=date_value(form.valid_from),
         valid_to=date_value(form.valid_to),
         reason=text_value(form.reason),
@@ -270,25 +243,19 @@ def _restore_page(plan: PlanRequestForm, relief: ReliefRequestForm, shown: Flask
         relief=relief.show(standing, currency, today),
         standing=standing,
         payment=next_payment(standing, invoices, today),
-        last=last,
-        waits=last is not None and last[1] in WAITING,
+        asked=last,
+        waits=last is not None and last.state in WAITING,
         asks=may_ask_relief(who),
     )
-
-
-def _asked(made: DuesRequest | None) -> Response | None:
-    if made is None:
-        return None
-    flash_message(_("Your request is with the secretariat. You get the answer by e-mail."))
-    return redirect(url_for("dues.restore"), code=303)
 
 
 @bp.post("/restore/plan")
 @allow(may_ask_relief)
 def ask_plan() -> Response:
     form = PlanRequestForm().show(0, get_cluster().currency, today_here())
-    made = attempt(form, lambda: _ask_plan(form)) if form.validate_on_submit() else None
-    return _asked(made) or _restore_page(form, ReliefRequestForm(formdata=None), form)
+    if submitted(form, lambda: _ask_plan(form), str(ASKED)):
+        return redirect(url_for("dues.restore"), code=303)
+    return _restore_page(form, ReliefRequestForm(formdata=None), form)
 
 
 def _ask_plan(form: PlanRequestForm) -> DuesRequest:
@@ -308,8 +275,9 @@ def _ask_plan(form: PlanRequestForm) -> DuesRequest:
 def ask_relief() -> Response:
     today = today_here()
     form = ReliefRequestForm().show(standing_of(actor().member_id or 0, today), get_cluster().currency, today)
-    made = attempt(form, lambda: _ask_relief(form)) if form.validate_on_submit() else None
-    return _asked(made) or _restore_page(PlanRequestForm(formdata=None), form, form)
+    if submitted(form, lambda: _ask_relief(form), str(ASKED)):
+        return redirect(url_for("dues.restore"), code=303)
+    return _restore_page(PlanRequestForm(formdata=None), form, form)
 
 
 def _ask_relief(form: ReliefRequestForm) -> DuesRequest:
@@ -339,7 +307,7 @@ def withdraw_request() -> Response:
 @allow(rules.may_manage_dues, asked=get_request)
 def take_up(asked: DuesRequest) -> Response:
     """The first of two persons is for it."""
-    act = partial(declarations.take_up, actor(), asked, get_member(asked.member_id))
+    act = partial(actions.take_up, actor(), asked, asked.member)
     run_and_flash(act, _("A second person has to approve the relief."))
     return redirect(url_for("dues.reliefs"), code=303)
 
@@ -354,4 +322,4 @@ def decline(asked: DuesRequest) -> Response:
         _("The request is declined. The member gets your reason by e-mail."),
     ):
         return redirect(url_for("dues.reliefs"), code=303)
-    return page("dues/decline.html", form=form, found=asked, member=get_member(asked.member_id))
+    return page("dues/decline.html", form=form, found=asked, member=asked.member)

@@ -28,7 +28,7 @@ from govern.finance.dues.queries.tariffs import (
 )
 from govern.finance.dues.queries.years import try_draft
 from govern.finance.dues.routes import bp
-from govern.finance.dues.rules.assessment import Aftermath, Assessed, Shock, assess_all, named_in, strike, unknown_in
+from govern.finance.dues.rules.assessment import Assessed, Shock, assess_all, named_in, strike, unknown_in
 from govern.people.members.queries.register import list_categories
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.tariffs import FORMAT, over_the_cap, slug
@@ -222,7 +222,7 @@ def scenarios() -> Response:
     tariff, text = find_running(year)
     draft = next((one for one in drafts if str(one.id) == request.args.get("draft")), None)
     now, faults = list[Assessed](), list[str]()
-    warnings, found, shock = list[str](), None, _asked([])
+    warnings, found, shock = list[str](), None, _asked(now)
     if tariff is not None:
         members, granted = list_assessable(year), reliefs_of_year(year)
         made = engine_of(tariff, text)
@@ -231,7 +231,9 @@ def scenarios() -> Response:
         other = read_document(draft.document) if draft else made
         then, more = assess_all(other, members, draft.from_year, granted) if draft else (now, [])
         found, faults = strike(now, then, shock), [*faults, *more]
-        warnings = [*over_the_cap(other, found.votes), *_unknown(shock, now)]
+        warnings = [*over_the_cap(other, found.votes)]
+        if unknown := unknown_in({*shock.gone, *shock.hard}, now):
+            warnings.append(_("No member and no category is called %(codes)s.", codes=", ".join(unknown)))
     return page(
         "dues/scenarios.html",
         year=year,
@@ -242,19 +244,14 @@ def scenarios() -> Response:
         found=found,
         faults=faults,
         warnings=warnings,
-        offers=_offers(now, found),
+        offers=_offers(now),
         currency=get_cluster().currency,
     )
 
 
-def _unknown(shock: Shock, now: Sequence[Assessed]) -> list[str]:
-    missing = unknown_in({*shock.gone, *shock.hard}, now)
-    return [_("No member and no category is called %(codes)s.", codes=", ".join(missing))] if missing else []
-
-
-def _offers(now: Sequence[Assessed], found: Aftermath | None) -> list[tuple[str, str]]:
+def _offers(now: Sequence[Assessed]) -> list[tuple[str, str]]:
     """(sentence, code) of what would hurt most: the largest payers, and the category that pays most."""
-    if found is None or not now:
+    if not now:
         return []
     largest = sorted(now, key=lambda one: (-one.computation.amount_minor, one.payer.code))[:LARGEST]
     sums: dict[tuple[str, ...], int] = {}

@@ -31,7 +31,7 @@ from govern.kernel.currency import major_text
 from govern.people.members.queries.register import Card, get_card
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.web.access import actor, allow
-from govern.web.amounts import minor_typed
+from govern.web.amounts import read_amount
 from govern.web.forms import PlainForm, attempt, date_value, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 from govern.web.pdf import list_unprintable
@@ -82,7 +82,7 @@ def send_invoice(invoice: Invoice) -> Response:
     form = PlainForm()
     sent = attempt(form, lambda: send_one(actor(), invoice, on=today_here())) if form.validate_on_submit() else None
     if sent is None:
-        return _invoice_page(get_invoice(invoice.id), form)
+        return _invoice_page(invoice, form)
     flash_message(_("The invoice goes to %(address)s.", address=sent.sent_to))
     return _to(invoice.id)
 
@@ -111,7 +111,7 @@ def cancel(invoice: Invoice) -> Response:
 
     def act() -> Invoice:
         key = form.key("credit note", actor().user_id, invoice.id)
-        minor = minor_typed(text_value(form.amount), invoice.currency) if text_value(form.amount) else None
+        minor = read_amount(text_value(form.amount), invoice.currency)
         reason, on = text_value(form.reason), date_value(form.on)
         return cancel_invoice(actor(), invoice, reason=reason, on=on, amount_minor=minor, key=key)
 
@@ -161,7 +161,6 @@ def plan(invoice: Invoice) -> Response:
 @bp.route("/joiners/<int:member_id>", methods=["GET", "POST"])
 @allow(rules.may_manage_dues, member=get_card)
 def joiner(member: Card) -> Response:
-    """Charge first dues and joining fee."""
     form = prefilled(IssueForm, issued_on=today_here())
 
     def act() -> list[Invoice]:

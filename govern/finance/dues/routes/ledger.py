@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from datetime import date
-from decimal import Decimal
 from typing import Any
 
 from flask import request
@@ -23,8 +22,7 @@ from govern.finance.invoices.handlers import payment_code
 from govern.finance.invoices.queries import find_live_invoice
 from govern.finance.invoices.queries.papers import sender_on, tax_name_of
 from govern.finance.invoices.rules import lines_of, payment_address, reference_of
-from govern.finance.ledger.routes import day_of
-from govern.kernel.currency import major_text
+from govern.finance.ledger.routes import Table, amount_cell, day_of
 from govern.people.members.queries.register import get_card, list_categories
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.routes import send, send_table
@@ -140,24 +138,22 @@ INVOICE_HEAD = (
 ITEM_HEAD = ("member", "name", "invoice", "text", "part", "due", "amount", "open", "days late", "currency")
 
 
-def _amount(minor: int, currency: str) -> Decimal:
-    return Decimal(major_text(minor, currency))
-
-
 def _invoice(row: InvoiceRow) -> list[Cell]:
-    amounts = (_amount(minor, row.currency) for minor in (row.amount_minor, row.paid_minor, row.open_minor))
+    amounts = (amount_cell(minor, row.currency) for minor in (row.amount_minor, row.paid_minor, row.open_minor))
     texts = (row.number, row.member_code, row.member_name, row.category_name, row.text)
-    lowered = (_amount(minor if row.live else 0, row.currency) for minor in (row.credited_minor, row.written_off_minor))
+    lowered = (
+        amount_cell(minor if row.live else 0, row.currency) for minor in (row.credited_minor, row.written_off_minor)
+    )
     return [*texts, row.issued_on, row.due_on, *amounts, row.currency, row.state.value, *lowered]
 
 
-def _invoices() -> tuple[str, Sequence[str], list[list[Cell]]]:
+def _invoices() -> Table:
     today = today_here()
     found = list_invoices(actor(), chosen_filter(InvoiceFilter(year=today.year)), on=today)
     return f"dues-{today}", INVOICE_HEAD, [_invoice(row) for row in found]
 
 
-def _items() -> tuple[str, Sequence[str], list[list[Cell]]]:
+def _items() -> Table:
     today = today_here()
     rows: list[list[Cell]] = [
         [
@@ -167,8 +163,8 @@ def _items() -> tuple[str, Sequence[str], list[list[Cell]]]:
             row.invoice.text,
             row.instalment.position,
             row.due_on,
-            _amount(row.instalment.amount_minor, row.invoice.currency),
-            _amount(row.open_minor, row.invoice.currency),
+            amount_cell(row.instalment.amount_minor, row.invoice.currency),
+            amount_cell(row.open_minor, row.invoice.currency),
             max(0, (today - row.due_on).days),
             row.invoice.currency,
         ]
@@ -200,7 +196,6 @@ def export_xlsx() -> Response:
 @bp.get("/open-items.csv")
 @allow(rules.may_read_ledger)
 def open_items() -> Response:
-    """What is open today, an instalment a line, as CSV."""
     return _csv(*_items())
 
 
@@ -227,12 +222,7 @@ def receivables_file() -> Response:
     """The same as CSV, or as a workbook (``?file=xlsx``)."""
     on = day_of("on", today_here())
     rows: list[list[Cell]] = [
-        [
-            row.code,
-            row.name,
-            *(Decimal(major_text(minor, row.currency)) for minor in (*row.bands, row.total)),
-            row.currency,
-        ]
+        [row.code, row.name, *(amount_cell(minor, row.currency) for minor in (*row.bands, row.total)), row.currency]
         for row in list_receivables(on)
     ]
     return send_table(f"receivables-{on}", HEAD, rows)

@@ -15,7 +15,6 @@ from govern.finance.dues.actions.invoicing import import_opening_balances
 from govern.finance.dues.forms import OPENING_FIELDS, OpeningForm
 from govern.finance.dues.routes import bp
 from govern.finance.dues.rules.opening import HEADINGS, OpeningPlan, plan_opening, understood
-from govern.finance.invoices.models import Invoice
 from govern.kernel.errors import InputError
 from govern.people.members.queries.register import list_members
 from govern.people.members.rules import by_text
@@ -24,7 +23,7 @@ from govern.tables.headings import check_map, columns_by
 from govern.tables.sheet import Sheet, read_sheet, text_of
 from govern.web.access import actor, allow
 from govern.web.columns import columns_page, said_columns
-from govern.web.forms import accepted, attempt, flash_message, prefilled
+from govern.web.forms import accepted, attempt, date_value, flash_message, prefilled
 from govern.web.pages import page
 from govern.web.transaction import reads_first
 
@@ -46,13 +45,15 @@ def opening() -> Response:
         return _columns_page(form, sheet, [])
     if form.step.data == WRITE:
         start_writing()
+    known = by_text([member for member, _category, _college in list_members()])
     try:
-        plan = _plan(form, sheet)
+        plan = plan_opening(sheet, known, get_cluster().currency, _given(form))
     except InputError as unclear:
         return _columns_page(form, sheet, unclear.faults)
     if form.step.data != WRITE or plan.faults:
         return _page(form, plan)
-    made = attempt(form, lambda: _write(form, plan))
+    content = str(form.text.data).encode()
+    made = attempt(form, lambda: import_opening_balances(actor(), plan, on=date_value(form.on), content=content))
     if made is None:
         return _page(form, None)
     flash_message(ngettext("%(num)s open item is booked.", "%(num)s open items are booked.", len(made)))
@@ -102,13 +103,3 @@ def _columns_page(form: OpeningForm, sheet: Sheet, unclear: Sequence[str]) -> Re
         unclear=unclear,
         carried={"step": MAP, "on": day.isoformat(), "text": form.text.data},
     )
-
-
-def _plan(form: OpeningForm, sheet: Sheet) -> OpeningPlan:
-    known = by_text([member for member, _category, _college in list_members()])
-    return plan_opening(sheet, known, get_cluster().currency, _given(form))
-
-
-def _write(form: OpeningForm, plan: OpeningPlan) -> list[Invoice]:
-    day = form.on.data or today_here()
-    return import_opening_balances(actor(), plan, on=day, content=str(form.text.data).encode())

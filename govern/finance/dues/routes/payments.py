@@ -8,17 +8,18 @@ from flask import make_response, redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.finance.dues import handlers, rules
+from govern.finance.dues import rules
 from govern.finance.dues.actions import payments
 from govern.finance.dues.actions.declarations import propose_relief
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.forms import MovementForm, PaymentForm, ReversalForm, UndoForm, WriteOffForm
 from govern.finance.dues.models import AccountMovement, Payment
-from govern.finance.dues.queries.accounts import get_movement, standing_of, was_refunded
+from govern.finance.dues.queries.accounts import get_movement, is_discount, standing_of, was_refunded
 from govern.finance.dues.queries.invoices import InvoiceFilter, InvoiceRow, get_payment, list_invoices
 from govern.finance.dues.queries.statements import NAMES, Statement, find_proof, get_statement
 from govern.finance.dues.routes import bp
 from govern.finance.dues.rules.declarations import ReliefKind
+from govern.finance.invoices.queries.papers import party_of, sender_on
 from govern.finance.invoices.queries.payers import get_payer
 from govern.finance.invoices.rules import may_read_invoice
 from govern.finance.ledger.routes import day_of
@@ -32,6 +33,9 @@ from govern.web.access import actor, allow
 from govern.web.amounts import minor_typed
 from govern.web.forms import attempt, date_value, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
+from govern.web.pdf import Document, render_document, render_print
+
+STATEMENT, RECEIPT = "dues/documents/statement.html", "dues/documents/receipt.html"
 
 
 @bp.route("/payments/new", methods=["GET", "POST"])
@@ -39,9 +43,9 @@ from govern.web.pages import page
 def new_payment() -> Response:
     """Record money that came in; it settles the oldest first. ``?invoice=`` fills in what is open of it."""
     form = prefilled(PaymentForm, received_on=today_here())
-    if not form.is_submitted() and (rows := _row_of(request.args.get("invoice", ""))):
-        form.member.data = form.reference.data = rows[0].number
-        form.amount.data = major_text(rows[0].to_pay_minor or rows[0].open_minor, rows[0].currency)
+    if not form.is_submitted() and (row := _row_of(request.args.get("invoice", ""))):
+        form.member.data = form.reference.data = row.number
+        form.amount.data = major_text(row.to_pay_minor or row.open_minor, row.currency)
 
     def act() -> Payment:
         try:
@@ -64,11 +68,9 @@ def new_payment() -> Response:
     return page("dues/new_payment.html", form=form, members=list_names(), currency=get_cluster().currency)
 
 
-def _row_of(number: str) -> list[InvoiceRow]:
-    if not number:
-        return []
-    found = list_invoices(actor(), InvoiceFilter(text=number))
-    return [row for row in found if row.number == number]
+def _row_of(number: str) -> InvoiceRow | None:
+    found = list_invoices(actor(), InvoiceFilter(text=number)) if number else []
+    return next((row for row in found if row.number == number), None)
 
 
 @bp.route("/payments/<int:payment_id>/reverse", methods=["GET", "POST"])
@@ -185,10 +187,15 @@ def statement(member: Card) -> Response:
     )
 
 
+def _statement_paper(found: Statement) -> dict[str, Any]:
+    cluster = get_cluster()
+    return {"language": cluster.locale, "found": found, "sender": found.sender, "currency": cluster.currency}
+
+
 @bp.get("/statements/<int:member_id>/print")
 @allow(rules.may_read_dues_of, member=get_card)
 def print_statement(member: Card) -> Response:
-    return make_response(handlers.statement_print(_statement(member), why_no_pdf()))
+    return make_response(render_print(STATEMENT, notice=why_no_pdf(), **_statement_paper(_statement(member))))
 
 
 @bp.get("/statements/<int:member_id>/pdf")
@@ -198,20 +205,30 @@ def statement_pdf(member: Card) -> Response:
     first, last = found.first.isoformat(), found.last.isoformat()
     instead = url_for("dues.print_statement", member_id=member.member.id, first=first, last=last)
     name = f"statement-{found.party.code}-{found.first}-{found.last}"
-    return send_pdf(handlers.statement_document(found), name, instead)
+    return send_pdf(Document(render_document(STATEMENT, **_statement_paper(found))), name, instead)
+
+
+def receipt_paper(payment: Payment) -> dict[str, Any]:
+    return {
+        "language": get_cluster().locale,
+        "payment": payment,
+        "credited": is_discount(payment.id),
+        "sender": sender_on(payment.received_on),
+        "party": party_of(payment.member_id),
+    }
 
 
 @bp.get("/payments/<int:payment_id>/receipt")
 @allow(may_read_invoice, payment=get_payment)
 def receipt(payment: Payment) -> Response:
     instead = url_for("dues.print_receipt", payment_id=payment.id)
-    return send_pdf(handlers.receipt_document(payment), f"receipt-{payment.id}", instead)
+    return send_pdf(Document(render_document(RECEIPT, **receipt_paper(payment))), f"receipt-{payment.id}", instead)
 
 
 @bp.get("/payments/<int:payment_id>/receipt/print")
 @allow(may_read_invoice, payment=get_payment)
 def print_receipt(payment: Payment) -> Response:
-    return make_response(handlers.receipt_print(payment, why_no_pdf()))
+    return make_response(render_print(RECEIPT, notice=why_no_pdf(), **receipt_paper(payment)))
 
 
 def proof_href(entry_id: int) -> str | None:

@@ -1,5 +1,6 @@
 """Opening a fiscal year with a preview, issuing its invoices; tariffs."""
 
+from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -38,7 +39,7 @@ from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.actions import start_export
 from govern.services.files.models import ExportJob
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, attempt, date_value, flash_message, text_value
+from govern.web.forms import PlainForm, accepted, attempt, date_value, flash_message, text_value
 from govern.web.pages import page
 from govern.web.pdf import list_unprintable
 
@@ -113,10 +114,16 @@ def record_figures(year: FiscalYear) -> Response:
     form = _figures_form(year)
     filled = [(one, value) for one in year.missing if (value := text_value(form[one.field]))]
     keep = partial(record_missing, actor(), filled, year=year.year, on=today_here())
-    made = attempt(form, keep) if form.validate_on_submit() else None
-    if made is None:
-        return _year_page(year, form, form)
-    return redirect(url_for("dues.year", year_id=year.year), code=303)
+    if form.validate_on_submit() and accepted(form, keep):
+        return redirect(url_for("dues.year", year_id=year.year), code=303)
+    return _year_page(year, form, form)
+
+
+def _in_background(year: FiscalYear, form: FlaskForm, start: Callable[[], ExportJob]) -> Response:
+    """Go to the progress of what ``start`` gives to the worker, or show why it was refused."""
+    if form.validate_on_submit() and (export := attempt(form, start)):
+        return redirect(url_for("files.show", export_id=export.id), code=303)
+    return _year_page(get_year(year.year), form)
 
 
 @bp.post("/years/<int:year_id>/bill")
@@ -124,10 +131,7 @@ def record_figures(year: FiscalYear) -> Response:
 def bill(year: FiscalYear) -> Response:
     """Assess everybody, issue every invoice and send it: the action of the year, in the background."""
     form = _issue_form()
-    export = attempt(form, lambda: _bill(year, form)) if form.validate_on_submit() else None
-    if export is None:
-        return _year_page(get_year(year.year), form)
-    return redirect(url_for("files.show", export_id=export.id), code=303)
+    return _in_background(year, form, lambda: _bill(year, form))
 
 
 def _bill(year: FiscalYear, form: IssueForm) -> ExportJob:
@@ -182,21 +186,14 @@ def issue(year: FiscalYear) -> Response:
     """Issue an invoice for every assessment that has none, in the background, and send nothing."""
     form, back = _issue_form(), url_for("dues.year", year_id=year.year)
     start = partial(_start, year, form, handlers.YEARS_RUN, total=len(year.unbilled), back=back)
-    export = attempt(form, start) if form.validate_on_submit() else None
-    if export is None:
-        return _year_page(get_year(year.year), form)
-    return redirect(url_for("files.show", export_id=export.id), code=303)
+    return _in_background(year, form, start)
 
 
 @bp.post("/years/<int:year_id>/send")
 @allow(rules.may_manage_dues, year=get_fiscal_year)
 def send_year(year: FiscalYear) -> Response:
     """Mail the open invoices that nobody has sent, in the background, and issue none."""
-    form = PlainForm()
-    export = attempt(form, lambda: _mail(year)) if form.validate_on_submit() else None
-    if export is None:
-        return _year_page(get_year(year.year), form)
-    return redirect(url_for("files.show", export_id=export.id), code=303)
+    return _in_background(year, PlainForm(), lambda: _mail(year))
 
 
 def _mail(year: FiscalYear) -> ExportJob:
@@ -211,11 +208,7 @@ def _mail(year: FiscalYear) -> ExportJob:
 @allow(rules.may_read_ledger, year=get_fiscal_year)
 def zip_invoices(year: FiscalYear) -> Response:
     """Every invoice and credit note of the year as PDF, in the background."""
-    form = PlainForm()
-    export = attempt(form, lambda: _zip(year)) if form.validate_on_submit() else None
-    if export is None:
-        return _year_page(get_year(year.year), form)
-    return redirect(url_for("files.show", export_id=export.id), code=303)
+    return _in_background(year, PlainForm(), lambda: _zip(year))
 
 
 def _zip(year: FiscalYear) -> ExportJob:

@@ -14,8 +14,6 @@ from govern.kernel.messages import gettext as _
 from govern.tariffs.rounding import split
 from govern.tariffs.years import add_months
 
-# What members declare, and reliefs one person proposes and another approves. Pure.
-#
 # Nobody pays nothing, or in kind, without a reason and somebody who approved it; and every relief ends on a day.
 
 LONGEST_RELIEF_DAYS = 366 * 3

@@ -39,11 +39,11 @@ def get_invoice(invoice_id: int) -> Invoice:
 
 def list_live(invoice_ids: Collection[int]) -> Sequence[Invoice]:
     """Those of the invoices that were not cancelled, in the order of their numbers."""
-    statement = select(Invoice).where(Invoice.id.in_(invoice_ids), _never_cancelled(), Invoice.kind.not_in(NOTES))
+    statement = select(Invoice).where(Invoice.id.in_(invoice_ids), never_cancelled(), Invoice.kind.not_in(NOTES))
     return db.session.scalars(statement.order_by(Invoice.year, Invoice.sequence)).all()
 
 
-def _never_cancelled() -> ColumnElement[bool]:
+def never_cancelled() -> ColumnElement[bool]:
     note = aliased(Invoice)
     return ~exists().where(note.cancels_id == Invoice.id)
 
@@ -51,7 +51,7 @@ def _never_cancelled() -> ColumnElement[bool]:
 def find_live_invoice(member_id: int, fiscal_year: int, kind: str = DUES) -> Invoice | None:
     """The invoice of this kind for the year that no credit note answers, or None."""
     asked = Invoice.member_id == member_id, Invoice.fiscal_year == fiscal_year, Invoice.kind == kind
-    return db.session.scalar(select(Invoice).where(*asked, _never_cancelled()))
+    return db.session.scalar(select(Invoice).where(*asked, never_cancelled()))
 
 
 def list_billed(fiscal_year: int) -> set[int]:

@@ -70,4 +70,3 @@ def check_credit_notes() -> Finding:
 
 
 CHECKS = (check_numbers, check_instalments, check_credit_notes)
-"""What ``govern check`` verifies of invoices."""

@@ -4,7 +4,6 @@ from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, fields, replace
 from datetime import date
-from typing import Any
 
 from sqlalchemy import select
 
@@ -29,12 +28,12 @@ from govern.finance.invoices.rules import (
     title_of,
 )
 from govern.kernel.messages import gettext as _
-from govern.people.members.queries.register import member_address
+from govern.people.members.models import Member
+from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import get_cluster
 
 
 def list_billings() -> Sequence[Billing]:
-    """Every version, the newest first."""
     return db.session.scalars(select(Billing).order_by(Billing.valid_from.desc())).all()
 
 
@@ -180,34 +179,22 @@ def _as_taxed(invoice: Invoice, sender: Sender, then: Sender) -> Sender:
 def _parties(invoices: Sequence[Invoice]) -> dict[int, Party]:
     """To whom each went; what was not kept at its issue is read from the member."""
     statement = (
-        select(
-            Invoice.id,
-            member_address.c.code,
-            member_address.c.name,
-            member_address.c.address,
-            member_address.c.country,
-            member_address.c.buyer_reference,
-            InvoiceParty.name.label("kept_name"),
-            InvoiceParty.address.label("kept_address"),
-            InvoiceParty.country.label("kept_country"),
-            InvoiceParty.buyer_reference.label("kept_reference"),
-            InvoiceParty.purchase_order,
-        )
-        .join(member_address, member_address.c.id == Invoice.member_id)
+        select(Invoice.id, Member, InvoiceParty)
+        .join(Member, Member.id == Invoice.member_id)
         .outerjoin(InvoiceParty, InvoiceParty.invoice_id == Invoice.id)
         .where(Invoice.id.in_([invoice.id for invoice in invoices]))
     )
-    return {row.id: _party(row) for row in db.session.execute(statement)}
+    return {key: _party(member, kept) for key, member, kept in db.session.execute(statement)}
 
 
-def _party(row: Any) -> Party:
-    if row.kept_name is None:
-        return Party(row.code, row.name, row.address, row.country, reference=row.buyer_reference)
+def _party(member: Member, kept: InvoiceParty | None) -> Party:
+    if kept is None:
+        return Party(member.code, member.name, member.address, member.country, reference=member.buyer_reference)
     return Party(
-        row.code, row.kept_name, row.kept_address, row.kept_country, row.country, row.kept_reference, row.purchase_order
+        member.code, kept.name, kept.address, kept.country, member.country, kept.buyer_reference, kept.purchase_order
     )
 
 
 def party_of(member_id: int) -> Party:
-    row = db.session.execute(select(member_address).where(member_address.c.id == member_id)).one()
-    return Party(row.code, row.name, row.address, row.country)
+    member = get_member(member_id)
+    return Party(member.code, member.name, member.address, member.country)

@@ -22,7 +22,6 @@ from govern.finance.ledger.rules import (
     source_of,
 )
 from govern.kernel.actor import Actor, Role
-from govern.people.members.queries.register import member_card
 from govern.services.cluster.models import Department
 
 
@@ -60,23 +59,23 @@ def get_account(code: str) -> Account:
     return fetch(Account, code)
 
 
-def _posted(until: date | None) -> ColumnElement[bool]:
+def posted(until: date | None = None) -> ColumnElement[bool]:
+    """Condition to join a leg to its entry: that is posted, on ``until`` at the latest."""
     joined = and_(Entry.id == Leg.entry_id, Entry.posted.is_(True))
     return joined if until is None else and_(joined, Entry.booked_on <= until)
 
 
 def balance_of(account: str, *, member_id: int | None = None, until: date | None = None) -> int:
     """Debits minus credits of an account in minor units, of one member if given, up to and including ``until``."""
-    statement = select(func.coalesce(func.sum(Leg.minor), 0)).join(Entry, _posted(until))
-    statement = statement.where(Leg.account_code == account)
+    statement = select_balance([account], until)
     if member_id is not None:
         statement = statement.where(Leg.member_id == member_id)
     return int(db.session.scalars(statement).one())
 
 
-def select_balance(accounts: Iterable[str], until: date) -> Select[int]:
+def select_balance(accounts: Iterable[str], until: date | None) -> Select[int]:
     """What ``balance_of`` says of several accounts together, to be part of another statement."""
-    statement = select(func.coalesce(func.sum(Leg.minor), 0)).join(Entry, _posted(until))
+    statement = select(func.coalesce(func.sum(Leg.minor), 0)).join(Entry, posted(until))
     return statement.where(Leg.account_code.in_(list(accounts)))
 
 
@@ -84,7 +83,7 @@ def balances_by_member(account: str, members: Collection[int] | None = None) -> 
     """Debits minus credits of an account for each member that has legs there, or for these."""
     statement = (
         select(Leg.member_id, func.sum(Leg.minor))
-        .join(Entry, _posted(None))
+        .join(Entry, posted())
         .where(
             Leg.account_code == account, Leg.member_id.is_not(None) if members is None else Leg.member_id.in_(members)
         )
@@ -105,7 +104,7 @@ def trial_balance(until: date | None = None, fund: str = "") -> Sequence[Balance
             func.sum(case((Leg.minor < 0, -Leg.minor), else_=0)),
         )
         .join(Leg, Leg.account_code == Account.code)
-        .join(Entry, _posted(until))
+        .join(Entry, posted(until))
         .group_by(Account.code, Account.name, Account.kind, Leg.currency)
         .order_by(Account.code, Leg.currency)
     )
@@ -123,50 +122,8 @@ def legs_of(entry: Entry) -> list[LegDraft]:
     return [LegDraft(leg.account_code, leg.minor, leg.member_id, leg.fund_code) for leg in rows]
 
 
-def select_legs(account: Account) -> Select[Any]:
-    """Posted legs of an account with their entries and members, to be ordered and cut by the caller."""
-    return (
-        select(
-            Leg.id,
-            Leg.entry_id,
-            Leg.minor,
-            Leg.currency,
-            Entry.booked_on,
-            Entry.text,
-            member_card.c.name.label("member_name"),
-            Fund.name.label("fund_name"),
-        )
-        .join(Entry, _posted(None))
-        .join(Fund, Fund.code == Leg.fund_code)
-        .outerjoin(member_card, member_card.c.id == Leg.member_id)
-        .where(Leg.account_code == account.code)
-    )
-
-
 def run(statement: Select[Any]) -> Sequence[Row[Any]]:
     """Rows of a statement made here and cut to a page by the caller."""
-    return db.session.execute(statement).all()
-
-
-def list_legs(entry: Entry) -> Sequence[Row[Any]]:
-    """Both sides of an entry with the names of account and member, as they were written."""
-    statement = (
-        select(
-            Leg.account_code,
-            Account.name.label("account_name"),
-            Account.kind.label("account_kind"),
-            Leg.member_id,
-            member_card.c.name.label("member_name"),
-            Leg.minor,
-            Leg.currency,
-            Fund.name.label("fund_name"),
-        )
-        .join(Account, Account.code == Leg.account_code)
-        .join(Fund, Fund.code == Leg.fund_code)
-        .outerjoin(member_card, member_card.c.id == Leg.member_id)
-        .where(Leg.entry_id == entry.id)
-        .order_by(Leg.id)
-    )
     return db.session.execute(statement).all()
 
 
@@ -241,7 +198,7 @@ COSTS: FromClause = (
         Voucher.document,
         Voucher.file_id,
     )
-    .join(Entry, (Entry.id == Leg.entry_id) & Entry.posted.is_(True))
+    .join(Entry, posted())
     .join(Account, (Account.code == Leg.account_code) & (Account.kind == AccountKind.EXPENSE))
     .outerjoin(Voucher, Voucher.entry_id == Entry.id)
     .subquery("cost")
@@ -267,18 +224,6 @@ def offer_uses() -> list[tuple[str, str]]:
     """What a cost can be for, as (key, name); nothing where nobody knows."""
     uses = signals.cost_uses.find()
     return list(uses.offer()) if uses else []
-
-
-def links_of(entry: Entry) -> list[tuple[str, str]]:
-    """(name, path) of what the costs of an entry were for."""
-    uses = signals.cost_uses.find()
-    return list(uses.links(entry.id)) if uses else []
-
-
-def warnings_of(entry: Entry) -> list[tuple[str, str]]:
-    """(sentence, path) of what is amiss with the costs of an entry."""
-    uses = signals.cost_uses.find()
-    return list(uses.warnings(entry.id)) if uses else []
 
 
 def select_legs_of(entry_id: Any) -> Any:
@@ -318,7 +263,7 @@ def list_payments() -> list[Payment]:
     statement = (
         select(*keys, func.sum(Leg.minor))
         .select_from(Leg)
-        .join(Entry, (Entry.id == Leg.entry_id) & Entry.posted.is_(True))
+        .join(Entry, posted())
         .join(Account, (Account.code == Leg.account_code) & (Account.kind == AccountKind.INCOME))
         .join(Fund, (Fund.code == Leg.fund_code) & Fund.department_id.is_not(None))
     )

@@ -119,4 +119,3 @@ def check_triggers() -> Finding:
 
 
 CHECKS = (check_books, check_triggers, check_closed_periods)
-"""What ``govern check`` verifies of the books."""

@@ -6,17 +6,17 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from typing import Any
 
-from sqlalchemy import Row, Select, case, extract, func, select
+from sqlalchemy import ColumnElement, Row, Select, case, extract, func, select
 
 from govern.database import fetch
 from govern.extensions import db
 from govern.finance.ledger import signals
 from govern.finance.ledger.models import Account, Closing, Entry, Fund, Leg
-from govern.finance.ledger.queries.balances import Balance
+from govern.finance.ledger.queries.balances import Balance, posted
 from govern.finance.ledger.rules import OPENING_BALANCES, PREPAYMENTS, RECEIVABLES, RESULT, AccountKind, ClosingPoint
 from govern.kernel.canonical import digest
 from govern.kernel.messages import gettext as _
-from govern.people.members.queries.register import member_card
+from govern.people.members.models import Member
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,70 +28,57 @@ class Span:
     fund: str = ""
 
 
-def _inside(statement: Any, span: Span) -> Any:
-    statement = statement.where(Entry.posted.is_(True), Entry.booked_on >= span.first, Entry.booked_on <= span.last)
-    return statement.where(Leg.fund_code == span.fund) if span.fund else statement
+def _booked_in(span: Span) -> tuple[ColumnElement[bool], ...]:
+    return Entry.posted.is_(True), Entry.booked_on.between(span.first, span.last)
 
 
-def select_journal(span: Span) -> Select[Any]:
-    """Entries of the time, to be ordered and cut by the caller: id, booked_on, text, source."""
-    statement: Any = select(Entry.id, Entry.booked_on, Entry.text, Entry.source).where(
-        Entry.posted.is_(True), Entry.booked_on >= span.first, Entry.booked_on <= span.last
-    )
+def _of_fund(statement: Select[Any], fund: str) -> Select[Any]:
+    return statement.where(Leg.fund_code == fund) if fund else statement
+
+
+def select_journal(span: Span) -> Select[*tuple[Any, ...]]:
+    """Entries of the time, to be ordered and cut by the caller."""
+    statement: Select[*tuple[Any, ...]] = select(Entry.id, Entry.booked_on, Entry.text).where(*_booked_in(span))
     if span.fund:
         statement = statement.where(Entry.id.in_(select(Leg.entry_id).where(Leg.fund_code == span.fund)))
-    found: Select[Any] = statement
-    return found
+    return statement
+
+
+_LEGS: Select[Any] = (
+    select(
+        *Leg.__table__.columns,
+        Entry.booked_on,
+        Entry.text,
+        Entry.source,
+        Account.name.label("account_name"),
+        Account.kind.label("account_kind"),
+        Fund.name.label("fund_name"),
+        Member.name.label("member_name"),
+    )
+    .join(Entry, Entry.id == Leg.entry_id)
+    .join(Account, Account.code == Leg.account_code)
+    .join(Fund, Fund.code == Leg.fund_code)
+    .outerjoin(Member, Member.id == Leg.member_id)
+)
 
 
 def legs_of_entries(ids: Sequence[int]) -> dict[int, list[Any]]:
+    """The sides of each entry, as they were written."""
     found: dict[int, list[Any]] = {key: [] for key in ids}
-    statement: Any = (
-        select(
-            Leg.entry_id,
-            Leg.account_code,
-            Account.name.label("account_name"),
-            Fund.name.label("fund_name"),
-            Leg.minor,
-            Leg.currency,
-        )
-        .join(Account, Account.code == Leg.account_code)
-        .join(Fund, Fund.code == Leg.fund_code)
-        .where(Leg.entry_id.in_(ids))
-        .order_by(Leg.id)
-    )
-    for row in db.session.execute(statement) if ids else ():
+    for row in db.session.execute(_LEGS.where(Leg.entry_id.in_(ids)).order_by(Leg.id)):
         found[row.entry_id].append(row)
     return found
 
 
-def list_lines(span: Span, account: str = "") -> Sequence[Any]:
-    """Every leg of the time in the order of days and entries, of one account if given; for files.
+def select_legs(span: Span, account: str = "") -> Select[Any]:
+    """Posted legs of the time, of one account if given, to be ordered and cut by the caller."""
+    statement = _of_fund(_LEGS, span.fund).where(*_booked_in(span))
+    return statement.where(Leg.account_code == account) if account else statement
 
-    Rows: entry_id, booked_on, text, source, account_code, account_name, fund_name, member_name, minor, currency.
-    """
-    statement: Any = (
-        select(
-            Leg.entry_id,
-            Entry.booked_on,
-            Entry.text,
-            Entry.source,
-            Leg.account_code,
-            Account.name.label("account_name"),
-            Fund.name.label("fund_name"),
-            member_card.c.name.label("member_name"),
-            Leg.minor,
-            Leg.currency,
-        )
-        .join(Entry, Entry.id == Leg.entry_id)
-        .join(Account, Account.code == Leg.account_code)
-        .join(Fund, Fund.code == Leg.fund_code)
-        .outerjoin(member_card, member_card.c.id == Leg.member_id)
-        .order_by(Entry.booked_on, Entry.id, Leg.id)
-    )
-    if account:
-        statement = statement.where(Leg.account_code == account)
-    return db.session.execute(_inside(statement, span)).all()
+
+def list_lines(span: Span, account: str = "") -> Sequence[Any]:
+    """All of them in the order of days and entries; for files."""
+    return db.session.execute(select_legs(span, account).order_by(Entry.booked_on, Entry.id, Leg.id)).all()
 
 
 def sums_of_account(account: Account, span: Span) -> tuple[int, int, int]:
@@ -107,23 +94,17 @@ def sums_of_account(account: Account, span: Span) -> tuple[int, int, int]:
             func.coalesce(func.sum(case((inside & (Leg.minor > 0), Leg.minor), else_=0)), 0),
             func.coalesce(func.sum(case((inside & (Leg.minor < 0), -Leg.minor), else_=0)), 0),
         )
-        .join(Entry, Entry.id == Leg.entry_id)
-        .where(Entry.posted.is_(True), Entry.booked_on <= span.last, Leg.account_code == account.code)
+        .join(Entry, posted(span.last))
+        .where(Leg.account_code == account.code)
     )
-    if span.fund:
-        statement = statement.where(Leg.fund_code == span.fund)
     if account.kind in RESULT:
         statement = statement.where(Entry.booked_on >= date(span.first.year, 1, 1))
-    opening, debits, credits_ = db.session.execute(statement).one()
+    opening, debits, credits_ = db.session.execute(_of_fund(statement, span.fund)).one()
     return int(opening), int(debits), int(credits_)
 
 
-def income_by_fund(span: Span) -> Sequence[Any]:
-    """Income and expense of the time, by fund and account.
-
-    Rows: fund_code, fund_name, code, name, kind, currency, result (income positive, expense negative).
-    """
-    statement: Any = (
+def _by_fund(total: ColumnElement[int]) -> Select[*tuple[Any, ...]]:
+    return (
         select(
             Fund.code.label("fund_code"),
             Fund.name.label("fund_name"),
@@ -131,16 +112,20 @@ def income_by_fund(span: Span) -> Sequence[Any]:
             Account.name,
             Account.kind,
             Leg.currency,
-            (-func.sum(Leg.minor)).label("result"),
+            total,
         )
         .join(Leg, Leg.account_code == Account.code)
-        .join(Entry, Entry.id == Leg.entry_id)
+        .join(Entry, posted())
         .join(Fund, Fund.code == Leg.fund_code)
-        .where(Account.kind.in_([kind.value for kind in RESULT]))
         .group_by(Fund.code, Fund.name, Account.code, Account.name, Account.kind, Leg.currency)
         .order_by(Fund.name, Account.code, Leg.currency)
     )
-    return db.session.execute(_inside(statement, span)).all()
+
+
+def income_by_fund(span: Span) -> Sequence[Any]:
+    """Income and expense of the time, by fund and account; ``result``: income positive, expense negative."""
+    statement = _by_fund((-func.sum(Leg.minor)).label("result")).where(Account.kind.in_(RESULT), *_booked_in(span))
+    return db.session.execute(_of_fund(statement, span.fund)).all()
 
 
 def income_elsewhere(span: Span) -> Sequence[Any]:
@@ -161,28 +146,13 @@ def income_elsewhere(span: Span) -> Sequence[Any]:
         .having(func.sum(Leg.minor) != 0)
         .order_by(booked, belongs.c.year, Leg.currency)
     )
-    return db.session.execute(statement.where(Leg.fund_code == span.fund) if span.fund else statement).all()
+    return db.session.execute(_of_fund(statement, span.fund)).all()
 
 
 def cash_by_fund(on: date) -> Sequence[Any]:
-    """Money in bank and cash on a day, by fund and account: fund_code, fund_name, code, name, currency, minor."""
-    statement: Any = (
-        select(
-            Fund.code.label("fund_code"),
-            Fund.name.label("fund_name"),
-            Account.code,
-            Account.name,
-            Leg.currency,
-            func.sum(Leg.minor).label("minor"),
-        )
-        .join(Leg, Leg.account_code == Account.code)
-        .join(Entry, Entry.id == Leg.entry_id)
-        .join(Fund, Fund.code == Leg.fund_code)
-        .where(Account.cash.is_(True), Entry.posted.is_(True), Entry.booked_on <= on)
-        .group_by(Fund.code, Fund.name, Account.code, Account.name, Leg.currency)
-        .order_by(Fund.name, Account.code, Leg.currency)
-    )
-    return db.session.execute(statement).all()
+    """Money in bank and cash on a day (``minor``), by fund and account."""
+    statement = _by_fund(func.sum(Leg.minor).label("minor"))
+    return db.session.execute(statement.where(Account.cash.is_(True), Entry.booked_on <= on)).all()
 
 
 EARLIER_RESULTS = _("Results of earlier years")
@@ -207,12 +177,11 @@ def year_balance(on: date, fund: str = "") -> list[Balance]:
             func.sum(case((~since & (Entry.booked_on >= year_before), Leg.minor), else_=0)),
         )
         .join(Leg, Leg.account_code == Account.code)
-        .join(Entry, Entry.id == Leg.entry_id)
-        .where(Entry.posted.is_(True), Entry.booked_on <= on)
+        .join(Entry, posted(on))
         .group_by(*now)
     )
     found, earlier = [], Counter[str]()
-    rows = db.session.execute(statement.where(Leg.fund_code == fund) if fund else statement)
+    rows = db.session.execute(_of_fund(statement, fund))
     for code, name, kind, cash, currency, debit, credit, brought, before in rows:
         row = Balance(code, name, AccountKind(kind), currency, int(debit), int(credit), int(brought), cash=cash)
         if row.kind in RESULT:
@@ -238,13 +207,13 @@ def owed_by_member(on: date) -> Sequence[Row[str, int]]:
     """(name, minor) of every member that owes something on ``on``, or has credit (below 0), by name."""
     owed = func.sum(Leg.minor).label("minor")
     statement = (
-        select(member_card.c.name, owed)
-        .join(Leg, Leg.member_id == member_card.c.id)
-        .join(Entry, Entry.id == Leg.entry_id)
-        .where(Entry.posted.is_(True), Entry.booked_on <= on, Leg.account_code.in_([RECEIVABLES, PREPAYMENTS]))
-        .group_by(member_card.c.id, member_card.c.name)
+        select(Member.name, owed)
+        .join(Leg, Leg.member_id == Member.id)
+        .join(Entry, posted(on))
+        .where(Leg.account_code.in_([RECEIVABLES, PREPAYMENTS]))
+        .group_by(Member.id, Member.name)
         .having(owed != 0)
-        .order_by(member_card.c.name)
+        .order_by(Member.name)
     )
     return db.session.execute(statement).all()
 
@@ -283,19 +252,13 @@ def closed_through() -> date | None:
 
 
 def first_booked_on() -> date | None:
-    """The day of the first entry; None without entries."""
     return db.session.scalar(select(func.min(Entry.booked_on)))
 
 
 def begin_of_open() -> date | None:
     """The first day that is not closed: after the last closed one, or that of the first entry; None without entries."""
-    through, first = db.session.execute(
-        select(
-            select(func.max(Closing.last_on)).where(Closing.reopened_at.is_(None)).scalar_subquery(),
-            func.min(Entry.booked_on),
-        )
-    ).one()
-    return through + timedelta(days=1) if through else first
+    through = closed_through()
+    return through + timedelta(days=1) if through else first_booked_on()
 
 
 def newest_closing() -> Closing | None:
@@ -317,12 +280,7 @@ def list_closings() -> Sequence[Closing]:
 def digest_of(last_on: date) -> tuple[int, str]:
     """Entries up to ``last_on`` and the hash of every balance they make, by account, fund, member and currency."""
     keys = (Leg.account_code, Leg.fund_code, Leg.member_id, Leg.currency)
-    rows = db.session.execute(
-        select(*keys, func.sum(Leg.minor))
-        .join(Entry, Entry.id == Leg.entry_id)
-        .where(Entry.posted.is_(True), Entry.booked_on <= last_on)
-        .group_by(*keys)
-    )
+    rows = db.session.execute(select(*keys, func.sum(Leg.minor)).join(Entry, posted(last_on)).group_by(*keys))
     lines = sorted([code, fund, member or 0, currency, int(total)] for code, fund, member, currency, total in rows)
     count = db.session.scalars(select(func.count(Entry.id)).where(Entry.booked_on <= last_on)).one()
     return count, digest(lines)
@@ -337,9 +295,7 @@ def own_points(last_on: date) -> list[ClosingPoint]:
             select(func.count()).where(Closing.reopened_at.is_(None)).scalar_subquery(),
             func.coalesce(func.sum(Leg.minor), 0),
             func.count(case((begins, Leg.id))),
-        )
-        .join(Entry, Entry.id == Leg.entry_id)
-        .where(Entry.posted.is_(True), Entry.booked_on <= last_on)
+        ).join(Entry, posted(last_on))
     ).one()
     opening = _("Opening balances are booked.")
     if not openings:
