@@ -28,7 +28,7 @@ from govern.finance.banking.actions.imports import (
 from govern.finance.banking.models import LineBooking
 from govern.finance.banking.queries.accounts import list_bank_days
 from govern.finance.banking.queries.invariants import CHECKS
-from govern.finance.banking.queries.lines import count_open, get_row, list_bookings, list_open, proposals, returnable
+from govern.finance.banking.queries.lines import count_open, list_bookings, list_open, proposals, returnable
 from govern.finance.direct_debits.actions import add_mandate, book_batch, prepare_batch, send_batch
 from govern.finance.direct_debits.models import Debit
 from govern.finance.direct_debits.rules import Scheme
@@ -180,7 +180,7 @@ def test_a_returned_debit_reopens_the_invoice_and_books_the_charges(app, at_d):
     bring_in(csv.encode(), "export.csv")
     paid, back, charge = list_open()
     book_payment(SYSTEM, paid.line, [(members[0].id, 1560_00)])
-    ((payment, _code, _name, same),) = returnable(get_row(back.line))
+    ((payment, _code, _name, same),) = returnable(back)
     assert same
     book_return(SYSTEM, back.line, payment, reason="Account closed")
     assert charge.line.charge
@@ -190,7 +190,7 @@ def test_a_returned_debit_reopens_the_invoice_and_books_the_charges(app, at_d):
     assert (balance_of(BANK_CHARGES), balance_of(BANK)) == (1_90, -1_90)
     with pytest.raises(RuleBrokenError, match="return"):
         take_back(SYSTEM, back.line, on=TODAY)
-    assert [booking.LineBooking.kind for booking in list_bookings(charge.line)] == ["charge"]
+    assert [booking.kind for booking in list_bookings(charge.line)] == ["charge"]
     assert account.ledger_account == BANK
     assert not check_books().faults
     assert [check().faults for check in CHECKS] == [(), ()]

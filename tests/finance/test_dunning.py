@@ -322,8 +322,8 @@ def test_who_has_no_e_mail_address_is_written_a_letter_once(late, app):
     db.session.commit()
     send()
     (row,) = list_letters()
-    notice = row[0].id
-    assert row[0].address == "Clinic 001\nQuay 7\n4000 Aurel\nPT"
+    notice = row.id
+    assert row.address == "Clinic 001\nQuay 7\n4000 Aurel\nPT"
     db.session.get_one(Member, key).address = "Elsewhere"
     staff = app.test_client().as_user(factories.staff(), "staff")
     assert "Letters to post" in staff.get("/reminders/sent").text

@@ -85,7 +85,7 @@ def test_what_is_waived_is_neither_reminded_nor_collected(billed):
     grant(billed["M04"], ReliefKind.WAIVER, percent=50)
     collected: dict = {}
     for one in list_collectable(Scheme.CORE, date(2026, 12, 10), ON):
-        collected[one.member_id] = collected.get(one.member_id, 0) + one.amount_minor
+        collected[one.member.id] = collected.get(one.member.id, 0) + one.amount_minor
     assert collected == {billed[code].id: standing_of(billed[code].id, ON).overdue_minor for code in ("M03", "M04")}
     reminded = {one.case.code for one in preview(ON, "EUR").due + preview(ON, "EUR").others}
     assert ("M02" in reminded, "M03" in reminded) == (False, True)

@@ -3,13 +3,14 @@
 from datetime import date, datetime
 
 from sqlalchemy import BigInteger, ForeignKey, Index, LargeBinary, UniqueConstraint
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.database import Instant
 from govern.extensions import Model
+from govern.finance.dues.models import Payment
 from govern.services.audit.models import certified
 
-# --- Bank accounts, imported statements, their movements and lines. Amounts are signed minor units, credits positive.
+# Amounts are signed minor units, credits positive.
 
 
 @certified()
@@ -123,6 +124,8 @@ class LineBooking(Model):
     at: Mapped[datetime] = mapped_column(Instant)
     user_id: Mapped[int]
     undone_at: Mapped[datetime | None] = mapped_column(Instant)
+
+    payment: Mapped[Payment | None] = relationship(viewonly=True)
 
 
 class AccountMemory(Model):

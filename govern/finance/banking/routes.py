@@ -1,11 +1,14 @@
 """The pages of the bank: accounts, imports of files and of past payments, and the lines that wait to be booked."""
 
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
+from functools import partial
+from typing import Any
 
 from flask import Blueprint, redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import ngettext
+from flask_wtf import FlaskForm
 from werkzeug.utils import secure_filename
 from werkzeug.wrappers import Response
 
@@ -56,10 +59,8 @@ from govern.finance.banking.queries.imports import Preview, get_import, list_imp
 from govern.finance.banking.queries.lines import (
     PER_PAGE,
     LineRow,
-    Named,
     count_open,
     list_bookings,
-    list_named,
     list_open,
     list_refunds,
     load_row,
@@ -78,13 +79,14 @@ from govern.kernel import messages
 from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
 from govern.kernel.messages import unpacked
+from govern.people.members.queries.register import list_names
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here, written_here
 from govern.tables.headings import columns_by
 from govern.tables.sheet import Sheet, read_sheet
 from govern.web.access import actor, allow
 from govern.web.amounts import read_amount
 from govern.web.columns import columns_kept, columns_page
-from govern.web.forms import PlainForm, attempt, flash_message, submitted, text_value
+from govern.web.forms import PlainForm, attempt, flash_message, int_value, submitted, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first
 
@@ -172,16 +174,16 @@ def _import_page(run: BankImport, form: ImportForm) -> Response:
 @allow(rules.may_manage_bank, run=get_import)
 @reads_first
 def columns(run: BankImport) -> Response:
-    form, key = PlainForm(), run.id
+    form = PlainForm()
     account = request.form.get("account", 0, type=int)
     chosen = {"account_id": account} if account else {}
 
     def keep(given: dict[str, str], name: str) -> None:
-        map_statement(actor(), get_import(key), given | chosen, name=name)
+        map_statement(actor(), run, given | chosen, name=name)
 
     if columns_kept(form, keep, lambda written: table_of(run.content, written).headings if run.content else ()):
-        return _at(get_import(key))
-    return _columns_page(get_import(key), [], form)
+        return _at(run)
+    return _columns_page(run, [], form)
 
 
 def _columns_page(run: BankImport, unclear: Sequence[str], form: PlainForm | None = None) -> Response:
@@ -213,15 +215,12 @@ def _columns_page(run: BankImport, unclear: Sequence[str], form: PlainForm | Non
 @reads_first
 def confirm(run: BankImport) -> Response:
     form = ImportForm()
-    added = attempt(form, lambda: _confirm(run, form)) if form.validate_on_submit() else None
+    act = partial(confirm_import, actor(), run, with_alike=form.with_alike.data)
+    added = attempt(form, act) if form.validate_on_submit() else None
     if added is None:
-        return _import_page(get_import(run.id), form)
+        return _import_page(run, form)
     flash_message(ngettext("%(num)s transaction added.", "%(num)s transactions added.", added))
     return redirect(url_for("banking.queue"), code=303) if added else _at(run)
-
-
-def _confirm(run: BankImport, form: ImportForm) -> int:
-    return confirm_import(actor(), run, with_alike=bool(form.with_alike.data))
 
 
 @bp.post("/imports/<int:run_id>/discard")
@@ -230,7 +229,7 @@ def discard(run: BankImport) -> Response:
     form = ImportForm()
     if submitted(form, lambda: discard_import(actor(), run), _("The import is cancelled. Nothing was changed.")):
         return redirect(url_for("banking.index"), code=303)
-    return _import_page(get_import(run.id), form)
+    return _import_page(run, form)
 
 
 @bp.route("/imports/<int:run_id>/undo", methods=["GET", "POST"])
@@ -317,16 +316,14 @@ def _past_page(run: PastImport, form: RecordForm) -> Response:
 @allow(rules.may_manage_bank, run=queries.get_past_import)
 @reads_first
 def past_columns(run: PastImport) -> Response:
-    form, key = PlainForm(), run.id
+    form = PlainForm()
 
     def headers(written: Mapping[str, str]) -> Sequence[str]:
         return read_sheet(run.content, understood, written_here(written)).headers if run.content else ()
 
-    if columns_kept(
-        form, lambda given, name: actions.map_past(actor(), queries.get_past_import(key), given, name=name), headers
-    ):
-        return _to_past_import(queries.get_past_import(key))
-    return _past_columns_page(queries.get_past_import(key), [], form)
+    if columns_kept(form, lambda given, name: actions.map_past(actor(), run, given, name=name), headers):
+        return _to_past_import(run)
+    return _past_columns_page(run, [], form)
 
 
 def _past_columns_page(run: PastImport, unclear: Sequence[str], form: PlainForm | None = None) -> Response:
@@ -353,10 +350,10 @@ def _past_columns_page(run: PastImport, unclear: Sequence[str], form: PlainForm 
 @allow(rules.may_manage_bank, run=queries.get_past_import)
 @reads_first
 def record_past(run: PastImport) -> Response:
-    form, key = RecordForm(), run.id
+    form = RecordForm()
     plan = attempt(form, lambda: _record(run, form)) if form.validate_on_submit() else None
     if plan is None:
-        return _past_page(queries.get_past_import(key), form)
+        return _past_page(run, form)
     flash_message(ngettext("%(num)s payment recorded.", "%(num)s payments recorded.", len(plan.created)))
     return _to_past_import(run)
 
@@ -377,10 +374,10 @@ def _record(run: PastImport, form: RecordForm) -> PastPlan:
 @bp.post("/past-payments/<int:run_id>/discard")
 @allow(rules.may_manage_bank, run=queries.get_past_import)
 def discard_past(run: PastImport) -> Response:
-    form, key = RecordForm(), run.id
+    form = RecordForm()
     if submitted(form, lambda: actions.discard_past(actor(), run), _("The import is cancelled. Nothing was changed.")):
         return redirect(url_for("banking.past_imports"), code=303)
-    return _past_page(queries.get_past_import(key), form)
+    return _past_page(run, form)
 
 
 @bp.route("/past-payments/<int:run_id>/undo", methods=["GET", "POST"])
@@ -392,13 +389,17 @@ def undo_past(run: PastImport) -> Response:
     return page("banking/past_undo.html", form=form, run=run)
 
 
+def _members_by_id() -> dict[int, Any]:
+    return {member.id: member for member in list_names()}
+
+
 @bp.get("/queue")
 @allow(rules.may_manage_bank)
 def queue() -> Response:
     after = request.args.get("after", 0, type=int)
     rows = list_open(after=max(after, 0))
     shown = rows[:PER_PAGE]
-    found, names = proposals(shown), list_named()
+    found, names = proposals(shown), _members_by_id()
     sure = any(proposal.certain for proposal in found.values())
     likely = sum(1 for proposal in found.values() if proposal.likely)
     older = url_for("banking.queue", after=shown[-1].line.id) if len(rows) > PER_PAGE else None
@@ -452,6 +453,13 @@ def _onward(line: LineRow) -> Response:
     return redirect(url_for("banking.next_line", after=line.line.id), code=303)
 
 
+def _book_as(line: LineRow, form: FlaskForm, act: Callable[[], None], done: str) -> Response:
+    """Go on to the next line once ``act`` has booked this one, or show why it was refused."""
+    if submitted(form, act, done):
+        return _onward(line)
+    return _line_page(load_row(line.line.id), form)
+
+
 @bp.get("/lines/<int:line_id>")
 @allow(rules.may_manage_bank, line=load_row)
 def line(line: LineRow) -> Response:
@@ -459,8 +467,8 @@ def line(line: LineRow) -> Response:
     return _line_page(line)
 
 
-def _line_page(row: LineRow, form: LineForm | AsideForm | ReturnForm | PlainForm | None = None) -> Response:
-    proposal, names = proposals([row]).get(row.line.id), list_named()
+def _line_page(row: LineRow, form: FlaskForm | None = None) -> Response:
+    proposal, names = proposals([row]).get(row.line.id), _members_by_id()
     mine = form if isinstance(form, LineForm) else _filled(row, proposal, names)
     return page(
         "banking/line.html",
@@ -476,7 +484,7 @@ def _line_page(row: LineRow, form: LineForm | AsideForm | ReturnForm | PlainForm
     )
 
 
-def _filled(row: LineRow, proposal: ProposedBooking | None, names: dict[int, Named]) -> LineForm:
+def _filled(row: LineRow, proposal: ProposedBooking | None, names: Mapping[int, Any]) -> LineForm:
     form = LineForm(formdata=None)
     if proposal is not None and proposal.debits:
         return form
@@ -495,13 +503,8 @@ def _filled(row: LineRow, proposal: ProposedBooking | None, names: dict[int, Nam
 def book(line: LineRow) -> Response:
     """Book it as money of the members named, or as a refund to one."""
     form, came_in = LineForm(), line.line.amount_minor > 0
-    if submitted(
-        form,
-        lambda: _book(line, form),
-        _("The payment is booked. It pays the oldest dues first.") if came_in else _("Saved."),
-    ):
-        return _onward(load_row(line.line.id))
-    return _line_page(load_row(line.line.id), form)
+    done = _("The payment is booked. It pays the oldest dues first.") if came_in else _("Saved.")
+    return _book_as(line, form, lambda: _book(line, form), done)
 
 
 def _book(line: LineRow, form: LineForm) -> None:
@@ -528,13 +531,8 @@ def _book(line: LineRow, form: LineForm) -> None:
 @allow(rules.may_manage_bank, line=load_row)
 def aside(line: LineRow) -> Response:
     form = AsideForm()
-    if submitted(
-        form,
-        lambda: set_aside(actor(), line.line, reason=text_value(form.reason)),
-        _("The transaction is marked as not ours."),
-    ):
-        return _onward(load_row(line.line.id))
-    return _line_page(load_row(line.line.id), form)
+    act = partial(set_aside, actor(), line.line, reason=text_value(form.reason))
+    return _book_as(line, form, act, _("The transaction is marked as not ours."))
 
 
 @bp.route("/lines/<int:line_id>/other", methods=["GET", "POST"])
@@ -544,11 +542,8 @@ def other(line: LineRow) -> Response:
 
     def act() -> None:
         account, fund = text_value(form.account), text_value(form.fund) or DUES_FUND
-        use = (
-            Use(text_value(form.use), line.line.counterparty, text_value(form.invoice))
-            if text_value(form.use)
-            else None
-        )
+        key = text_value(form.use)
+        use = Use(key, line.line.counterparty, text_value(form.invoice)) if key else None
         book_other(actor(), line.line, account=account, fund=fund, text=text_value(form.text), use=use)
 
     if submitted(form, act, _("Bank transaction booked")):
@@ -560,25 +555,18 @@ def other(line: LineRow) -> Response:
 @bp.post("/lines/<int:line_id>/charge")
 @allow(rules.may_manage_bank, line=load_row)
 def charge(line: LineRow) -> Response:
-    form = PlainForm()
-    if submitted(form, lambda: book_charge(actor(), line.line), _("The charge is booked.")):
-        return _onward(load_row(line.line.id))
-    return _line_page(load_row(line.line.id), form)
+    return _book_as(line, PlainForm(), lambda: book_charge(actor(), line.line), _("The charge is booked."))
 
 
 @bp.post("/lines/<int:line_id>/return")
 @allow(rules.may_manage_bank, line=load_row)
 def return_payment(line: LineRow) -> Response:
     form = ReturnForm()
-    if submitted(
-        form,
-        lambda: book_return(
-            actor(), line.line, get_payment(int(form.payment.data or 0)), reason=text_value(form.reason)
-        ),
-        _("The payment is taken back; what it paid is owed again."),
-    ):
-        return _onward(load_row(line.line.id))
-    return _line_page(load_row(line.line.id), form)
+
+    def act() -> None:
+        book_return(actor(), line.line, get_payment(int_value(form.payment)), reason=text_value(form.reason))
+
+    return _book_as(line, form, act, _("The payment is taken back; what it paid is owed again."))
 
 
 @bp.post("/lines/<int:line_id>/take-back")

@@ -13,10 +13,10 @@ from govern.finance.direct_debits.queries import (
     Collectable,
     find_mandate,
     free_reference,
+    is_possible,
     list_changed,
     list_collectable,
     list_debits,
-    state_of_batch,
 )
 from govern.finance.direct_debits.rules import (
     EURO,
@@ -48,10 +48,9 @@ from govern.kernel.currency import Money
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member
-from govern.people.members.queries.register import get_member
 from govern.services.audit.actions import record
 from govern.services.cluster.actions import draw_number
-from govern.services.cluster.queries import get_cluster, today_here, translated_for
+from govern.services.cluster.queries import today_here, translated_for
 from govern.services.files.actions import keep_made
 from govern.services.files.rules import XML
 from govern.services.notifications.actions.queue import queue_mail
@@ -104,7 +103,7 @@ def renew_reference(actor: Actor, mandate: Mandate) -> None:
     """Give a mandate a reference that banks take; no bank knows the old one, and the notice before a debit names it."""
     if mandate.ended_on is not None or MANDATE.fullmatch(mandate.reference):
         raise RuleBrokenError(_("Banks accept this mandate reference. It does not need to change."))
-    before, mandate.reference = mandate.reference, free_reference(get_member(mandate.member_id))
+    before, mandate.reference = mandate.reference, free_reference(mandate.member)
     db.session.flush()
     after = {"reference": mandate.reference}
     record(actor, "mandate.renamed", "mandate", mandate.id, before={"reference": before}, after=after)
@@ -133,7 +132,7 @@ def prepare_batch(actor: Actor, *, scheme: Scheme, collect_on: date, version: st
     due = list_collectable(scheme, collect_on, today)
     found = [one for one in due if not one.refused]
     if not found:
-        reasons = dict.fromkeys(f"{one.member_name}: {one.refused}" for one in due)
+        reasons = dict.fromkeys(f"{one.member.name}: {one.refused}" for one in due)
         raise RuleBrokenError(*(reasons or [_("Nothing is to be collected by that day.")]))
     return _make_batch(actor, found, scheme, collect_on, version)
 
@@ -146,7 +145,7 @@ def remake_batch(actor: Actor, batch: DebitBatch) -> DebitBatch | None:
     book_alone()
     db.session.refresh(batch)
     today, told = today_here(), Counter[int]()
-    check_state(state_of_batch(batch), BatchState.PREPARED)
+    check_state(batch.state, BatchState.PREPARED)
     if today > hand_in_days(batch.collect_on)[1]:
         raise RuleBrokenError(
             _("The bank no longer takes a file for this day. Withdraw the batch, and prepare a new one.")
@@ -156,10 +155,10 @@ def remake_batch(actor: Actor, batch: DebitBatch) -> DebitBatch | None:
     _withdraw(actor, batch, today)
     found = []
     for one in list_collectable(batch.scheme, batch.collect_on, today):
-        if not one.refused and (minor := min(one.amount_minor, told[one.member_id])):
+        if not one.refused and (minor := min(one.amount_minor, told[one.member.id])):
             found.append(replace(one, amount_minor=minor))
-            told[one.member_id] -= minor
-    _tell_withdrawn(batch, told.keys() - {one.member_id for one in found})
+            told[one.member.id] -= minor
+    _tell_withdrawn(batch, told.keys() - {one.member.id for one in found})
     return _make_batch(actor, found, batch.scheme, batch.collect_on, batch.version) if found else None
 
 
@@ -197,15 +196,15 @@ def _make_batch(actor: Actor, found: list[Collectable], scheme: Scheme, collect_
     debits = [_debit(batch, nth, one) for nth, one in enumerate(found, 1)]
     db.session.add_all(debits)
     db.session.flush()
-    reckon_anew({one.member_id for one in found})
-    contacts = contacts_of({one.member_id for one in found}, today)
+    reckon_anew({one.member.id for one in found})
+    contacts = contacts_of({one.member.id for one in found}, today)
     for debit, one in zip(debits, found, strict=True):
-        _tell(batch, debit, one, sender, contacts.get(one.member_id, ()))
+        _tell(batch, debit, one, sender, contacts.get(one.member.id, ()))
     return batch
 
 
 def _check_sender(sender: Sender, version: str) -> None:
-    if get_cluster().currency != EURO:
+    if not is_possible():
         raise RuleBrokenError(_("SEPA direct debit collects euros only."))
     if not (sender.iban and sender.creditor_id):
         raise RuleBrokenError(_("Fill in IBAN and creditor identifier under Billing first."))
@@ -229,7 +228,7 @@ def _collection(one: Collectable, message: str, nth: int) -> Collection:
         signed_on=mandate.signed_on,
         end_to_end=f"{message}-{nth}",
         text=f"{reference_of(one.number)} {one.number}",
-        address=postal_address(mandate.iban, one.address, one.country) or {},
+        address=postal_address(mandate.iban, one.member.address, one.member.country) or {},
     )
 
 
@@ -278,7 +277,7 @@ def check_current(batch: DebitBatch) -> None:
 
 def send_batch(actor: Actor, batch: DebitBatch, *, on: date) -> None:
     book_alone()
-    check_state(state_of_batch(batch), BatchState.PREPARED)
+    check_state(batch.state, BatchState.PREPARED)
     check_current(batch)
     batch.sent_on = on
     db.session.flush()
@@ -290,7 +289,7 @@ def withdraw_batch(actor: Actor, batch: DebitBatch, *, on: date) -> None:
     book_alone()
     db.session.refresh(batch)
     booked = select(Debit.id).where(Debit.batch_id == batch.id, Debit.payment_id.is_not(None)).limit(1)
-    is_over = state_of_batch(batch) not in {BatchState.PREPARED, BatchState.SENT}
+    is_over = batch.state not in {BatchState.PREPARED, BatchState.SENT}
     if is_over or db.session.scalar(booked) is not None:
         raise RuleBrokenError(_("This batch was already booked or withdrawn."))
     _tell_withdrawn(batch, _withdraw(actor, batch, min(on, today_here())))
@@ -325,7 +324,7 @@ def book_batch(actor: Actor, batch: DebitBatch, *, on: date) -> None:
     """The bank has credited it: every debit becomes a payment of ``on``."""
     book_alone()
     db.session.refresh(batch)
-    check_state(state_of_batch(batch), BatchState.SENT)
+    check_state(batch.state, BatchState.SENT)
     if min(on, today_here()) < batch.collect_on:
         raise RuleBrokenError(
             _("The bank collects the money on %(collect_on)s. Book it from that day.", collect_on=batch.collect_on)
@@ -350,25 +349,23 @@ def credit_debits(actor: Actor, debit_ids: Sequence[int], *, on: date, into: str
         raise RuleBrokenError(_("One of these debits was already withdrawn or returned."))
     for debit in debits:
         if debit.payment_id is None:
-            invoice = debit.invoice
             debit.payment_id = record_payment(
                 actor,
-                get_member(debit.mandate.member_id),
+                debit.mandate.member,
                 received_on=on,
                 amount_minor=debit.amount_minor,
-                reference=reference_of(invoice.number),
+                reference=reference_of(debit.invoice.number),
                 into=into,
             ).id
     db.session.flush()
     reckon_anew({debit.mandate.member_id for debit in debits})
-    for batch_id in dict.fromkeys(debit.batch_id for debit in debits):
-        _note_booked(actor, batch_id, on)
+    for batch in dict.fromkeys(debit.batch for debit in debits):
+        _note_booked(actor, batch, on)
     return [get_payment(debit.payment_id) for debit in debits if debit.payment_id is not None]
 
 
-def _note_booked(actor: Actor, batch_id: int, on: date) -> None:
-    batch = db.session.get_one(DebitBatch, batch_id)
-    waiting = select(Debit.id).where(Debit.batch_id == batch_id, Debit.payment_id.is_(None), Debit.ended_on.is_(None))
+def _note_booked(actor: Actor, batch: DebitBatch, on: date) -> None:
+    waiting = select(Debit.id).where(Debit.batch_id == batch.id, Debit.payment_id.is_(None), Debit.ended_on.is_(None))
     if batch.booked_on is None and db.session.scalar(waiting.limit(1)) is None:
         batch.booked_on = on
         db.session.flush()
@@ -422,6 +419,6 @@ def return_debit(  # noqa: PLR0913 - what came back, why, and at what cost
             legs=[LegDraft(BANK_CHARGES, charges_minor), LegDraft(account_into(payment), -charges_minor)],
         )
     if charges_minor and pass_on:
-        charge_costs(actor, get_member(debit.mandate.member_id), amount_minor=charges_minor, text=text, issued_on=on)
+        charge_costs(actor, debit.mandate.member, amount_minor=charges_minor, text=text, issued_on=on)
     after = {"on": on, "reason": reason, "charges_minor": charges_minor, "invoice": invoice.number}
     record(actor, "debit.returned", "debit", debit.id, after=after)

@@ -7,7 +7,7 @@ from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.database import Instant, choice_type
 from govern.extensions import Model
-from govern.finance.direct_debits.rules import Scheme
+from govern.finance.direct_debits.rules import BatchState, Scheme
 from govern.finance.invoices.models import Invoice
 from govern.people.members.models import Member
 from govern.services.audit.models import certified
@@ -55,6 +55,14 @@ class DebitBatch(Model):
     sent_on: Mapped[date | None]
     booked_on: Mapped[date | None]
     withdrawn_on: Mapped[date | None]
+
+    @property
+    def state(self) -> BatchState:
+        if self.withdrawn_on is not None:
+            return BatchState.WITHDRAWN
+        if self.booked_on is not None:
+            return BatchState.BOOKED
+        return BatchState.SENT if self.sent_on is not None else BatchState.PREPARED
 
 
 @certified()

@@ -8,7 +8,7 @@ from datetime import date, timedelta
 from typing import Any
 
 from sqlalchemy import ColumnElement, Select, and_, exists, func, or_, select
-from sqlalchemy.orm import joinedload
+from sqlalchemy.orm import contains_eager, joinedload
 
 from govern.database import fetch
 from govern.extensions import db
@@ -21,7 +21,6 @@ from govern.finance.direct_debits.rules import (
     BatchState,
     Collected,
     Scheme,
-    batch_state,
     debit_named,
     is_spent,
     postal_address,
@@ -35,7 +34,6 @@ from govern.finance.invoices.rules import DirectDebit
 from govern.kernel import clock
 from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member
-from govern.people.members.queries.register import member_address, member_card
 from govern.services.cluster.queries import get_cluster
 
 LONGEST_CODE = 30
@@ -48,22 +46,22 @@ class Collectable:
 
     instalment_id: int
     invoice_id: int
-    member_id: int
-    member_name: str
     number: str
     due_on: date
     amount_minor: int
     mandate: Mandate
     sequence: str
-    address: str
-    country: str
+
+    @property
+    def member(self) -> Member:
+        return self.mandate.member
 
     @property
     def refused(self) -> str:
         """Why banks would refuse the whole file for it, "" when they take it."""
         if not MANDATE.fullmatch(self.mandate.reference):
             return _("Banks refuse the reference of its mandate, %(text)s.", text=self.mandate.reference)
-        if postal_address(self.mandate.iban, self.address, self.country) is None:
+        if postal_address(self.mandate.iban, self.member.address, self.member.country) is None:
             return _(
                 "Its account lies outside the European Economic Area, so banks ask for its address. Fill in address "
                 "(the town last) and country at the member."
@@ -112,37 +110,21 @@ _LAST_USED = (
 _USED = exists().where(Debit.mandate_id == Mandate.id, Debit.ended_on.is_(None))
 
 
-def list_mandates(on: date) -> Sequence[Any]:
-    """Rows (Mandate, member code, member name, whether it is spent by ``on``), those that stand first, by code."""
-    statement = select(Mandate, member_card.c.code, member_card.c.name, _LAST_USED, _USED).join(
-        member_card, member_card.c.id == Mandate.member_id
-    )
-    order = (Mandate.ended_on.is_not(None), member_card.c.code, Mandate.id)
+def list_mandates(on: date) -> list[tuple[Mandate, bool]]:
+    """Each mandate and whether it is spent by ``on``; those that stand first, by the code of the member."""
+    statement = select(Mandate, _LAST_USED, _USED).join(Mandate.member).options(contains_eager(Mandate.member))
+    order = (Mandate.ended_on.is_not(None), Member.code, Mandate.id)
     return [
-        (mandate, code, name, is_spent(mandate.signed_on, last_used, on, one_off=mandate.one_off, used=used))
-        for mandate, code, name, last_used, used in db.session.execute(statement.order_by(*order))
+        (mandate, is_spent(mandate.signed_on, last_used, on, one_off=mandate.one_off, used=used))
+        for mandate, last_used, used in db.session.execute(statement.order_by(*order))
     ]
 
 
-def list_batches() -> Sequence[Any]:
-    """Rows (DebitBatch, state, number of debits, total in minor units, how many came back), newest first."""
-    sums = (
-        select(
-            Debit.batch_id,
-            func.count().label("count"),
-            func.sum(Debit.amount_minor).label("total"),
-            func.count(Debit.ended_on).label("ended"),
-        )
-        .group_by(Debit.batch_id)
-        .subquery()
-    )
-    statement = select(DebitBatch, sums.c.count, sums.c.total, sums.c.ended)
-    rows = db.session.execute(statement.join(sums, sums.c.batch_id == DebitBatch.id).order_by(DebitBatch.id.desc()))
-    return [(batch, state_of_batch(batch), count, int(total), ended) for batch, count, total, ended in rows]
-
-
-def state_of_batch(batch: DebitBatch) -> BatchState:
-    return batch_state(batch.sent_on, batch.booked_on, batch.withdrawn_on)
+def list_batches() -> list[tuple[DebitBatch, int, int, int]]:
+    """(batch, number of debits, total in minor units, how many came back), newest first."""
+    statement = select(DebitBatch, func.count(), func.sum(Debit.amount_minor), func.count(Debit.ended_on)).join(Debit)
+    rows = db.session.execute(statement.group_by(DebitBatch.id).order_by(DebitBatch.id.desc()))
+    return [(batch, count, int(total), ended) for batch, count, total, ended in rows]
 
 
 def list_debits(batch: DebitBatch) -> Sequence[Debit]:
@@ -166,23 +148,14 @@ def list_collectable(scheme: Scheme, collect_on: date, today: date) -> list[Coll
         .join(DebitBatch)
         .where(_waits(), DebitBatch.collect_on < today - timedelta(days=DAYS))
     )
-    to = member_address.c
     statement = (
-        select(
-            part,
-            Invoice.number,
-            to.name,
-            to.address,
-            to.country,
-            Mandate,
-            _LAST_USED.label("last_used"),
-            _USED.label("used"),
-        )
+        select(part, Invoice.number, Mandate, _LAST_USED.label("last_used"), _USED.label("used"))
         .join(Invoice, Invoice.id == part.c.invoice_id)
-        .join(member_address, to.id == part.c.member_id)
         .join(Mandate, and_(Mandate.member_id == part.c.member_id, live_mandate(collect_on), Mandate.scheme == scheme))
+        .join(Mandate.member)
+        .options(contains_eager(Mandate.member))
         .where(part.c.due_on <= collect_on, ~running, part.c.member_id.not_in(missing.correlate(None)))
-        .order_by(to.code, part.c.due_on, part.c.instalment_id)
+        .order_by(Member.code, part.c.due_on, part.c.instalment_id)
     )
     found: list[Collectable] = []
     seen: set[int] = set()
@@ -196,15 +169,11 @@ def list_collectable(scheme: Scheme, collect_on: date, today: date) -> list[Coll
             Collectable(
                 instalment_id=row.instalment_id,
                 invoice_id=row.invoice_id,
-                member_id=row.member_id,
-                member_name=row.name,
                 number=row.number,
                 due_on=row.due_on,
                 amount_minor=row.to_pay_minor,
                 mandate=mandate,
                 sequence=sequence_of(one_off=mandate.one_off, used=began),
-                address=row.address,
-                country=row.country,
             )
         )
     return found
@@ -305,7 +274,7 @@ def list_running(members: Collection[int]) -> Iterator[tuple[int, Span]]:
 
 def list_changed(batch: DebitBatch, today: date) -> list[str]:
     """Return the members of whom a batch that is not sent yet would take what they are no longer asked for."""
-    if state_of_batch(batch) is not BatchState.PREPARED:
+    if batch.state is not BatchState.PREPARED:
         return []
     items = list_open_items(today)
     asked = {(item.member_id, item.instalment_id): item.asked_minor for item in items}

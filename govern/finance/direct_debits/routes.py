@@ -20,7 +20,7 @@ from govern.services.cluster.rules import Extra
 from govern.services.files.queries import get_file
 from govern.services.files.routes import send_file
 from govern.web.access import actor, allow
-from govern.web.amounts import minor_typed
+from govern.web.amounts import read_amount
 from govern.web.forms import PlainForm, accepted, attempt, date_value, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 
@@ -81,9 +81,9 @@ def end_mandate(mandate: Mandate) -> Response:
 @bp.post("/mandates/<int:mandate_id>/reference")
 @allow(may_manage_dues, mandate=queries.get_mandate)
 def renew_reference(mandate: Mandate) -> Response:
-    form, key = PlainForm(), mandate.id
+    form = PlainForm()
     if form.validate_on_submit() and accepted(form, lambda: actions.renew_reference(actor(), mandate)):
-        flash_message(_("The new reference of the mandate is %(text)s.", text=queries.get_mandate(key).reference))
+        flash_message(_("The new reference of the mandate is %(text)s.", text=mandate.reference))
     elif form.form_errors:
         flash_message(str(form.form_errors[0]), kind="warn")
     return redirect(url_for("direct_debits.mandates"), code=303)
@@ -111,7 +111,7 @@ def new_batch() -> Response:
         form=form,
         found=[one for one in due if not one.refused],
         # One line a member, however many of its instalments are due.
-        refused={one.member_id: one for one in due if one.refused}.values(),
+        refused={one.member.id: one for one in due if one.refused}.values(),
         currency=get_cluster().currency,
     )
 
@@ -132,9 +132,7 @@ def _prepare(form: BatchForm) -> DebitBatch:
 @bp.get("/debits/<int:batch_id>")
 @allow(may_read_ledger, batch=queries.get_batch)
 def batch(batch: DebitBatch) -> Response:
-    form = DayForm(formdata=None)
-    form.on.data = today_here()
-    return _show(batch, form)
+    return _show(batch, DayForm(formdata=None, on=today_here()))
 
 
 def _show(batch: DebitBatch, form: DayForm) -> Response:
@@ -142,7 +140,6 @@ def _show(batch: DebitBatch, form: DayForm) -> Response:
         "direct_debits/batch.html",
         form=form,
         batch=batch,
-        state=queries.state_of_batch(batch),
         hand_in=hand_in_days(batch.collect_on),
         rows=queries.list_debits(batch),
         changed=queries.list_changed(batch, today_here()),
@@ -160,10 +157,9 @@ def batch_file(batch: DebitBatch) -> Response:
 
 def _moved(batch: DebitBatch, act: Callable[..., None], told: str) -> Response:
     form = DayForm()
-    if form.validate_on_submit() and accepted(form, lambda: act(actor(), batch, on=date_value(form.on))):
-        flash_message(told)
+    if submitted(form, lambda: act(actor(), batch, on=date_value(form.on)), told):
         return redirect(url_for("direct_debits.batch", batch_id=batch.id), code=303)
-    return _show(queries.get_batch(batch.id), form)
+    return _show(batch, form)
 
 
 @bp.post("/debits/<int:batch_id>/send")
@@ -207,13 +203,12 @@ def return_debit(debit: Debit) -> Response:
     form = prefilled(ReturnForm, on=today_here())
 
     def act() -> None:
-        charges = minor_typed(text_value(form.charges), get_cluster().currency) if text_value(form.charges) else 0
         actions.return_debit(
             actor(),
             debit,
             on=date_value(form.on),
             reason=text_value(form.reason),
-            charges_minor=charges,
+            charges_minor=read_amount(text_value(form.charges), get_cluster().currency) or 0,
             pass_on=bool(form.pass_on.data),
         )
 

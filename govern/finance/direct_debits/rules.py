@@ -63,14 +63,6 @@ class Collection:
     address: Address
 
 
-def batch_state(sent_on: date | None, booked_on: date | None, withdrawn_on: date | None) -> BatchState:
-    if withdrawn_on is not None:
-        return BatchState.WITHDRAWN
-    if booked_on is not None:
-        return BatchState.BOOKED
-    return BatchState.SENT if sent_on is not None else BatchState.PREPARED
-
-
 def sequence_of(*, one_off: bool, used: bool) -> str:
     """OOFF for a single collection, FRST for the first of many, RCUR afterwards."""
     if one_off:

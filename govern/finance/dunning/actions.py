@@ -132,8 +132,7 @@ def lift(actor: Actor, held: DunningHold) -> None:
 def ask_sending(actor: Actor) -> DunningRun:
     """Have the worker send what is due. RuleBrokenError while the bank is not known well enough, or nothing is due."""
     book_alone()
-    cluster = get_cluster()
-    found = preview(clock.today(cluster.zone), cluster.currency)
+    found = preview(today_here(), get_cluster().currency)
     if found.stopped:
         raise RuleBrokenError(found.stopped)
     if not found.due:
@@ -155,9 +154,8 @@ def send_in_worker(arguments: Mapping[str, Any]) -> None:
     if run.ended_at is not None:
         return
     actor = Actor(run.asked_by_id, run.asked_by, Capacity.STAFF)
-    cluster = get_cluster()
-    on = clock.today(cluster.zone)
-    found = preview(on, cluster.currency)
+    on = today_here()
+    found = preview(on, get_cluster().currency)
     if not found.stopped:
         contacts = contacts_of([one.case.member_id for one in found.due], on)
         for one in found.due:
@@ -263,10 +261,11 @@ def propose_exclusions(_arguments: Mapping[str, Any] | None = None) -> None:
 
     Nobody while the bank is not up to date: it may have been paid.
     """
-    cluster = find_cluster()
-    today = clock.today(cluster.zone) if cluster else None
-    tariff = find_tariff(today.year) if today else None
-    if today is None or tariff is None or why_stopped(today):  # the first two: not founded yet, or without a tariff
+    if find_cluster() is None:  # not founded yet
+        return
+    today = today_here()
+    tariff = find_tariff(today.year)
+    if tariff is None or why_stopped(today):
         return
     known, now = set(db.session.scalars(select(ExclusionProposal.instalment_id))), clock.now()
     found = [row for row in oldest_late(today, tariff.exclude_after_days) if row.instalment_id not in known]

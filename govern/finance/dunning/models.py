@@ -3,10 +3,11 @@
 from datetime import date, datetime
 
 from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, UniqueConstraint
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.database import Instant
 from govern.extensions import Model
+from govern.people.members.models import Member
 from govern.services.audit.models import certified
 
 
@@ -100,6 +101,8 @@ class DunningNotice(Model):
     sent_on: Mapped[date]
     sent_at: Mapped[datetime] = mapped_column(Instant)
     fee_invoice_id: Mapped[int | None] = mapped_column(ForeignKey("invoice.id"))
+
+    member: Mapped[Member] = relationship(viewonly=True)
 
 
 @certified()

@@ -8,6 +8,7 @@ from operator import attrgetter
 from typing import Any
 
 from sqlalchemy import func, select
+from sqlalchemy.orm import joinedload
 
 from govern.database import fetch
 from govern.extensions import db
@@ -190,33 +191,22 @@ def find_text(level: int, language: str) -> tuple[str, str]:
 
 
 def list_texts() -> Sequence[DunningText]:
-    """The cluster's own texts by level and language."""
     return db.session.scalars(select(DunningText).order_by(DunningText.level, DunningText.language)).all()
 
 
-def list_notices(member_id: int | None = None) -> Sequence[Any]:
-    """Rows (DunningNotice, member code, member name) of what was sent, newest first, of one member or the last ones."""
-    statement = (
-        select(DunningNotice, member_card.c.code, member_card.c.name)
-        .join(member_card, member_card.c.id == DunningNotice.member_id)
-        .order_by(DunningNotice.id.desc())
-        .limit(SOME)
-    )
+def list_notices(member_id: int | None = None) -> Sequence[DunningNotice]:
+    """What was sent, newest first, of one member or the last ones."""
+    statement = select(DunningNotice).options(joinedload(DunningNotice.member))
     if member_id is not None:
         statement = statement.where(DunningNotice.member_id == member_id)
-    return db.session.execute(statement).all()
+    return db.session.scalars(statement.order_by(DunningNotice.id.desc()).limit(SOME)).all()
 
 
-def list_letters() -> Sequence[Any]:
-    """Rows as ``list_notices`` has them of those that reached nobody by e-mail and were not posted, oldest first."""
-    return db.session.execute(
-        select(DunningNotice, member_card.c.code, member_card.c.name)
-        .join(member_card, member_card.c.id == DunningNotice.member_id)
-        .outerjoin(DunningLetter, DunningLetter.notice_id == DunningNotice.id)
-        .where(DunningNotice.sent_to == "", DunningLetter.notice_id.is_(None))
-        .order_by(DunningNotice.id)
-        .limit(SOME)
-    ).all()
+def list_letters() -> Sequence[DunningNotice]:
+    """Those that reached nobody by e-mail and were not posted, oldest first."""
+    unposted = DunningNotice.sent_to == "", DunningNotice.id.not_in(select(DunningLetter.notice_id))
+    statement = select(DunningNotice).where(*unposted).options(joinedload(DunningNotice.member))
+    return db.session.scalars(statement.order_by(DunningNotice.id).limit(SOME)).all()
 
 
 def find_letter(notice_id: int) -> DunningLetter | None:
@@ -225,7 +215,6 @@ def find_letter(notice_id: int) -> DunningLetter | None:
 
 
 def list_runs() -> Sequence[DunningRun]:
-    """The last sendings, newest first."""
     return db.session.scalars(select(DunningRun).order_by(DunningRun.id.desc()).limit(5)).all()
 
 
@@ -245,7 +234,6 @@ def find_override(member_id: int) -> DunningOverride | None:
 
 
 def list_holds(member_id: int) -> Sequence[DunningHold]:
-    """Holds of a member, newest first, ended ones too."""
     of_member = select(DunningHold).where(DunningHold.member_id == member_id)
     return db.session.scalars(of_member.order_by(DunningHold.id.desc())).all()
 
@@ -271,7 +259,3 @@ def check_reminders() -> Finding:
     faults += [f"Reminder {key} reminds of nothing." for key in db.session.scalars(bare.order_by(DunningNotice.id))]
     count = db.session.scalars(select(func.count()).select_from(DunningNotice)).one()
     return Finding("reminders: sent once, each for what was late", count, tuple(faults))
-
-
-CHECKS = (check_reminders,)
-"""What ``govern check`` verifies of reminders."""

@@ -1,23 +1,28 @@
 """URLs of reminders: preview and sending, history, terms and texts, what holds for one member."""
 
+from typing import Any
+
 from flask import Blueprint, make_response, redirect, request, url_for
 from flask_babel import gettext as _
 from flask_login import current_user
 from werkzeug.wrappers import Response
 
-from govern.finance.dunning import actions, handlers, queries, rules
+from govern.finance.dunning import actions, queries, rules
 from govern.finance.dunning.forms import HoldForm, OverrideForm, TermsForm, TextForm
 from govern.finance.dunning.models import DunningHold, DunningNotice
+from govern.finance.invoices.queries.papers import party_of, sender_on
 from govern.finance.invoices.queries.payers import contacts_of
 from govern.kernel import clock
 from govern.people.members.queries.register import Card, get_card
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.routes import send_pdf, why_no_pdf
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, attempt, flash_message, run_and_flash, submitted, text_value
+from govern.web.forms import PlainForm, date_value, flash_message, run_and_flash, submitted, text_value
 from govern.web.pages import page
+from govern.web.pdf import Document, render_document, render_print
 
 bp = Blueprint("dunning", __name__, url_prefix="/reminders")
+LETTER = "dunning/documents/letter.html"
 
 
 @bp.get("/")
@@ -40,8 +45,7 @@ def index() -> Response:
 @allow(rules.may_remind)
 def send() -> Response:
     form = PlainForm()
-    if form.validate_on_submit() and attempt(form, lambda: actions.ask_sending(actor())):
-        flash_message(_("The reminders are being sent."))
+    if submitted(form, lambda: actions.ask_sending(actor()), _("The reminders are being sent.")):
         return redirect(url_for("dunning.sent"), code=303)
     flash_message(str(form.form_errors[0]) if form.form_errors else _("Nothing was sent."), kind="warn")
     return redirect(url_for("dunning.index"), code=303)
@@ -63,17 +67,26 @@ def notice(notice: DunningNotice) -> Response:
     return page("dunning/notice.html", notice=notice, card=get_card(notice.member_id), posted=posted, reminds=reminds)
 
 
+def _letter(notice: DunningNotice) -> dict[str, Any]:
+    """The text as it was sent, to the address of that day (of today for reminders older than letters)."""
+    party = party_of(notice.member_id) if not notice.address else None
+    address = notice.address.splitlines() if party is None else [party.name, *party.address.splitlines(), party.country]
+    paragraphs = [part.splitlines() for part in notice.body.split("\n\n") if part.strip()]
+    return {"letter": notice, "sender": sender_on(notice.sent_on), "address": address, "paragraphs": paragraphs}
+
+
 @bp.get("/notices/<int:notice_id>/letter")
 @allow(rules.may_read_reminders, notice=queries.get_notice)
 def letter(notice: DunningNotice) -> Response:
     instead = url_for("dunning.print_letter", notice_id=notice.id)
-    return send_pdf(handlers.letter_document(notice), f"reminder-{notice.id}", instead)
+    html = render_document(LETTER, language=notice.language, **_letter(notice))
+    return send_pdf(Document(html), f"reminder-{notice.id}", instead)
 
 
 @bp.get("/notices/<int:notice_id>/print")
 @allow(rules.may_read_reminders, notice=queries.get_notice)
 def print_letter(notice: DunningNotice) -> Response:
-    return make_response(handlers.letter_print(notice, why_no_pdf()))
+    return make_response(render_print(LETTER, language=notice.language, notice=why_no_pdf(), **_letter(notice)))
 
 
 @bp.post("/notices/<int:notice_id>/posted")
@@ -98,8 +111,7 @@ def _terms(terms: TermsForm, text: TextForm, shown: TermsForm | TextForm) -> Res
 
 
 def _terms_in_force() -> TermsForm:
-    cluster = get_cluster()
-    form = TermsForm(formdata=None).show(queries.get_terms(clock.today(cluster.zone)), cluster.currency)
+    form = TermsForm(formdata=None).show(queries.get_terms(today_here()), get_cluster().currency)
     return form.guard(form)
 
 
@@ -145,9 +157,7 @@ def _member(card: Card, override: OverrideForm, hold: HoldForm, shown: OverrideF
 
 
 def _override_of(member_id: int) -> OverrideForm:
-    form, found = OverrideForm(formdata=None), queries.find_override(member_id)
-    if found is not None:
-        form.extra_days.data, form.language.data, form.no_fee.data = found.extra_days, found.language, found.no_fee
+    form = OverrideForm(formdata=None, obj=queries.find_override(member_id))
     return form.guard(form)
 
 
@@ -162,36 +172,33 @@ def member(member: Card) -> Response:
 @bp.post("/members/<int:member_id>/override")
 @allow(rules.may_remind, member=get_card)
 def set_override(member: Card) -> Response:
-    form, key = OverrideForm().guard(_override_of(member.member.id)), member.member.id
-    if submitted(form, lambda: _set_override(member, form), _("Saved.")):
-        return redirect(url_for("dunning.member", member_id=key), code=303)
-    return _member(get_card(key), form, HoldForm(formdata=None), form)
+    form = OverrideForm().guard(_override_of(member.member.id))
 
+    def act() -> None:
+        extra, language = form.extra_days.data or 0, text_value(form.language)
+        actions.set_override(actor(), member.member, extra_days=extra, language=language, no_fee=form.no_fee.data)
 
-def _set_override(card: Card, form: OverrideForm) -> None:
-    extra, no_fee = form.extra_days.data or 0, bool(form.no_fee.data)
-    actions.set_override(actor(), card.member, extra_days=extra, language=text_value(form.language), no_fee=no_fee)
+    if submitted(form, act, _("Saved.")):
+        return redirect(url_for("dunning.member", member_id=member.member.id), code=303)
+    return _member(member, form, HoldForm(formdata=None), form)
 
 
 @bp.post("/members/<int:member_id>/hold")
 @allow(rules.may_remind, member=get_card)
 def hold(member: Card) -> Response:
-    form, key = HoldForm(), member.member.id
-    if form.validate_on_submit() and attempt(form, lambda: _hold(member, form)):
-        flash_message(_("Reminders are paused until then."))
-        return redirect(url_for("dunning.member", member_id=key), code=303)
-    return _member(get_card(key), _override_of(key), form, form)
+    form = HoldForm()
 
+    def act() -> None:
+        until, reason = date_value(form.until_on), text_value(form.reason)
+        actions.hold(actor(), member.member, until_on=until, reason=reason, today=today_here())
 
-def _hold(card: Card, form: HoldForm) -> DunningHold:
-    today = today_here()
-    until = form.until_on.data or today
-    return actions.hold(actor(), card.member, until_on=until, reason=text_value(form.reason), today=today)
+    if submitted(form, act, _("Reminders are paused until then.")):
+        return redirect(url_for("dunning.member", member_id=member.member.id), code=303)
+    return _member(member, _override_of(member.member.id), form, form)
 
 
 @bp.post("/holds/<int:hold_id>/lift")
 @allow(rules.may_remind, hold=queries.get_hold)
 def lift(hold: DunningHold) -> Response:
-    key = hold.member_id
     run_and_flash(lambda: actions.lift(actor(), hold), _("Reminders are sent again."))
-    return redirect(url_for("dunning.member", member_id=key), code=303)
+    return redirect(url_for("dunning.member", member_id=hold.member_id), code=303)

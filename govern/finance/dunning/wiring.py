@@ -3,7 +3,7 @@
 from flask import Flask
 
 from govern.finance.dunning.actions import SEND_JOB, propose_exclusions, send_in_worker
-from govern.finance.dunning.queries import CHECKS
+from govern.finance.dunning.queries import check_reminders
 from govern.finance.dunning.routes import bp
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs, jobs
@@ -13,4 +13,4 @@ def register(app: Flask) -> None:
     app.register_blueprint(bp)
     jobs.fill(app, {SEND_JOB: send_in_worker})
     daily_jobs.fill(app, {"dunning.propose_exclusions": propose_exclusions})
-    checks.connect(app, *CHECKS)
+    checks.connect(app, check_reminders)

@@ -13,13 +13,12 @@ from govern.finance.banking.queries.lines import (
     LineRow,
     collector,
     find_recorded,
-    get_line,
-    get_row,
     is_open,
     is_tied,
     list_bookings,
     list_open,
     list_refunds,
+    load_row,
     open_among,
     proposals,
     returnable,
@@ -36,7 +35,6 @@ from govern.finance.dues.actions.payments import (
     reverse_payment,
 )
 from govern.finance.dues.models import AccountMovement, Payment
-from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.ledger.actions import book_by_hand, post_entry, reverse_entry, seed_chart
 from govern.finance.ledger.queries.balances import find_reversal, get_entry
 from govern.finance.ledger.rules import BANK, BANK_CHARGES, LegDraft, Use
@@ -163,9 +161,9 @@ def book_collection(actor: Actor, line: BankLine, debit_ids: Sequence[int], *, r
 def _open_row(line: BankLine) -> LineRow:
     """The line under the lock of the books; RuleBrokenError when somebody has booked it."""
     book_alone()
-    if db.session.scalar(select(BankLine.id).where(BankLine.id == line.id, is_open())) is None:
+    if not (rows := open_among([line.id])):
         raise RuleBrokenError(_("This transaction was already booked."))
-    return get_row(line)
+    return rows[0]
 
 
 def _note(  # noqa: PLR0913 - the fields of a booking
@@ -177,7 +175,7 @@ def _note(  # noqa: PLR0913 - the fields of a booking
     payment_id: int | None = None,
     entry_id: int | None = None,
     reason: str = "",
-) -> LineBooking:
+) -> None:
     booking = LineBooking(
         line_id=line.id,
         kind=kind.value,
@@ -192,7 +190,6 @@ def _note(  # noqa: PLR0913 - the fields of a booking
     db.session.flush()
     after = {"line": line.id, "as": kind.value, "amount_minor": minor, "payment": payment_id, "reason": reason}
     record(actor, "bank_line.booked", "bank_line", line.id, after=after)
-    return booking
 
 
 def _remember(account: str, members: Sequence[int]) -> None:
@@ -338,15 +335,8 @@ def book_other(  # noqa: PLR0913 - the fields of a booking
 
     InputError for an account or a fund that is not there; RuleBrokenError for one that invoices and payments keep.
     """
-    row, currency = _open_row(line), get_cluster().currency
-    if row.movement.currency != currency:
-        raise RuleBrokenError(
-            _(
-                "The account is in %(currency)s, but the books are in %(currency2)s.",
-                currency=row.movement.currency,
-                currency2=currency,
-            )
-        )
+    row = _open_row(line)
+    _check_currency(row)
     if account == row.account.ledger_account:
         raise RuleBrokenError(_("This is the account of the bank itself. Choose what the money was for."))
     legs = [
@@ -378,17 +368,13 @@ def take_back(actor: Actor, line: BankLine, *, on: date, reason: str = "") -> No
     RuleBrokenError for a return: the payment it took back is recorded again by booking the money when it comes.
     """
     book_alone()
-    bookings = db.session.scalars(
-        select(LineBooking)
-        .where(LineBooking.line_id == line.id, LineBooking.undone_at.is_(None))
-        .order_by(LineBooking.id)
-    ).all()
+    bookings = list_bookings(line)
     if not bookings:
         raise RuleBrokenError(_("This transaction is not booked."))
     if any(booking.kind == BookingKind.RETURN for booking in bookings):
         raise RuleBrokenError(_("You cannot undo a return. Record the payment again when the money arrives."))
-    payments = [get_payment(one.payment_id) for one in bookings if one.kind == BookingKind.PAYMENT and one.payment_id]
-    returns = (LineBooking.kind == BookingKind.RETURN, LineBooking.payment_id.in_([one.id for one in payments]))
+    payments = [one.payment_id for one in bookings if one.kind == BookingKind.PAYMENT]
+    returns = (LineBooking.kind == BookingKind.RETURN, LineBooking.payment_id.in_(payments))
     if db.session.scalar(select(LineBooking.id).where(*returns).limit(1)):
         raise RuleBrokenError(_("The bank has returned a payment of this transaction, so its booking stays."))
     for booking in bookings:
@@ -420,7 +406,7 @@ def follow_withdrawn(actor: Actor, payment: Payment, on: date, reason: str) -> N
     line = db.session.scalar(select(BankLine).join(LineBooking).where(*live))
     if line is None:
         collector().uncredit(actor, payment, on=on, reason=reason)
-    elif sum(1 for found in list_bookings(line) if found.code and not found.LineBooking.undone_at) > 1:
+    elif sum(1 for booking in list_bookings(line) if booking.payment) > 1:
         raise RuleBrokenError(_("This payment is one of several in a bank transaction. Undo its booking under Bank."))
     else:
         take_back(actor, line, on=on, reason=reason)
@@ -443,12 +429,11 @@ def _reverse(actor: Actor, booking: LineBooking, on: date, reason: str) -> None:
         made = db.session.scalars(select(AccountMovement).where(AccountMovement.entry_id == booking.entry_id)).one()
         if made.can_be_reversed:
             reverse_movement(actor, made, on=max(on, made.on), reason=reason)
-    elif booking.payment_id is not None:
-        payment = get_payment(booking.payment_id)
+    elif payment := booking.payment:
         day = max(on, payment.received_on)
         if not collector().uncredit(actor, payment, on=day, reason=reason) and payment.reversed_on is None:
             reverse_payment(actor, payment, on=day, reason=reason)
     elif booking.entry_id is not None:
-        entry, movement = get_entry(booking.entry_id), get_row(get_line(booking.line_id)).movement
+        entry, movement = get_entry(booking.entry_id), load_row(booking.line_id).movement
         if find_reversal(entry) is None:  # somebody may have reversed it in the books
             reverse_entry(actor, entry, booked_on=max(on, entry.booked_on), text=reason, currency=movement.currency)

@@ -12,7 +12,15 @@ from govern.bankfiles.headings import FIELDS, MANY
 from govern.bankfiles.model import Entry, UnclearTableError
 from govern.database import start_writing
 from govern.extensions import db
-from govern.finance.banking.models import BankAccount, BankImport, BankLine, BankMovement, BankStatement, LineBooking
+from govern.finance.banking.models import (
+    BankAccount,
+    BankImport,
+    BankLine,
+    BankMovement,
+    BankStatement,
+    LineBooking,
+    PastImport,
+)
 from govern.finance.banking.queries.imports import MAPS, PreviewStatement, kept_map, preview_for, read_parts
 from govern.finance.banking.rules.identity import Found, Keys, plain_number
 from govern.finance.dues.actions.accounts import book_alone
@@ -117,7 +125,7 @@ def upload_statement(actor: Actor, *, file_name: str, content: bytes, given: Map
 def map_statement(actor: Actor, run: BankImport, given: Mapping[str, Any], *, name: str = "") -> None:
     """Say which column of a table holds which field (heading -> field); ``name`` keeps the map for the next tables."""
     start_writing()
-    _waiting(run)
+    waiting_file(run)
     columns = {heading: field for heading, field in given.items() if heading != "account_id"}
     check_map(columns, FIELDS, MANY)
     run.mapping = canonical_text(given)
@@ -125,7 +133,7 @@ def map_statement(actor: Actor, run: BankImport, given: Mapping[str, Any], *, na
     record(actor, "bank_file.mapped", "bank_import", run.id, after={"mapping": given, "saved_as": name.strip()})
 
 
-def _waiting(run: BankImport) -> bytes:
+def waiting_file(run: BankImport | PastImport) -> bytes:
     """The file that is still to be imported, or RuleBrokenError."""
     if run.content is None:
         raise RuleBrokenError(_("This import is finished or cancelled. Upload the file again."))
@@ -138,11 +146,11 @@ def confirm_import(actor: Actor, run: BankImport, *, with_alike: bool = False) -
     What is known stays as it is. RuleBrokenError when the file was imported already.
     """
     given = json.loads(run.mapping)
-    parts = read_parts(_waiting(run), given)
+    parts = read_parts(waiting_file(run), given)
     start_writing()
     book_alone()
     db.session.refresh(run)
-    _waiting(run)
+    waiting_file(run)
     preview = preview_for(parts, given)
     wanted = {Found.NEW, Found.ALIKE} if with_alike else {Found.NEW}
     for found in preview.statements:

@@ -8,6 +8,7 @@ from sqlalchemy import insert, select, update
 
 from govern.database import start_writing
 from govern.extensions import db
+from govern.finance.banking.actions.imports import waiting_file
 from govern.finance.banking.models import PastImport, PastPayment
 from govern.finance.banking.queries.imports import plan_for
 from govern.finance.banking.rules.past import HEADINGS, PastPlan, understood
@@ -55,22 +56,15 @@ def upload_past(actor: Actor, *, file_name: str, content: bytes, given: Mapping[
 def map_past(actor: Actor, run: PastImport, given: Mapping[str, str], *, name: str = "") -> None:
     """Say which column holds which field (heading -> field); ``name`` keeps the map for the next tables."""
     start_writing()
-    _waiting(run)
+    waiting_file(run)
     check_map(given, HEADINGS)
     run.mapping = canonical_text(given)
     keep_mapping(KIND, name, given)
     record(actor, "past_payments.mapped", "past_import", run.id, after={"mapping": given, "saved_as": name.strip()})
 
 
-def _waiting(run: PastImport) -> bytes:
-    """The table that is still to be recorded, or RuleBrokenError."""
-    if run.content is None:
-        raise RuleBrokenError(_("This import is finished or cancelled. Upload the file again."))
-    return run.content
-
-
 def discard_past(actor: Actor, run: PastImport) -> None:
-    _waiting(run)
+    waiting_file(run)
     run.content = None
     db.session.flush()
     record(actor, "past_payments.discarded", "past_import", run.id)
@@ -97,11 +91,11 @@ def record_past(actor: Actor, run: PastImport, *, today: date, skip_refused: boo
     InputError with one fault per refused row unless ``skip_refused``: nothing is written then.
     """
     given = json.loads(run.mapping)
-    sheet = read_sheet(_waiting(run), understood, written_here(given))
+    sheet = read_sheet(waiting_file(run), understood, written_here(given))
     start_writing()
     book_alone()
     db.session.refresh(run)
-    _waiting(run)
+    waiting_file(run)
     plan = plan_for(sheet, given, today=today)
     _check(plan, skip_refused=skip_refused)
     # Oldest first, so that the books tell of each day what was so on that day.

@@ -10,7 +10,7 @@ from sqlalchemy import and_, func, select
 from govern.database import fetch
 from govern.extensions import db
 from govern.finance.banking.models import BankAccount, BankImport, BankLine, BankMovement, BankStatement
-from govern.finance.banking.queries.lines import is_open, is_set_aside
+from govern.finance.banking.queries.lines import count_open, is_open, is_set_aside
 from govern.finance.banking.rules.identity import is_same_account
 from govern.finance.ledger.queries.balances import select_balance
 from govern.finance.ledger.rules import ClosingPoint
@@ -79,20 +79,7 @@ def list_bank_days() -> list[tuple[str, date | None]]:
 
     Whoever reminds of what is unpaid asks this first: a payment of a later day may be on its way.
     """
-    newest = (
-        select(BankStatement.account_id, func.max(BankStatement.last_day).label("day"))
-        .join(BankImport, BankImport.id == BankStatement.import_id)
-        .where(BankImport.undone_at.is_(None))
-        .group_by(BankStatement.account_id)
-        .subquery("newest")
-    )
-    statement = (
-        select(BankAccount.name, newest.c.day)
-        .outerjoin(newest, newest.c.account_id == BankAccount.id)
-        .where(BankAccount.closed_on.is_(None))
-        .order_by(BankAccount.id)
-    )
-    return [(name, day) for name, day in db.session.execute(statement)]
+    return [(row.account.name, row.last_day) for row in list_account_rows()]
 
 
 @dataclass(frozen=True, slots=True)
@@ -143,12 +130,7 @@ def closing_points(last_on: date) -> list[ClosingPoint]:
         return []
     days = [row.last_day for row in accounts if row.last_day is not None]
     newest = min(days) if len(days) == len(accounts) else None
-    waiting = db.session.scalars(
-        select(func.count())
-        .select_from(BankLine)
-        .join(BankMovement, BankMovement.id == BankLine.movement_id)
-        .where(is_open(), BankMovement.booked_on <= last_on)
-    ).one()
+    waiting = count_open(BankMovement.booked_on <= last_on)
     missing = [row.account.name for row in accounts if row.last_day is None]
     said = (
         _("Bank statements are missing: %(accounts)s.", accounts=missing)

@@ -62,7 +62,6 @@ def check_payments() -> Finding:
 
 
 CHECKS = (check_lines, check_payments)
-"""What ``govern check`` verifies of the bank."""
 
 
 IN_HUNDREDTHS = "its amounts are read with two decimals"

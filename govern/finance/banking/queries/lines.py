@@ -7,8 +7,8 @@ from datetime import date
 from typing import Any, NamedTuple
 
 from sqlalchemy import ColumnElement, Row, Select, case, exists, false, func, select
+from sqlalchemy.orm import joinedload
 
-from govern.database import fetch
 from govern.extensions import db
 from govern.finance.banking import signals
 from govern.finance.banking.models import AccountMemory, BankAccount, BankLine, BankMovement, LineBooking
@@ -77,11 +77,6 @@ class LineRow(NamedTuple):
     account: BankAccount
 
 
-class Named(NamedTuple):
-    code: str
-    name: str
-
-
 def is_open() -> ColumnElement[bool]:
     """Condition: nothing is booked of the line."""
     return ~exists().where(LineBooking.line_id == BankLine.id, LineBooking.undone_at.is_(None))
@@ -132,15 +127,6 @@ def _rows() -> Any:
     )
 
 
-def get_line(line_id: int) -> BankLine:
-    """The line, or NotFoundError."""
-    return fetch(BankLine, line_id)
-
-
-def get_row(line: BankLine) -> LineRow:
-    return LineRow(*db.session.execute(_rows().where(BankLine.id == line.id)).one())
-
-
 def load_row(line_id: int) -> LineRow:
     """The line with its movement and account, or NotFoundError."""
     found = db.session.execute(_rows().where(BankLine.id == line_id)).first()
@@ -161,8 +147,13 @@ def open_among(line_ids: Collection[int]) -> list[LineRow]:
     return [LineRow(*row) for row in db.session.execute(statement)]
 
 
-def count_open() -> int:
-    return db.session.scalars(select(func.count()).select_from(BankLine).where(is_open())).one()
+def count_open(*where: ColumnElement[bool]) -> int:
+    """``where``: conditions on the line and its movement."""
+    return db.session.scalars(select(func.count(BankLine.id)).join(BankMovement).where(is_open(), *where)).one()
+
+
+def count_received() -> int:
+    return count_open(BankLine.amount_minor > 0)
 
 
 def next_open(after: int) -> int | None:
@@ -171,16 +162,11 @@ def next_open(after: int) -> int | None:
     return db.session.scalar(ids.where(BankLine.id > after)) or db.session.scalar(ids)
 
 
-def list_bookings(line: BankLine) -> Sequence[Row[Any]]:
-    """What the line was booked as, with the member of a payment, oldest first; taken-back ones too."""
-    statement = (
-        select(LineBooking, member_card.c.id, member_card.c.code, member_card.c.name, Payment.reversed_on)
-        .outerjoin(Payment, Payment.id == LineBooking.payment_id)
-        .outerjoin(member_card, member_card.c.id == Payment.member_id)
-        .where(LineBooking.line_id == line.id)
-        .order_by(LineBooking.id)
-    )
-    return db.session.execute(statement).all()
+def list_bookings(line: BankLine) -> Sequence[LineBooking]:
+    """What the line is booked as, oldest first, each with its payment and the member of that."""
+    statement = select(LineBooking).where(LineBooking.line_id == line.id, LineBooking.undone_at.is_(None))
+    loaded = joinedload(LineBooking.payment).joinedload(Payment.member)
+    return db.session.scalars(statement.options(loaded).order_by(LineBooking.id)).all()
 
 
 def received_of(row: LineRow) -> Received:
@@ -199,20 +185,16 @@ def proposals(rows: Sequence[LineRow]) -> dict[int, ProposedBooking]:
     members = list_names()
     known = select(AccountMemory.account, AccountMemory.member_id).union(collector().accounts())
     memory = db.session.execute(known)
+    lines = [(received_of(row), row.movement.booked_on) for row in rows]
     found = propose(
-        [received_of(row) for row in rows],
+        [line for line, _day in lines],
         invoices,
         [Known(*member) for member in members],
         [Sender(account, member_id) for account, member_id in memory],
     )
-    lines = [(received_of(row), row.movement.booked_on) for row in rows]
     found |= _recognise(lines, found, recorded)
     found |= collector().propose(lines, found)
     return found
-
-
-def list_named() -> dict[int, Named]:
-    return {member_id: Named(code, name) for member_id, code, name in list_names()}
 
 
 def _list_invoices(paid_by_hand: Collection[int]) -> list[OpenInvoice]:
@@ -282,11 +264,6 @@ def returnable(row: LineRow) -> Sequence[Row[Any]]:
         .limit(MOST_RETURNS)
     )
     return db.session.execute(statement).all()
-
-
-def count_received() -> int:
-    statement = select(func.count()).select_from(BankLine).where(is_open(), BankLine.amount_minor > 0)
-    return db.session.scalars(statement).one()
 
 
 def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:

@@ -8,6 +8,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from hashlib import sha256
+from typing import Any
 
 from govern.bankfiles.cells import decimal_of, figure_of, minor_of
 from govern.bankfiles.currencies import same_currency
@@ -145,7 +146,7 @@ def _understand(
 ) -> tuple[Values | None, list[tuple[str, str]]]:
     decimal, order = written
     faults: list[tuple[str, str]] = []
-    values: dict[str, int | date] = {}
+    values: dict[str, Any] = {}
     for name, read in (
         ("member", lambda: _member(row, books)),
         ("date", lambda: _day(row["date"], order, today)),
@@ -157,10 +158,7 @@ def _understand(
             faults.append((name, str(fault)))
     if faults:
         return None, faults
-    member_id, day, minor = values["member"], values["date"], values["amount"]
-    if not (isinstance(member_id, int) and isinstance(day, date) and isinstance(minor, int)):
-        raise TypeError("each reader returns its own type")
-    return (member_id, day, minor, str(row.get("reference", ""))[:300]), []
+    return (values["member"], values["date"], values["amount"], str(row.get("reference", ""))[:300]), []
 
 
 def _member(row: Mapping[str, Cell], books: Books) -> int:
