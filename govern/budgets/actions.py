@@ -216,7 +216,7 @@ def _tell_overspent(cause: str, year: int, line: BudgetLine, usage: Usage, payer
     """``payers``: those that are told beside the ones that share the line now."""
 
     def letter(role: str) -> Words:
-        sums = {"planned": usage.planned, "used": usage.spent + usage.ordered, "over": usage.over}
+        sums = {"planned": usage.planned, "used": usage.used, "over": usage.over}
         told = {name: Money(minor, get_cluster().currency) for name, minor in sums.items()}
         return Words(
             subject=_("Over budget: %(title)s", title=f"{line.code} {line.title}"),

@@ -48,7 +48,6 @@ def register(app: Flask) -> None:
     budget_lines.fill(app, list_planned)
     holders.fill(app, {"proof": PROOF_HOLDER})
     cost_uses.fill(app, Uses(spending.offer_lines, follow_entry, spending.list_links, list_warnings))
-    pending.connect(app, spending.pending_items)
-    pending.connect(app, spending.pending_overspent)
+    pending.connect(app, spending.pending_items, spending.pending_overspent)
     checks.connect(app, check_spending)
     extra_data.fill(app, {Extra.BUDGETS: exists(Budget.year) | exists(Limit.id)})

@@ -58,6 +58,7 @@ from govern.tasks.models import Goal, Task
 from govern.tasks.rules import TO_DO, TaskState
 from govern.voting.votes.models import Decision, Elector, Subject, Vote
 from govern.voting.votes.queries.electors import TOOK_PART
+from govern.voting.votes.rules.figures import BUDGET_LINE
 from govern.voting.votes.rules.lifecycle import BY_NUMBERS
 
 # --- Who belongs to the cluster and who runs it: lists that are counted.
@@ -126,7 +127,6 @@ def board(day: date) -> Sequence[Item]:
 
 
 def secretariat(day: date) -> Sequence[Item]:
-    """The people of the secretariat."""
     return _staff(day, valid_on(day))
 
 
@@ -226,13 +226,12 @@ def _meetings(day: date, which: Sequence[ColumnElement[bool]], count: Any) -> Se
         .group_by(Meeting.id, Body.name, Meeting.starts_at)
         .order_by(Meeting.starts_at.desc())
     )
-    zone = get_cluster().zone
-    return [_meeting(row, zone, *count(row)) for row in db.session.execute(statement)]
-
-
-def _meeting(row: Any, zone: str, part: int, whole: int) -> Item:
-    title = _("%(body)s, %(day)s", body=row.name, day=clock.local_day(row.starts_at, zone))
-    return Item(title, part, whole, "meeting", row.id)
+    zone, found = get_cluster().zone, []
+    for row in db.session.execute(statement):
+        title = _("%(body)s, %(day)s", body=row.name, day=clock.local_day(row.starts_at, zone))
+        part, whole = count(row)
+        found.append(Item(title, part, whole, "meeting", row.id))
+    return found
 
 
 def groups(day: date) -> Sequence[Item]:
@@ -244,10 +243,9 @@ def groups(day: date) -> Sequence[Item]:
 
 
 def _tasks(which: ColumnElement[bool], counts: ColumnElement[bool], *, goals: bool = False) -> Sequence[Item]:
-    is_goal = exists().where(Goal.task_id == Task.id)
     statement = select(Task.id, Task.title, counts).where(which, Task.state.not_in(GIVEN_UP))
     if goals:
-        statement = statement.where(is_goal)
+        statement = statement.where(exists().where(Goal.task_id == Task.id))
     rows = db.session.execute(statement.order_by(Task.due_on.desc(), Task.id))
     return [Item(title, int(part), 1, "task", key) for key, title, part in rows]
 
@@ -440,7 +438,6 @@ def newest() -> Kept:
 
 
 def find_thresholds() -> Mapping[str, int]:
-    """Name of a figure -> what the cluster asks of it."""
     return {row.name: row.least for row in db.session.scalars(select(Threshold))}
 
 
@@ -453,8 +450,6 @@ def list_earlier(name: str) -> Sequence[tuple[date, Amount]]:
 
 
 # --- The budget by action, and what else money says of a cluster, as lists that are counted.
-
-LINE = "budget_line"
 
 
 def chosen_actions() -> Mapping[str, Action]:
@@ -517,41 +512,33 @@ def closed_years(day: date) -> Sequence[Item]:
     return [Item(str(year), int(closed is not None and closed >= date(year, 12, 31))) for year in years]
 
 
-def decided_for(wanted: Action | None) -> Callable[[date], Sequence[Item]]:
+def decided_for(wanted: Action | None, day: date) -> Sequence[Item]:
     """The decisions of the year that touch a budget line of this action; without one those that touch none."""
-
-    def found(day: date) -> Sequence[Item]:
-        served = _served()
-        return [
-            Item(f"{number} · {title}", int(_serves(served, wanted, vote)), 1, "decision", number)
-            for vote, number, title in decided(day)
-        ]
-
-    return found
+    served = _served()
+    return [
+        Item(f"{number} · {title}", int(_serves(served, wanted, vote)), 1, "decision", number)
+        for vote, number, title in decided(day)
+    ]
 
 
-def worked_for(wanted: Action | None) -> Callable[[date], Sequence[Item]]:
+def worked_for(wanted: Action | None, day: date) -> Sequence[Item]:
     """The tasks given in the year that came from a vote on a budget line of this action, or from its review."""
-
-    def found(day: date) -> Sequence[Item]:
-        served, kind = _served(), Task.source_kind
-        under = (kind == "agenda_item", ItemVote.item_id == Task.source_id, ItemVote.vote_id.in_(list(served)))
-        of_item = select(func.max(ItemVote.vote_id)).where(*under).scalar_subquery()
-        statement = (
-            select(Task.id, Task.title, func.coalesce(of_item, Decision.vote_id), Review.subject_code)
-            .outerjoin(Review, (kind == "review") & (Review.id == Task.source_id))
-            .outerjoin(
-                Decision, ((kind == "decision") & (Decision.id == Task.source_id)) | (Decision.id == Review.decision_id)
-            )
-            .where(in_the_year(Task.created_at, day), Task.state.not_in(GIVEN_UP))
-            .order_by(Task.id.desc())
+    served, kind = _served(), Task.source_kind
+    under = (kind == "agenda_item", ItemVote.item_id == Task.source_id, ItemVote.vote_id.in_(list(served)))
+    of_item = select(func.max(ItemVote.vote_id)).where(*under).scalar_subquery()
+    statement = (
+        select(Task.id, Task.title, func.coalesce(of_item, Decision.vote_id), Review.subject_code)
+        .outerjoin(Review, (kind == "review") & (Review.id == Task.source_id))
+        .outerjoin(
+            Decision, ((kind == "decision") & (Decision.id == Task.source_id)) | (Decision.id == Review.decision_id)
         )
-        return [
-            Item(title, int(_serves(served, wanted, vote, code)), 1, "task", key)
-            for key, title, vote, code in db.session.execute(statement)
-        ]
-
-    return found
+        .where(in_the_year(Task.created_at, day), Task.state.not_in(GIVEN_UP))
+        .order_by(Task.id.desc())
+    )
+    return [
+        Item(title, int(_serves(served, wanted, vote, code)), 1, "task", key)
+        for key, title, vote, code in db.session.execute(statement)
+    ]
 
 
 Served = Mapping[int, Mapping[str, Action | None]]
@@ -563,7 +550,7 @@ def _served() -> Served:
     statement = (
         select(Vote.id, Subject.code, Subject.cost)
         .join(Subject, Subject.motion_id == Vote.motion_id)
-        .where(Subject.kind == LINE)
+        .where(Subject.kind == BUDGET_LINE)
     )
     found: dict[int, dict[str, Action | None]] = defaultdict(dict)
     for vote, code, cost in db.session.execute(statement):
@@ -661,8 +648,10 @@ def _by_action(action: Action | None) -> Mapping[str, Source]:
     title = NAMES[action] if action else _("Not assigned")
     return {
         f"money-{name}": Source(_("Budget: %(action)s", action=title), _PAID, _BUDGET, spent_on(action)),
-        f"decisions-{name}": Source(_("Decisions: %(action)s", action=title), _COUNT, _YEAR, decided_for(action)),
-        f"tasks-{name}": Source(_("Tasks: %(action)s", action=title), _COUNT, _YEAR, worked_for(action)),
+        f"decisions-{name}": Source(
+            _("Decisions: %(action)s", action=title), _COUNT, _YEAR, partial(decided_for, action)
+        ),
+        f"tasks-{name}": Source(_("Tasks: %(action)s", action=title), _COUNT, _YEAR, partial(worked_for, action)),
     }
 
 

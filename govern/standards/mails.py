@@ -1,4 +1,4 @@
-"""Mails to those who answer for a member."""
+"""Mails to those who answer for a member or a body."""
 
 from collections.abc import Callable
 
@@ -14,12 +14,12 @@ Said = tuple[str, str, str]
 """Subject, text and button of a mail."""
 
 
-def tell_member(member_id: int, key: str, path: str, words: Callable[[], Said], *, but: int = 0) -> None:
+def tell(owner: Owner, key: str, path: str, words: Callable[[], Said], *, but: int = 0) -> None:
     """One mail to each of its people, in their language; the button leads to ``path``.
 
     ``key``: what is told; nobody is told twice. ``but``: who did it knows it already.
     """
-    for reader, role in owners(Owner(member_id=member_id)).values():
+    for reader, role in owners(owner).values():
         if reader.id != but:
             with translated_for(reader):
                 subject, text, press = words()

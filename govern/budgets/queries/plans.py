@@ -10,7 +10,7 @@ from typing import Any
 from sqlalchemy import Row, Select, func, or_, select
 
 from govern.budgets.models import Budget, Limit
-from govern.budgets.rules.limits import AgreedLimit, Costed, Use, find_breaches, kind_of, measure
+from govern.budgets.rules.limits import AgreedLimit, Costed, Use, find_breaches, kind_of, measure, total
 from govern.budgets.rules.spending import part_of
 from govern.database import fetch
 from govern.extensions import db
@@ -100,7 +100,7 @@ class BudgetLine:
 
     @property
     def minor(self) -> int:
-        return self.own_minor + sum(self.shares.values())
+        return total(self)
 
     @property
     def is_free(self) -> bool:

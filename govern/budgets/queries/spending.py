@@ -109,7 +109,6 @@ def find_twice() -> set[int]:
 
 
 def list_costs(place: Place) -> Sequence[Row[*tuple[Any, ...]]]:
-    """The bookings of a line, by day."""
     statement = select_costs().where(Booking.year == place.year, Booking.line == place.line.code)
     return db.session.execute(statement).all()
 

@@ -13,7 +13,7 @@ from govern.budgets.models import Booking, Limit, Order, Statement, StatementBoo
 from govern.budgets.queries.plans import BudgetLine, list_years, read_years
 from govern.budgets.queries.spending import find_twice, get_cost, select_costs
 from govern.budgets.rules.limits import kind_of, same_cost
-from govern.budgets.rules.spending import PROOFS, USUAL, proof_key
+from govern.budgets.rules.spending import PLACES, PROOFS, USUAL, proof_key
 from govern.database import fetch
 from govern.extensions import db
 from govern.finance.ledger.models import Fund, Promise
@@ -100,7 +100,7 @@ def get_account(department_id: int) -> Account:
     drawn = db.session.execute(
         own.where(Fund.department_id == department_id).group_by(Booking.year, Booking.line)
     ).all()
-    lines = _read_lines(list_years())
+    lines = _read_lines(list_years(), today_here())
     shared = {place: line for place, line in lines.items() if department_id in line.shares}
     agreed = Counter[int]()
     for (year, _code), line in shared.items():
@@ -129,14 +129,14 @@ def _corrections_in(statement: Statement) -> list[Correction]:
     return [Correction(**each) for each in loads(statement.content).get("corrections", ())]
 
 
-def _read_lines(years: Collection[int]) -> dict[tuple[int, str], BudgetLine]:
-    return {(year, line.code): line for year, some in read_years(years, today_here()).items() for line in some}
+def _read_lines(years: Collection[int], day: date) -> dict[tuple[int, str], BudgetLine]:
+    return {(year, line.code): line for year, some in read_years(years, day).items() for line in some}
 
 
 def list_corrections(department: int) -> list[Correction]:
     """What its next statement corrects, because lines were changed after it was told of their costs."""
     sent = [statement for statement, _minor in _list_statements(department)]
-    return _corrections(department, _read_lines(list_years()), sent) if sent else []
+    return _corrections(department, _read_lines(list_years(), today_here()), sent) if sent else []
 
 
 def _corrections(
@@ -166,12 +166,8 @@ def list_claims(department: int, until: date, chosen: Collection[int] | None = N
     """
     known = select(StatementBooking.leg_id).where(StatementBooking.department_id == department)
     rows = db.session.execute(select_costs().where(Booking.leg_id.not_in(known), COSTS.c.booked_on <= until)).all()
-    lines = {
-        (year, line.code): line
-        for year, some in read_years({row.Booking.year for row in rows}, until).items()
-        for line in some
-        if department in line.shares
-    }
+    adopted = _read_lines({row.Booking.year for row in rows}, until)
+    lines = {place: line for place, line in adopted.items() if department in line.shares}
     parts = [(row.reverses_id or row.entry_id, row.Booking.year, row.Booking.line) for row in rows]
     untold = Counter[tuple[int, int, str]]()  # nothing where an entry and its reversal are both untold
     for part, row in zip(parts, rows, strict=True):
@@ -216,7 +212,7 @@ def _told_before(department: int) -> tuple[Counter[tuple[int, str]], Counter[tup
 
 def get_proof(key: int) -> tuple[Row[*tuple[Any, ...]], str]:
     """The cost and the kind of proof that papers hang on, or NotFoundError."""
-    leg_id, place = divmod(key, proof_key(1, PROOFS[0]))
+    leg_id, place = divmod(key, PLACES)
     if place >= len(PROOFS):
         raise NotFoundError
     return get_cost(leg_id), PROOFS[place]

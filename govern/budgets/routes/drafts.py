@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from fractions import Fraction
 
-from flask import Response, redirect, request, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_login import current_user
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.budgets import actions, rules
 from govern.budgets.forms import (
@@ -150,7 +150,7 @@ def _first_words(drafting: Drafting) -> tuple[messages.Message, messages.Message
 @bp.post(f"/{YEAR}/draft")
 @allow(rules.may_manage)
 @reads_first
-def save_draft(year: int) -> Response | Redirect:
+def save_draft(year: int) -> Response:
     """Show the lines of a new sheet; or keep the grid, and put it to the vote where that is asked and allowed."""
     drafting = _get_drafting(year)
     form = _guard(DraftForm().offer(offered_rules()), drafting.motion)
@@ -196,7 +196,7 @@ def _prepared(motion: Motion | None) -> Vote | None:
     return next((vote for vote in votes if state_of(vote, clock.now()) is VoteState.PREPARED), None)
 
 
-def _to_opening(vote: Vote, year: int) -> Redirect:
+def _to_opening(vote: Vote, year: int) -> Response:
     if not may_manage(actor()):
         flash_message(_("The vote is prepared. The secretariat checks and opens it."))
         return redirect(url_for("budgets.show", year=year), code=303)
@@ -308,7 +308,7 @@ def _page(
     changes, public = drafting.changes(grid.lines), [each.id for each in drafting.payers if each.public]
     paid = sum(grid.sums.get(f"total-{column_of(key)}", 0) for key in public)
     usage = list_usage(drafting.year, drafting.plan) if drafting.plan else {}
-    used = {code: each.spent + each.ordered for code, each in usage.items()}
+    used = {code: each.used for code, each in usage.items()}
     return page(
         "budgets/draft.html",
         fragment=fragment,

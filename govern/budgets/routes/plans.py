@@ -3,11 +3,10 @@
 from collections.abc import Sequence
 from decimal import Decimal
 
-from flask import Response, redirect, url_for
+from flask import redirect, url_for
 from flask_babel import gettext as _
 from flask_login import current_user
-from werkzeug.wrappers import Response as File
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.budgets import actions, rules
 from govern.budgets.forms import LimitForm, PayerForm
@@ -27,7 +26,7 @@ from govern.services.files.routes import send_table
 from govern.voting.votes.rules.access import may_manage as may_manage_votes
 from govern.web.access import actor, allow
 from govern.web.amounts import read_amount
-from govern.web.forms import attempt, flash_message, submitted, text_value
+from govern.web.forms import flash_message, int_value, submitted, text_value
 from govern.web.pages import page
 from govern.web.sheets import Cell
 
@@ -78,7 +77,7 @@ def _plan_page(year: int, years: Sequence[int]) -> Response:
 
 @bp.get(f"/{YEAR}/export")
 @allow(rules.may_read)
-def export(year: int) -> File:
+def export(year: int) -> Response:
     """The lines as a sheet that a draft reads back."""
     lines, currency = list_planned(year, today_here()), current_user.cluster.currency
     payers = [payer for payer, _paid in paid_of(lines, list_payers(ended=True))]
@@ -103,17 +102,16 @@ def limits(year: int) -> Response:
 
 @bp.post(f"/{YEAR}/limits")
 @allow(rules.may_manage)
-def add_limit(year: int) -> Response | Redirect:
+def add_limit(year: int) -> Response:
     form = _offer(LimitForm(), year)
-    if not form.validate_on_submit() or attempt(form, lambda: _add(form)) is None:
-        return _limits_page(year, form)
-    flash_message(_("The limit is saved. Drafts and amendments are checked against it."))
-    return redirect(url_for("budgets.limits", year=form.from_year.data), code=303)
+    if submitted(form, lambda: _add(form), _("The limit is saved. Drafts and amendments are checked against it.")):
+        return redirect(url_for("budgets.limits", year=form.from_year.data), code=303)
+    return _limits_page(year, form)
 
 
 @bp.post("/limits/<int:limit_id>/remove")
 @allow(rules.may_manage, limit=get_limit)
-def remove_limit(limit: Limit) -> Redirect:
+def remove_limit(limit: Limit) -> Response:
     year = limit.from_year
     actions.remove_limit(actor(), limit)
     flash_message(_("Removed."))
@@ -130,7 +128,7 @@ def _add(form: LimitForm) -> Limit:
         ceiling_minor=read_amount(text_value(form.ceiling), current_user.cluster.currency),
         document=text_value(form.document),
         proofs=form.proofs.data or (),
-        from_year=int(form.from_year.data or today_here().year),
+        from_year=int_value(form.from_year),
     )
 
 
@@ -155,7 +153,7 @@ def _limits_page(year: int, form: LimitForm) -> Response:
 
 @bp.route(f"/{YEAR}/payers/new", methods=["GET", "POST"])
 @allow(rules.may_manage)
-def new_payer(year: int) -> Response | Redirect:
+def new_payer(year: int) -> Response:
     form = PayerForm()
 
     def act() -> None:

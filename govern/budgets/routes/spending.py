@@ -41,7 +41,7 @@ from govern.services.files.routes import send_pdf, why_no_pdf
 from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.amounts import read_amount
-from govern.web.forms import PlainForm, attempt, editing, flash_message, run_and_flash, submitted, text_value
+from govern.web.forms import PlainForm, editing, flash_message, run_and_flash, submitted, text_value
 from govern.web.pages import page
 from govern.web.pdf import Attachment, Document, render_document, render_print
 
@@ -75,8 +75,7 @@ def _line(place: Place, form: OrderForm) -> Response:
 @allow(rules.may_manage, line=spending.get_place)
 def place_order(line: Place) -> Response:
     form = OrderForm()
-    if form.validate_on_submit() and attempt(form, lambda: _order(line, form)):
-        flash_message(_("The order is recorded. Choose it when you book the bill."))
+    if submitted(form, lambda: _order(line, form), _("The order is recorded. Choose it when you book the bill.")):
         return redirect(url_for(".line", line_id=line.id), code=303)
     return _line(spending.get_place(line.id), form)
 
@@ -102,7 +101,6 @@ def end_order(order: Order) -> Response:
 @bp.get("/costs/<int:cost_id>")
 @allow(may_read_books, cost=spending.get_cost)
 def cost(cost: Row[Any]) -> Response:
-    """Show what a cost was for."""
     return _cost(cost, _cost_form(cost.Booking))
 
 
@@ -210,10 +208,8 @@ def _next(department_id: int, form: PlainForm) -> Response:
 def send(department: Department) -> Response:
     form, key = PlainForm(), department.id
     chosen = {int(cost) for cost in request.form.getlist("cost") if cost.isdecimal()}
-    if form.validate_on_submit() and attempt(
-        form, lambda: send_statement(actor(), key, until=today_here(), chosen=chosen)
-    ):
-        flash_message(_("The statement is sent. Costs you left out are proposed again next time."))
+    done = _("The statement is sent. Costs you left out are proposed again next time.")
+    if submitted(form, lambda: send_statement(actor(), key, until=today_here(), chosen=chosen), done):
         return redirect(url_for(".account", department_id=key), code=303)
     return _next(key, form)
 

@@ -115,7 +115,7 @@ def _cut(year: int, lines: Sequence[SubjectDraft], plan: Mapping[str, BudgetLine
     """Codes of the lines that are lowered below what is spent or ordered."""
     lower = {line.code: total(line) for line in lines if line.code in plan and total(line) < plan[line.code].minor}
     usage = list_usage(year, [plan[code] for code in lower]) if lower else {}
-    return [code for code, used in usage.items() if lower[code] < used.spent + used.ordered]
+    return [code for code, each in usage.items() if lower[code] < each.used]
 
 
 def _who_pays(lines: Sequence[Costed], limits: Sequence[AgreedLimit]) -> dict[str, Any]:

@@ -172,7 +172,6 @@ def name_of_kind(cost: str) -> str:
 
 
 def same_cost(one: str, two: str) -> bool:
-    """Whether both name the same kind of cost."""
     return cost_key(kind_of(one)) == cost_key(kind_of(two))
 
 

@@ -23,9 +23,13 @@ class Usage:
     spent: int = 0
 
     @property
+    def used(self) -> int:
+        return self.ordered + self.spent
+
+    @property
     def left(self) -> int:
         """What can still be ordered; below 0 where more was paid than planned."""
-        return self.planned - self.ordered - self.spent
+        return self.planned - self.used
 
     @property
     def over(self) -> int:

@@ -6,18 +6,19 @@ from fractions import Fraction
 from flask import url_for
 
 from govern.insights import rules
-from govern.insights.queries import LINE, chosen_actions
+from govern.insights.queries import chosen_actions
 from govern.insights.rules import INDICATORS, Indicator, action_of, outgrows
 from govern.kernel.errors import NotFoundError
 from govern.kernel.messages import gettext as _
 from govern.overview.rules.costs import percent
 from govern.services.attachments.rules import Holder
 from govern.voting.votes.queries.votes import SubjectLine, VoteDetail
+from govern.voting.votes.rules.figures import BUDGET_LINE
 
 
 def warn_of_promotion(_vote: VoteDetail, subjects: Sequence[SubjectLine]) -> str:
     """Said to voters where a budget spends more on being known than on everything else."""
-    lines = [line for line in subjects if line.kind == LINE]
+    lines = [line for line in subjects if line.kind == BUDGET_LINE]
     if len(lines) < 2:  # noqa: PLR2004 - one line has nothing to be compared with
         return ""
     chosen = chosen_actions()

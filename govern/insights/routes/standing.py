@@ -9,7 +9,6 @@ from flask import redirect, url_for
 from flask_babel import gettext as _
 from flask_babel import ngettext
 from werkzeug.wrappers import Response
-from werkzeug.wrappers import Response as Redirect
 
 from govern.insights import actions, rules
 from govern.insights.forms import ActionForm, ThresholdForm
@@ -115,7 +114,7 @@ def index() -> Response:
 
 @bp.post("/count")
 @allow(rules.may_manage)
-def count() -> Redirect:
+def count() -> Response:
     """Count everything now; the worker does so each night."""
     actions.count_figures()
     flash_message(_("The figures are up to date."))
@@ -201,21 +200,21 @@ def figure(figure: Named) -> Response:
 
 @bp.post("/figures/<string:figure_id>")
 @allow(rules.may_manage, figure=get_asked)
-def ask(figure: Named) -> Response | Redirect:
+def ask(figure: Named) -> Response:
     """Set the threshold; an empty one takes it away."""
     form = ThresholdForm()
-    if submitted(
-        form,
-        lambda: actions.set_threshold(actor(), figure.name, _least(figure.source.measure, text_value(form.least))),
-        _("Saved."),
-    ):
+
+    def act() -> None:
+        actions.set_threshold(actor(), figure.name, _least(figure.source.measure, text_value(form.least)))
+
+    if submitted(form, act, _("Saved.")):
         return redirect(url_for(".figure", figure_id=figure.name), code=303)
     return _page(figure, form)
 
 
 @bp.post("/lines/<path:line_id>")
 @allow(rules.may_manage, line=get_line)
-def assign(line: str) -> Redirect:
+def assign(line: str) -> Response:
     """Say which action the budget lines of this code serve."""
     form = ActionForm().offer()
     if form.validate_on_submit():
@@ -344,7 +343,7 @@ def members() -> Response:
 
 @bp.post("/members/<int:member_id>")
 @allow(rules.may_manage, member=get_falling)
-def talked(member: Engagement) -> Redirect:
+def talked(member: Engagement) -> Response:
     """Somebody spoke with it."""
     actions.note_talk(member)
     flash_message(_("Saved. If this member still takes part little in half a year, you see it here again."))

@@ -46,7 +46,6 @@ from govern.standards.rules.clauses import (
 )
 from govern.standards.rules.reading import Reading
 from govern.tasks.actions import assign_task
-from govern.texts.asides import Aside
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries import find_profile_for, find_profile_in_force
 from govern.voting.votes.actions.lifecycle import prepare_vote
@@ -157,14 +156,14 @@ def revise_edition(  # noqa: PLR0913 - the fields of an edition
     record(actor, "edition.revised", "edition", edition.id, before=before, after=_audit_values(edition))
 
 
-def write_draft(actor: Actor, draft: Draft, blocks: Sequence[Block], asides: Sequence[Aside] | None = None) -> None:
+def write_draft(actor: Actor, draft: Draft, blocks: Sequence[Block]) -> None:
     """Give a draft other paragraphs; InputError for a code that two clauses have. Notice of a motion is then void."""
     codes = Counter(block.clause.code for block in blocks if block.clause)
     if twice := [code for code in codes - Counter(each.code for each in read_clauses(draft.text)) if codes[code] > 1]:
         raise InputError(_("The code %(code)s is taken. Choose another one.", code=twice[0]))
     edition, motion = draft.edition, draft.motion
     if motion is None:
-        text = write_blocks(blocks, read_asides(edition.text) if asides is None else asides)
+        text = write_blocks(blocks, read_asides(edition.text))
         revise_edition(actor, edition, label=edition.label, text=text, from_on=edition.from_on, months=edition.months)
     else:
         text, subjects = _kept(write_blocks(blocks)), subjects_of(motion.id)

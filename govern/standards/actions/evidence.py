@@ -17,12 +17,13 @@ from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
-from govern.standards.mails import Said, tell_member
+from govern.standards.mails import Said, tell
 from govern.standards.models import Answer, Checked, Evidence, EvidenceClause, Standard, Waiting
 from govern.standards.queries.commitments import count_waiting, find_party, open_book
 from govern.standards.queries.evidence import concerns, in_effect, lock_evidence, out_of_network
 from govern.standards.queries.questions import Question
 from govern.standards.rules.commitments import Choice, Verdict, check_answer
+from govern.tasks.rules import Owner
 
 
 def add_evidence(  # noqa: PLR0913 - the fields of a piece of evidence
@@ -86,7 +87,7 @@ def end(actor: Actor, evidence_id: int) -> None:
 
 
 def _tell(piece: Evidence, member_id: int, what: str, words: Callable[[], Said], *, but: int = 0) -> None:
-    tell_member(member_id, f"agreement-{what}:{piece.id}", f"/standards/evidence/{piece.id}", words, but=but)
+    tell(Owner(member_id=member_id), f"agreement-{what}:{piece.id}", f"/standards/evidence/{piece.id}", words, but=but)
 
 
 def _asked(name: str, title: str) -> Said:
@@ -183,9 +184,7 @@ def recount(*member_ids: int) -> None:
 
 def check_evidence(actor: Actor, evidence_id: int, verdict: Verdict, note: str = "") -> None:
     """From now on it shows its clauses, or counts for nothing; the member hears why. A verdict can be changed."""
-    piece = lock_evidence(evidence_id)
-    if piece.ended_at is not None:
-        raise RuleBrokenError(_("%(by)s has already ended it.", by=piece.ended_by))
+    piece = _open(evidence_id)
     if piece.partner_id is not None and piece.confirmed_at is None:
         raise RuleBrokenError(_("The other member has not confirmed this agreement yet."))
     was_returned = piece.verdict is Verdict.RETURNED
@@ -193,9 +192,9 @@ def check_evidence(actor: Actor, evidence_id: int, verdict: Verdict, note: str =
     record(actor, f"evidence.{verdict}", "evidence", piece.id, after={"note": piece.check_note})
     if verdict is Verdict.RETURNED or was_returned:
         key, page = f"evidence-{verdict}:{piece.id}:{piece.checked_at}", f"/standards/evidence/{piece.id}"
-        tell_member(piece.member_id, key, page, partial(_checked, piece, piece.check_note))
+        tell(Owner(member_id=piece.member_id), key, page, partial(_checked, piece, piece.check_note))
         if piece.partner_id is not None:  # the note may speak of files that the other side does not read
-            tell_member(piece.partner_id, key, page, partial(_checked, piece, ""))
+            tell(Owner(member_id=piece.partner_id), key, page, partial(_checked, piece, ""))
 
 
 def check_request(actor: Actor, answer: Answer, verdict: Verdict, note: str = "") -> None:
@@ -203,8 +202,8 @@ def check_request(actor: Actor, answer: Answer, verdict: Verdict, note: str = ""
     _note(actor, answer, verdict, note)
     record(actor, f"request.{verdict}", "commitment", answer.id, after={"note": answer.check_note})
     recount(answer.member_id)
-    page = f"/standards/commitments/{answer.member_id}"
-    tell_member(answer.member_id, f"request:{answer.id}:{verdict}:{answer.checked_at}", page, partial(_decided, answer))
+    key, page = f"request:{answer.id}:{verdict}:{answer.checked_at}", f"/standards/commitments/{answer.member_id}"
+    tell(Owner(member_id=answer.member_id), key, page, partial(_decided, answer))
 
 
 def name_checker(actor: Actor, standard: Standard, user_id: int | None) -> None:

@@ -16,15 +16,14 @@ from govern.people.bodies.queries import list_bodies
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Member
 from govern.reviews.models import Review
-from govern.services.cluster.queries import find_cluster, today_here, translated_for
+from govern.services.cluster.queries import find_cluster, today_here
 from govern.services.jobs.actions import Finish, enqueue
-from govern.services.notifications.actions.queue import day_text, link, queue_mail
+from govern.services.notifications.actions.queue import day_text
 from govern.standards.actions.evidence import follow_agreements, recount
-from govern.standards.mails import Said, tell_member
+from govern.standards.mails import Said, tell
 from govern.standards.models import Waiting
 from govern.standards.queries.commitments import CommitmentLine, count_waiting, list_parties, list_waiting, open_book
 from govern.standards.rules.commitments import NAMED, WARNED, State
-from govern.tasks.mails import owners
 from govern.tasks.rules import Owner
 
 AT_ONCE = 3
@@ -66,13 +65,13 @@ def remind_members(arguments: Mapping[str, Any]) -> Finish:
         if waiting and (due_on := min(day for day, _number in waiting.values())) <= today:
             late = partial(_late, sum(number for _day, number in waiting.values()), due_on)
             found[f"commitments-late:{member.id}:{due_on}"] = f"/standards/commitments/{member.id}", late
-        mails += [(member.id, key, *mail) for key, mail in found.items()]
+        mails += [(Owner(member_id=member.id), key, *mail) for key, mail in found.items()]
 
     def write() -> None:
         follow_agreements(*wanted)
         recount(*outdated)  # anew, because they may have answered meanwhile
         for mail in mails:
-            tell_member(*mail)
+            tell(*mail)
 
     return write
 
@@ -118,21 +117,13 @@ def tell_board(_arguments: object = None) -> None:
     named: defaultdict[date, list[str]] = defaultdict(list)
     for name, due_on in db.session.execute(late.order_by(Member.name)).all():
         named[due_on].append(name)
-    for due_on, members in named.items():
-        _name_members(due_on, members)
-
-
-def _name_members(due_on: date, members: Sequence[str]) -> None:
     boards = [Owner(body_id=body.id) for body in list_bodies() if body.kind is BodyKind.BOARD]
-    for reader, role in (each for board in boards for each in owners(board).values()):
-        with translated_for(reader):
-            subject = ngettext("%(num)s member has not answered", "%(num)s members have not answered", len(members))
-            text = _("The answers were due on %(day)s. These members have not answered:", day=day_text(due_on))
-            queue_mail(
-                key=f"commitments-named:{due_on}:{reader.id}",
-                to=reader.email,
-                subject=subject,
-                text="\n".join([text, "", *members]),
-                button=(_("See all answers"), link("/standards/matrix", role)),
-                user_id=reader.id,
-            )
+    for due_on, members in named.items():
+        for board in boards:
+            tell(board, f"commitments-named:{due_on}", "/standards/matrix", partial(_named, due_on, members))
+
+
+def _named(due_on: date, members: Sequence[str]) -> Said:
+    subject = ngettext("%(num)s member has not answered", "%(num)s members have not answered", len(members))
+    text = _("The answers were due on %(day)s. These members have not answered:", day=day_text(due_on))
+    return subject, "\n".join([text, "", *members]), _("See all answers")

@@ -2,11 +2,11 @@
 
 from collections.abc import Sequence
 
-from flask import Response, redirect, request, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 from flask_babel import ngettext
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import NotFoundError, RuleBrokenError
@@ -72,7 +72,7 @@ def commitments(member: Party) -> Response:
 
 @bp.post("/commitments/<int:member_id>")
 @allow(may_answer, member=find_party)
-def keep_all(member: Party) -> Redirect:
+def keep_all(member: Party) -> Response:
     """Say "we comply" to all clauses that wait, provided they are those that the page showed."""
     waiting = [line for line in _lines(member) if line.waits]
 
@@ -96,7 +96,7 @@ def commitment(member: Party, standard_id: int, code: str) -> Response:
 
 @bp.post("/commitments/<int:member_id>/<int:standard_id>/<string:code>")
 @allow(may_answer, member=find_party)
-def answer(member: Party, standard_id: int, code: str) -> Response | Redirect:
+def answer(member: Party, standard_id: int, code: str) -> Response:
     """Take the answer, and go on to the next clause that waits."""
     lines = _lines(member)
     line = _find(lines, standard_id, code)

@@ -3,9 +3,9 @@
 from dataclasses import asdict
 from typing import Any
 
-from flask import Response, redirect, request, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.database import start_writing
 from govern.extensions import db
@@ -37,7 +37,7 @@ from govern.web.transaction import reads_first
 @bp.route("/new", methods=["GET", "POST"])
 @allow(rules.may_found)
 @reads_first
-def new() -> Response | Redirect:
+def new() -> Response:
     form = NewStandardForm()
     _offer(form)
 
@@ -59,7 +59,7 @@ def new() -> Response | Redirect:
 
 @bp.route("/<string:standard_id>/edit", methods=["GET", "POST"])
 @allow(rules.may_found, standard=get_by_code)
-def change(standard: Standard) -> Response | Redirect:
+def change(standard: Standard) -> Response:
     reviewers = [str(key) for key in queries.list_reviewer_ids(standard)]
     form = editing(StandardForm, title=standard.title, body=str(standard.body_id or ""), reviewers=reviewers)
     _offer(form)
@@ -74,7 +74,7 @@ def change(standard: Standard) -> Response | Redirect:
 
 @bp.post("/<string:standard_id>/delete")
 @allow(rules.may_found, standard=get_by_code)
-def remove(standard: Standard) -> Redirect:
+def remove(standard: Standard) -> Response:
     run_and_flash(lambda: actions.remove_standard(actor(), standard), _("The standard is deleted."))
     return redirect(url_for(".index"), code=303)
 
@@ -93,7 +93,7 @@ def _chosen(form: StandardForm) -> dict[str, Any]:
 
 @bp.post("/<string:standard_id>/drafts")
 @allow(rules.may_draft, standard=get_by_code)
-def draft(standard: Standard) -> Redirect:
+def draft(standard: Standard) -> Response:
     """Go on with the draft there is, or begin a new edition with the text in force, or else the last one moved."""
     courses = [each for each in queries.list_courses(today_here()) if each.standard.id == standard.id]
     begun = next((each.edition.id for each in courses if each.is_draft and each.vote is None), None)
@@ -154,7 +154,7 @@ def _shown(draft: Draft, whole: EditionForm | None = None, source: SourceForm | 
 @bp.post("/editions/<int:draft_id>")
 @allow(rules.may_draft, draft=get_draft)
 @reads_first
-def revise(draft: Draft) -> Response | Redirect:
+def revise(draft: Draft) -> Response:
     """Replace the text; one that somebody else changed meanwhile is replaced only when asked again."""
     form = _guarded(EditionForm(), draft)
 
@@ -171,7 +171,7 @@ def revise(draft: Draft) -> Response | Redirect:
     return _saved(draft) if form.validate_on_submit() and accepted(form, act) else _shown(draft, form)
 
 
-def _saved(draft: Draft, at: int | None = None) -> Redirect:
+def _saved(draft: Draft, at: int | None = None) -> Response:
     if draft.motion:
         flash_message(_("The text of the motion is changed. If notice was given, give it again."))
     elif at is None:
@@ -196,7 +196,7 @@ def _free_code(draft: Draft) -> str:
 
 @bp.post("/editions/<int:draft_id>/kind")
 @allow(rules.may_draft, draft=get_draft)
-def set_kind(draft: Draft) -> Redirect:
+def set_kind(draft: Draft) -> Response:
     form, blocks = KindForm(), read_blocks(draft.text)
     if not form.validate_on_submit():
         return redirect(url_for(".edition", draft_id=draft.edition.id), code=303)
@@ -209,7 +209,7 @@ def set_kind(draft: Draft) -> Redirect:
 
 @bp.route("/editions/<int:draft_id>/clause", methods=["GET", "POST"])
 @allow(rules.may_draft, draft=get_draft)
-def write(draft: Draft) -> Response | Redirect:
+def write(draft: Draft) -> Response:
     """The form of the clause ``?code=``, of the paragraph ``?at=`` with ``?mark=``, or of a new one ``?after=``."""
     say, blocks = wording(), read_blocks(draft.text)
     at = _place(blocks)
@@ -242,7 +242,7 @@ def _place(blocks: tuple[Block, ...]) -> int | None:
 
 @bp.post("/editions/<int:draft_id>/sources")
 @allow(rules.may_draft, draft=get_draft)
-def add_source(draft: Draft) -> Response | Redirect:
+def add_source(draft: Draft) -> Response:
     form = _source_form()
 
     def act() -> None:
@@ -261,7 +261,7 @@ def _source_form() -> SourceForm:
 
 @bp.post("/editions/<int:draft_id>/vote")
 @allow(rules.may_draft, draft=get_draft)
-def move(draft: Draft) -> Response | Redirect:
+def move(draft: Draft) -> Response:
     """Confirm the draft, with the law behind it if that is asked here, and put it to the vote."""
     form = _source_form()
 

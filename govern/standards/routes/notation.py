@@ -5,8 +5,7 @@ from collections.abc import Sequence
 from functools import cached_property
 from typing import Any
 
-from flask import render_template, request, url_for
-from flask.ctx import has_request_context
+from flask import has_request_context, render_template, request, url_for
 from flask_babel import gettext as _
 from markupsafe import Markup
 

@@ -4,11 +4,11 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
-from flask import Response, g, redirect, request, url_for
+from flask import g, redirect, request, url_for
 from flask_babel import gettext as _
 from flask_login import current_user
 from sqlalchemy import Row
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotAllowedError, NotFoundError
@@ -36,7 +36,7 @@ from govern.standards.routes import bp, labels
 from govern.standards.routes.commitments import links
 from govern.standards.rules import clauses as rules
 from govern.standards.rules.blocks import read_blocks, turned_round
-from govern.standards.rules.clauses import Clause, read_clauses
+from govern.standards.rules.clauses import Clause
 from govern.standards.rules.reading import write_standard
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, flash_message
@@ -165,7 +165,7 @@ def laws() -> Response:
 
 @bp.route("/laws/new", methods=["GET", "POST"])
 @allow(rules.may_found)
-def new_law() -> Response | Redirect:
+def new_law() -> Response:
     form = LawForm()
     form.level.choices = [(key.value, name) for key, name in labels.REACHES.items()]
     if form.validate_on_submit():
@@ -177,8 +177,7 @@ def new_law() -> Response | Redirect:
 
 @bp.route("/laws/change", methods=["GET", "POST"])
 @allow(rules.may_record_change)
-def change_law() -> Response | Redirect:
-    """Record that an article will say something else."""
+def change_law() -> Response:
     if not _reviews():
         raise NotAllowedError(_("Your department reviews no standard. Inform the secretariat of the change."))
     form, known = ChangeForm(), list_instruments()
@@ -212,7 +211,7 @@ def find_clauses(_reader: Actor, asked: Search) -> Group:
     """Whoever may search may read the standards."""
     words, hits = words_of(asked.words), []
     for held in in_force(today_here()) if words else ():
-        for clause in read_clauses(held.text) if asked.year in {None, held.adopted_on.year} else ():
+        for clause in held.clauses if asked.year in {None, held.adopted_on.year} else ():
             said = fold(f"{clause.code} {clause.words}")
             if all(word in said for word in words):
                 href = url_for("standards.clause", standard_id=held.standard.code, code=clause.code)

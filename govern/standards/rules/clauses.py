@@ -248,7 +248,6 @@ def read_clauses(text: str) -> tuple[Clause, ...]:
 
 
 def read_clause(passage: str, section: str = "") -> Clause | None:
-    """Return the clause that a passage is, or None."""
     said, *told = _FIELD.split(passage)
     found = _QUOTED.fullmatch(said) or _HEAD.fullmatch(said)
     if found is None or not texts.marker_of(passage):
