@@ -1,5 +1,6 @@
 """What a treasurer expects of deferrals, mergers, credit notes, write-offs, refunds, and of money told twice."""
 
+import csv
 import re
 import shutil
 import sqlite3
@@ -27,7 +28,7 @@ from govern.finance.dues.queries.invariants import check_balances
 from govern.finance.dues.queries.invoices import list_invoices
 from govern.finance.dues.queries.statements import get_statement
 from govern.finance.dues.rules.declarations import ReliefKind
-from govern.finance.invoices.actions import set_billing
+from govern.finance.invoices.actions import send_invoices, set_billing
 from govern.finance.invoices.queries import get_invoice
 from govern.finance.invoices.queries.payers import contacts_of
 from govern.finance.invoices.rules import reference_of
@@ -40,6 +41,7 @@ from govern.people.members.actions.register import report_units
 from govern.people.members.actions.status import merge_member
 from govern.people.members.models import Member
 from govern.people.members.rules import MemberStatus
+from govern.services.notifications.models import Mail
 from tests.conftest import running_app
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
@@ -339,3 +341,18 @@ def test_the_upgrade_carries_over_waivers_and_mergers_and_names_the_members(tmp_
         db.session.commit()
         migrate_database(app)
         assert (db.session.scalar(select(func.count(AccountMovement.id))), capsys.readouterr().out) == (made, "")
+
+
+def test_what_is_deferred_is_not_late_in_the_export_either(app, four):
+    """Due on 28 February, so 265 days late on 20 November."""
+    grant(four[0][0], ReliefKind.WAIVER, percent=100)
+    file = browse(app, factories.staff().id).get("/dues/open-items.csv").text
+    assert sorted(row["days late"] for row in csv.DictReader(file.splitlines())) == ["0", "265", "265", "265"]
+
+
+def test_a_debit_note_is_not_mailed_as_an_invoice(four):
+    factories.delegate(four[0][0], role=Role.DUES_CONTACT)
+    credit = cancel_invoice(SYSTEM, four[1][0], reason="Left", on=TODAY, amount_minor=1170_00)
+    debit = cancel_invoice(SYSTEM, credit, reason="It stays", on=TODAY)
+    send_invoices(SYSTEM, [debit], on=TODAY)
+    assert db.session.scalars(select(Mail.subject).order_by(Mail.id)).all()[-1].startswith(f"Debit note {debit.number}")

@@ -339,6 +339,8 @@ def _mail(paper: InvoiceDocument, sending: InvoiceSending, person: Contact) -> N
         values = {"number": invoice.number, "amount": Money(abs(invoice.amount_minor), invoice.currency)}
         if invoice.kind == CREDIT_NOTE:
             subject = _("Credit note %(number)s: %(amount)s", **values)
+        elif invoice.kind == DEBIT_NOTE:
+            subject = _("Debit note %(number)s: %(amount)s", **values)
         else:
             subject = _("Invoice %(number)s: %(amount)s", **values)
         queue_mail(

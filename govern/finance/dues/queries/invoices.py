@@ -14,7 +14,7 @@ from govern.finance.dues.models import AccountMovement, EarlyDiscount, OpenItem,
 from govern.finance.dues.queries.accounts import open_on, suspension_on
 from govern.finance.dues.rules import may_read_ledger, may_read_own_dues
 from govern.finance.dues.rules.account import MovementKind
-from govern.finance.dues.rules.standing import InvoiceState, state_of
+from govern.finance.dues.rules.standing import InvoiceState, days_late, state_of
 from govern.finance.invoices.models import Instalment, Invoice, InvoiceSending
 from govern.finance.invoices.queries import agreed_on, live_on
 from govern.finance.invoices.rules import NOTES, OPENING
@@ -80,8 +80,7 @@ class InvoiceRow:
     @property
     def days_late(self) -> int:
         """Days since the oldest due day of what is to pay; 0 when nothing is late."""
-        due_on: date = next((item.due_on for item in self.items if item.to_pay_minor), self.on)
-        return max(0, (self.on - due_on).days)
+        return max((days_late(item.due_on, item.to_pay_minor, self.on) for item in self.items), default=0)
 
     @property
     def state(self) -> InvoiceState:

@@ -68,7 +68,7 @@ def units() -> Response:
 
 
 def _offered(form: UnitsForm) -> UnitsForm:
-    """What may be declared for the year of the form, the first that is not billed when it is new."""
+    """Offer the figures of the first year that is not billed; a new form names that year."""
     who, coming = actor(), first_unbilled(today_here())
     form.year.data = form.year.data if isinstance(form.year.data, int) else coming
     names: list[tuple[str, str]] = []

@@ -17,7 +17,7 @@ from govern.finance.dues.queries.totals import as_read_by, list_year_totals, ope
 from govern.finance.dues.queries.years import list_fiscal_years
 from govern.finance.dues.routes import bp
 from govern.finance.dues.rules.declarations import may_declare_units
-from govern.finance.dues.rules.standing import MOVED, Standing
+from govern.finance.dues.rules.standing import MOVED, Standing, days_late
 from govern.finance.invoices.handlers import payment_code
 from govern.finance.invoices.queries import find_live_invoice
 from govern.finance.invoices.queries.papers import sender_on, tax_name_of
@@ -165,7 +165,7 @@ def _items() -> Table:
             row.due_on,
             amount_cell(row.instalment.amount_minor, row.invoice.currency),
             amount_cell(row.open_minor, row.invoice.currency),
-            max(0, (today - row.due_on).days),
+            days_late(row.due_on, row.to_pay_minor, today),
             row.invoice.currency,
         ]
         for row in list_open_items(today)

@@ -107,6 +107,11 @@ def label_of(kind: str, fiscal_year: int, position: int, count: int) -> str:
     return _("%(nth)s %(year)s instalment", nth=nth, year=fiscal_year)
 
 
+def days_late(due_on: date, to_pay_minor: int, on: date) -> int:
+    """What is deferred or being collected is not to pay, and so not late."""
+    return max(0, (on - due_on).days) if to_pay_minor else 0
+
+
 def age_of(due_on: date, on: date) -> int:
     """Return the place of the band of ``AGES`` in which an amount lies."""
     return bisect_left(AGES, (on - due_on).days)
