@@ -1,8 +1,8 @@
 """The messages that were sent, and a new one."""
 
-from flask import Blueprint, Response, redirect, url_for
+from flask import Blueprint, redirect, url_for
 from flask_babel import gettext as _
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 
 from govern.circulars import queries, rules
@@ -42,7 +42,7 @@ def show(circular: Circular) -> Response:
 
 @bp.route("/new", methods=["GET", "POST"])
 @allow(rules.may_send)
-def new() -> Response | Redirect:
+def new() -> Response:
     form, bodies = CircularForm(), {body.id: body for body in list_bodies()}
     form.body.choices = [SelectChoice(key, name_audience(body)) for key, body in bodies.items()]
     said = {

@@ -1,8 +1,8 @@
 """The items of an agenda, proposals for it, and its papers."""
 
-from flask import Response, redirect, request, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.kernel.errors import InputError
 from govern.meetings.actions import agenda, competition
@@ -52,7 +52,7 @@ from govern.web.pages import page
 
 @bp.route("/<int:meeting_id>/items/new", methods=["GET", "POST"])
 @allow(may_manage, meeting=get_meeting)
-def new_item(meeting: Meeting) -> Response | Redirect:
+def new_item(meeting: Meeting) -> Response:
     """Add an item at the end of the agenda; in the meeting with who agreed to it."""
     late = LateItemForm() if meeting.state is MeetingState.HELD else None
     form, agreed_by = late or ItemForm(), late and (late.agreed_by.data or "")
@@ -69,7 +69,7 @@ def new_item(meeting: Meeting) -> Response | Redirect:
 
 @bp.route("/items/<int:agenda_item_id>/edit", methods=["GET", "POST"])
 @allow(may_manage, agenda_item=get_item)
-def edit_item(agenda_item: AgendaItem) -> Response | Redirect:
+def edit_item(agenda_item: AgendaItem) -> Response:
     item = agenda_item
     form = editing(ItemForm, obj=item, kind=item.kind.value, confidential=is_confidential(item))
     if not form.is_submitted():
@@ -81,14 +81,14 @@ def edit_item(agenda_item: AgendaItem) -> Response | Redirect:
 
 @bp.post("/items/<int:agenda_item_id>/move")
 @allow(may_manage, agenda_item=get_item)
-def move_item(agenda_item: AgendaItem) -> Response | Redirect:
+def move_item(agenda_item: AgendaItem) -> Response:
     agenda.move_item(actor(), agenda_item, up=request.form.get("direction") == "up")
     return _back(agenda_item)
 
 
 @bp.post("/items/<int:agenda_item_id>/remove")
 @allow(may_manage, agenda_item=get_item)
-def remove_item(agenda_item: AgendaItem) -> Redirect:
+def remove_item(agenda_item: AgendaItem) -> Response:
     agenda.remove_item(actor(), agenda_item)
     flash_message(_("Removed."))
     return redirect(url_for(".show", meeting_id=agenda_item.meeting.id), code=303)
@@ -96,7 +96,7 @@ def remove_item(agenda_item: AgendaItem) -> Redirect:
 
 @bp.route("/items/<int:agenda_item_id>/vote", methods=["GET", "POST"])
 @allow(may_manage, agenda_item=get_item)
-def edit_vote(agenda_item: AgendaItem) -> Response | Redirect:
+def edit_vote(agenda_item: AgendaItem) -> Response:
     """Put a vote of the body under an item; its result then stands in the minutes by itself."""
     form = VoteForm()
     form.offer(list_free_votes(agenda_item.meeting))
@@ -111,13 +111,13 @@ def edit_vote(agenda_item: AgendaItem) -> Response | Redirect:
 
 @bp.post("/items/<int:agenda_item_id>/vote/remove")
 @allow(may_manage, agenda_item=get_item)
-def remove_vote(agenda_item: AgendaItem) -> Redirect:
+def remove_vote(agenda_item: AgendaItem) -> Response:
     detach_vote(actor(), agenda_item, request.form.get("vote", 0, type=int))
     flash_message(_("The vote is taken off the item. You find it under Voting."))
     return _back(agenda_item)
 
 
-def _back(agenda_item: AgendaItem) -> Redirect:
+def _back(agenda_item: AgendaItem) -> Response:
     anchor = f"item-{agenda_item.id}"
     return redirect(url_for(".show", meeting_id=agenda_item.meeting.id, _anchor=anchor), code=303)
 
@@ -127,7 +127,7 @@ def _back(agenda_item: AgendaItem) -> Redirect:
 
 @bp.route("/items/<int:agenda_item_id>/release", methods=["GET", "POST"])
 @allow(may_release, agenda_item=get_item)
-def release(agenda_item: AgendaItem) -> Response | Redirect:
+def release(agenda_item: AgendaItem) -> Response:
     """Show why the item waits, and let it pass as it is written."""
     form = ReasonForm()
     if submitted(
@@ -153,7 +153,7 @@ def release(agenda_item: AgendaItem) -> Response | Redirect:
 
 @bp.post("/<int:meeting_id>/statement")
 @allow(may_manage, meeting=get_meeting)
-def note_statement(meeting: Meeting) -> Redirect:
+def note_statement(meeting: Meeting) -> Response:
     competition.note_statement(actor(), meeting, read=request.form.get("read") != "no")
     if "room" in request.form:
         return redirect(url_for(".edit_minutes", meeting_id=meeting.id), code=303)
@@ -162,7 +162,7 @@ def note_statement(meeting: Meeting) -> Redirect:
 
 @bp.post("/items/<int:agenda_item_id>/objections")
 @allow(may_object, agenda_item=get_item)
-def object_to_item(agenda_item: AgendaItem) -> Redirect:
+def object_to_item(agenda_item: AgendaItem) -> Response:
     """Record person, item and time; ``back`` names an objection that is taken back."""
     back, person = (request.form.get(name, type=int) for name in ("back", "person"))
     if back:
@@ -183,7 +183,7 @@ def object_to_item(agenda_item: AgendaItem) -> Redirect:
 
 @bp.route("/proposals", methods=["GET", "POST"])
 @allow(may_propose)
-def proposals() -> Response | Redirect:
+def proposals() -> Response:
     """Propose an item (an address may name its ``title``); list the own ones, for the secretariat those that wait."""
     form = _with_bodies(prefilled(ProposalForm, title=request.args.get("title")))
 
@@ -200,7 +200,7 @@ def proposals() -> Response | Redirect:
 
 @bp.post("/proposals/<int:proposal_id>/demand")
 @allow(access.may_demand, proposal=get_proposal)
-def join_demand(proposal: Proposal) -> Redirect:
+def join_demand(proposal: Proposal) -> Response:
     """The own member demands an assembly for this item too."""
     proposal_actions.join_demand(actor(), proposal)
     flash_message(_("Your organisation now demands this assembly too."))
@@ -209,7 +209,7 @@ def join_demand(proposal: Proposal) -> Redirect:
 
 @bp.post("/proposals/<int:proposal_id>/take")
 @allow(access.may_manage, proposal=get_proposal)
-def take_over(proposal: Proposal) -> Response | Redirect:
+def take_over(proposal: Proposal) -> Response:
     """Put it on the agenda that is being prepared; where there is none, lead to planning one."""
     if proposal.answered_at is None and find_prepared_meeting(proposal.body_id) is None:
         flash_message(_("No meeting of this body is planned. Plan one here, then add the proposal."), kind="info")
@@ -225,7 +225,7 @@ def take_over(proposal: Proposal) -> Response | Redirect:
 
 @bp.post("/proposals/<int:proposal_id>/turn-down")
 @allow(access.may_manage, proposal=get_proposal)
-def turn_down(proposal: Proposal) -> Response | Redirect:
+def turn_down(proposal: Proposal) -> Response:
     """It goes on no agenda."""
     form = ReasonForm()
     if form.validate_on_submit():

@@ -4,9 +4,9 @@ from datetime import timedelta
 from enum import StrEnum
 from typing import Any, TypeVar
 
-from flask import Response, redirect, request, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.kernel import clock
 from govern.kernel.errors import InputError, NotFoundError
@@ -48,7 +48,7 @@ def takes_proxies(meeting: Meeting, most: int | None = None) -> bool:
 
 @bp.route("/<int:meeting_id>/proxies", methods=["GET", "POST"])
 @allow(may_give_proxy, meeting=get_meeting)
-def proxies(meeting: Meeting) -> Response | Redirect:
+def proxies(meeting: Meeting) -> Response:
     """Give a proxy, and see those given: the secretariat all of them, a delegate those it gave or holds."""
     me, offered = actor(), signals.proxies.find()
     if offered is None:  # an installation without proxies
@@ -81,14 +81,14 @@ Choice = TypeVar("Choice", bound=StrEnum)
 
 @bp.get("/<int:meeting_id>/attendance")
 @allow(may_manage, meeting=get_meeting)
-def attendance(meeting: Meeting) -> Redirect:
+def attendance(meeting: Meeting) -> Response:
     """The register stands on the page where minutes are written."""
     return _back(meeting.id)
 
 
 @bp.post("/<int:meeting_id>/attendance")
 @allow(may_manage, meeting=get_meeting)
-def record_attendance(meeting: Meeting) -> Response | Redirect:
+def record_attendance(meeting: Meeting) -> Response:
     """One press: ``mark`` names a person and what it does ("17 out"), ``rest`` is for everybody not recorded yet.
 
     ``minutes``: who presses takes the minutes.
@@ -112,7 +112,7 @@ def record_attendance(meeting: Meeting) -> Response | Redirect:
 
 @bp.get("/<int:meeting_id>/attendance/now")
 @allow(may_manage, meeting=get_meeting)
-def see_register(meeting: Meeting) -> Response | Redirect:
+def see_register(meeting: Meeting) -> Response:
     """The register, when it has changed since a page showed it (``seen``); nothing otherwise."""
     if not wants_fragment():
         return _back(meeting.id)
@@ -124,7 +124,7 @@ def see_register(meeting: Meeting) -> Response | Redirect:
 
 @bp.route("/<int:meeting_id>/attendance/people", methods=["GET", "POST"])
 @allow(may_manage, meeting=get_meeting)
-def new_attendee(meeting: Meeting) -> Response | Redirect:
+def new_attendee(meeting: Meeting) -> Response:
     form = prefilled(GuestForm, member=request.args.get("member", 0, type=int))
     form.offer(tasks.list_owners(today_here()))
     if form.validate_on_submit() and accepted(form, lambda: add_attendee(actor(), meeting, **form.values)):
@@ -136,7 +136,7 @@ def new_attendee(meeting: Meeting) -> Response | Redirect:
 
 @bp.post("/<int:meeting_id>/attendance/alternates")
 @allow(may_manage, meeting=get_meeting)
-def add_alternate(meeting: Meeting) -> Redirect:
+def add_alternate(meeting: Meeting) -> Response:
     """One of those who may stand in, by one press."""
     asked = request.form.get("person", type=int)
     chosen = next((one for one in list_alternates(meeting) if one.user_id == asked), None)
@@ -164,7 +164,7 @@ def attendee(attendance: Attendance) -> Response:
 
 @bp.post("/attendance/<int:attendance_id>/name")
 @allow(may_manage, attendance=get_attendee)
-def rename_attendee(attendance: Attendance) -> Response | Redirect:
+def rename_attendee(attendance: Attendance) -> Response:
     form = editing(NameForm, obj=attendance)
     given = {"name": text_value(form.name), "organisation": text_value(form.organisation)}
     if submitted(form, lambda: minutes.rename_attendee(actor(), attendance, **given), _("Saved.")):
@@ -174,7 +174,7 @@ def rename_attendee(attendance: Attendance) -> Response | Redirect:
 
 @bp.post("/attendance/<int:attendance_id>/duty")
 @allow(may_manage, attendance=get_attendee)
-def give_duty(attendance: Attendance) -> Redirect:
+def give_duty(attendance: Attendance) -> Response:
     """This person presides, or takes the minutes."""
     attendance_actions.give_duty(actor(), attendance, _choice(Duty, request.form.get("duty", "")))
     return _back(attendance.meeting_id)
@@ -182,7 +182,7 @@ def give_duty(attendance: Attendance) -> Redirect:
 
 @bp.post("/attendance/<int:attendance_id>/remove")
 @allow(may_manage, attendance=get_attendee)
-def remove_attendee(attendance: Attendance) -> Redirect:
+def remove_attendee(attendance: Attendance) -> Response:
     name, meeting_id = attendance.name, attendance.meeting_id
     attendance_actions.remove_attendee(actor(), attendance)
     flash_message(_("%(name)s is removed from the list.", name=name))
@@ -191,7 +191,7 @@ def remove_attendee(attendance: Attendance) -> Redirect:
 
 @bp.post("/<int:meeting_id>/end")
 @allow(may_manage, meeting=get_meeting)
-def end(meeting: Meeting) -> Redirect:
+def end(meeting: Meeting) -> Response:
     """The meeting is over, so that the minutes can be circulated; ``over`` "no": it goes on after all."""
     over = request.form.get("over") != "no"
     end_meeting(actor(), meeting, over=over)
@@ -199,7 +199,7 @@ def end(meeting: Meeting) -> Redirect:
     return _back(meeting.id)
 
 
-def _back(meeting_id: int) -> Redirect:
+def _back(meeting_id: int) -> Response:
     return redirect(url_for(".edit_minutes", meeting_id=meeting_id, _anchor="register"), code=303)
 
 

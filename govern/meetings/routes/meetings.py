@@ -3,10 +3,10 @@
 from datetime import timedelta
 from typing import Any
 
-from flask import Response, redirect, request, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_wtf import FlaskForm
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -59,7 +59,7 @@ from govern.web.paging import PAGE_SIZE, cut
 
 @bp.route("/replies/<token>", methods=["GET", "POST"])
 @public("Whoever holds the link from an invitation may say whether that person comes to the meeting")
-def reply(token: str) -> Response | Redirect:
+def reply(token: str) -> Response:
     """Keep the answer; another one can follow until the meeting begins."""
     meeting, lines = _invited(token)
     user = get_user(lines[0].user_id or 0)
@@ -175,7 +175,7 @@ def show(meeting: Meeting) -> Response:
 
 @bp.get("/<int:meeting_id>/now")
 @allow(may_read, meeting=get_glance)
-def now(meeting: Glance) -> Response | Redirect:
+def now(meeting: Glance) -> Response:
     """The vote that is open on phones, for the chair the quorum too, when that has changed since it was ``seen``."""
     if not wants_fragment():
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
@@ -201,7 +201,7 @@ def _now(glance: Glance, seen: str | None = None) -> dict[str, Any]:
 
 @bp.get("/items/<int:agenda_item_id>")
 @allow(may_read, agenda_item=get_item)
-def item(agenda_item: AgendaItem) -> Redirect:
+def item(agenda_item: AgendaItem) -> Response:
     """Where an item stands: in the minutes for those who may read them, otherwise on the agenda."""
     reads = agenda_item.state is MeetingState.HELD and may_read_minutes(actor(), agenda_item)
     endpoint = ".minutes" if reads else ".show"

@@ -5,13 +5,12 @@ from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
 
-from flask import Response, make_response, redirect, request, url_for
+from flask import make_response, redirect, request, url_for
 from flask_babel import force_locale
 from flask_babel import gettext as _
 from flask_wtf import FlaskForm
 from sqlalchemy import Row
-from werkzeug.wrappers import Response as Answer
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.finance.invoices.queries.papers import sender_on
 from govern.kernel import clock
@@ -230,7 +229,7 @@ def _may_sign(found: Minutes) -> bool:
 
 @bp.route("/<int:meeting_id>/circulate", methods=["GET", "POST"])
 @allow(may_manage, meeting=get_meeting)
-def circulate(meeting: Meeting) -> Response | Redirect:
+def circulate(meeting: Meeting) -> Response:
     """Show the minutes as they will go out, and send them to the people of the body."""
     form = FlaskForm()
     if submitted(
@@ -264,7 +263,7 @@ def _lacking(meeting: Meeting) -> str:
 
 @bp.post("/<int:meeting_id>/corrections")
 @allow(may_ask_correction, meeting=get_meeting)
-def ask_correction(meeting: Meeting) -> Response | Redirect:
+def ask_correction(meeting: Meeting) -> Response:
     lines = list_item_lines(actor(), meeting.id)
     form, items = CorrectionForm(), {line.item.id: line.item for line in lines if not line.hidden}
     form.offer([(item.id, item.title) for item in items.values()])
@@ -279,7 +278,7 @@ def ask_correction(meeting: Meeting) -> Response | Redirect:
 
 @bp.route("/corrections/<int:correction_id>/answer", methods=["GET", "POST"])
 @allow(may_manage, correction=get_correction)
-def answer_correction(correction: Correction) -> Response | Redirect:
+def answer_correction(correction: Correction) -> Response:
     """Take the correction over, or refuse it with the reason."""
     form = _answer_form(correction)
 
@@ -323,7 +322,7 @@ TEMPLATE = "meetings/paper.html"
 
 @bp.route("/<int:meeting_id>/approve", methods=["GET", "POST"])
 @allow(may_approve, meeting=get_meeting)
-def approve(meeting: Meeting) -> Answer:
+def approve(meeting: Meeting) -> Response:
     """Fix the minutes for good: by silence, or because the meeting ``decided_in`` approved them."""
     form, key = PlainForm(), request.form.get("decided_in", type=int)
     decided_in = get_meeting(key) if key else None
@@ -350,7 +349,7 @@ def approve(meeting: Meeting) -> Answer:
 
 @bp.post("/<int:meeting_id>/signature")
 @allow(minutes_rules.may_sign, meeting=get_signing)
-def sign(meeting: SigningCase) -> Answer:
+def sign(meeting: SigningCase) -> Response:
     minutes_actions.sign(actor(), meeting.meeting)
     flash_message(_("You signed the minutes."))
     return redirect(url_for(".minutes", meeting_id=meeting.meeting.id), code=303)
@@ -358,7 +357,7 @@ def sign(meeting: SigningCase) -> Answer:
 
 @bp.post("/<int:meeting_id>/addenda")
 @allow(may_approve, meeting=get_meeting)
-def add_to_minutes(meeting: Meeting) -> Answer:
+def add_to_minutes(meeting: Meeting) -> Response:
     """Write down beside the sealed minutes what they lack."""
     form = AddendumForm()
     done = _("Your addition is saved below the minutes.")
@@ -375,7 +374,7 @@ def print_minutes(meeting: Meeting) -> Response:
 
 @bp.get("/<int:meeting_id>/minutes.pdf")
 @allow(may_read_minutes, meeting=get_meeting)
-def minutes_pdf(meeting: Meeting) -> Answer:
+def minutes_pdf(meeting: Meeting) -> Response:
     instead = url_for(".print_minutes", meeting_id=meeting.id)
     return send_pdf(Document(render_document(TEMPLATE, **on_paper(meeting))), f"minutes-{meeting.id}", instead)
 
@@ -396,7 +395,7 @@ EXTRACT_TEMPLATE = "meetings/extract_paper.html"
 
 @bp.get("/<int:meeting_id>/minutes/extract")
 @allow(may_read_minutes, meeting=get_meeting)
-def extract(meeting: Meeting) -> Answer:
+def extract(meeting: Meeting) -> Response:
     """Choose among the items one may read in full (``item``, by number), and get the ``form``: pdf, print or file."""
     wanted, chosen = request.args.get("form"), sorted(set(request.args.getlist("item", type=int)))
     if not wanted or not chosen or meeting.sealed_facts is None:
@@ -419,7 +418,7 @@ def _check(found: Minutes, chosen: Collection[int]) -> None:
         raise RuleBrokenError(_("This text was changed after its approval. Do not rely on it."))
 
 
-def _file(found: Minutes, chosen: Collection[int]) -> Answer:
+def _file(found: Minutes, chosen: Collection[int]) -> Response:
     told, key = canonical_bytes(extract_of(parts_of(found), chosen)), signing_key()
     signature = canonical_bytes({"public_key": public_bytes(key).hex(), "signature": key.sign(told).hex()})
     response = Response(pack({EXTRACT_FILE: told, "signature.json": signature}), mimetype="application/zip")

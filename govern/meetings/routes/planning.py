@@ -4,11 +4,11 @@ from collections.abc import Iterator, Sequence
 from datetime import timedelta
 from typing import Any
 
-from flask import Response, redirect, request, url_for
+from flask import redirect, request, url_for
 from flask_babel import get_locale
 from flask_babel import gettext as _
 from flask_login import current_user
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.database import start_writing
 from govern.kernel import clock
@@ -40,7 +40,7 @@ from govern.web.transaction import reads_first, take_files
 
 @bp.route("/new", methods=["GET", "POST"])
 @allow(may_manage)
-def new() -> Response | Redirect:
+def new() -> Response:
     """Plan a meeting; nobody is invited yet. ``after`` names the one it follows, which then fills the form in."""
     after = request.args.get("after", type=int)
     last = get_meeting(after) if after else None
@@ -55,7 +55,7 @@ def new() -> Response | Redirect:
 
 @bp.route("/<int:meeting_id>/edit", methods=["GET", "POST"])
 @allow(may_manage, meeting=get_meeting)
-def edit(meeting: Meeting) -> Response | Redirect:
+def edit(meeting: Meeting) -> Response:
     """Change title, time, place or agenda; once it is called everybody invited is told of another time or place."""
     items, moves = list_items(meeting.id), meeting.state is MeetingState.CALLED
     form = _with_bodies(editing(MeetingForm, data=_kept(meeting), agenda=_as_text(items), seen=agenda_mark(items)))
@@ -162,7 +162,7 @@ def _with_bodies(form: MeetingForm) -> MeetingForm:
 
 @bp.route("/<int:meeting_id>/call", methods=["GET", "POST"])
 @allow(may_manage, meeting=get_meeting)
-def call(meeting: Meeting) -> Response | Redirect:
+def call(meeting: Meeting) -> Response:
     """Show who gets the notice and how much notice it gives; then fix the agenda and send it."""
     form = CallForm()
     if not form.is_submitted():
@@ -187,7 +187,7 @@ def call(meeting: Meeting) -> Response | Redirect:
 
 @bp.route("/<int:meeting_id>/cancel", methods=["GET", "POST"])
 @allow(may_manage, meeting=get_meeting)
-def cancel(meeting: Meeting) -> Response | Redirect:
+def cancel(meeting: Meeting) -> Response:
     form = ReasonForm()
     if submitted(
         form,
@@ -225,7 +225,7 @@ def take_more(endpoint: str | None, _values: dict[str, Any] | None) -> None:
 @bp.route("/record", methods=["GET", "POST"])
 @allow(may_manage)
 @reads_first
-def record_held() -> Response | Redirect:
+def record_held() -> Response:
     """Enter a meeting that was held, with who came and its minutes; nobody is told."""
     form = RecordForm()
     form.offer([(body.id, body.name) for body in list_bodies()])

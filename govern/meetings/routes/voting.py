@@ -2,10 +2,10 @@
 
 from typing import Any
 
-from flask import Response, redirect, request, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_wtf import FlaskForm
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.kernel import clock
 from govern.kernel.canonical import digest
@@ -47,7 +47,7 @@ NEW = "new"
 
 @bp.route("/items/<int:agenda_item_id>/ballot", methods=["GET", "POST"])
 @allow(may_manage, agenda_item=get_item)
-def ballot(agenda_item: AgendaItem) -> Response | Redirect:
+def ballot(agenda_item: AgendaItem) -> Response:
     """Show where a ``vote`` of the item stands, or open it: by a show of hands, on phones or on paper."""
     line = get_item_line(actor(), agenda_item)
     chosen = _chosen(line)
@@ -69,7 +69,7 @@ def ballot(agenda_item: AgendaItem) -> Response | Redirect:
 
 @bp.post("/items/<int:agenda_item_id>/ballot/amendment")
 @allow(may_manage, agenda_item=get_item)
-def prepare_amendment(agenda_item: AgendaItem) -> Response | Redirect:
+def prepare_amendment(agenda_item: AgendaItem) -> Response:
     """Prepare the vote on the amendment ``number`` to the motion of ``vote``, and show its words."""
     form, (key, number) = PlainForm(), (request.form.get(name, 0, type=int) for name in ("vote", "number"))
     made = form.validate_on_submit() and attempt(
@@ -83,7 +83,7 @@ def prepare_amendment(agenda_item: AgendaItem) -> Response | Redirect:
 
 @bp.post("/items/<int:agenda_item_id>/ballot/close")
 @allow(may_manage, agenda_item=get_item)
-def close_ballot(agenda_item: AgendaItem) -> Response | Redirect:
+def close_ballot(agenda_item: AgendaItem) -> Response:
     """Close and count: the hands name by name, or by numbers alone. "Everybody else: For" only fills the list in."""
     line, prefix = get_item_line(actor(), agenda_item), _prefix(agenda_item)
     chosen = _chosen(line)
@@ -105,7 +105,7 @@ def close_ballot(agenda_item: AgendaItem) -> Response | Redirect:
 
 @bp.post("/items/<int:agenda_item_id>/ballot/withdraw")
 @allow(may_manage, agenda_item=get_item)
-def withdraw_ballot(agenda_item: AgendaItem) -> Response | Redirect:
+def withdraw_ballot(agenda_item: AgendaItem) -> Response:
     """Stop the open ``vote`` without counting it; the item then offers the same vote again."""
     voting.stop_vote(actor(), agenda_item, get_vote(request.form.get("vote", 0, type=int)))
     return _done(agenda_item, _("The vote is withdrawn. Its ballots are not counted."))
@@ -113,7 +113,7 @@ def withdraw_ballot(agenda_item: AgendaItem) -> Response | Redirect:
 
 @bp.post("/items/<int:agenda_item_id>/ballot/candidates")
 @allow(may_manage, agenda_item=get_item)
-def withdraw_candidate(agenda_item: AgendaItem) -> Response | Redirect:
+def withdraw_candidate(agenda_item: AgendaItem) -> Response:
     """The candidate ``option`` leaves the election ``vote``, which then shows where it stood."""
     chosen = _chosen(get_item_line(actor(), agenda_item))
     option = next((each for each in _candidates(chosen) if each.id == request.form.get("option", type=int)), None)
@@ -125,7 +125,7 @@ def withdraw_candidate(agenda_item: AgendaItem) -> Response | Redirect:
 
 @bp.get("/items/<int:agenda_item_id>/ballot/count")
 @allow(may_manage, agenda_item=get_item)
-def count_ballots(agenda_item: AgendaItem) -> Response | Redirect:
+def count_ballots(agenda_item: AgendaItem) -> Response:
     if not wants_fragment():
         return redirect(url_for(".ballot", agenda_item_id=agenda_item.id), code=303)
     running = find_open_vote(agenda_item.meeting_id)
@@ -137,14 +137,14 @@ def count_ballots(agenda_item: AgendaItem) -> Response | Redirect:
 
 @bp.post("/items/<int:agenda_item_id>/take-up")
 @allow(may_manage, agenda_item=get_item)
-def take_up(agenda_item: AgendaItem) -> Redirect:
+def take_up(agenda_item: AgendaItem) -> Response:
     voting.take_up(agenda_item)
     return back_to_item(agenda_item)
 
 
 @bp.post("/<int:meeting_id>/second-call")
 @allow(may_manage, meeting=get_meeting)
-def second_call(meeting: Meeting) -> Redirect:
+def second_call(meeting: Meeting) -> Response:
     voting.open_second_call(actor(), meeting)
     flash_message(_("The meeting is open on second call. Votes whose rule has none today keep their quorum."))
     return redirect(url_for(".edit_minutes", meeting_id=meeting.id), code=303)
@@ -169,7 +169,7 @@ def _prefix(item: AgendaItem) -> str:
     return f"b{item.id}-"
 
 
-def _done(item: AgendaItem, said: str) -> Response | Redirect:
+def _done(item: AgendaItem, said: str) -> Response:
     if wants_fragment():
         return _page(get_item_line(actor(), item))
     flash_message(said)
@@ -330,7 +330,7 @@ def _candidates(chosen: VoteLine | None) -> list[ContestOption]:
     return sheet.standing if sheet and sheet.contest.asked is Asked.PERSONS else []
 
 
-def _close_unnamed(line: ItemLine, chosen: VoteLine) -> Response | Redirect:
+def _close_unnamed(line: ItemLine, chosen: VoteLine) -> Response:
     """Close with what was counted; a secret one stays in sight until its key holders have opened the ballots."""
     item, vote = line.item, chosen.vote
     form: FlaskForm

@@ -2,10 +2,10 @@
 
 from typing import Any, NamedTuple
 
-from flask import Response, redirect, request, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_wtf import FlaskForm
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.kernel import clock
 from govern.meetings.actions import agenda, minutes
@@ -59,7 +59,7 @@ def edit_minutes(meeting: Meeting) -> Response:
 
 @bp.post("/items/<int:agenda_item_id>/minute")
 @allow(may_manage, agenda_item=get_item)
-def write_minute(agenda_item: AgendaItem) -> Response | Redirect:
+def write_minute(agenda_item: AgendaItem) -> Response:
     """Save the minutes of one item, and the task whose name was typed below them."""
     forms = _sent(agenda_item)
     return _save(agenda_item, forms, with_task=bool(forms.task.title.data))
@@ -67,7 +67,7 @@ def write_minute(agenda_item: AgendaItem) -> Response | Redirect:
 
 @bp.post("/items/<int:agenda_item_id>/typed")
 @allow(may_manage, agenda_item=get_item)
-def save_typed(agenda_item: AgendaItem) -> Response | Redirect:
+def save_typed(agenda_item: AgendaItem) -> Response:
     """Save what is being typed, as the page does by itself; answers with the line below the text alone."""
     form = _minute_form(agenda_item.id)
     if form.validate():
@@ -83,14 +83,14 @@ def save_typed(agenda_item: AgendaItem) -> Response | Redirect:
 
 @bp.post("/items/<int:agenda_item_id>/tasks")
 @allow(may_manage, agenda_item=get_item)
-def assign_task(agenda_item: AgendaItem) -> Response | Redirect:
+def assign_task(agenda_item: AgendaItem) -> Response:
     """Turn an action item into a task with an owner and a day; what was typed above it is saved with it."""
     return _save(agenda_item, _sent(agenda_item), with_task=True)
 
 
 @bp.get("/items/<int:agenda_item_id>/tasks/new")
 @allow(may_manage, agenda_item=get_item)
-def new_task(agenda_item: AgendaItem) -> Response | Redirect:
+def new_task(agenda_item: AgendaItem) -> Response:
     item = agenda_item
     if not wants_fragment():
         return redirect(
@@ -102,7 +102,7 @@ def new_task(agenda_item: AgendaItem) -> Response | Redirect:
 
 @bp.post("/items/<int:agenda_item_id>/outcome")
 @allow(may_manage, agenda_item=get_item)
-def note_outcome(agenda_item: AgendaItem) -> Redirect:
+def note_outcome(agenda_item: AgendaItem) -> Response:
     """The meeting did not reach the item, or did so after all (without ``outcome``)."""
     reached = request.form.get("outcome") != Outcome.NOT_REACHED
     agenda.note_outcome(actor(), agenda_item, None if reached else Outcome.NOT_REACHED)
@@ -123,7 +123,7 @@ def versions(agenda_item: AgendaItem) -> Response:
 
 @bp.post("/items/<int:agenda_item_id>/versions")
 @allow(may_manage, agenda_item=get_item)
-def take_back(agenda_item: AgendaItem) -> Redirect:
+def take_back(agenda_item: AgendaItem) -> Response:
     """Put an earlier text in the place of the one that stands, which is kept in its turn."""
     version = get_version(agenda_item.id, request.form.get("version", type=int) or 0)
     minutes.write_minute(actor(), agenda_item, version.text)
@@ -131,7 +131,7 @@ def take_back(agenda_item: AgendaItem) -> Redirect:
     return back_to_item(agenda_item)
 
 
-def back_to_item(item: AgendaItem) -> Redirect:
+def back_to_item(item: AgendaItem) -> Response:
     return redirect(url_for(".edit_minutes", meeting_id=item.meeting_id, _anchor=f"item-{item.id}"), code=303)
 
 
@@ -172,7 +172,7 @@ def _store(item: AgendaItem, form: MinuteForm) -> None:
         form.minute.data = item.minute
 
 
-def _save(item: AgendaItem, forms: ItemForms, *, with_task: bool) -> Response | Redirect:
+def _save(item: AgendaItem, forms: ItemForms, *, with_task: bool) -> Response:
     minute, task = forms.minute, forms.task
     said = _("The minutes of item %(number)s are saved.", number=item.position)
     if minute.minute.name in request.form and minute.validate():
@@ -220,7 +220,7 @@ def _write(meeting: Meeting, tried: ItemForms | None = None, item_id: int | None
     )
 
 
-def _written(agenda_item: AgendaItem, forms: ItemForms, said: str) -> Response | Redirect:
+def _written(agenda_item: AgendaItem, forms: ItemForms, said: str) -> Response:
     """The item's block for a swap; otherwise the whole screen again, at the item."""
     if wants_fragment():
         tried, line = forms if forms.refused else None, get_item_line(actor(), agenda_item)
@@ -245,7 +245,7 @@ def _written(agenda_item: AgendaItem, forms: ItemForms, said: str) -> Response |
 
 @bp.route("/agreed/<int:agreed_id>/edit", methods=["GET", "POST"])
 @allow(may_manage, agreed=get_agreed)
-def edit_agreed(agreed: ActionItem) -> Response | Redirect:
+def edit_agreed(agreed: ActionItem) -> Response:
     """Correct title, owner and day as they were minuted, and the task with them."""
     form = _agreed_form(agreed)
 
@@ -261,7 +261,7 @@ def edit_agreed(agreed: ActionItem) -> Response | Redirect:
 
 @bp.post("/agreed/<int:agreed_id>/remove")
 @allow(may_manage, agreed=get_agreed)
-def remove_agreed(agreed: ActionItem) -> Redirect:
+def remove_agreed(agreed: ActionItem) -> Response:
     take_out(actor(), agreed)
     flash_message(_("The task is removed from the minutes and cancelled."))
     return back_to_item(agreed.item)

@@ -5,9 +5,9 @@ from datetime import UTC, timedelta
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
 
-from flask import Response, redirect, request, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.config import address
 from govern.extensions import csrf
@@ -153,7 +153,7 @@ def _calendar(events: "Iterable[Event]", name: str) -> Response:
 
 @bp.route("/reminders", methods=["GET", "POST"])
 @allow(is_signed_in)
-def reminders() -> Response | Redirect:
+def reminders() -> Response:
     """Choose the kinds of mails, and show the calendar's address."""
     me = actor().user_id
     kinds = [kind.value for kind in set(MailKind) - queue.list_unwanted(me)]
@@ -170,7 +170,7 @@ def reminders() -> Response | Redirect:
 
 @bp.post("/reminders/calendar")
 @allow(is_signed_in)
-def feed_update() -> Redirect:
+def feed_update() -> Response:
     if request.form.get("feed") == "off":
         queue.end_feed(actor().user_id)
         flash_message(_("The calendar address does not work any more."))

@@ -5,10 +5,10 @@ from collections.abc import Callable, Sequence
 from json import loads
 from typing import Any, NamedTuple
 
-from flask import Response, make_response, url_for
+from flask import make_response, url_for
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
-from werkzeug.wrappers import Response as Answer
+from werkzeug.wrappers import Response
 
 from govern.extensions import db
 from govern.finance.invoices.queries.papers import sender_on
@@ -110,7 +110,7 @@ def dossier(decision: Declared) -> Response:
 
 @bp.get("/decisions/<string:decision_id>/dossier.pdf")
 @allow(rules.may_read_dossier, decision=get_declared)
-def dossier_pdf(decision: Declared) -> Answer:
+def dossier_pdf(decision: Declared) -> Response:
     number = decision_of(decision.sheet).number
     paper = Document(render_document(PAPER, **_on_paper(decision, actor())))
     return send_pdf(paper, f"decision-{number}", url_for("overview.dossier", decision_id=number))
@@ -234,7 +234,7 @@ def _said(entry: RollEntry, sheet: VoteDetail, frozen: dict[str, Any], reader: A
 
 @bp.get("/decisions/<string:decision_id>/bundle.zip")
 @allow(rules.may_export, decision=get_declared_sheet)
-def bundle_file(decision: VoteDetail) -> Answer:
+def bundle_file(decision: VoteDetail) -> Response:
     """Everything the decision rests on, as one file that `govern verify` recomputes offline."""
     found = decision_of(decision)
     data = bundle([found], in_folders=False, paper=Press().dossier)
@@ -276,7 +276,7 @@ def certificate(decision: Declared) -> Response:
 
 @bp.get("/decisions/<string:decision_id>/certificate.pdf")
 @allow(rules.may_read_dossier, decision=get_declared)
-def certificate_pdf(decision: Declared) -> Answer:
+def certificate_pdf(decision: Declared) -> Response:
     """The same as PDF; the signed document, its signature and key are attached, and the proofs of witnesses."""
     context = _context(decision.sheet)
     found, number = context["found"], context["document"]["number"]

@@ -6,13 +6,13 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from typing import Any, NamedTuple
 
-from flask import Response, current_app, redirect, request, url_for
+from flask import current_app, redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 from flask_babel import ngettext
 from flask_login import current_user
 from sqlalchemy import select
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.config import address
 from govern.extensions import db
@@ -569,7 +569,7 @@ def _holders(post: Appointment) -> list[Term]:
 
 @bp.route("/undelivered", methods=["GET", "POST"])
 @allow(rules.may_see_undelivered)
-def undelivered() -> Response | Redirect:
+def undelivered() -> Response:
     """List the addresses that take no mail; send the mails to one again, or take them off the list."""
     if request.method != "POST":
         return page("overview/undelivered.html", lines=list_undelivered(), pause=find_pause())

@@ -3,10 +3,10 @@
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 
-from flask import Response, redirect, request, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.finance.dues.queries.accounts import standing_of
 from govern.overview import actions
@@ -87,7 +87,7 @@ GROUPS = {
 
 @bp.route("/members/<int:member_id>/leaving", methods=["GET", "POST"])
 @allow(may_manage_members, member=get_card)
-def leaving(member: Card) -> Response | Redirect:
+def leaving(member: Card) -> Response:
     """What the member holds, and how it leaves; ``?how=merged`` chooses what a link means."""
     how = request.args.get("how", MemberStatus.RESIGNED.value)
     return _record(member, prefilled(LeavingForm, how=how, on=today_here()))
@@ -129,14 +129,14 @@ def _offered(form: LeavingForm, member_id: int) -> LeavingForm:
 
 @bp.post("/members/<int:member_id>/merge")
 @allow(may_manage_members, member=get_card)
-def merge(member: Card) -> Response | Redirect:
+def merge(member: Card) -> Response:
     """Record a merger, which this address stands for without being told how the member leaves."""
     told = request.form.copy()
     told["how"] = MERGED
     return _record(member, LeavingForm(told))
 
 
-def _record(member: Card, form: LeavingForm) -> Response | Redirect:
+def _record(member: Card, form: LeavingForm) -> Response:
     key = member.member.id
     if _offered(form, key).validate_on_submit() and accepted(
         form, lambda: actions.record_leaving(actor(), member.member, **form.values(get_member))

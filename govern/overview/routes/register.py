@@ -4,11 +4,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from flask import Response, redirect, request, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
-from werkzeug.wrappers import Response as File
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.extensions import db
 from govern.kernel.clock import local_day
@@ -143,7 +142,7 @@ def decisions() -> Response:
 
 @bp.get("/decisions/export")
 @allow(rules.may_read_register)
-def decisions_file() -> File:
+def decisions_file() -> Response:
     """All pages of the register as it is filtered, for spreadsheets."""
     text, state, chosen, _here = _asked()
     day = today_here()
@@ -201,7 +200,7 @@ ACTS = {
 
 @bp.route("/decisions/<string:decision_id>/acts/new", methods=["GET", "POST"])
 @allow(may_manage_register, decision=get_declared_sheet)
-def new_act(decision: VoteDetail) -> Response | Redirect:
+def new_act(decision: VoteDetail) -> Response:
     form = prefilled(ActForm, effective_on=today_here())
     if submitted(form, lambda: _enter(form, decision_of(decision)), _("Saved.")):
         return redirect(url_for(".decision", decision_id=decision_of(decision).number), code=303)
@@ -210,7 +209,7 @@ def new_act(decision: VoteDetail) -> Response | Redirect:
 
 @bp.route("/register-acts/<int:act_id>/end", methods=["GET", "POST"])
 @allow(may_manage_register, act=get_act)
-def end_entry(act: RegisterAct) -> Response | Redirect:
+def end_entry(act: RegisterAct) -> Response:
     form = prefilled(EndForm, effective_on=today_here())
     if submitted(form, lambda: _end(form, act), _("The entry has ended. It stays in the register with its reason.")):
         return redirect(url_for(".decision", decision_id=get_decision(act.decision_id).number), code=303)
@@ -240,7 +239,7 @@ def _end(form: EndForm, act: RegisterAct) -> RegisterAct:
 
 @bp.route("/recounts/<int:corrected_id>", methods=["GET", "POST"])
 @allow(may_manage_register, corrected=get_corrected)
-def recount(corrected: Corrected) -> Response | Redirect:
+def recount(corrected: Corrected) -> Response:
     """Show both results with their arithmetic, and confirm that the declared one stands."""
     form = ConfirmationForm()
     if submitted(

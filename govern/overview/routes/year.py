@@ -4,11 +4,11 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
-from flask import Response, current_app, make_response, redirect, url_for
+from flask import current_app, make_response, redirect, url_for
 from flask_babel import force_locale, ngettext
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
-from werkzeug.wrappers import Response as Answer
+from werkzeug.wrappers import Response
 
 from govern.finance.dues.rules import may_manage_dues, may_read_dues_of, may_read_ledger, may_read_totals
 from govern.finance.ledger.queries.reports import count_lines
@@ -180,7 +180,7 @@ def accounts(year: int) -> Response:
 
 @bp.get("/ledger/years/<int:year_id>/pdf")
 @allow(may_read_books, year=_year)
-def accounts_pdf(year: int) -> Answer:
+def accounts_pdf(year: int) -> Response:
     """The same as one PDF; a long one is offered to be made in the background."""
     lines = count_lines(year)
     if lines > AT_ONCE:
@@ -191,7 +191,7 @@ def accounts_pdf(year: int) -> Answer:
 
 @bp.post("/ledger/years/<int:year_id>/pdf")
 @allow(may_read_books, year=_year)
-def make_accounts(year: int) -> Answer:
+def make_accounts(year: int) -> Response:
     form = PlainForm()
     export = attempt(form, lambda: _start(year)) if form.validate_on_submit() else None
     if export is None:
@@ -233,7 +233,7 @@ def contribution(member: Card) -> Response:
 
 @bp.get("/members/<int:member_id>/contribution/pdf")
 @allow(may_read_dues_of, member=get_card)
-def contribution_pdf(member: Card) -> Answer:
+def contribution_pdf(member: Card) -> Response:
     found, language = get_contribution(member.member, asked_year() or today_here().year), get_cluster().locale
     html = render_document(CONTRIBUTION_TEMPLATE, language=language, found=found, sender=found.statement.sender)
     instead = url_for("overview.contribution", member_id=member.member.id, year=found.year)

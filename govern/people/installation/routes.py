@@ -2,10 +2,10 @@
 
 from dataclasses import replace
 
-from flask import Blueprint, Response, current_app, redirect, request, url_for
+from flask import Blueprint, current_app, redirect, request, url_for
 from flask_babel import get_locale
 from flask_babel import gettext as _
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern import config
 from govern.config import Settings
@@ -60,7 +60,7 @@ def _alarms(form: PlainForm) -> Response:
 
 @bp.post("/settings/alarms/restore")
 @allow(rules.may_answer_alarms)
-def confirm_restore() -> Response | Redirect:
+def confirm_restore() -> Response:
     form = PlainForm()
     if submitted(form, lambda: actions.confirm_restore(actor()), _("Confirmed. Mails go out again.")):
         return redirect(url_for("cluster.index"), code=303)
@@ -78,7 +78,7 @@ def _settings() -> Settings:
 
 @bp.route("/settings/mail", methods=["GET", "POST"])
 @allow(rules.may_set_mail)
-def mail() -> Response | Redirect:
+def mail() -> Response:
     """Choose the mail server; it is kept if it takes a mail to whoever sets it."""
     if request.method == "POST" and (fixed := _fixed()):
         raise RuleBrokenError(fixed)
@@ -116,7 +116,7 @@ def _fixed() -> str:
 
 @bp.route("/settings/mail/microsoft", methods=["GET", "POST"])
 @allow(rules.may_set_mail)
-def microsoft() -> Response | Redirect:
+def microsoft() -> Response:
     """Send through Microsoft 365, which takes no passwords; kept if it takes a mail to whoever sets it."""
     if fixed := _fixed():
         raise RuleBrokenError(fixed)
@@ -147,14 +147,14 @@ def _try(settings: Settings, *, upgrade: bool = False) -> Settings:
     return actions.try_server(settings, to, language=language, upgrade=upgrade)
 
 
-def _sent() -> Redirect:
+def _sent() -> Response:
     flash_message(_("The mail server took a test mail to %(email)s. Look into your inbox.", email=_email()))
     return redirect(url_for("installation.mail"), code=303)
 
 
 @bp.post("/settings/mail/test")
 @allow(rules.may_set_mail)
-def try_mail() -> Response | Redirect:
+def try_mail() -> Response:
     form = MailForm(formdata=None, data=_stored())
     if accepted(form, lambda: _try(config.current())):
         return _sent()

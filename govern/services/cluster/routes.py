@@ -2,10 +2,10 @@
 
 from base64 import b64encode
 
-from flask import Blueprint, Response, current_app, redirect, request, url_for
+from flask import Blueprint, current_app, redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import ngettext
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.kernel.actor import Role
 from govern.kernel.catalogues import languages
@@ -32,7 +32,7 @@ from govern.web.transaction import reads_first
 bp = Blueprint("cluster", __name__, url_prefix="/settings")
 
 
-def _to(endpoint: str) -> Redirect:
+def _to(endpoint: str) -> Response:
     return redirect(url_for(endpoint), code=303)
 
 
@@ -56,7 +56,7 @@ def index() -> Response:
 
 @bp.route("/profile", methods=["GET", "POST"])
 @allow(rules.may_administer)
-def edit() -> Response | Redirect:
+def edit() -> Response:
     form = editing(ProfileForm, obj=queries.get_cluster()).offer(languages())
     if submitted(form, lambda: _change(form), _("Saved.")):
         return _to("cluster.index")
@@ -84,7 +84,7 @@ def _change(form: ProfileForm) -> None:
 
 @bp.route("/extras", methods=["GET", "POST"])
 @allow(rules.may_administer)
-def extras() -> Response | Redirect:
+def extras() -> Response:
     """Choose among the extras without data; the others stay."""
     kept, switched = queries.list_extras_with_data(), set(map(rules.Extra, queries.get_cluster().extras.split()))
     form = editing(ExtrasForm, extras=sorted(switched - kept)).offer(signals.extra_data.all().keys() - kept)
@@ -107,7 +107,7 @@ def extras() -> Response | Redirect:
 @bp.route("/logo", methods=["GET", "POST"])
 @allow(rules.may_administer)
 @reads_first
-def logo() -> Response | Redirect:
+def logo() -> Response:
     form, removed = LogoForm(), "remove" in request.form
     chosen = None if removed else form.file.data.read() if form.file.data else b""
     if submitted(form, lambda: actions.set_logo(actor(), chosen), _("Removed.") if removed else _("Saved.")):
@@ -149,7 +149,7 @@ def words() -> dict[str, str]:
 
 @bp.route("/stage", methods=["GET", "POST"])
 @allow(rules.may_administer)
-def stage() -> Response | Redirect:
+def stage() -> Response:
     """Show how far the cluster has come, and record the stage that follows."""
     listed = queries.list_stages()
     following = rules.NEXT_STAGES[listed[0].stage] if listed else frozenset(rules.Stage)
@@ -177,7 +177,7 @@ def _draft(form: StageForm) -> rules.StageDraft:
 
 @bp.route("/holidays", methods=["GET", "POST"])
 @allow(rules.may_administer)
-def holidays() -> Response | Redirect:
+def holidays() -> Response:
     form = HolidayForm(prefix="one")
 
     def act() -> None:
@@ -199,7 +199,7 @@ def _holidays(one: HolidayForm, many: HolidayListForm) -> Response:
 
 @bp.post("/holidays/import")
 @allow(rules.may_administer)
-def import_holidays() -> Response | Redirect:
+def import_holidays() -> Response:
     form = HolidayListForm()
     if form.validate_on_submit() and (
         found := attempt(form, lambda: actions.import_holidays(actor(), text_value(form.days)))
@@ -216,7 +216,7 @@ def import_holidays() -> Response | Redirect:
 
 @bp.post("/holidays/<int:holiday_id>/remove")
 @allow(rules.may_administer, holiday=queries.get_holiday)
-def remove_holiday(holiday: Holiday) -> Redirect:
+def remove_holiday(holiday: Holiday) -> Response:
     actions.remove_holiday(actor(), holiday)
     flash_message(_("The day is removed. Existing deadlines do not change."))
     return _to("cluster.holidays")
@@ -240,7 +240,7 @@ def departments() -> Response:
 
 @bp.route("/departments/new", methods=["GET", "POST"])
 @allow(rules.may_administer)
-def new_department() -> Response | Redirect:
+def new_department() -> Response:
     form = DepartmentForm()
     if submitted(
         form,
@@ -253,7 +253,7 @@ def new_department() -> Response | Redirect:
 
 @bp.route("/departments/<int:department_id>/edit", methods=["GET", "POST"])
 @allow(rules.may_administer, department=queries.get_department_by_id)
-def edit_department(department: Department) -> Response | Redirect:
+def edit_department(department: Department) -> Response:
     form = editing(RenameForm, obj=department)
     if form.validate_on_submit():
         actions.rename_department(actor(), department, name=text_value(form.name))
@@ -264,7 +264,7 @@ def edit_department(department: Department) -> Response | Redirect:
 
 @bp.route("/departments/<int:department_id>/end", methods=["GET", "POST"])
 @allow(rules.may_administer, department=queries.get_department_by_id)
-def end_department(department: Department) -> Response | Redirect:
+def end_department(department: Department) -> Response:
     form, today = EndForm(), queries.today_here()
     if submitted(
         form,

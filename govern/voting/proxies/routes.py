@@ -3,10 +3,10 @@
 from collections.abc import Sequence
 from typing import Any
 
-from flask import Blueprint, Response, redirect, request, url_for
+from flask import Blueprint, redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.datastructures import MultiDict
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.kernel import clock
 from govern.kernel.errors import NotAllowedError, NotFoundError
@@ -150,7 +150,7 @@ def index() -> Response:
 
 @bp.route("/<int:vote_id>/proxies/new", methods=["GET", "POST"])
 @allow(rules.may_grant, vote=get_vote_detail)
-def new(vote: VoteDetail) -> Response | Redirect:
+def new(vote: VoteDetail) -> Response:
     form = _offered(ProxyForm(), vote)
 
     def act() -> None:
@@ -172,7 +172,7 @@ def new(vote: VoteDetail) -> Response | Redirect:
 
 @bp.post("/proxies/<int:proxy_id>/answer")
 @allow(rules.is_holder, proxy=get_proxy)
-def answer(proxy: Proxy) -> Redirect:
+def answer(proxy: Proxy) -> Response:
     accept = request.form.get("answer") == "accept"
     actions.answer_proxy(actor(), proxy, accept=accept)
     flash_message(_("The proxy is accepted. You can now vote for the member.") if accept else _("Proxy declined"))
@@ -181,7 +181,7 @@ def answer(proxy: Proxy) -> Redirect:
 
 @bp.post("/proxies/<int:proxy_id>/revoke")
 @allow(rules.may_revoke, proxy=get_proxy)
-def revoke(proxy: Proxy) -> Redirect:
+def revoke(proxy: Proxy) -> Response:
     actions.revoke_proxy(actor(), proxy)
     flash_message(_("Proxy revoked"))
     return redirect(url_for(".index"), code=303)
@@ -190,7 +190,7 @@ def revoke(proxy: Proxy) -> Redirect:
 @bp.post("/<int:ballot_id>/proxies/<int:proxy_id>/ballots")
 @allow(rules.is_holder, proxy=get_proxy)
 @or_too_late
-def cast(ballot_id: int, proxy: Proxy) -> Response | Redirect:
+def cast(ballot_id: int, proxy: Proxy) -> Response:
     """Cast or replace the ballot of the member whose proxy this person carries, in the vote ``ballot_id``."""
     vote, form, place = get_vote_detail(ballot_id), read_carried(proxy.id), place_of(proxy.id)
     if vote.vote.kind is not VoteKind.MOTION:

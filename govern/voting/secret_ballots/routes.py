@@ -3,9 +3,9 @@
 from bisect import bisect_right
 from typing import Any
 
-from flask import Blueprint, Response, redirect, request, url_for
+from flask import Blueprint, redirect, request, url_for
 from flask_babel import gettext as _
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.kernel.actor import Role
 from govern.kernel.canonical import canonical_bytes
@@ -80,7 +80,7 @@ PAGES = Secret(
 @bp.post("/<int:vote_id>/sealed-ballots")
 @allow(may_cast)
 @or_too_late
-def seal(vote_id: int) -> Response | Redirect:
+def seal(vote_id: int) -> Response:
     """Seal and cast, or replace, the ballot of a secret motion."""
     choice = read_choice(request.form.get("choice"))
     if choice is None:
@@ -126,7 +126,7 @@ def _sealed(vote: VoteDetail, ring: KeyRing) -> Response:
 
 @bp.route("/<int:vote_id>/key-holders", methods=["GET", "POST"])
 @allow(may_manage_prepared, vote=get_vote_detail)
-def key_holders(vote: VoteDetail) -> Response | Redirect:
+def key_holders(vote: VoteDetail) -> Response:
     """Say who holds the key, and how many are needed."""
     ring = get_key_ring(vote.vote.id)
     names = ("first", "second", "third", "fourth", "fifth")
@@ -144,7 +144,7 @@ def key_holders(vote: VoteDetail) -> Response | Redirect:
 
 @bp.route("/<int:vote_id>/passphrase", methods=["GET", "POST"])
 @allow(secrecy.may_set_passphrase, vote=get_key_ring)
-def passphrase(vote: KeyRing) -> Response | Redirect:
+def passphrase(vote: KeyRing) -> Response:
     """Set a holder's own passphrase for the ballots of this vote; only what it opens is stored."""
     form, vote_id = PassphraseForm(), vote.vote.id
     if submitted(
@@ -172,7 +172,7 @@ def ceremony(vote: KeyRing) -> Response:
 
 @bp.post("/<int:vote_id>/ceremony")
 @allow(secrecy.may_hold, vote=get_key_ring)
-def open_ballots(vote: KeyRing) -> Response | Redirect:
+def open_ballots(vote: KeyRing) -> Response:
     """Use the holder's part of the key; the last one that is needed opens the ballots."""
     form, vote_id = CeremonyForm(), vote.vote.id
     if not form.validate_on_submit() or attempt(form, lambda: give_passphrase(form, vote_id)) is None:

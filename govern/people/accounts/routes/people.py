@@ -6,7 +6,6 @@ from functools import partial
 from json import dumps
 from typing import Any
 
-from flask import Response as Answer
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_login import current_user
@@ -379,15 +378,15 @@ def sign_out_everywhere(user: Person) -> Response:
 # --- A person's own data: given out whole, erased by two people of the secretariat.
 
 
-def _file(user_id: int, data: dict[str, list[dict[str, Any]]]) -> Answer:
+def _file(user_id: int, data: dict[str, list[dict[str, Any]]]) -> Response:
     text = dumps(data, indent=2, ensure_ascii=False, default=str)
     headers = {"Content-Disposition": f'attachment; filename="person-{user_id}.json"', "Cache-Control": "no-store"}
-    return Answer(text + "\n", mimetype="application/json", headers=headers)
+    return Response(text + "\n", mimetype="application/json", headers=headers)
 
 
 @bp.get("/account/data")
 @allow(rules.is_signed_in)
-def own_data() -> Answer:
+def own_data() -> Response:
     me = actor().user_id
     return _file(me, collect(me))
 
@@ -401,7 +400,7 @@ def data(user: User) -> Response:
 
 @people_bp.post("/people/<int:user_id>/data")
 @allow(rules.may_erase, user=get_user)
-def fetch_data(user: User) -> Answer:
+def fetch_data(user: User) -> Response:
     """What is held about somebody else, for the secretariat to hand over."""
     return _file(user.id, closing.fetch_data(actor(), user))
 

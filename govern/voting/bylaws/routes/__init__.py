@@ -5,9 +5,9 @@ from collections.abc import Sequence
 from itertools import chain, count
 from typing import Any
 
-from flask import Blueprint, Response, redirect, request, url_for
+from flask import Blueprint, redirect, request, url_for
 from flask_babel import gettext as _
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern import database
 from govern.counting.rule import parse_rule
@@ -92,7 +92,7 @@ def show(profile: RuleProfile) -> Response:
 
 @bp.route("/new", methods=["GET", "POST"])
 @allow(may_write)
-def new() -> Response | Redirect:
+def new() -> Response:
     """Record a version adopted on paper, or draft one with its motion.
 
     The form begins as a copy of ``?code=``, or for a new rule as the usual one for ``?like=``.

@@ -1,8 +1,8 @@
 """Amendments: the author's form, the words side by side, and what is decided about them."""
 
-from flask import Response, redirect, request, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern import texts
 from govern.voting.discussion import queries as read
@@ -24,7 +24,7 @@ from govern.web.pages import page, wants_fragment
 
 @bp.route("/<int:vote_id>/amendments/new", methods=["GET", "POST"])
 @allow(may.may_amend, vote=read.get_forum)
-def new_amendment(vote: Forum) -> Response | Redirect:
+def new_amendment(vote: Forum) -> Response:
     """Propose other words for the clause of ``?clause=``."""
     form = AmendmentForm()
     if not form.is_submitted():
@@ -66,7 +66,7 @@ def amendment(vote: Forum, number: int) -> Response:
 
 @bp.post("/<int:vote_id>/amendments/<int:number>/order")
 @allow(may.may_order, vote=read.get_forum)
-def order_amendment(vote: Forum, number: int) -> Response | Redirect:
+def order_amendment(vote: Forum, number: int) -> Response:
     found = read.get_amendment(vote.motion.id, number)
     form = editing(DistanceForm, distance=found.distance)
     if submitted(
@@ -78,7 +78,7 @@ def order_amendment(vote: Forum, number: int) -> Response | Redirect:
 
 @bp.post("/<int:vote_id>/amendments/<int:number>/accept")
 @allow(may.may_accept, vote=read.get_forum)
-def accept_amendment(vote: Forum, number: int) -> Redirect:
+def accept_amendment(vote: Forum, number: int) -> Response:
     found = read.get_amendment(vote.motion.id, number)
     actions.accept_amendment(actor(), vote, found)
     if found.state is AmendmentState.ADOPTED:  # else its page says why it has lapsed
@@ -88,7 +88,7 @@ def accept_amendment(vote: Forum, number: int) -> Redirect:
 
 @bp.post("/<int:vote_id>/amendments/<int:number>/withdraw")
 @allow(may.may_amend, vote=read.get_forum)
-def withdraw_amendment(vote: Forum, number: int) -> Redirect:
+def withdraw_amendment(vote: Forum, number: int) -> Response:
     found = read.get_amendment(vote.motion.id, number)
     actions.withdraw_amendment(actor(), vote, found)
     flash_message(_("Amendment withdrawn"))
@@ -97,14 +97,14 @@ def withdraw_amendment(vote: Forum, number: int) -> Redirect:
 
 @bp.post("/<int:vote_id>/amendments/<int:number>/vote")
 @allow(may.may_settle, vote=read.get_forum)
-def vote_on_amendment(vote: Forum, number: int) -> Redirect:
+def vote_on_amendment(vote: Forum, number: int) -> Response:
     found = read.get_amendment(vote.motion.id, number)
     made = actions.put_amendment_to_vote(actor(), vote, found)
     flash_message(_("The vote is prepared. Check it, then open it."))
     return redirect(url_for("votes.show", vote_id=made.id), code=303)
 
 
-def _to(vote: Forum, found: Amendment) -> Redirect:
+def _to(vote: Forum, found: Amendment) -> Response:
     return redirect(url_for(".amendment", vote_id=vote.vote.id, number=found.id), code=303)
 
 

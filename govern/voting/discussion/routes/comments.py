@@ -2,11 +2,11 @@
 
 from typing import Any, NamedTuple
 
-from flask import Response, redirect, request, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_login import current_user
 from sqlalchemy import select
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern import texts
 from govern.database import fetch
@@ -65,7 +65,7 @@ def text_file(vote: Forum, number: int) -> Response:
 
 @bp.route("/<int:vote_id>/comments/new", methods=["GET", "POST"])
 @allow(may.may_comment, vote=read.get_forum)
-def new_comment(vote: Forum) -> Response | Redirect:
+def new_comment(vote: Forum) -> Response:
     """Comment on ``?clause=``, or reply to ``?parent=``."""
     form = prefilled(CommentForm, clause=request.args.get("clause", ""), parent=request.args.get("parent", ""))
     if not form.is_submitted():
@@ -94,7 +94,7 @@ def new_comment(vote: Forum) -> Response | Redirect:
 
 @bp.route("/<int:vote_id>/comments/<int:number>/edit", methods=["GET", "POST"])
 @allow(may.may_comment, vote=read.get_forum)
-def edit_comment(vote: Forum, number: int) -> Response | Redirect:
+def edit_comment(vote: Forum, number: int) -> Response:
     """Let the author change a comment for a quarter of an hour; the earlier wording is kept."""
     comment = read.get_comment(vote.motion.id, number)
     form = editing(EditCommentForm, text=comment.text)
@@ -112,7 +112,7 @@ def edit_comment(vote: Forum, number: int) -> Response | Redirect:
 
 @bp.route("/<int:vote_id>/comments/<int:number>/disposition", methods=["GET", "POST"])
 @allow(may.may_settle, vote=read.get_forum)
-def disposition(vote: Forum, number: int) -> Response | Redirect:
+def disposition(vote: Forum, number: int) -> Response:
     comment = read.get_comment(vote.motion.id, number)
     given = comment.disposition.value if comment.disposition else None
     form = editing(DispositionForm, disposition=given, reason=comment.reason)
@@ -130,7 +130,7 @@ def disposition(vote: Forum, number: int) -> Response | Redirect:
 
 @bp.route("/<int:vote_id>/comments-until", methods=["GET", "POST"])
 @allow(may.may_settle, vote=read.get_forum)
-def window(vote: Forum) -> Response | Redirect:
+def window(vote: Forum) -> Response:
     kept, zone = read.find_discussion(vote.motion.id), current_user.cluster.zone
     last = last_day(kept.closes_at, zone) if kept and kept.closes_at else None
     form = editing(WindowForm, obj=kept, last_day=last)
@@ -146,7 +146,7 @@ def window(vote: Forum) -> Response | Redirect:
     )
 
 
-def _back(vote: Forum, comment: Comment) -> Redirect:
+def _back(vote: Forum, comment: Comment) -> Response:
     top = comment.parent_id or comment.id
     return redirect(url_for(".index", vote_id=vote.vote.id, _anchor=f"comment-{top}"), code=303)
 

@@ -2,10 +2,10 @@
 
 from typing import Any
 
-from flask import Response, redirect, request, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_login import current_user
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.kernel.errors import NotFoundError
 from govern.people.bodies.queries import list_bodies
@@ -42,7 +42,7 @@ MORE_ROWS = 8
 
 @bp.route("/options/new", methods=["GET", "POST"])
 @allow(may_manage)
-def new() -> Response | Redirect:
+def new() -> Response:
     """Prepare a vote between options, prefilled from the one that ``?follows=`` names."""
     earlier = None if request.method == "POST" else request.args.get("follows", type=int)
     form = _form(_kept(get_vote_detail(earlier)) if earlier else None)
@@ -55,7 +55,7 @@ def new() -> Response | Redirect:
 
 @bp.route("/<int:vote_id>/options", methods=["GET", "POST"])
 @allow(may_manage_prepared, vote=get_vote_detail)
-def edit(vote: VoteDetail) -> Response | Redirect:
+def edit(vote: VoteDetail) -> Response:
     _only_options(vote)
     stored, announced = _form(_kept(vote)), vote.announced
     form = (_form() if request.method == "POST" else stored).guard(stored)
@@ -76,7 +76,7 @@ def _kept(vote: VoteDetail) -> dict[str, Any]:
 
 @bp.route("/nominations/<int:option_id>", methods=["GET", "POST"])
 @allow(may_answer_nomination, option=get_nomination)
-def nomination(option: ContestOption) -> Response | Redirect:
+def nomination(option: ContestOption) -> Response:
     """Ask somebody who is nominated to accept or decline; while the vote is open, a candidate can withdraw."""
     if request.method == "POST":
         given = request.form.get("standing", "")
@@ -96,7 +96,7 @@ def nomination(option: ContestOption) -> Response | Redirect:
 
 @bp.route("/<int:vote_id>/seats", methods=["GET", "POST"])
 @allow(may_declare, vote=get_vote_detail)
-def seats(vote: VoteDetail) -> Response | Redirect:
+def seats(vote: VoteDetail) -> Response:
     """Show which seat each person elected takes, and give them: from today or when the last terms end."""
     _only_options(vote)
     if vote.decision is None:

@@ -5,10 +5,10 @@ from json import loads
 from types import SimpleNamespace
 from typing import Any, NamedTuple
 
-from flask import Response, redirect, request, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.kernel.errors import InputError, NotAllowedError, NotFoundError, RuleBrokenError
 from govern.voting.bylaws.rules.roll import check_resolution, told_later
@@ -130,7 +130,7 @@ def check_marks(vote_id: int) -> Response:
 @bp.post("/<int:vote_id>/marks")
 @allow(may_cast)
 @or_too_late
-def mark(vote_id: int) -> Response | Redirect:
+def mark(vote_id: int) -> Response:
     """Cast or replace a ballot between options, the own one or one carried under a proxy."""
     at = _open_contest(vote_id)
     fields = request.form.to_dict(flat=False)

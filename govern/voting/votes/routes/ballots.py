@@ -5,12 +5,13 @@ from dataclasses import dataclass
 from functools import wraps
 from typing import Any, NamedTuple, Protocol
 
-from flask import Response, jsonify, request, url_for
+from flask import jsonify, request, url_for
 from flask_babel import LazyString
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 from flask_login import current_user
 from flask_wtf import FlaskForm
+from werkzeug.wrappers import Response
 
 from govern.counting.electors import HERE
 from govern.counting.motion import Roll, count_motion_groups, heard

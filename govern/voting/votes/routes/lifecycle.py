@@ -6,12 +6,12 @@ from fractions import Fraction
 from json import loads
 from typing import Any, NamedTuple
 
-from flask import Response, redirect, request, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import ngettext
 from flask_login import current_user
 from flask_wtf import FlaskForm
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.counting.electors import Elector
 from govern.counting.motion import count_motion
@@ -152,7 +152,7 @@ def tell_recused(vote: VoteDetail) -> Response:
 
 @bp.post("/<int:vote_id>/open")
 @allow(may_manage_prepared, vote=get_vote_detail)
-def open_now(vote: VoteDetail) -> Response | Redirect:
+def open_now(vote: VoteDetail) -> Response:
     form = OpeningForm()
     opened = attempt(form, lambda: _open(form, vote)) if form.validate_on_submit() else None
     if opened:
@@ -290,7 +290,7 @@ def _reviewing(planned: Opening) -> list[str]:
 
 @bp.route("/<int:vote_id>/notice", methods=["GET", "POST"])
 @allow(may_manage_prepared, vote=get_vote_detail)
-def notice(vote: VoteDetail) -> Response | Redirect:
+def notice(vote: VoteDetail) -> Response:
     form = NoticeForm()
     if submitted(
         form,
@@ -303,7 +303,7 @@ def notice(vote: VoteDetail) -> Response | Redirect:
 
 @bp.route("/<int:vote_id>/extension", methods=["GET", "POST"])
 @allow(may_extend, vote=get_vote_detail)
-def extension(vote: VoteDetail) -> Response | Redirect:
+def extension(vote: VoteDetail) -> Response:
     form = ExtensionForm()
 
     def act() -> None:
@@ -373,7 +373,7 @@ def certificate(vote: VoteDetail) -> Response:
 
 @bp.route("/<int:vote_id>/annulment", methods=["GET", "POST"])
 @allow(may_propose_annulling, vote=get_vote_detail)
-def annul(vote: VoteDetail) -> Response | Redirect:
+def annul(vote: VoteDetail) -> Response:
     """Annul a declared result, or tell why this person cannot."""
     form = ReasonForm()
 
@@ -401,7 +401,7 @@ def show_recusals(vote: Recusals) -> Response:
 
 @bp.post("/<int:vote_id>/recusals/contest")
 @allow(recusals.may_see_recusals, vote=get_recusals)
-def contest_recusal(vote: Recusals) -> Response | Redirect:
+def contest_recusal(vote: Recusals) -> Response:
     form = ContestForm()
     code, reason = form.code.data or "", form.reason.data or ""
     done = _("Your objection is saved. The chair decides before the vote opens.")
@@ -412,7 +412,7 @@ def contest_recusal(vote: Recusals) -> Response | Redirect:
 
 @bp.post("/<int:vote_id>/recusals/ruling")
 @allow(recusals.may_see_recusals, vote=get_recusals)
-def rule_recusal(vote: Recusals) -> Response | Redirect:
+def rule_recusal(vote: Recusals) -> Response:
     form = RulingForm()
     code, lifted, reason = form.code.data or "", form.lifted.data == "lifted", form.reason.data or ""
     if submitted(form, lambda: rule_on(actor(), vote.sheet.vote, code, lifted=lifted, reason=reason), _("Saved.")):

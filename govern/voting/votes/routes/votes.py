@@ -3,12 +3,11 @@
 from datetime import timedelta
 from typing import Any
 
-from flask import Response, redirect, request, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_login import current_user
 from sqlalchemy import Row
-from werkzeug.wrappers import Response as File
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.extensions import db
 from govern.finance.dues.models import TariffDraft
@@ -78,7 +77,7 @@ def _chosen() -> VoteFilter:
 
 @bp.get("/export")
 @allow(may_read)
-def export() -> File:
+def export() -> Response:
     """All pages of the list as it is filtered, for spreadsheets."""
     zone = clock.zone_of(get_cluster().zone)
     head = [_("Question"), _("Decision"), _("Body"), _("State"), _("Closes"), _("You")]
@@ -116,7 +115,7 @@ def _own(row: Row[Any]) -> tuple[str, str]:
 
 @bp.route("/new", methods=["GET", "POST"])
 @allow(may_manage)
-def new() -> Response | Redirect:
+def new() -> Response:
     """Draft a motion and prepare the vote on it; ``?follows=`` names a vote to begin with, ``?part=`` one subject."""
     key = request.values.get("follows", type=int)
     earlier = get_vote_detail(key) if key else None
@@ -143,11 +142,11 @@ def _taken_up(earlier: VoteDetail) -> dict[str, Any]:
 
 @bp.post("/tariffs/<int:draft_id>")
 @allow(may_manage, draft=get_draft)
-def propose_tariff(draft: TariffDraft) -> Redirect:
+def propose_tariff(draft: TariffDraft) -> Response:
     return _prepared(lifecycle.propose_tariff(actor(), draft))
 
 
-def to_opening(vote: Vote) -> Redirect:
+def to_opening(vote: Vote) -> Response:
     """Lead on from a vote just prepared: to the check for the days that its rule proposes, or to its notice."""
     detail = get_vote_detail(vote.id)
     terms = terms_of(detail.profile)
@@ -159,14 +158,14 @@ def to_opening(vote: Vote) -> Redirect:
     return redirect(url_for("votes.opening", vote_id=vote.id, closes_on=closes_on), code=303)
 
 
-def _prepared(vote: Vote) -> Redirect:
+def _prepared(vote: Vote) -> Response:
     flash_message(_("The vote is prepared. Check it, then open it."))
     return redirect(url_for("votes.show", vote_id=vote.id), code=303)
 
 
 @bp.route("/<int:vote_id>/edit", methods=["GET", "POST"])
 @allow(may_manage_prepared, vote=get_vote_detail)
-def edit(vote: VoteDetail) -> Response | Redirect:
+def edit(vote: VoteDetail) -> Response:
     """Change the motion or its rule while the vote is only prepared."""
     stored, announced = _form(vote, _kept(vote)), vote.announced
     form = (_form(vote) if request.method == "POST" else stored).guard(stored)
@@ -200,7 +199,7 @@ def say_saved(vote: VoteDetail, *, announced: bool) -> None:
 
 @bp.route("/<int:vote_id>/withdraw", methods=["GET", "POST"])
 @allow(may_withdraw, vote=get_vote_detail)
-def withdraw(vote: VoteDetail) -> Response | Redirect:
+def withdraw(vote: VoteDetail) -> Response:
     form = ReasonForm()
     if form.validate_on_submit():
         withdraw_vote(actor(), vote.vote, reason=form.reason.data or "")
@@ -211,7 +210,7 @@ def withdraw(vote: VoteDetail) -> Response | Redirect:
 
 @bp.post("/<int:vote_id>/declare")
 @allow(may_declare, vote=get_vote_detail)
-def declare(vote: VoteDetail) -> Redirect:
+def declare(vote: VoteDetail) -> Response:
     """Declare the result, which has been computed and shown since the closing."""
     decision = declaring.declare(actor(), vote.vote, seen=request.form.get("seen", ""))
     flash_message(_("Decision %(number)s is in the register.", number=decision.number))
