@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import wraps
 from typing import Any, NamedTuple, Protocol
 
-from flask import jsonify, request, url_for
+from flask import jsonify, redirect, request, url_for
 from flask_babel import LazyString
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
@@ -419,7 +419,7 @@ def cast(vote_id: int) -> Response:
 @allow(may_see, vote=get_vote_detail)
 def back_to_vote(vote: VoteDetail) -> Response:
     """Whoever reloads the address a ballot was sent to comes back to the vote."""
-    return Response(status=303, headers={"Location": f"/votes/{vote.vote.id}"})
+    return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
 
 
 @bp.get("/<int:vote_id>/roll")
