@@ -21,11 +21,11 @@ GRANT, HEALTH_GRANT, CAMPAIGN = "g-tourism", "g-health", "autumn"
 
 def plan(world: World) -> None:
     line = world.timeline
-    line.add(line.at(line.on(-320), 9), lambda: _begin(world))
-    line.add(line.at(line.on(-302), 9), lambda: _close(world))
-    line.add(line.at(line.on(-100), 9), lambda: _grant(world))
-    line.add(line.at(line.on(-50), 9), lambda: _campaign(world))
-    line.add(line.at(line.on(-39), 9), lambda: _promise(world))
+    line.add_on(-320, 9, lambda: _begin(world))
+    line.add_on(-302, 9, lambda: _close(world))
+    line.add_on(-100, 9, lambda: _grant(world))
+    line.add_on(-50, 9, lambda: _campaign(world))
+    line.add_on(-39, 9, lambda: _promise(world))
 
 
 def treasurer(world: World) -> Actor:
@@ -36,11 +36,9 @@ def treasurer(world: World) -> Actor:
 def _begin(world: World) -> None:
     """Opening balances, and a fund for the grant of each department."""
     staff = world.staff(FINANCE)
-    tourism = world.departments["tourism"]
-    add_fund(staff, code=GRANT, name="Tourism grant", kind=FundKind.GRANT, department_id=tourism.id)
-    add_fund(
-        staff, code=HEALTH_GRANT, name="Health grant", kind=FundKind.GRANT, department_id=world.departments["health"].id
-    )
+    tourism, health = (world.departments[code].id for code in ("tourism", "health"))
+    add_fund(staff, code=GRANT, name="Tourism grant", kind=FundKind.GRANT, department_id=tourism)
+    add_fund(staff, code=HEALTH_GRANT, name="Health grant", kind=FundKind.GRANT, department_id=health)
     add_fund(staff, code=CAMPAIGN, name="Autumn campaign", kind=FundKind.JOINT)
     legs = [LegDraft(BANK, 18_250 * MINOR), LegDraft(BANK, 6_000 * MINOR, fund=GRANT)]
     book_opening(
@@ -70,7 +68,7 @@ def _promise(world: World) -> None:
 
 def _close(world: World) -> None:
     """What was before the first invoices is closed."""
-    last_on: date = world.timeline.on(-303)
+    last_on = world.timeline.on(-303)
     close_period(
         treasurer(world),
         name="Start of the books",
@@ -126,8 +124,8 @@ LINES = (
 
 def plan_statement(world: World) -> None:
     line = world.timeline
-    line.add(line.at(line.on(-329), 9), lambda: _open(world))
-    line.add(line.at(line.on(-1), 9), lambda: _import(world))
+    line.add_on(-329, 9, lambda: _open(world))
+    line.add_on(-1, 9, lambda: _import(world))
 
 
 def _open(world: World) -> None:

@@ -64,23 +64,18 @@ LINE_3 = flow(
 
 def plan(record: "Record") -> None:
     line = record.world.timeline
-    line.add(line.at(line.on(-310), 10), lambda: _note_limits(record))
-    line.add(line.at(line.on(-52), 16), lambda: _draft(record, FIRST_DRAFT))
-    line.add(line.at(line.on(-49), 11), lambda: _draft(record, LINES))
+    line.add_on(-310, 10, lambda: _note_limits(record))
+    line.add_on(-52, 16, lambda: _draft(record, FIRST_DRAFT))
+    line.add_on(-49, 11, lambda: _draft(record, LINES))
 
 
 def _note_limits(record: "Record") -> None:
     tourism, health = (record.world.departments[code].id for code in ("tourism", "health"))
-    matching, care, statutes = (
-        "Matching grants, section 4",
-        "Agreement on care, section 2",
-        "Statutes, article 9",
-    )
     agreed = (
-        (tourism, PROMOTION, False, "50", matching),
-        (health, "", False, "70", care),
-        (None, "", False, "80", statutes),
-        (None, "", True, "50", statutes),
+        (tourism, PROMOTION, False, "50", "Matching grants, section 4"),
+        (health, "", False, "70", "Agreement on care, section 2"),
+        (None, "", False, "80", "Statutes, article 9"),
+        (None, "", True, "50", "Statutes, article 9"),
     )
     for department, cost, on_total, share, document in agreed:
         add_limit(

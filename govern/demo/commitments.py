@@ -66,11 +66,11 @@ def plan(world: World) -> None:
     """Members answer soon after a standard is in force; whoever does not is reminded, and then named to the board."""
     line = world.timeline
     for code, day in (("MARKETING", -290), ("AFTERCARE", -190), ("CARE", -6)):
-        line.add(line.at(line.on(day), 10), partial(_answer, world, code))
-    line.add(line.at(line.on(-185), 10), lambda: _agree(world))
-    line.add(line.at(line.on(-5), 11), lambda: _prove(world))
+        line.add_on(day, 10, partial(_answer, world, code))
+    line.add_on(-185, 10, lambda: _agree(world))
+    line.add_on(-5, 11, lambda: _prove(world))
     for day in (-210, -196, -110, -96, 0):
-        line.add(line.at(line.on(day), 5), lambda: _remind(world))
+        line.add_on(day, 5, lambda: _remind(world))
 
 
 def _remind(world: World) -> None:

@@ -44,7 +44,7 @@ def plan(world: World) -> None:
         -1: _go_public,
     }
     for day, event in events.items():
-        line.add(line.at(line.on(day), 15), partial(event, world))
+        line.add_on(day, 15, partial(event, world))
 
 
 def _found_panels(world: World) -> None:

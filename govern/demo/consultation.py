@@ -117,18 +117,18 @@ REASONS = {
 """Statements of vote: (vote, member) -> the reason given with the ballot."""
 
 
-def plan(record: "Record", motions: dict[str, Callable[["Record"], Motion]], profiles: dict[str, str]) -> None:
+def plan(record: "Record", standard: Callable[["Record"], Motion], statutes: Callable[["Record"], Motion]) -> None:
     """Notice, comments over the weeks, amendments, and every answer when the consultation is over."""
     line = record.world.timeline
-    for name, opened in ((STANDARD, OPENED), (STATUTES, -74)):
-        line.add(line.at(line.on(opened), 9), partial(_announce, record, name, motions[name], profiles[name]))
+    line.add_on(OPENED, 9, partial(_announce, record, STANDARD, standard, "standard"))
+    line.add_on(-74, 9, partial(_announce, record, STATUTES, statutes, "statutes"))
     for at, said in enumerate(COMMENTS):
         offset = OPENED + 2 + at * (LAST_DAY - OPENED - 3) // len(COMMENTS)
         line.add(line.at(line.on(offset), 11, at), partial(_say, record, said))
-    line.add(line.at(line.on(LAST_DAY), 10), partial(_reply, record))
-    line.add(line.at(line.on(ANSWERED), 14), partial(_answer, record))
-    line.add(line.at(line.on(-70), 10), partial(_amend, record))
-    line.add(line.at(line.on(-60), 10), partial(_decide, record))
+    line.add_on(LAST_DAY, 10, partial(_reply, record))
+    line.add_on(ANSWERED, 14, partial(_answer, record))
+    line.add_on(-70, 10, partial(_amend, record))
+    line.add_on(-60, 10, partial(_decide, record))
 
 
 def _announce(record: "Record", name: str, motion: Callable[["Record"], Motion], profile: str) -> None:

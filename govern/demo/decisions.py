@@ -35,7 +35,7 @@ Ballots = dict[str, Choice]
 
 
 def _ballots(yes: str, no: str = "", abstain: str = "") -> Ballots:
-    """Codes separated by spaces; ``*`` stands for everybody in good standing not named elsewhere."""
+    """Codes separated by spaces."""
     told = dict.fromkeys(no.split(), Choice.NO) | dict.fromkeys(abstain.split(), Choice.ABSTAIN)
     return told | dict.fromkeys(yes.split(), Choice.YES)
 
@@ -75,20 +75,19 @@ class Record:
 
 @dataclass(frozen=True)
 class Plan:
-    """One vote of the story: days of opening and closing relative to D, who votes how; no motion: an application's."""
+    """One vote of the story: ``name`` is its key in ``BALLOTS``; no motion: an application's."""
 
     name: str
     profile: str
     motion: Callable[[Record], Motion] | None
     opens: datetime
     closes: datetime
-    ballots: Ballots
     voter: Callable[[str], Actor]
 
 
 def plan(world: World) -> Record:
     line, record = world.timeline, Record(world)
-    line.add(line.at(line.on(-320), 10), lambda: _adopt(record))
+    line.add_on(-320, 10, lambda: _adopt(record))
 
     assemblies: tuple[tuple[str, str, Callable[[Record], Motion], tuple[int, int]], ...] = (
         ("associates", "statutes", _associate_class, (-50, -20)),
@@ -99,19 +98,15 @@ def plan(world: World) -> Record:
     )
     for name, profile, motion, (opens, closes) in assemblies:
         # The second call opens by itself, to the hour two weeks after the first one closed.
-        opening = (line.on(opens), CLOSING_HOUR) if name == SECOND_CALL else (line.on(opens),)
-        start, end = line.at(*opening), line.at(line.on(closes), CLOSING_HOUR)
-        _schedule(record, Plan(name, profile, motion, start, end, BALLOTS[name], world.delegate))
+        hour = CLOSING_HOUR if name == SECOND_CALL else 9
+        start, end = line.at(line.on(opens), hour), line.at(line.on(closes), CLOSING_HOUR)
+        _schedule(record, Plan(name, profile, motion, start, end, world.delegate))
     board = line.working(-11)
     meeting = (line.at(board, 14, 30), line.at(board, 15))
-    _schedule(record, Plan("admission", "admission", None, *meeting, BALLOTS["admission"], world.seat))
+    _schedule(record, Plan("admission", "admission", None, *meeting, world.seat))
     _answers(record)
     budget.plan(record)
-    consultation.plan(
-        record,
-        {"standard": _care_standard, "associates": _associate_class},
-        {"standard": "standard", "associates": "statutes"},
-    )
+    consultation.plan(record, _care_standard, _associate_class)
     return record
 
 
@@ -140,9 +135,9 @@ def _schedule(record: Record, vote: Plan) -> None:
     line = record.world.timeline
     line.add(vote.opens, lambda: _open(record, vote))
     last = min(vote.closes, line.at(line.day, 8))
-    step = (last - vote.opens) / (len(vote.ballots) + 1)
-    for index, (code, choice) in enumerate(vote.ballots.items(), 1):
-        line.add(line.by_day(vote.opens + step * index), _casting(record, vote, code, choice))
+    step = (last - vote.opens) / (len(BALLOTS[vote.name]) + 1)
+    for index, (code, choice) in enumerate(BALLOTS[vote.name].items(), 1):
+        line.add(line.by_day(vote.opens + step * index), partial(_cast, record, vote, code, choice))
     if vote.closes < line.at(line.day, 0):
         line.add(vote.closes + timedelta(minutes=5), lambda: _declare(record, vote))
 
@@ -159,10 +154,10 @@ def _open(record: Record, vote: Plan) -> None:
     open_vote(staff, record.votes[vote.name], closes_at=vote.closes)
 
 
-def _casting(record: Record, vote: Plan, code: str, choice: Choice) -> Callable[[], object]:
+def _cast(record: Record, vote: Plan, code: str, choice: Choice) -> None:
     mandate = RESOLUTIONS.get(code, "")
     reason = consultation.REASONS.get((vote.name, code), "")
-    return lambda: cast_by_key(vote.voter(code), record.votes[vote.name].id, choice, mandate=mandate, reason=reason)
+    cast_by_key(vote.voter(code), record.votes[vote.name].id, choice, mandate=mandate, reason=reason)
 
 
 def _declare(record: Record, vote: Plan) -> None:
@@ -197,9 +192,9 @@ def _answers(record: Record) -> None:
         (-14, HEALTH_LIAISON, ("standard", "health", "CARE-1.0")),
     )
     for offset, name, place in agreed:
-        line.add(line.at(line.on(offset), 11), partial(_agree, record, name, place))
-    line.add(line.at(line.on(-19), 15), partial(_object, record))
-    line.add(line.at(line.on(-16), 10), partial(_ask, record))
+        line.add_on(offset, 11, partial(_agree, record, name, place))
+    line.add_on(-19, 15, partial(_object, record))
+    line.add_on(-16, 10, partial(_ask, record))
 
 
 def _agree(record: Record, name: str, place: tuple[str, str, str]) -> None:

@@ -4,7 +4,7 @@ from functools import partial
 
 from govern.demo.decisions import Record
 from govern.demo.founding import World
-from govern.demo.people import ORGANISATIONS, RECORDS
+from govern.demo.people import RECORDS
 from govern.voting.elections.actions import answer_nomination, prepare_contest
 from govern.voting.elections.queries import get_contest, list_options
 from govern.voting.elections.rules import Asked, ContestDraft, Method, OptionDraft, Order, Standing
@@ -38,7 +38,7 @@ def plan(world: World, record: Record) -> None:
     """Add the election's events to the timeline: nominations, one hour in the assembly, the declaration."""
     line = world.timeline
     day = line.working(-240)
-    line.add(line.at(line.on(-262), 10), lambda: _prepare(world, record))
+    line.add_on(-262, 10, lambda: _prepare(world, record))
     line.add(line.at(day, 11), lambda: _open(world, record))
     for minute, code in enumerate(BALLOTS, 5):
         line.add(line.at(day, 11, minute * 2), partial(_cast, world, record, code))
@@ -47,9 +47,8 @@ def plan(world: World, record: Record) -> None:
 
 def _prepare(world: World, record: Record) -> None:
     clerk = world.staff(RECORDS)
-    names = {organisation.code: organisation.name for organisation in ORGANISATIONS}
     options = [
-        OptionDraft(name, sponsor=names[code], college="II", user_id=world.person(name).id)
+        OptionDraft(name, sponsor=world.members[code].name, college="II", user_id=world.person(name).id)
         for name, code in CANDIDATES.items()
     ]
     draft = ContestDraft(

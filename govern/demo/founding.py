@@ -10,6 +10,7 @@ from govern.demo.people import (
     CHAIR,
     COLLEGES,
     COMMITTEE,
+    DELEGATES,
     FINANCE,
     GUIDE,
     HEALTH_LIAISON,
@@ -71,7 +72,7 @@ class World:
     def delegate(self, code: str) -> Actor:
         """The delegate of member ``code``."""
         member = self.members[code]
-        name = next(o.delegate for o in ORGANISATIONS if o.code == code)
+        name = DELEGATES[code]
         return Actor(
             user_id=self.people[name].id,
             name=name,
@@ -85,7 +86,7 @@ class World:
     def seat(self, code: str) -> Actor:
         """The holder of the board seat ``code`` ("chair" or a member's code)."""
         seat = self.seats[code]
-        name = CHAIR if code == "chair" else next(o.delegate for o in ORGANISATIONS if o.code == code)
+        name = CHAIR if code == "chair" else DELEGATES[code]
         return Actor(
             user_id=self.people[name].id,
             name=name,
@@ -221,10 +222,9 @@ def _organs(world: World) -> None:
         appoint(SYSTEM, world.person(CHAIR), Capacity.SEAT, role, valid_from=started, seat_id=chair.id)
     for body, codes in (("BOARD", BOARD), ("STD", COMMITTEE)):
         for position, code in enumerate(codes, 2):
-            organisation = next(o for o in ORGANISATIONS if o.code == code)
-            label = f"{world.bodies[body].name}: {organisation.name}"
+            label = f"{world.bodies[body].name}: {world.members[code].name}"
             seat = add_seat(SYSTEM, world.bodies[body], position=position, label=label, member=world.members[code])
-            holder = world.person(organisation.delegate)
+            holder = world.person(DELEGATES[code])
             appoint(SYSTEM, holder, Capacity.SEAT, Role.SEAT, valid_from=started, seat_id=seat.id)
             if body == "BOARD":
                 world.seats[code] = seat

@@ -33,7 +33,7 @@ class Paper(NamedTuple):
     title: str
     purpose: str
     kind: ItemKind
-    minute: str
+    minute: str = ""
     minutes: int = 30
 
     @property
@@ -60,7 +60,6 @@ AUDIT = Paper(
 no difference. Two travel vouchers lacked the name of the traveller; both were completed during the audit.
 
 They recommend that vouchers without a name are no longer paid.""",
-    30,
 )
 DISCHARGE = Paper(
     "Discharge of the board",
@@ -76,7 +75,6 @@ ELECTION = Paper(
     ItemKind.DECISION,
     """The members of college II voted on their own devices for one hour. Six of seven took part. Elena Marsh had five
 marks, Jonas Feld four, Ruta Vale two. Elena Marsh and Jonas Feld are elected for two years and accepted.""",
-    30,
 )
 COMMENTS = Paper(
     "Comments received on the Care Standard",
@@ -94,7 +92,6 @@ M_09 = Paper(
     ItemKind.DISCUSSION,
     """The clause names no licence requirement and no gap it would fill. As long as this is so it cannot be put to a
 vote. It stays out of version 1.0; the Medical Chamber proposes another wording.""",
-    30,
 )
 HAND_OVER = Paper(
     "Hand-over at discharge",
@@ -102,7 +99,6 @@ HAND_OVER = Paper(
     ItemKind.DISCUSSION,
     """The summary is tried by one recovery place and by the nurses for four weeks. The committee looks at the findings
 before the standard takes effect.""",
-    30,
 )
 BRIGHT_ARCH = Paper(
     "Admission of Bright Arch Dental Studio",
@@ -111,7 +107,6 @@ BRIGHT_ARCH = Paper(
     """The seats of Sorriso Dental Centre and BlueGate Medical Travel were recused; their holders left the room before
 the papers were opened. The applicant meets every criterion. The two votes against asked for a site visit before
 admission.""",
-    30,
 )
 OBJECTION = Paper(
     "Objection of the Department of Tourism to line L3",
@@ -131,7 +126,6 @@ BED_NIGHTS = Paper(
     ItemKind.INFORMATION,
     """Prof. Ivo Sander presented aggregated figures of eleven members. When the talk turned to the occupancy of single
 houses, Jonas Feld objected; the chair closed the discussion at once. Nothing was agreed.""",
-    30,
 )
 CORRECTION = "The call is open for 21 days, not 14. That is how the motion to the assembly reads."
 
@@ -247,29 +241,25 @@ def plan(world: World, record: Record) -> None:
                 "Associate class for start-ups: result of the second call",
                 "The vote closes before the meeting; the assembly takes note of its result and of what follows.",
                 ItemKind.DECISION,
-                "",
-                20,
+                minutes=20,
             ),
             Paper(
                 "Line L3 after the open call",
                 "The board reports on the decision, on the review of the Department of Tourism and on the call.",
                 ItemKind.INFORMATION,
-                "",
-                20,
+                minutes=20,
             ),
             Paper(
                 "Report of the conduct panel",
                 "Number and kind of cases since the last assembly, without names.",
                 ItemKind.INFORMATION,
-                "",
-                15,
+                minutes=15,
             ),
             Paper(
                 f"Plan {year + 1} to {year + 3}",
                 "First reading: which goals the members want to carry, before the board drafts the text.",
                 ItemKind.DISCUSSION,
-                "",
-                60,
+                minutes=60,
             ),
         ),
         answers=(*[Answer.YES] * 8, Answer.NO, Answer.ONLINE, Answer.ONLINE),
@@ -302,9 +292,9 @@ class Story:
 
 def _schedule(story: Story) -> None:
     line, gathering = story.world.timeline, story.gathering
-    line.add(line.at(line.on(gathering.called)), lambda: _call(story))
+    line.add_on(gathering.called, 9, lambda: _call(story))
     if gathering.answers:
-        line.add(line.at(line.on(gathering.called + 1), 9), lambda: _reply(story))
+        line.add_on(gathering.called + 1, 9, lambda: _reply(story))
     if gathering.circulated is None:
         return
     line.add(line.at(gathering.day, 18), lambda: _minute(story))
@@ -468,5 +458,5 @@ def plan_running(world: World) -> None:
             if told:
                 write_minute(clerk, item, told)
 
-    line.add(line.at(line.on(-2), 9), call)
+    line.add_on(-2, 9, call)
     line.add(began + timedelta(minutes=5), begin)

@@ -11,11 +11,11 @@ from govern.tasks.rules import Owner
 
 def plan(world: World) -> None:
     line, tasks = world.timeline, dict[str, Task]()
-    line.add(line.at(line.on(-200), 15), lambda: _set(world, tasks))
-    line.add(line.at(line.on(-198), 10), lambda: _accept(world, tasks))
-    line.add(line.at(line.on(-62), 10), partial(_report, world, tasks, "M21", "312 requests by the end of the season."))
-    line.add(line.at(line.on(-60), 10), lambda: _judge(world, tasks["M21"]))
-    line.add(line.at(line.on(-2), 10), partial(_report, world, tasks, "M13", "Every guest of class 3 had a hand-over."))
+    line.add_on(-200, 15, lambda: _set(world, tasks))
+    line.add_on(-198, 10, lambda: _accept(world, tasks))
+    line.add_on(-62, 10, partial(_report, world, tasks, "M21", "312 requests by the end of the season."))
+    line.add_on(-60, 10, lambda: _judge(world, tasks["M21"]))
+    line.add_on(-2, 10, partial(_report, world, tasks, "M13", "Every guest of class 3 had a hand-over."))
 
 
 def _set(world: World, tasks: dict[str, Task]) -> None:

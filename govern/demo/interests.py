@@ -1,5 +1,6 @@
 """What members and people have declared, and who confirmed it: recusals of the story follow from it."""
 
+from dataclasses import replace
 from functools import partial
 
 from govern.demo.founding import World
@@ -14,7 +15,7 @@ from govern.demo.people import (
     TOURISM_DEPUTY,
     TOURISM_LIAISON,
 )
-from govern.kernel.actor import Actor, Capacity, Role
+from govern.kernel.actor import Actor, Role
 from govern.people.interests.actions import ask_yearly, confirm, declare
 from govern.people.interests.rules import Counterparty, InterestDraft, InterestKind
 
@@ -27,10 +28,10 @@ STAFF = (SECRETARY, FINANCE, RECORDS)
 def plan(world: World) -> None:
     """What is tied to what, who confirmed it, the applicant's competitor, and from when confirmations are asked for."""
     line = world.timeline
-    line.add(line.at(line.on(DECLARED), 9), lambda: _declare(world))
-    line.add(line.at(line.on(CONFIRMED), 9), lambda: _confirm(world))
-    line.add(line.at(line.on(COMPETES), 16), lambda: _compete(world))
-    line.add(line.at(line.on(ASKED), 9), lambda: ask_yearly(world.staff(), line.on(ASKED)))
+    line.add_on(DECLARED, 9, lambda: _declare(world))
+    line.add_on(CONFIRMED, 9, lambda: _confirm(world))
+    line.add_on(COMPETES, 16, lambda: _compete(world))
+    line.add_on(ASKED, 9, lambda: ask_yearly(world.staff(), line.on(ASKED)))
 
 
 def _draft(world: World, kind: InterestKind, **given: object) -> InterestDraft:
@@ -77,11 +78,7 @@ def _everybody(world: World) -> list[Actor]:
 
 
 def _alternate(world: World, code: str, name: str) -> Actor:
-    member = world.members[code]
-    roles = frozenset({Role.ALTERNATE})
-    return Actor(
-        world.people[name].id, name, Capacity.MEMBER, f"member:{member.id}", member.name, roles, member_id=member.id
-    )
+    return replace(world.delegate(code), user_id=world.people[name].id, name=name, roles=frozenset({Role.ALTERNATE}))
 
 
 def _compete(world: World) -> None:

@@ -37,7 +37,7 @@ NURSING = "nursing"
 def plan(world: World) -> None:
     """What the secretariat keeps from the start, the application at D-40, its examination, the answer at D-10."""
     line = world.timeline
-    line.add(line.at(line.on(-330), 9), lambda: _groundwork(world))
+    line.add_on(-330, 9, lambda: _groundwork(world))
     line.add(line.at(line.working(-40), 10), lambda: _apply(world))
     line.add(line.at(line.working(-33), 11), lambda: _examine(world))
     # The board decides at D-11 or on the next working day, and its answer goes out the day after.

@@ -1,9 +1,10 @@
 """The tariff, the year's invoices, who paid, and who did not and was reminded."""
 
 import json
-from datetime import date, timedelta
+from datetime import date
 from functools import partial
 
+from govern.demo.books import IBAN, MINOR
 from govern.demo.founding import World
 from govern.demo.people import BANDS, CATEGORIES, FINANCE, ORGANISATIONS
 from govern.demo.timeline import ZONE
@@ -25,7 +26,6 @@ from govern.kernel import clock
 from govern.people.members.actions.register import report_units
 from govern.services.cluster.queries import get_cluster
 
-MINOR = 100
 WRONG_ROOMS = 160
 RIGHT_ROOMS = 150
 OVERPAID = 40 * MINOR
@@ -34,19 +34,19 @@ SLOW = ("M11", "M12", "M19")
 
 def plan(world: World) -> None:
     line = world.timeline
-    line.add(line.at(line.on(-325), 9), lambda: _say_who_bills(world))
-    line.add(line.at(line.on(-325), 10), lambda: _adopt(world))
-    line.add(line.at(line.on(-310), 10), lambda: _open(world))
-    line.add(line.at(line.on(-300), 10), lambda: _invoice(world))
-    line.add(line.at(line.on(-297), 10), lambda: _correct_rooms(world))
+    line.add_on(-325, 9, lambda: _say_who_bills(world))
+    line.add_on(-325, 10, lambda: _adopt(world))
+    line.add_on(-310, 10, lambda: _open(world))
+    line.add_on(-300, 10, lambda: _invoice(world))
+    line.add_on(-297, 10, lambda: _correct_rooms(world))
     for index, organisation in enumerate(o for o in ORGANISATIONS if o.code not in SLOW):
-        line.add(line.at(line.on(-290 + index), 11), partial(_pay_in_full, world, organisation.code))
-    line.add(line.at(line.on(-240), 11), lambda: _pay(world, "M11", 510 * MINOR))
-    line.add(line.at(line.on(-230), 11), lambda: _pay(world, "M19", 225 * MINOR))
+        line.add_on(-290 + index, 11, partial(_pay_in_full, world, organisation.code))
+    line.add_on(-240, 11, lambda: _pay(world, "M11", 510 * MINOR))
+    line.add_on(-230, 11, lambda: _pay(world, "M19", 225 * MINOR))
     for offset in (-200, -120):
-        line.add(line.at(line.on(offset), 11), lambda: _pay(world, "M12", 200 * MINOR))
-    line.add(line.at(line.on(-30), 11), lambda: _let_collect(world))
-    line.add(line.at(line.on(-9), 10), lambda: _look_ahead(world))
+        line.add_on(offset, 11, lambda: _pay(world, "M12", 200 * MINOR))
+    line.add_on(-30, 11, lambda: _let_collect(world))
+    line.add_on(-9, 10, lambda: _look_ahead(world))
 
 
 def _look_ahead(world: World) -> None:
@@ -82,7 +82,7 @@ def _say_who_bills(world: World) -> None:
         country="PT",
         registration="AC-2019-0412",
         exemption="Membership dues are outside the scope of VAT.",
-        iban="PT50000201231234567890154",
+        iban=IBAN,
         bic="CGDIPTPL",
         creditor_id="PT45ZZZ100001",
         terms="Payable without deduction; ask the secretariat for instalments before the day it is due.",
@@ -93,14 +93,13 @@ def _say_who_bills(world: World) -> None:
 def _let_collect(world: World) -> None:
     """M11, late again, signs a mandate; nobody has collected with it yet."""
     member = world.members["M11"]
-    day = clock.today(ZONE)
     add_mandate(
         world.staff(FINANCE),
         member,
         scheme=Scheme.CORE,
         iban="DE89370400440532013000",
         holder=member.name,
-        signed_on=day,
+        signed_on=clock.today(ZONE),
     )
 
 
@@ -145,14 +144,10 @@ def _invoice(world: World) -> None:
         issued_on=line.on(-300),
         instalments={
             ids["M11"]: [(line.on(-245), 510 * MINOR), (line.on(-65), 510 * MINOR)],
-            ids["M12"]: [(line.on(-205), 200 * MINOR), (line.on(-125), 200 * MINOR), *_later(line.day)],
+            ids["M12"]: [(line.on(offset), 200 * MINOR) for offset in (-205, -125, 20, 80)],
             ids["M19"]: [(line.on(-235), 225 * MINOR), (line.on(-150), 225 * MINOR)],
         },
     )
-
-
-def _later(day: date) -> list[tuple[date, int]]:
-    return [(day + timedelta(days=offset), 200 * MINOR) for offset in (20, 80)]
 
 
 def _correct_rooms(world: World) -> None:
@@ -190,11 +185,11 @@ TOLERANCE = 5_00
 
 def plan_reminders(world: World) -> None:
     line = world.timeline
-    line.add(line.at(line.on(-140), 9), lambda: _terms(world, None))
+    line.add_on(-140, 9, lambda: _terms(world, None))
     for offset in (-130, -100, -70, -45):
-        line.add(line.at(line.on(offset), 10), lambda: _send(world))
-    line.add(line.at(line.on(-20), 9), lambda: _terms(world, 5))
-    line.add(line.at(line.on(-12), 9), lambda: _hold(world))
+        line.add_on(offset, 10, lambda: _send(world))
+    line.add_on(-20, 9, lambda: _terms(world, 5))
+    line.add_on(-12, 9, lambda: _hold(world))
 
 
 def _terms(world: World, bank_days: int | None) -> None:

@@ -13,8 +13,8 @@ STATUTES = Path(__file__).parent / "files" / "statutes.txt"
 
 def plan(world: World) -> None:
     line = world.timeline
-    line.add(line.at(line.on(-329), 10), partial(_shelve_statutes, world))
-    line.add(line.at(line.on(-9), 11), partial(_write_to_members, world))
+    line.add_on(-329, 10, partial(_shelve_statutes, world))
+    line.add_on(-9, 11, partial(_write_to_members, world))
 
 
 def _shelve_statutes(world: World) -> None:

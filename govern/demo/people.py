@@ -73,6 +73,7 @@ ORGANISATIONS = (
     Organisation("M23", "University of Calandria, Faculty of Health Sciences", "KNO", 0, 7, "", "Prof. Ivo Sander"),
     Organisation("M24", "Concordia Health Insurance Mutual", "KNO", 0, 2, "IN-0012", "Renata Voss"),
 )
+DELEGATES = {organisation.code: organisation.delegate for organisation in ORGANISATIONS}
 APPLICANT = ("Bright Arch Dental Studio", "CLI", 5)
 
 GUIDE = "M06"

@@ -1,7 +1,5 @@
 """Tell the story once, into an empty database."""
 
-from datetime import date
-
 from govern import database
 from govern.demo import (
     books,
@@ -26,15 +24,15 @@ from govern.kernel import clock
 from govern.services.cluster.queries import find_cluster
 
 
-def seed_demo(day: date | None = None) -> bool:
-    """Seed the demo when the database holds no cluster yet; True when it did. ``day`` is D, today by default."""
+def seed_demo() -> bool:
+    """Seed the demo when the database holds no cluster yet; True when it did. D is today."""
     database.set_mode(database.WRITE)
     if find_cluster() is not None:
         db.session.rollback()
         return False
-    timeline = Timeline(day or clock.today(ZONE))
+    timeline = Timeline(clock.today(ZONE))
     world = World(timeline)
-    timeline.add(timeline.at(timeline.on(-330), 8), lambda: found(world))
+    timeline.add_on(-330, 8, lambda: found(world))
     interests.plan(world)
     membership.plan(world)
     money.plan(world)
@@ -51,6 +49,6 @@ def seed_demo(day: date | None = None) -> bool:
     complaints.plan(world)
     office.plan(world)
     gatherings.plan_running(world)
-    timeline.add(timeline.at(timeline.on(0), 1), count_figures)
+    timeline.add_on(0, 1, count_figures)
     timeline.run()
     return True

@@ -7,7 +7,7 @@ from govern.budgets.models import Booking
 from govern.budgets.queries.spending import get_place
 from govern.budgets.queries.statements import list_claims
 from govern.budgets.rules.spending import PROOFS, proof_key
-from govern.demo.books import GRANT, treasurer
+from govern.demo.books import GRANT, MINOR, treasurer
 from govern.demo.founding import World
 from govern.extensions import db
 from govern.finance.ledger.actions import book_by_hand, record_promise
@@ -16,7 +16,6 @@ from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place
 from govern.services.cluster.queries import today_here
 
-MINOR = 100
 FILES = Path(__file__).parent / "files"
 POSTERS, MAGAZINE = ("bill-posters", "transfers", "poster"), ("bill-magazine", "transfers")
 """The proofs of both adverts: the magazine has not sent the printed page."""
@@ -25,25 +24,14 @@ POSTERS, MAGAZINE = ("bill-posters", "transfers", "poster"), ("bill-magazine", "
 def plan(world: World) -> None:
     """Add the events to the timeline: lines are free once their departments have agreed."""
     line = world.timeline
-    line.add(line.at(line.on(-23), 10), lambda: _order(world))
-    line.add(
-        line.at(line.on(-17), 10), lambda: _pay(world, "order:1", 4_000, ("Posters 'Heal by the sea'", "4730"), POSTERS)
-    )
-    line.add(line.at(line.on(-22), 10), lambda: _promise(world))
-    line.add(line.at(line.on(-15), 10), lambda: _claim(world))
-    line.add(line.at(line.on(-11), 10), lambda: _receive(world))
-    line.add(
-        line.at(line.on(-13), 10),
-        lambda: _pay(world, "order:2", 2_400, ("Half a page in 'Southbound'", "C-88"), MAGAZINE),
-    )
-    line.add(
-        line.at(line.on(-12), 10),
-        lambda: _pay(world, _line(world, "L3"), 600, ("Deposit for the stand at the fair", "F-12")),
-    )
-
-
-def _line(world: World, code: str) -> str:
-    return f"line:{world.timeline.day.year + 1}-{code}"
+    line.add_on(-23, 10, lambda: _order(world))
+    line.add_on(-17, 10, lambda: _pay(world, "order:1", 4_000, ("Posters 'Heal by the sea'", "4730"), POSTERS))
+    line.add_on(-22, 10, lambda: _promise(world))
+    line.add_on(-15, 10, lambda: _claim(world))
+    line.add_on(-11, 10, lambda: _receive(world))
+    line.add_on(-13, 10, lambda: _pay(world, "order:2", 2_400, ("Half a page in 'Southbound'", "C-88"), MAGAZINE))
+    fairs = f"line:{line.day.year + 1}-L3"
+    line.add_on(-12, 10, lambda: _pay(world, fairs, 600, ("Deposit for the stand at the fair", "F-12")))
 
 
 def _order(world: World) -> None:

@@ -41,10 +41,10 @@ ON_PAPER = (
 
 def plan(world: World) -> None:
     line = world.timeline
-    line.add(line.at(line.on(-325), 9), lambda: _add_instruments(world))
+    line.add_on(-325, 9, lambda: _add_instruments(world))
     for each in ON_PAPER:
-        line.add(line.at(line.on(each.adopted), 16), partial(_adopt_on_paper, world, each))
-    line.add(line.at(line.on(-9), 10), lambda: _change_law(world))
+        line.add_on(each.adopted, 16, partial(_adopt_on_paper, world, each))
+    line.add_on(-9, 10, lambda: _change_law(world))
 
 
 def _add_instruments(world: World) -> None:

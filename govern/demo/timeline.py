@@ -25,7 +25,7 @@ class Timeline:
     def __init__(self, day: date) -> None:
         """``day`` is D, the seeding day in the cluster's zone."""
         self.day = day
-        self.events: list[tuple[datetime, int, Callable[[], object]]] = []
+        self.events: list[tuple[datetime, Callable[[], object]]] = []
 
     def on(self, offset: int) -> date:
         """The calendar day D + ``offset``."""
@@ -48,12 +48,16 @@ class Timeline:
 
     def add(self, instant: datetime, event: Callable[[], object]) -> None:
         """Have ``event`` happen at ``instant``; equal instants keep the order of adding."""
-        self.events.append((instant, len(self.events), event))
+        self.events.append((instant, event))
+
+    def add_on(self, offset: int, hour: int, event: Callable[[], object]) -> None:
+        """Have ``event`` happen on D + ``offset`` at a local hour."""
+        self.add(self.at(self.on(offset), hour), event)
 
     def run(self) -> None:
         """Let everything happen that lies before now, in one transaction: a start cut off leaves no half story."""
         now = clock.now()
-        for instant, _order, event in sorted(self.events, key=lambda item: item[:2]):
+        for instant, event in sorted(self.events, key=lambda item: item[0]):
             with frozen_at(min(instant, now)):
                 event()
                 db.session.flush()
