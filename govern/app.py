@@ -17,7 +17,7 @@ from govern.kernel.clock import zone_of
 from govern.kernel.writing import MEGABYTE
 from govern.people.accounts.rules import SESSION_LIFETIME
 from govern.services.audit.handlers import watch_session
-from govern.web import access, acting, assets, errors, formats, headers, logs, markdown, pages, pdf, shell, transaction
+from govern.web import access, acting, assets, errors, formats, headers, logs, markdown, pages, shell, transaction
 
 SIZE_LIMIT = 8 * MEGABYTE + transaction.BESIDE_FILES
 
@@ -39,7 +39,7 @@ def create_app(settings: Settings | None = None, *, features: Sequence[ModuleTyp
     with app.app_context():
         database.prepare(db.engine)
     watch_session()
-    for part in (transaction, acting, shell, assets, formats, markdown, headers, errors, pdf):
+    for part in (transaction, acting, shell, assets, formats, markdown, headers, errors):
         part.init_app(app)
     areas.init_app(app, features)
     pages.init_app(app)

@@ -14,7 +14,7 @@ from govern.finance.dunning import wiring as dunning
 from govern.finance.invoices import wiring as invoices
 from govern.finance.ledger import wiring as ledger
 from govern.meetings import wiring as meetings
-from govern.navigation import PLACES, with_entries
+from govern.navigation import NAVIGATION, PLACES, SETTINGS
 from govern.overview import wiring as overview
 from govern.overview.handlers import end_exclusions
 from govern.overview.mails import tell_results
@@ -137,7 +137,7 @@ def init_app(app: Flask, features: Sequence[ModuleType]) -> None:
         package.register(app)
     app.register_blueprint(styleguide.bp)
     with app.app_context():
-        nav = with_entries(nav_entries.all().values())
+        nav = (*NAVIGATION, *nav_entries.all().values(), SETTINGS)
     app.extensions["govern_frame"] = Frame(
         nav=nav,
         under=UNDER,

@@ -92,14 +92,13 @@ def load(environ: Mapping[str, str] | None = None, *, mode: str | None = None) -
     )
 
 
-def load_production(environ: Mapping[str, str] | None = None) -> Settings:
+def load_production() -> Settings:
     """``load`` for serving others; SettingsError in any other mode: its secrets are made up, its doors open."""
-    env = os.environ if environ is None else environ
-    if (mode := env.get("GOVERN_MODE", PRODUCTION)) != PRODUCTION:
+    if (mode := os.environ.get("GOVERN_MODE", PRODUCTION)) != PRODUCTION:
         raise SettingsError(
             f"GOVERN_MODE is {mode!r}, and only {PRODUCTION} is served to others. To see the demonstration: govern demo"
         )
-    return load(env)
+    return load()
 
 
 def with_file(env: Mapping[str, str]) -> dict[str, str]:

@@ -1,7 +1,5 @@
 """What stands in the navigation, for whom; nine lines at most, six for a delegate."""
 
-from collections.abc import Iterable
-
 from flask_babel import gettext as _
 
 from govern.circulars.rules import may_list as may_list_circulars
@@ -82,7 +80,3 @@ SETTINGS = NavEntry(
     lambda: _("Settings"), "settings", "cluster.index", may_administer, "settings", count_key="settings"
 )
 PLACES = {"money": lambda: _("Money")}
-
-
-def with_entries(more: Iterable[NavEntry]) -> tuple[NavEntry, ...]:
-    return (*NAVIGATION, *more, SETTINGS)

@@ -4,7 +4,7 @@ One person may act in several capacities (representative of a member, holder of 
 of them: the roles are those of that capacity alone, so nobody carries a right from one chair into another.
 """
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from enum import StrEnum
 from urllib.parse import urlencode
 
@@ -56,7 +56,7 @@ class Actor:
     capacity: Capacity = Capacity.NONE
     capacity_key: str = "none"
     label: str = ""
-    roles: frozenset[Role] = field(default_factory=frozenset)
+    roles: frozenset[Role] = frozenset()
     member_id: int | None = None
     seat_id: int | None = None
     body_id: int | None = None

@@ -23,12 +23,10 @@ def canonical_text(value: object) -> str:
 
 
 def sha256_hex(data: bytes) -> str:
-    """Lower-case hexadecimal SHA-256 of ``data``."""
     return hashlib.sha256(data).hexdigest()
 
 
 def digest(value: object) -> str:
-    """Hash of the canonical bytes of ``value``."""
     return sha256_hex(canonical_bytes(value))
 
 

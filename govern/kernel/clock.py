@@ -68,7 +68,6 @@ def frozen_at(instant: datetime) -> Iterator[None]:
 
 
 def local_day(instant: datetime, zone: str) -> date:
-    """The calendar day of ``instant`` in ``zone``."""
     return instant.astimezone(zone_of(zone)).date()
 
 

@@ -17,17 +17,12 @@ def exponent(currency: str) -> int:
     return _EXPONENTS.get(currency, 2)
 
 
-@dataclass(frozen=True, slots=True, order=True)
+@dataclass(frozen=True, slots=True)
 class Money:
     """``minor`` integer minor units of ``currency``."""
 
     minor: int
     currency: str
-
-    def __add__(self, other: "Money") -> "Money":
-        if self.currency != other.currency:
-            raise ValueError(f"cannot add {other.currency} to {self.currency}")
-        return Money(self.minor + other.minor, self.currency)
 
 
 def major_text(minor: int, currency: str) -> str:

@@ -81,11 +81,7 @@ def ngettext(one: str, many: str, num: int, /, **values: Any) -> Message:
     return Message(one, many, {"num": num, **values})
 
 
-def _plain(message: Message) -> str:
-    return str.__str__(message)
-
-
-_show: Callable[[Message], str] = _plain
+_show: Callable[[Message], str] = str.__str__
 
 
 def shown_by(show: Callable[[Message], str]) -> None:

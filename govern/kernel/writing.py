@@ -37,8 +37,7 @@ class Writer:
 
     def amount(self, minor: int, currency: str) -> str:
         """``minor`` units of ``currency`` as a grouped number without the code: "12,000.00"; decimals by ISO 4217."""
-        places = exponent(currency)
-        return _decimal_text(minor, places, self.locale)
+        return _decimal_text(minor, exponent(currency), self.locale)
 
     def money(self, minor: int, currency: str) -> str:
         """``minor`` units of ``currency`` on one line: "EUR 12,000.00"; where the sign follows, "12 000,00 €"."""

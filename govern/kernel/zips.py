@@ -55,9 +55,6 @@ def _check_bytes(data: bytes, canonical: bytes, starts: list[tuple[int, str]]) -
     shorter = min(len(data), len(canonical))
     place = next((at for at in range(shorter) if data[at] != canonical[at]), shorter)
     before = [name for start, name in sorted(starts) if start <= place]
-    name = before[-1] if before and place < _directory_of(canonical) else "the archive's directory"
+    directory = canonical.find(b"PK\x01\x02")
+    name = before[-1] if before and place < directory else "the archive's directory"
     raise InputError(f"{name}: byte {place} of the bundle was altered; it is not the canonical archive of its content.")
-
-
-def _directory_of(canonical: bytes) -> int:
-    return canonical.find(b"PK\x01\x02")

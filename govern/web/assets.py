@@ -5,7 +5,7 @@ from functools import cache
 from pathlib import Path
 from wsgiref.headers import Headers
 
-from flask import Flask, abort, send_from_directory
+from flask import Flask, send_from_directory
 from werkzeug.wrappers import Response
 from whitenoise import WhiteNoise
 
@@ -18,15 +18,13 @@ YEAR = 31_536_000
 
 @cache
 def asset(name: str) -> str:
-    """``css/app.css`` -> ``/static/css/app.css?v=<hash>``; KeyError-free: a missing file raises FileNotFoundError."""
+    """``css/app.css`` -> ``/static/css/app.css?v=<hash>``; a missing file raises FileNotFoundError."""
     return f"/static/{name}?v={hashlib.sha256((STATIC / name).read_bytes()).hexdigest()[:12]}"
 
 
 @public("Anybody may load style, script and icons")
 def static(filename: str) -> Response:
     """Serve one file; in production WhiteNoise answers before this view is reached."""
-    if not (STATIC / filename).is_file():
-        abort(404)
     return send_from_directory(STATIC, filename, max_age=YEAR)
 
 

@@ -1,6 +1,7 @@
 """Business errors become responses here and nowhere else."""
 
 from collections.abc import Callable
+from typing import Any
 from urllib.parse import urlsplit
 
 import structlog
@@ -23,7 +24,6 @@ from govern.web.shell import Shell, build_shell
 from govern.web.transaction import UnreadableError
 
 log = structlog.get_logger()
-Handler = Callable[[Exception], Response]
 BALLOTS = ("/ballots", "/marks", "/sealed-ballots")
 """How the addresses end that ballots are sent to."""
 
@@ -92,9 +92,9 @@ def _conflict(error: Exception) -> Response:
     return _answer(409, _("This record was changed by someone else"), _("Go back, reload the page and try again."))
 
 
-def _too_many(error: Exception) -> Response:
+def _too_many(error: TooManyError) -> Response:
     response = _answer(429, _("Too many attempts"), str(error))
-    if isinstance(error, TooManyError) and error.seconds:
+    if error.seconds:
         response.headers["Retry-After"] = str(error.seconds)
     return response
 
@@ -160,13 +160,12 @@ def _forged(_error: Exception) -> Response:
     )
 
 
-def _http(error: Exception) -> Response:
-    code = error.code or 500 if isinstance(error, HTTPException) else 500
+def _http(error: HTTPException) -> Response:
+    code = error.code or 500
     if code < 400:  # noqa: PLR2004 - a redirect raised as an exception
-        return error.get_response()  # type: ignore[attr-defined, no-any-return]
+        return error.get_response()
     titles = {
         401: _("Sign in first"),
-        404: _("Page not found"),
         405: _("This address is only for forms"),
         413: _("The file is too large"),
     }
@@ -201,7 +200,7 @@ def _broken(error: Exception) -> Response:
 
 
 def init_app(app: Flask) -> None:
-    table: dict[type[Exception], Handler] = {
+    table: dict[type[Exception], Callable[[Any], Response]] = {
         NotFoundError: _not_found,
         NotAllowedError: _not_allowed,
         RuleBrokenError: _rule_broken,

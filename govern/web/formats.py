@@ -21,6 +21,7 @@ from markupsafe import Markup
 from govern.kernel import clock
 from govern.kernel.countries import country_names
 from govern.kernel.messages import Message, shown_by, written
+from govern.kernel.texts import in_fours
 from govern.kernel.writing import Writer, day_text
 
 MINUTES_PER_HOUR = 60
@@ -144,6 +145,7 @@ def init_app(app: Flask) -> None:
     for name in FILTERS:
         install(name)
     app.add_template_filter(lambda value: "" if value is None else current().until(value, clock.now()), "until")
+    app.add_template_filter(in_fours)
 
 
 def _translate(message: Message) -> str:

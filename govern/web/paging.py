@@ -40,26 +40,22 @@ def read_cursor(name: str, *parts: Callable[[str], Any], between: str = ".") -> 
         return None
 
 
-def keyset(
-    statement: Select[Any], column: InstrumentedAttribute[int], *, size: int = PAGE_SIZE
-) -> tuple[Select[Any], bool]:
+def keyset(statement: Select[Any], column: InstrumentedAttribute[int]) -> tuple[Select[Any], bool]:
     """Order ``statement`` by ``column`` descending, cut at the request's cursor (``?before=ID`` or ``?after=ID``).
 
-    Returns the statement (asking for one row more than ``size``) and whether it runs backwards.
+    Returns the statement (asking for one row more than a page) and whether it runs backwards.
     """
     before, after = request.args.get("before", type=_cursor), request.args.get("after", type=_cursor)
     if after is not None:
-        return statement.where(column > after).order_by(None).order_by(column.asc()).limit(size + 1), True
+        return statement.where(column > after).order_by(None).order_by(column.asc()).limit(PAGE_SIZE + 1), True
     if before is not None:
         statement = statement.where(column < before)
-    return statement.order_by(None).order_by(column.desc()).limit(size + 1), False
+    return statement.order_by(None).order_by(column.desc()).limit(PAGE_SIZE + 1), False
 
 
-def cut(
-    rows: Sequence[Any], *, backwards: bool = False, size: int = PAGE_SIZE, key: str | Callable[[Any], str] = "id"
-) -> Page:
-    """The page out of one row more than ``size``; ``key``: a path such as ``Decision.id``, or what writes a cursor."""
-    more, kept = len(rows) > size, list(rows[:size])
+def cut(rows: Sequence[Any], *, backwards: bool = False, key: str | Callable[[Any], str] = "id") -> Page:
+    """The page out of one row more than it holds; ``key``: a path such as ``Decision.id``, or what writes a cursor."""
+    more, kept = len(rows) > PAGE_SIZE, list(rows[:PAGE_SIZE])
     if backwards:
         kept.reverse()
     read = attrgetter(key) if isinstance(key, str) else key

@@ -1,8 +1,7 @@
 """Accessible, archival PDF from an HTML page, made by a process beside this one.
 
-``render`` makes one document, ``render_all`` many at once. Templates extend ``documents/paper.html``; the same
-HTML gives the same bytes. Where WeasyPrint's libraries are missing PdfMissingError says so in a sentence; every
-document also has a page that the browser can print.
+``render`` makes one document, ``render_all`` many at once. The same HTML gives the same bytes. Where
+WeasyPrint's libraries are missing PdfMissingError says so; every document also has a page that the browser can print.
 
 Templates extend ``documents/paper.html`` and are rendered in the cluster's language, whoever reads them, so that the
 same record gives the same document.
@@ -19,22 +18,19 @@ from dataclasses import asdict, dataclass
 from functools import lru_cache
 from multiprocessing import Pipe
 from multiprocessing.connection import Connection
-from pathlib import Path
 from queue import Empty, LifoQueue
 from threading import Timer
 from typing import Any
 
-from flask import Flask, current_app
+from flask import current_app
 from flask_babel import force_locale
 
 from govern.config import ROOT
 from govern.kernel.errors import GovernError
 from govern.kernel.messages import gettext as _
-from govern.kernel.texts import in_fours
 from govern.web import pdf_child
 from govern.web.assets import asset
 
-CHILD = Path(pdf_child.__file__)
 STYLESHEET = ROOT / "static" / "css" / "document.css"
 LONGEST_SECONDS = 60
 IDLE_SECONDS = 20
@@ -77,9 +73,7 @@ class Document:
 class Printer:
     """A process that makes one PDF after the other, until ``close``; it ends with this one."""
 
-    def __init__(self, stylesheet: Path = STYLESHEET) -> None:
-        """``stylesheet``: the print style sheet of every document."""
-        self.stylesheet = stylesheet
+    def __init__(self) -> None:
         self._started: tuple[subprocess.Popen[bytes], Connection] | None = None
 
     def close(self) -> None:
@@ -120,7 +114,7 @@ class Printer:
             line, its_end = Pipe()
             with its_end:
                 # -P: the folder of the program holds modules of ours whose names the standard library has too.
-                command = [sys.executable, "-P", str(CHILD), str(self.stylesheet), str(its_end.fileno())]
+                command = [sys.executable, "-P", pdf_child.__file__, str(STYLESHEET), str(its_end.fileno())]
                 quiet = subprocess.DEVNULL
                 process = subprocess.Popen(  # noqa: S603 - a program of ours with a path of ours
                     command, stdin=quiet, stdout=quiet, stderr=quiet, pass_fds=[its_end.fileno()]
@@ -221,7 +215,3 @@ def render_print(template: str, *, language: str, notice: str = "", **context: A
 def _render(template: str, language: str, **context: Any) -> str:
     with force_locale(language):
         return current_app.jinja_env.get_template(template).render(language=language, **context)
-
-
-def init_app(app: Flask) -> None:
-    app.jinja_env.filters["in_fours"] = in_fours

@@ -156,7 +156,7 @@ def _navigation(
 
 
 def _flashes() -> list[tuple[str, str, str | None, str | None]]:
-    """(kind, text, href, href text) of each waiting message; govern.web.forms.say wrote them as JSON."""
+    """(kind, text, href, href text) of each waiting message; ``forms.flash_message`` wrote them as JSON."""
     found = []
     for waiting in get_flashed_messages(with_categories=True):
         said = loads(waiting[1])

@@ -1,6 +1,5 @@
 """The page that shows every component, with invented content: for those who build pages and for the picture tests."""
 
-from datetime import date
 from typing import Any
 
 from flask import Blueprint, redirect, url_for
@@ -58,5 +57,5 @@ def styleguide() -> Response:
     if form.validate_on_submit():
         flash_message(_("The form is in order."), href=url_for("web.styleguide"), href_text=_("See it again"))
         return redirect(url_for("web.styleguide"), 303)
-    today: date = clock.now().date()
-    return page("styleguide/index.html", form=form, refused=refused_sample(), now=clock.now(), today=today)
+    now = clock.now()
+    return page("styleguide/index.html", form=form, refused=refused_sample(), now=now, today=now.date())
