@@ -25,7 +25,7 @@ def running_balances(draft: Draft, beside: Sequence[tuple[int | None, int]]) -> 
             draft.entries = charged
             rising, falling = _ways(balances, charged)
     entries = draft.entries
-    newest_first = falling and not rising if falling != rising else _newest_first(entries)
+    newest_first = falling if falling != rising else entries[0].date > entries[-1].date
     if newest_first:
         draft.opening, draft.closing = balances[-1] - entries[-1].amount_minor, balances[0]
     else:
@@ -57,7 +57,3 @@ def _chains(balances: list[int | None], amounts: list[int]) -> bool:
         if balance is not None and balance != running:
             return False
     return True
-
-
-def _newest_first(entries: list[Entry]) -> bool:
-    return entries[0].date > entries[-1].date

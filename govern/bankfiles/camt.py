@@ -173,13 +173,9 @@ def day_in(node: Node, name: str) -> date | None:
     return day_of(int(found[1]), int(found[2]), int(found[3]), leaf.place)
 
 
-def _status(node: Node) -> str:
-    return node.words("Sts", "Cd") or node.words("Sts") or node.words("Sts", "Prtry")
-
-
 def _read_entry(draft: Draft, node: Node, foreign: dict[int, int]) -> None:
     minor, own = signed(node, draft.currency)
-    status = _status(node)
+    status = node.words("Sts", "Cd") or node.words("Sts") or node.words("Sts", "Prtry")
     booked, valued = day_in(node, "BookgDt"), day_in(node, "ValDt")
     if status in NOT_BOOKED:
         draft.warn(
@@ -253,7 +249,7 @@ def _day_of_statement(draft: Draft, node: Node) -> date:
     statement = node.parent
     while statement is not None:
         for path in (("FrToDt", "ToDtTm"), ("CreDtTm",), ("GrpHdr", "CreDtTm")):
-            holder = statement.find(*path[:-1]) if len(path) > 1 else statement
+            holder = statement.find(*path[:-1])
             day = day_in(holder, path[-1]) if holder is not None else None
             if day is not None:
                 draft.warn(

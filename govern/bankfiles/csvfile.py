@@ -7,14 +7,13 @@ A map (``--map FILE.json``) says what is not recognised: {"date": "Heading", "am
 import re
 from collections.abc import Mapping
 from dataclasses import replace
-from datetime import date
 from typing import Any
 
 from govern.bankfiles.balances import running_balances
 from govern.bankfiles.cells import Figure, minor_of
 from govern.bankfiles.headings import enough
 from govern.bankfiles.model import BankFile, Detail, Draft, Entry, FaultyTableError, UnclearTableError
-from govern.bankfiles.mt940_details import Information, information_of, split_charges
+from govern.bankfiles.mt940_details import information_of, split_charges
 from govern.bankfiles.sheet import Sheet
 from govern.bankfiles.table import Table, read_table
 from govern.bankfiles.text import find_iban, refuse
@@ -107,14 +106,7 @@ def _add(
     if minor is None:
         draft.warn(_("line %(line)s: a row without an amount is left out.", line=line))
         return
-    where = _("line %(line)s, %(column)s", line=line, column=sheet.heading("date"))
-    booked = resolve(parts, sheet.order, where) if (parts := day_in(sheet.cell(cells, "date"))) else None
-    if booked is None:
-        raise refuse(where, _("no date"))
-    valued = day_in(sheet.cell(cells, "value_date"))
-    entry = _entry(
-        sheet, cells, minor, currency, (booked, resolve(valued, sheet.order, where) if valued else None, line)
-    )
+    entry = _entry(sheet, line, cells, minor, currency)
     balance, fee, gross = (
         minor_of(figure, sheet.decimal, currency, _("line %(line)s", line=line)) * (figure.sign or 1)
         if figure
@@ -159,12 +151,14 @@ def _two_columns(sheet: Sheet, where: str, debit: Figure | None, credit: Figure 
     return came - out
 
 
-def _entry(
-    sheet: Sheet, cells: list[str], minor: int, currency: str | None, days: tuple[date, date | None, int]
-) -> Entry:
-    booked, valued, line = days
+def _entry(sheet: Sheet, line: int, cells: list[str], minor: int, currency: str | None) -> Entry:
+    where = _("line %(line)s, %(column)s", line=line, column=sheet.heading("date"))
+    days = (day_in(sheet.cell(cells, name)) for name in ("date", "value_date"))
+    booked, valued = (resolve(day, sheet.order, where) if day else None for day in days)
+    if booked is None:
+        raise refuse(where, _("no date"))
     text, kind = sheet.cell(cells, "reference"), sheet.cell(cells, "kind")
-    told = information_of([text]) if text else Information()
+    told = information_of([text])
     name = sheet.cell(cells, "name") or told.name
     detail = Detail(
         minor,

@@ -228,12 +228,11 @@ def _add(draft: Draft, item: Field, information: Field | None) -> None:
             )
         )
     booked = _booked_on(valued, (entered or "").strip(), item.place) or valued
-    customer, _mark, bank = rest.partition("//")
-    parts = (customer.strip(), bank.strip(), squeeze(" ".join(more)), (code or "")[1:])
     told = information_of(information.lines if information else [])
-    draft.entries.append(
-        _entry(draft, (minor, booked, valued), told, parts, marked=mark.startswith("R"), place=item.place)
-    )
+    detail = _detail(minor, draft.currency, told, rest, squeeze(" ".join(more)))
+    returned = mark.startswith("R") or (code or "")[1:] in {"RTI", "RET"} or told.returned
+    parts = split_charges(detail, told)
+    draft.entries.append(Entry(booked, minor, parts, valued, returned, detail.bank_reference, item.place))
 
 
 def _booked_on(valued: date, entered: str, place: str) -> date | None:
@@ -252,43 +251,24 @@ def _booked_on(valued: date, entered: str, place: str) -> date | None:
     return min(candidates, key=lambda found: abs(found - valued))
 
 
-def _entry(  # noqa: PLR0913 - the parts of a statement line
-    draft: Draft,
-    booking: tuple[int, date, date],
-    told: Information,
-    parts: tuple[str, str, str, str],
-    *,
-    marked: bool,
-    place: str,
-) -> Entry:
-    minor, booked, valued = booking
-    customer, bank, supplementary, code = parts
+def _detail(minor: int, currency: str | None, told: Information, references: str, supplementary: str) -> Detail:
+    customer, _mark, bank = map(str.strip, references.partition("//"))
     account = told.account or (customer if is_iban(customer) else find_iban(supplementary))
     name = told.name or (supplementary if is_iban(customer) else "")
-    reference = told.reference or ("" if told.empty else squeeze(told.text))
+    reference = told.reference or squeeze(told.text)
     if not reference:
         words = ("" if is_iban(supplementary) else supplementary, "" if customer.upper() in _NO_REFERENCE else customer)
-        reference = squeeze(" ".join(word for word in words if word))
+        reference = squeeze(" ".join(words))
     end_to_end = told.end_to_end or ("" if customer.upper() in _NO_REFERENCE or is_iban(customer) else customer)
-    detail = Detail(
+    return Detail(
         minor,
-        draft.currency,
+        currency,
         reference,
         name,
         account,
         end_to_end,
         "" if bank.upper() in _NO_REFERENCE else bank,
         told.mandate,
-    )
-    returned = marked or code in {"RTI", "RET"} or told.returned
-    return Entry(
-        booked,
-        minor,
-        split_charges(detail, told),
-        valued,
-        reversal=returned,
-        bank_reference=detail.bank_reference,
-        place=place,
     )
 
 

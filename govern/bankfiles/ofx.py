@@ -186,13 +186,15 @@ def _end_transaction(found: _Found) -> None:
     if "DTPOSTED" not in values:
         raise refuse(place, _("the transaction has no date (DTPOSTED)"))
     available = values.get("DTAVAIL", "")
+    detail = _detail(values, minor, draft.currency)
+    words = " ".join(values.get(name, "") for name in ("NAME", "MEMO"))
     entry = Entry(
         _day(values["DTPOSTED"], _("%(place)s, DTPOSTED", place=place)),
         minor,
-        (_detail(values, minor, draft.currency),),
+        (detail,),
         _day(available, _("%(place)s, DTAVAIL", place=place)) if available.strip("0") else None,
-        reversal=bool(re.search(r"\b(returned|reversal|r(ü|ue)cklast)", _words(values), re.IGNORECASE)),
-        bank_reference="" if values.get("FITID", "").upper() in PLACEHOLDER_IDS else values["FITID"],
+        reversal=bool(re.search(r"\b(returned|reversal|r(ü|ue)cklast)", words, re.IGNORECASE)),
+        bank_reference=detail.bank_reference,
         place=place,
     )
     deletes = "CORRECTFITID" in values and values.get("CORRECTACTION", "").upper() == "DELETE"
@@ -214,10 +216,6 @@ def _correct(correction: _Correction) -> None:
             number=wrong[:40],
         )
     )
-
-
-def _words(values: dict[str, str]) -> str:
-    return " ".join(values.get(name, "") for name in ("NAME", "MEMO"))
 
 
 def _detail(values: dict[str, str], minor: int, currency: str | None) -> Detail:

@@ -62,14 +62,14 @@ class Sheet:
             return None
         found = figure_of(text)
         if found is None and name not in {"balance", "fee", "gross"}:
-            raise refuse(
-                _("line %(line)s, %(column)s", line=line, column=self.heading(name)),
-                _("'%(value)s' is no amount", value=text[:40]),
-            )
+            raise refuse(self._place(line, name), _("'%(value)s' is no amount", value=text[:40]))
         return found
 
     def heading(self, name: str) -> str:
         return self.titled(self.table.columns[name][0])
+
+    def _place(self, line: int, name: str) -> str:
+        return _("line %(line)s, %(column)s", line=line, column=self.heading(name))
 
     def titled(self, place: int) -> str:
         """The heading of a column, or its number."""
@@ -83,7 +83,7 @@ class Sheet:
         with nothing but CR or DR in it.
         """
         if "mark" in self.table.columns:
-            return int(self.table.columns["mark"][0])
+            return self.table.columns["mark"][0]
         signs = {figure.sign for line, cells in self.rows if (figure := self.figure(line, cells, "amount"))}
         if signs != {0}:
             return -1
@@ -122,10 +122,7 @@ class Sheet:
         for line, cells in () if dated else filled:
             # A footer has words here. A day that cannot be read must not make a statement without entries.
             if re.search(r"\d", text := self.cell(cells, "date")):
-                raise refuse(
-                    _("line %(line)s, %(column)s", line=line, column=self.heading("date")),
-                    _("'%(value)s' is no date", value=text[:40]),
-                )
+                raise refuse(self._place(line, "date"), _("'%(value)s' is no date", value=text[:40]))
         kept = []
         for index, (line, cells) in enumerate(filled):
             if day_in(self.cell(cells, "date")):
@@ -138,10 +135,7 @@ class Sheet:
     def _undated(self, line: int, cells: list[str], *, last: bool) -> None:
         text = self.cell(cells, "date")
         if not last and key_of(text) not in CELLS["pending"] and not self._unbooked(cells):
-            raise refuse(
-                _("line %(line)s, %(column)s", line=line, column=self.heading("date")),
-                _("'%(value)s' is no date", value=text[:40]),
-            )
+            raise refuse(self._place(line, "date"), _("'%(value)s' is no date", value=text[:40]))
         self.warnings.append(_("line %(line)s: a row without a date is left out.", line=line))
 
     def _unbooked(self, cells: list[str]) -> str:
@@ -185,15 +179,12 @@ class Sheet:
         if self.default_currency and same_currency(currency, self.default_currency):
             currency = self.default_currency
         if said and not currency_of(said) and self.currencies:
-            raise refuse(
-                _("line %(line)s, %(column)s", line=line, column=self.heading("currency")),
-                _("'%(value)s' is no currency", value=said[:40]),
-            )
+            raise refuse(self._place(line, "currency"), _("'%(value)s' is no currency", value=said[:40]))
         for name in ("amount", "debit", "credit"):
             figure = self.figure(line, cells, name)
             if figure and currency and not same_currency(figure.currency, currency):
                 raise refuse(
-                    _("line %(line)s, %(column)s", line=line, column=self.heading(name)),
+                    self._place(line, name),
                     _(
                         "'%(value)s' is in %(currency)s, others are in %(currency2)s. Make a file of each currency",
                         value=self.cell(cells, name)[:40],

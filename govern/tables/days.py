@@ -63,7 +63,7 @@ def day_parts(text: str) -> Day | None:
     found = _COMPACT.match(head)
     if found:
         return Day((int(found[1]), int(found[2]), int(found[3])), "ymd")
-    named = _NAMED.match(head) or None
+    named = _NAMED.match(head)
     if named and key_of(named[2]) in _MONTHS:
         return Day((int(named[1]), _MONTHS[key_of(named[2])], _year(named[3])), "dmy")
     first = _NAMED_FIRST.match(head)

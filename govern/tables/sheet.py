@@ -214,7 +214,6 @@ def _under_headings(rows: Sequence[Row], at: int, *, ragged: bool) -> Sheet:
     said = rows[at][1]
     headless = any(isinstance(cell, date) or day_parts(cell) for cell in said)
     below = rows[at:] if headless else [row for row in rows[at + 1 :] if row[1] != said]
-    width = max(len(said), *(len(cells) for _number, cells in below)) if below else len(said)
     too_wide = [number for number, cells in below if any(cell != "" for cell in cells[len(said) :])]
     if too_wide and not ragged:
         raise InputError(
@@ -223,7 +222,7 @@ def _under_headings(rows: Sequence[Row], at: int, *, ragged: bool) -> Sheet:
                 value=too_wide[0],
             )
         )
-    width = width if too_wide else len(said)
+    width = max(len(cells) for _number, cells in below) if too_wide else len(said)
     _check_size(len(below), len(below) * width)
     headings = ("",) * width if headless else (*(str(cell) for cell in said), *("",) * (width - len(said)))
     headers = tuple(heading or f"column {place}" for place, heading in enumerate(headings, 1))
