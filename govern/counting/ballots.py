@@ -13,7 +13,7 @@ from unicodedata import normalize
 
 from govern.counting.document import Node
 from govern.counting.errors import Faults, refuse
-from govern.counting.numbers import InexactNumber, NumberFormatError, kind_of, parse_number, shorten
+from govern.counting.numbers import NumberFormatError, kind_of, parse_number, shorten
 from govern.counting.pb import Budget, read_amount
 from govern.counting.rankings import Papers, Rankings, Weight, letter_of, marks_of, ranking_of
 from govern.counting.versions import FIRST, NOW
@@ -155,9 +155,9 @@ def _options(node: Node, plain: Callable[[str], str]) -> tuple[str, ...]:
         node.note("options", f"holds {len(listed)} options", f"Give 1 to {MOST_OPTIONS}.")
         node.faults.check()
     first: dict[str, int] = {}
-    for number in range(len(listed)):
+    for number, given in enumerate(listed):
         place = f"options[{number}]"
-        name = Node({place: listed[number]}, "", node.faults).name(place)
+        name = Node({place: given}, "", node.faults).name(place)
         before = first.setdefault(plain(name), number) if name else number
         if before != number:
             same = "is already" if listed[before] == name else "looks the same as"
@@ -247,8 +247,7 @@ def _money(node: Node, options: tuple[str, ...]) -> tuple[int, tuple[int, ...]]:
 
 
 def _minor(value: object, where: str, faults: Faults) -> int:
-    plain = type(value) in {int, str} and not isinstance(value, InexactNumber)
-    if not plain:
+    if type(value) not in PLAIN:
         said = "is missing" if value is None else f"is {kind_of(value)}, not an amount"
         faults.add(where, said, 'Write 1500 or "1500.50".')
         return 0

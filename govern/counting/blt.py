@@ -6,6 +6,7 @@ a title that is unquoted or missing. Each paper is one line: were it free to go 
 would give another result without a word.
 """
 
+import re
 from dataclasses import dataclass, field
 from math import lcm
 from unicodedata import normalize
@@ -18,6 +19,7 @@ from govern.counting.rankings import Rankings, letter_of, marks_of, ranking_of
 
 PLACE = "line {}"
 SKIPPED = "-"
+_QUOTED = re.compile(r'"([^"]*(?:""[^"]*)*)"(?!")')
 
 
 def read_blt(data: bytes, file: str) -> Ballots:
@@ -85,12 +87,12 @@ class _Reader:
         return True
 
     def _tokens(self, line: str, number: int) -> list[str]:
-        text = line.split("#", 1)[0]
+        text, where = line.split("#", 1)[0], f"line {number + 1}"
         if '"' in text:
             wrong = "holds a name, but the papers are not yet closed"
-            raise refuse(self.file, f"line {number + 1}", wrong, "End the papers with a line 0.")
+            raise refuse(self.file, where, wrong, "End the papers with a line 0.")
         if text.lstrip().startswith("["):
-            self._option(text.strip(), number)
+            self._option(text.strip(), where)
             return []
         return text.split()
 
@@ -115,7 +117,7 @@ class _Reader:
                 self.faults.add(where, "goes on after the 0 that closes the papers", "End the line.")
             return False
         if all(token.startswith("-") for token in tokens):
-            self._withdraw([token[1:] for token in tokens], number)
+            self._withdraw([token[1:] for token in tokens], where)
         elif tokens[-1] != "0":
             self.faults.add(where, "has no 0 at its end", "Write each paper on one line and end it with a 0.")
         elif "0" in tokens[:-1]:
@@ -162,32 +164,25 @@ class _Reader:
                 self.faults.add(where, f"candidate {part} is ranked twice", "Rank each candidate once.")
             seen.add(part)
 
-    def _option(self, text: str, number: int) -> None:
+    def _option(self, text: str, where: str) -> None:
         words = text.removeprefix("[").removesuffix("]").split()
         if words[:1] == ["withdrawn"] and text.endswith("]"):
-            self._withdraw(words[1:], number)
+            self._withdraw(words[1:], where)
         elif words[:1] == ["tie"] and text.endswith("]") and set(words[1:]) == set(self.known):
             self.tie_order = tuple(dict.fromkeys(self.known[word] for word in words[1:]))
         else:
-            self.faults.add(
-                f"line {number + 1}",
-                f"is {shorten(text)}, which is not read",
-                "Use [withdrawn ...] or a complete [tie ...].",
-            )
+            wrong = f"is {shorten(text)}, which is not read"
+            self.faults.add(where, wrong, "Use [withdrawn ...] or a complete [tie ...].")
 
-    def _withdraw(self, words: list[str], number: int) -> None:
+    def _withdraw(self, words: list[str], where: str) -> None:
         if self.papers.weights:
-            where = f"line {number + 1}"
             self.faults.add(where, "withdraws a candidate among the papers", "Withdraw before the first paper.")
         for word in words:
             if word in self.known:
                 self.withdrawn.add(self.known[word])
             else:
-                self.faults.add(
-                    f"line {number + 1}",
-                    f"withdraws {shorten(word)}, no candidate",
-                    f"Use the numbers 1 to {len(self.known)}.",
-                )
+                wrong = f"withdraws {shorten(word)}, no candidate"
+                self.faults.add(where, wrong, f"Use the numbers 1 to {len(self.known)}.")
 
 
 def _is_count(token: str) -> bool:
@@ -231,25 +226,14 @@ def _strings(line: str, number: int, faults: Faults) -> list[str]:
         return [plain] if plain else []
     found: list[str] = []
     while text.startswith('"'):
-        end = _closing_quote(text)
-        if end is None:
+        quoted = _QUOTED.match(text)
+        if quoted is None:
             faults.add(f"line {number}", "opens a quote that is not closed", "Close it on the same line.")
             return [*found, text]
-        found.append(text[1:end].replace('""', '"'))
-        text = text[end + 1 :].strip()
+        found.append(quoted[1].replace('""', '"'))
+        text = text[quoted.end() :].strip()
     if text and not text.startswith("#"):
         faults.add(
             f"line {number}", f"goes on with {shorten(text)} after the name", 'Double a quote inside a name: "".'
         )
     return found
-
-
-def _closing_quote(text: str) -> int | None:
-    place = 1
-    while True:
-        place = text.find('"', place)
-        if place < 0:
-            return None
-        if text[place + 1 : place + 2] != '"':
-            return place
-        place += 2

@@ -92,7 +92,8 @@ def run(  # noqa: PLR0913 - the options of the public command, one to one
         result = count_file(file, method, options)
     except CountingError as error:
         return REFUSED, "", f"{error}\n"
-    return DONE, f"{_as_json(result) if as_json else _as_text(result)}\n", ""
+    told = json.dumps(result.to_dict()) if as_json else _as_text(result)
+    return DONE, f"{told}\n", ""
 
 
 @collector_paused()
@@ -208,10 +209,6 @@ def _longest_name(parts: list[str], numbers: dict[str, int]) -> tuple[str, int]:
         if name in numbers:
             return name, used
     return parts[0].strip(), 1
-
-
-def _as_json(result: Result) -> str:
-    return json.dumps(result.to_dict(), ensure_ascii=True)
 
 
 def _as_text(result: Result) -> str:

@@ -198,7 +198,7 @@ class Node:
         """Read a text of one line; None only where `null` allows it."""
         given, value = self._get(key, default)
         if not given or (value is None and null):
-            return value if given or value is not None or default is not REQUIRED else ""
+            return "" if not given and default is REQUIRED else value
         if not isinstance(value, str) or isinstance(value, InexactNumber):
             self.note(key, f"is {kind_of(value)}, not a text", "Write it in quotes.")
             return ""

@@ -106,10 +106,9 @@ def _lock_level(state: _Locked, equal: Sequence[Duel], ballots: Ballots) -> set[
 
 def _close(state: _Locked, pairs: Sequence[Pair]) -> tuple[int, ...]:
     """Return who is ahead of whom if all of `pairs` were added, circles or not."""
-    added = state
     for pair in pairs:
-        added = added.lock(pair)
-    return added.ahead
+        state = state.lock(pair)
+    return state.ahead
 
 
 def _every_way(start: _Locked, contested: Sequence[Pair], ballots: Ballots) -> set[_Locked]:

@@ -145,10 +145,7 @@ class _Purchases:
         """Buy until nothing can be paid, or a tie stays open."""
         ties: tuple[tuple[int, ...], ...] = ()
         try:
-            while True:
-                best = self._cheapest()
-                if not best:
-                    break
+            while best := self._cheapest():
                 project = self._settle(list(best))
                 self._buy(project, best[project])
         except OpenTieError as tie:

@@ -5,12 +5,13 @@ from dataclasses import dataclass
 from decimal import Decimal
 from fractions import Fraction
 from functools import reduce
+from math import ceil, floor
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.tariffs import exact
 from govern.tariffs.language import counts_of
-from govern.tariffs.model import Component, Formula, Indexation, Step, Tariff
+from govern.tariffs.model import Component, Formula, Step, Tariff
 from govern.tariffs.payers import Facts
 from govern.tariffs.places import slug
 from govern.tariffs.rounding import figure
@@ -57,7 +58,7 @@ class Worker:
 
     def indexed(self, amount: Fraction) -> Fraction:
         """``amount`` times the rise, rounded as the indexation says."""
-        rules: Indexation = self.tariff.indexation
+        rules = self.tariff.indexation
         if self.rise == 1 or rules.fee:
             return amount
         return rules.rounding.apply(amount * self.rise) if rules.rounding else amount * self.rise
@@ -154,10 +155,6 @@ def _per_unit(worker: Worker, one: Component, _so_far: Fraction) -> tuple[str, F
     return _("%(count)s x %(price)s = %(amount)s", **values), amount
 
 
-def _whole(number: Fraction, started: str) -> Fraction:
-    return Fraction(-(-number // 1) if started == "started" else number // 1)
-
-
 def _bands(worker: Worker, one: Component, _so_far: Fraction) -> tuple[str, Fraction]:
     count = worker.counted(one.by)
     said, tariff = worker.unit_count(one.by, count), worker.tariff
@@ -191,7 +188,10 @@ def _rated(worker: Worker, one: Component, rate: Formula, count: Fraction) -> tu
 
 def _parts_of(count: Fraction, one: Component) -> Fraction:
     """How often ``count`` is charged: every started ``per``, every completed one, or exactly."""
-    return count / one.per if one.started == "exact" else _whole(count / one.per, one.started)
+    parts = count / one.per
+    if one.started == "exact":
+        return parts
+    return Fraction(ceil(parts) if one.started == "started" else floor(parts))
 
 
 def _plus(parts: Sequence[Decimal | str]) -> Decimal | str:
@@ -269,4 +269,3 @@ KINDS: dict[str, Callable[[Worker, Component, Fraction], tuple[str, Fraction]]] 
     "table": _table,
     "percent": _percent,
 }
-__all__ = ["KINDS", "Worked", "Worker", "labelled", "money", "span"]

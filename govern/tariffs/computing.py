@@ -102,7 +102,7 @@ def compute_fee(
     charged, asked = _joining(case)
     return Fee(
         payer,
-        rule.name or _for(rule),
+        _name_of(rule),
         steps.minor(steps.total),
         tuple(steps.rows),
         charged,
@@ -120,8 +120,9 @@ def spared_fee(tariff: Tariff, payer: Payer, year: int) -> Fee:
     return Fee(payer, "", 0, (), votes=votes)
 
 
-def _for(rule: Rule) -> str:
-    return ", ".join(sorted(value for values in rule.match.values.values() for value in values)) or _("everybody")
+def _name_of(rule: Rule) -> str:
+    whom = sorted(value for values in rule.match.values.values() for value in values)
+    return rule.name or ", ".join(whom) or _("everybody")
 
 
 def _exempted(case: Case, exempt: Exempt) -> Fee:
@@ -131,22 +132,20 @@ def _exempted(case: Case, exempt: Exempt) -> Fee:
     else:
         said = _("Nothing to pay: %(reason)s, approved by %(by)s", **values)
     step = Step(said, None)
-    return Fee(case.payer, case.rule.name or _for(case.rule), 0, (step,), exempt=exempt, votes=case.votes)
+    return Fee(case.payer, _name_of(case.rule), 0, (step,), exempt=exempt, votes=case.votes)
 
 
 def _fee(case: Case) -> _Steps:
     tariff, rule, worker = case.tariff, case.rule, case.worker
     steps = _Steps(tariff)
-    early = case.early
-    _parts(case, steps, case.components, early)
+    _parts(case, steps, case.components, case.early)
     _relief_words(case, steps)
-    if early != 1:
+    if case.early != 1:
         steps.add(_late_words(case))
     if rule.sites is not None:
         _sites(case, steps, rule.sites)
     _limits(case, steps)
-    if rule.after_cap:
-        _parts(case, steps, rule.after_cap, ONE, after=True)
+    _parts(case, steps, rule.after_cap, ONE, after=True)
     if tariff.indexation.fee and worker.rise != 1:
         _index(case, steps)
     if case.share != 1 and not case.proration.before_cap:

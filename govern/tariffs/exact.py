@@ -8,10 +8,10 @@ root ever decides about money or a vote.
 from collections.abc import Callable
 from dataclasses import dataclass
 from fractions import Fraction
-from math import isqrt
+from math import ceil, floor, isqrt
 
 from govern.kernel.messages import gettext as _
-from govern.tariffs.language import FormulaError, Node
+from govern.tariffs.language import COMPARISONS, FormulaError, Node
 from govern.tariffs.rounding import Rounding, plain
 
 WORKED, SURE = 1 << 500, 1 << 400
@@ -88,7 +88,7 @@ class _Evaluation:
             return Number(found) if isinstance(found, Fraction) else found
         if tree.kind in ("and", "or", "not", "in"):
             return self.logic(tree)
-        if tree.kind in ("<", "<=", ">", ">=", "==", "!="):
+        if tree.kind in COMPARISONS:
             return self.compare(tree.kind, self.value(tree.parts[0]), self.value(tree.parts[1]), tree)
         return self.call(tree) if tree.kind == "call" else self.arithmetic(tree)
 
@@ -162,7 +162,7 @@ def _stepped(name: str, found: list[Number], at: int) -> Number:
     if name == "round":
         return Number(Rounding("half_up", step).apply(found[0].sure))
     parts = found[0].sure / step
-    return Number(step * (-(-parts // 1) if name == "ceil" else parts // 1))
+    return Number(step * (ceil(parts) if name == "ceil" else floor(parts)))
 
 
 def _power(base: Number, exponent: Fraction, at: int) -> Number:

@@ -138,7 +138,7 @@ class _Parser:
         return self.tokens[self.here].text
 
     def take(self, *texts: str) -> Token | None:
-        if self.peek() in texts and self.peek():
+        if self.peek() in texts:
             self.here += 1
             return self.tokens[self.here - 1]
         return None

@@ -6,6 +6,7 @@ Names are forgiving: ``perUnit``, ``per-unit`` and ``Per unit`` are ``per_unit``
 import json
 import re
 from fractions import Fraction
+from operator import add, mul, sub
 from typing import Any
 
 from govern.kernel.errors import InputError
@@ -93,7 +94,7 @@ def read_formula(value: Any, place: str, faults: Faults) -> Formula:
     if isinstance(value, int | Fraction) and not isinstance(value, bool):
         number = Fraction(value)
         return Formula(plain(number), Node("number", 0, number), number)
-    if isinstance(value, bool) or not isinstance(value, str):
+    if not isinstance(value, str):
         faults.add(place, _("a number or a formula is expected, not %(value)s", value=short(value)))
         return ZERO
     grouped = GROUPED.fullmatch(value.strip())
@@ -118,7 +119,7 @@ def _constant(tree: Node) -> Fraction | None:
         return -parts[0]
     if tree.kind == "/" and parts[1] != 0:
         return parts[0] / parts[1]
-    sums = {"+": lambda a, b: a + b, "-": lambda a, b: a - b, "*": lambda a, b: a * b}
+    sums = {"+": add, "-": sub, "*": mul}
     return sums[tree.kind](*parts) if tree.kind in sums else None
 
 

@@ -51,10 +51,12 @@ def preview(tariff_text: str, members: bytes, *, year: int, on: date | None = No
             faults.append(message if message.startswith(fee.payer.who) else f"{fee.payer.who}: {message}")
     if faults:
         return Preview(tariff, year, (), (), tuple(faults), ())
-    shares = [
-        (fee.payer.category[0] if fee.payer.category else "", count) for fee, count in zip(fees, votes, strict=True)
-    ]
+    shares = zip(map(_category, fees), votes, strict=True)
     return Preview(tariff, year, tuple(fees), tuple(votes), (), (*left_out, *over_the_cap(tariff, shares)))
+
+
+def _category(fee: Fee) -> str:
+    return fee.payer.category[0] if fee.payer.category else ""
 
 
 def _paid(fee: Fee, tariff: Tariff) -> int | None:
@@ -67,7 +69,7 @@ def as_json(found: Preview) -> str:
     currency = found.tariff.currency
     sums: dict[str, int] = {}
     for fee in found.fees:
-        key = fee.payer.category[0] if fee.payer.category else ""
+        key = _category(fee)
         sums[key] = sums.get(key, 0) + fee.amount_minor
     total = sum(fee.amount_minor for fee in found.fees)
     document = {
@@ -92,7 +94,7 @@ def _member(found: Preview, fee: Fee, votes: int) -> dict[str, Any]:
     return {
         "code": fee.payer.code,
         "name": fee.payer.name,
-        "category": fee.payer.category[0] if fee.payer.category else "",
+        "category": _category(fee),
         "rule": fee.rule,
         "relief": fee.relief,
         "amount": major_text(fee.amount_minor, currency),
@@ -118,10 +120,8 @@ def _step(step: Step, currency: str) -> dict[str, str | None]:
 
 
 def as_text(found: Preview) -> str:
-    currency, lines = (
-        found.tariff.currency,
-        [f"{found.tariff.name}, {found.year}, amounts in {found.tariff.currency}", ""],
-    )
+    currency = found.tariff.currency
+    lines = [f"{found.tariff.name}, {found.year}, amounts in {currency}", ""]
     for fee, votes in zip(found.fees, found.votes, strict=True):
         said = f", {votes} {'vote' if votes == 1 else 'votes'}" if found.tariff.votes or votes else ""
         lines.append(f"{fee.payer.who}: {major_text(fee.amount_minor, currency)}{said}")

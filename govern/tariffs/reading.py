@@ -175,6 +175,3 @@ def _unit(name: str, row: Row) -> Unit:
         row.get("most", known.most),
         row.get("default"),
     )
-
-
-__all__ = ["read_tariff", "unit_called"]

@@ -18,28 +18,28 @@ def votes_of(tariff: Tariff, fee: Fee, year: int, paid_minor: int | None = None)
     paid = (fee.amount_minor if paid_minor is None else paid_minor) * tariff.minor.step
     facts.extra |= {"paid": paid, "fee": paid, "dues": paid, "amount": paid}
     if fee.votes is not None:
-        return _whole(fee.votes, facts, tariff, fee)
+        return _whole(fee.votes, facts)
     if tariff.votes is None:
         return 0
     if tariff.votes.formula is not None:
-        votes = _whole(tariff.votes.formula, facts, tariff, fee)
+        votes = _whole(tariff.votes.formula, facts)
     else:
         band = next((step for step in tariff.votes.bands if step.holds(paid)), None)
         if band is None:
             raise InputError(
                 _("%(who)s: a fee of %(paid)s lies in no band of the votes.", who=fee.payer.who, paid=paid)
             )
-        votes = _whole(band.amount, facts, tariff, fee)
+        votes = _whole(band.amount, facts)
     return votes if tariff.votes.member_cap is None else min(votes, tariff.votes.member_cap)
 
 
-def _whole(formula: Formula, facts: Facts, tariff: Tariff, fee: Fee) -> int:
-    number = formula.number if formula.number is not None else exact.amount(formula.tree, facts, tariff.minor)
+def _whole(formula: Formula, facts: Facts) -> int:
+    number = formula.number if formula.number is not None else exact.amount(formula.tree, facts, facts.tariff.minor)
     if number.denominator != 1 or not 0 <= number <= MOST_VOTES:
         raise InputError(
             _(
                 "%(who)s: %(number)s is no number of votes. Write ceil, floor or round around the formula.",
-                who=fee.payer.who,
+                who=facts.payer.who,
                 number=number,
             )
         )

@@ -101,10 +101,9 @@ def _indexed(place: str, node: Mapping[str, Any]) -> str:
 
 def _nearest(name: str, known: list[str]) -> str:
     while name:
-        exact = next((one for one in known if one == name), "") or next(
-            (one for one in known if one.startswith(f"{name}-")), ""
-        )
-        if exact:
-            return exact
+        if name in known:
+            return name
+        if inside := next((one for one in known if one.startswith(f"{name}-")), ""):
+            return inside
         name = name.rpartition("-")[0]
     return ""
