@@ -239,7 +239,10 @@ def _seat(method: str, ballots: Ballots, sums: dict[int, Weight], seats: int, un
     for total in sorted(set(totals.values()), reverse=True):
         reached = many(total, unit)
         level = [option for option, each in totals.items() if each == total]
-        if (total == 0 and ballots.version != FIRST) or (base and 2 * total <= base):
+        if total == 0 and ballots.version != FIRST:
+            steps.append(_("%(names)s: %(reached)s. Not elected.", names=joined(ballots.names(level)), reached=reached))
+            break
+        if base and 2 * total <= base:
             steps.append(_("%(names)s: %(reached)s. Not elected.", names=joined(ballots.names(level)), reached=reached))
             continue
         found = _seat_within(places, limits, level, ballots, reached)
