@@ -24,6 +24,7 @@ from govern.tariffs.model import (
     Step,
     Tariff,
 )
+from govern.tariffs.places import slug
 from govern.tariffs.reading import unit_called
 from govern.tariffs.rounding import figure
 
@@ -115,7 +116,8 @@ def _unit(by: Formula | None, tariff: Tariff, count: int = 2) -> str:
         return _("the fee")
     if by.tree.kind != "name":
         return by.text
-    unit = tariff.units.get(str(by.tree.value)) or unit_called(str(by.tree.value))
+    name = slug(str(by.tree.value))
+    unit = tariff.units.get(name) or unit_called(name)
     return unit.label if count == 1 else unit.plural
 
 

@@ -74,3 +74,9 @@ def test_figures_are_asked_each_year_and_facts_once():
         ["full_time", "minor", "to_20_hours", "to_30_hours"],
         ["kind"],
     )
+
+
+def test_a_unit_has_its_label_however_its_name_is_written():
+    units = {"careBeds": {"label": "licensed bed", "plural": "licensed beds"}}
+    tariff = read(document(units=units, rules=[{"components": [{"per_unit": "careBeds", "amount": 5}]}]))
+    assert rules_in_words(tariff, {})[0].parts == ("5.00 per licensed bed",)
