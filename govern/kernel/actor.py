@@ -6,7 +6,7 @@ of them: the roles are those of that capacity alone, so nobody carries a right f
 
 from dataclasses import dataclass
 from enum import StrEnum
-from urllib.parse import urlencode
+from urllib.parse import urlencode, urlsplit
 
 
 class Role(StrEnum):
@@ -94,5 +94,9 @@ AS = "as"
 
 
 def under(address: str, role: str) -> str:
-    """The address of a page of this site, opened in the role with this key; as it is for ""."""
-    return f"{address}{'&' if '?' in address else '?'}{urlencode({AS: role}, safe=':')}" if role else address
+    """The address of a page of this site, opened in the role with this key and no other; as it is for ""."""
+    if not role:
+        return address
+    parts = urlsplit(address)
+    others = [pair for pair in parts.query.split("&") if pair and not pair.startswith(f"{AS}=")]
+    return parts._replace(query="&".join([*others, urlencode({AS: role}, safe=":")])).geturl()

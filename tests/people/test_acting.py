@@ -5,13 +5,13 @@ import re
 import pytest
 
 from govern.extensions import db
-from govern.kernel.actor import Capacity, Role
+from govern.kernel.actor import Capacity, Role, under
 from govern.people.accounts.models import Appointment
 from govern.voting.votes.models import Ballot, Elector
 from tests.conftest import D
 from tests.support import factories
 from tests.support import votes as story
-from tests.support.pages import leads_to
+from tests.support.pages import leads_to, notices
 
 
 @pytest.fixture
@@ -118,3 +118,25 @@ def test_a_page_of_another_role_is_offered_in_that_role(lite_app, house):
     assert client.get(address).status_code == 200
     assert other.get("/bodies/new").status_code == 403
     assert not leads_to(other.get("/bodies/new"), "/bodies/new?as=staff")
+
+
+def test_the_receipt_is_shown_in_the_role_that_voted(lite_app, house, vote, both):
+    """Not in the one chosen last, which has no ballot here or may not see the vote at all."""
+    (person, roles), key = both, vote.id
+    client = lite_app.test_client().as_user(person, roles[0])
+    action, role = form_of(client.get(f"/votes/{key}", query_string={"as": roles[1]}).text)
+    page = client.post(action, data={"as": role, "choice": "no"}, follow_redirects=True)
+    assert ballots(key) == {"M02": "no"}
+    assert "Against" in notices(page, "ok", "ballot")
+
+
+@pytest.mark.parametrize(
+    ("address", "meant"),
+    [
+        ("/votes/1", "/votes/1?as=member:3"),
+        ("/people/2?as=seat:1", "/people/2?as=member:3"),
+        ("/search?q=as%3D1&as=staff&year=2026#results", "/search?q=as%3D1&year=2026&as=member:3#results"),
+    ],
+)
+def test_an_address_names_one_role(address, meant):
+    assert under(address, "member:3") == meant

@@ -412,7 +412,7 @@ def cast(vote_id: int) -> Response:
     if wants_fragment():
         shown: dict[str, Any] = {"vote_id": vote_id, "choice": choice, "receipt": receipt, "words": labels}
         return in_sight(page("votes/cast.html", fragment="cast", **shown))
-    return Response(status=303, headers={"Location": f"/votes/{vote_id}?receipt={receipt}#ballot"})
+    return redirect(url_for("votes.show", vote_id=vote_id, receipt=receipt, _anchor="ballot"), code=303)
 
 
 @bp.get("/<int:vote_id>/ballots", endpoint="back")
