@@ -47,7 +47,7 @@ from govern.services.files.queries import content_of, get_file
 from govern.services.notifications.actions.queue import day_text
 from govern.services.notifications.models import Mail
 from tests.support.dues import SENDER, TODAY, billed, browse
-from tests.support.pages import tags
+from tests.support.pages import is_empty, tags
 
 IBAN = "DE89 3704 0044 0532 0130 00"
 COLLECT = TODAY + timedelta(days=20)
@@ -324,3 +324,12 @@ def test_the_whole_way_on_the_pages(app, keys, go_to):
     assert "MD01" in client.get(batch.location).text
     assert "DD2026-0001" in client.get("/dues/debits").text
     assert client.post("/dues/mandates/1/end", data={"on": str(TODAY), "reason": "Closed"}).status_code == 303
+
+
+def test_a_preview_prepares_nothing_and_keeps_the_token_out_of_the_address(app, keys):
+    mandate(keys)
+    client, day = browse(app, keys["staff"]), {"scheme": "CORE", "collect_on": str(COLLECT), "version": VERSIONS[0]}
+    shown = client.post("/dues/debits/new", data=day | {"preview": "1", "csrf_token": "x"}, follow_redirects=True)
+    assert shown.request.args.to_dict() == day
+    assert "M002-1" in shown.text
+    assert is_empty(client.get("/dues/debits"))

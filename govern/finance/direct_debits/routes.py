@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from datetime import timedelta
+from typing import Any
 
 from flask import Blueprint, redirect, request, url_for
 from flask_babel import gettext as _
@@ -99,6 +100,9 @@ def debits() -> Response:
 @allow(may_manage_dues)
 def new_batch() -> Response:
     """Show what would be collected with the values in the address; sent, prepare the batch."""
+    if "preview" in request.form:
+        asked: dict[str, Any] = {name: request.form.get(name, "") for name in ("scheme", "collect_on", "version")}
+        return redirect(url_for("direct_debits.new_batch", **asked), code=303)
     form = BatchForm() if request.method == "POST" else _asked_batch()
     if form.validate_on_submit() and (batch := attempt(form, lambda: _prepare(form))):
         flash_message(_("Batch %(message)s is ready. Members get an e-mail.", message=batch.message))
