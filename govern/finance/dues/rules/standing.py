@@ -99,6 +99,8 @@ def label_of(kind: str, fiscal_year: int, position: int, count: int) -> str:
     """How a sentence names an instalment: ``second 2026 instalment``, ``2026 dues invoice``, ``joining fee``."""
     if kind == "charge":
         return _("charge")
+    if kind == "opening":
+        return _("opening balance")
     if count == 1:
         return _("joining fee") if kind == "joining" else _("%(year)s dues invoice", year=fiscal_year)
     nth = ORDINALS[position - 1] if position <= len(ORDINALS) else _("%(number)sth", number=position)
