@@ -34,6 +34,7 @@ from govern.services.audit import wiring as audit
 from govern.services.audit.actions import seal
 from govern.services.cluster import wiring as cluster
 from govern.services.cluster.queries import find_cluster, uses
+from govern.services.documents import wiring as documents
 from govern.services.files import wiring as files
 from govern.services.jobs import wiring as jobs
 from govern.services.jobs.actions import plan_daily, run_chains
@@ -60,6 +61,7 @@ BEFORE_FEATURES = (
     files,
     notifications,
     attachments,
+    documents,
     accounts,
     installation,
     providers,

@@ -101,6 +101,7 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
     from govern.finance.dues.actions.accounts import carry_over
     from govern.services.audit.actions import note_keys, replace_keys
     from govern.services.audit.handlers import enter_as_found
+    from govern.services.documents.actions import fix_earlier_documents
 
     database.set_mode(database.WRITE)  # whatever this process did before
     with opened(app):
@@ -115,6 +116,7 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
         note_keys()
         enter_as_found()
         corrected = carry_over()
+        fix_earlier_documents()
         if there not in {None, needed}:
             corrected = [*corrected, *check_misread().notes]
         db.session.commit()

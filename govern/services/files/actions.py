@@ -79,15 +79,24 @@ def copy_file(file: StoredFile) -> StoredFile:
 
 
 def _store(user_id: int, name: str, media_type: str, content: bytes) -> StoredFile:
-    digest = sha256_hex(content)
-    values = {"sha256": digest, "size": len(content), "content": content}
-    db.session.execute(upsert_into(FileContent).values(**values).on_conflict_do_nothing())
+    [digest] = keep_contents([content])
     file = StoredFile(
         sha256=digest, name=name, media_type=media_type, size=len(content), user_id=user_id, stored_at=clock.now()
     )
     db.session.add(file)
     db.session.flush()
     return file
+
+
+def keep_contents(contents: Sequence[bytes]) -> list[str]:
+    """Keep bytes under their SHA-256, each once, and return those hashes in the same order."""
+    digests = [sha256_hex(content) for content in contents]
+    rows = [
+        {"sha256": digest, "size": len(content), "content": content}
+        for digest, content in zip(digests, contents, strict=True)
+    ]
+    db.session.execute(upsert_into(FileContent).values(rows).on_conflict_do_nothing())
+    return digests
 
 
 def drop_file(file: StoredFile) -> None:

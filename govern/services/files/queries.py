@@ -1,7 +1,7 @@
 """Reads of files and of what is being made, and what ``govern check`` verifies of them."""
 
 import json
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from datetime import timedelta
 from typing import Any
 
@@ -27,15 +27,23 @@ def get_file(file_id: int) -> StoredFile:
 
 def content_of(file: StoredFile) -> bytes:
     """Return the bytes of a file; RuleBrokenError where they are no longer those that were stored."""
-    content = db.session.scalars(select(FileContent.content).where(FileContent.sha256 == file.sha256)).one()
-    if sha256_hex(content) != file.sha256:
-        raise RuleBrokenError(
-            _(
-                "This file was altered after it was saved, so it is not shown. Tell the secretariat: it can bring it "
-                "back from a backup."
+    return read_contents([file.sha256])[file.sha256]
+
+
+def read_contents(digests: Collection[str]) -> dict[str, bytes]:
+    """Return the bytes that are kept under these hashes; RuleBrokenError where any were altered."""
+    statement = select(FileContent.sha256, FileContent.content).where(FileContent.sha256.in_(digests))
+    contents = {}
+    for digest, content in db.session.execute(statement):
+        if sha256_hex(content) != digest:
+            raise RuleBrokenError(
+                _(
+                    "This file was altered after it was saved, so it is not shown. Tell the secretariat: it can bring "
+                    "it back from a backup."
+                )
             )
-        )
-    return content
+        contents[digest] = content
+    return contents
 
 
 def get_export(export_id: int) -> ExportJob:

@@ -1,0 +1,53 @@
+"""Fix the wording of documents."""
+
+from collections.abc import Sequence
+
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.canonical import sha256_hex
+from govern.services.cluster.queries import find_logo, get_cluster
+from govern.services.documents import signals
+from govern.services.documents.models import IssuedDocument
+from govern.services.documents.queries import list_unfixed
+from govern.services.documents.rules import pack_wording
+from govern.services.files.actions import keep_contents, keep_made
+from govern.services.files.models import StoredFile
+
+AT_ONCE = 200
+"""So many wordings are held in memory."""
+
+
+def fix_documents(kind: str, subject_ids: Sequence[int]) -> None:
+    """Store what the documents of these subjects say now. Call it last in the action that issues them."""
+    logo_id = _keep_logo()
+    for start in range(0, len(subject_ids), AT_ONCE):
+        wordings = signals.kinds.get(kind).draft(subject_ids[start : start + AT_ONCE])
+        digests = keep_contents([pack_wording(wording) for wording in wordings.values()])
+        for subject_id, digest in zip(wordings, digests, strict=True):
+            document = IssuedDocument(
+                kind=kind, subject_id=subject_id, wording_sha256=digest, logo_id=logo_id, fixed_at=clock.now()
+            )
+            db.session.add(document)
+        db.session.flush()
+
+
+def fix_earlier_documents() -> None:
+    """Fix the documents that an earlier version issued; for the end of every upgrade."""
+    for kind in signals.kinds.all():
+        unfixed = list_unfixed(kind)
+        if unfixed:
+            fix_documents(kind, unfixed)
+
+
+def _keep_logo() -> int | None:
+    """Return the stored file of today's logo, which all documents issued under it share."""
+    if not get_cluster().has_logo:
+        return None
+    logo = find_logo() or b""
+    used = select(StoredFile.id).join(IssuedDocument, IssuedDocument.logo_id == StoredFile.id)
+    kept = db.session.scalar(used.where(StoredFile.sha256 == sha256_hex(logo)).limit(1))
+    if kept is not None:
+        return kept
+    return keep_made("logo.png", "image/png", logo).id
