@@ -23,7 +23,7 @@ from govern.kernel import clock
 
 pytest.register_assert_rewrite("tests.support")  # before any of it is imported
 
-from tests.support import quick  # noqa: E402
+from tests.support import mailbox, quick  # noqa: E402
 from tests.support.client import CheckedClient  # noqa: E402
 from tests.support.pgserver import temp_postgres  # noqa: E402
 
@@ -83,6 +83,17 @@ def _is_wanted(item, *, everything):
 def pytest_runtest_setup():
     """A request in an earlier test may have left the process reading; fixtures of any scope write."""
     database.set_mode(database.WRITE)
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_call(item):
+    """A test that says it reads a kind of mail back fails unless it has compared the words of one."""
+    mailbox.compared.clear()
+    result = yield
+    claims = {name for mark in item.iter_markers("reads_back") for name in mark.args if name.startswith("mail:")}
+    unread = claims - {f"mail:{kind}" for kind in mailbox.compared}
+    assert not unread, f"claimed, but not read with says(), facts, items or outcomes: {sorted(unread)}"
+    return result
 
 
 @pytest.hookimpl(wrapper=True)

@@ -31,7 +31,7 @@ from govern.services.attachments.queries import LARGEST_KEY
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.services.notifications.actions.queue import link
-from govern.services.notifications.rules import Words
+from govern.services.notifications.rules.shape import Words
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.actions.motions import REVISED, draft_motion, revise_motion
 from govern.voting.votes.models import Decision, Motion, Vote

@@ -15,7 +15,7 @@ from govern.reviews.models import ReviewPause
 from govern.reviews.queries import ReviewLine, list_liaisons
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.services.notifications.actions.queue import day_text, link, queue_mail
-from govern.services.notifications.rules import Words
+from govern.services.notifications.rules.shape import Words
 
 Letter = Callable[[str], Words]
 """Writes the mail in the language now in force; its links open in the role that is given."""

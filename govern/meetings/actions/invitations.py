@@ -31,7 +31,7 @@ from govern.services.attachments.queries import papers_of
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.services.notifications.actions.queue import day_text, link, queue_mail, zone_text
 from govern.services.notifications.actions.sending import Enclosure
-from govern.services.notifications.rules import Words
+from govern.services.notifications.rules.shape import Words
 from govern.voting.votes.queries.motions import readable
 from govern.voting.votes.rules.lifecycle import VoteState
 
@@ -280,10 +280,11 @@ def _asking(meeting: Meeting, person: Participant | None, words: Words) -> Words
         token = reply_token(meeting.id, person.user_id)
         words["button"] = (_("Say whether you are coming"), address(f"/meetings/replies/{token}"))
     else:
-        words["text"] += "\n\n" + _(
+        no_delegate = _(
             "Your organisation has no delegate in Govern yet. If another mail invited you to Govern, open its link. "
             "Otherwise tell the secretariat who comes."
         )
+        words["text"] = f"{words['text']}\n\n{no_delegate}"
     return words
 
 

@@ -1,4 +1,4 @@
-"""How mails look in HTML: the same words as in the text, with a button."""
+"""How mails look in HTML: the same words as in the text, with a box of facts, lists and a button."""
 
 import re
 
@@ -8,11 +8,17 @@ from markupsafe import Markup, escape
 from govern.config import address
 from govern.services.notifications.actions.queue import Due
 from govern.services.notifications.actions.sending import LOGO, Letterhead
-from govern.services.notifications.rules import paragraphs_of
+from govern.services.notifications.rules.shape import layout_of_old_mail, read_layout
 from govern.web.pdf import render_document
 
 LONGEST_SHOWN = 60
 """So much of an address is shown; the link has it whole."""
+BOX_WIDTH = 310
+"""The pixels that a line in the box of facts has on a phone of 390."""
+LETTER_WIDTH = 0.64
+"""What a bold figure or capital takes of its size, on average with spaces, in the widest of the usual fonts."""
+USUAL_SIZE = 16
+SMALLEST_SIZE = 11
 
 
 def _linked(text: str) -> Markup:
@@ -27,9 +33,20 @@ def _link(href: str) -> Markup:
     return Markup('<a href="{}">{}</a>').format(href, shown)
 
 
+def _size_to_fit(value: str) -> int | None:
+    """The size in pixels at which a value fits one line of a phone; None where none would that can be read.
+
+    The longest IBAN fits. It is kept whole by its style, with ordinary spaces: banks' forms refuse any others.
+    """
+    size = int(BOX_WIDTH / (LETTER_WIDTH * max(len(value), 1)))
+    if size < SMALLEST_SIZE:
+        return None
+    return min(size, USUAL_SIZE)
+
+
 def write_html(mail: Due, head: Letterhead) -> str:
     """One page without anything to load; whatever somebody has typed stays text."""
-    paragraphs, small = paragraphs_of(mail.text)
+    layout = read_layout(mail.layout) if mail.layout else layout_of_old_mail(mail.text, mail.button)
     return render_document(
         "notifications/mail.html",
         language=mail.language,
@@ -37,7 +54,7 @@ def write_html(mail: Due, head: Letterhead) -> str:
         mail=mail,
         name=head.name,
         logo=f"cid:{LOGO}" if head.logo else "",
-        paragraphs=paragraphs,
-        small=small,
+        layout=layout,
+        size_to_fit=_size_to_fit,
         linked=_linked,
     )

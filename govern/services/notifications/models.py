@@ -15,6 +15,7 @@ class Mail(Model):
 
     ``secret``: the text holds a way in, so it is wiped once sent. ``unsubscribe``: where one click ends
     mails of this kind, "" for what everybody must be told. ``enclosure``: the file that goes with it, as kind and key.
+    ``text``: its plain-text part. ``layout``: its parts (JSON), from which the HTML is written; an old mail has none.
     ``button``: the paragraph of the text that is shown as one. ``language``: the one it is written in.
     ``urgent``: somebody sits and waits for it, so it goes before all others. ``given_up_at``: it was refused for good,
     or tried too often; it stays unsent until somebody has it sent again. ``paused_by``: it waits with the whole
@@ -31,6 +32,7 @@ class Mail(Model):
     subject: Mapped[str]
     text: Mapped[str]
     button: Mapped[str] = mapped_column(default="", server_default="")
+    layout: Mapped[str] = mapped_column(default="", server_default="")
     language: Mapped[str] = mapped_column(default="en", server_default="en")
     secret: Mapped[bool] = mapped_column(default=False)
     unsubscribe: Mapped[str] = mapped_column(default="", server_default="")

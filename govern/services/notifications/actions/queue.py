@@ -25,7 +25,8 @@ from govern.services.jobs.rules import wait_before_next
 from govern.services.notifications import signals
 from govern.services.notifications.models import CalendarFeed, Mail, MailOptOut, SummaryReader
 from govern.services.notifications.queries import refused
-from govern.services.notifications.rules import LEASE, MOST_TRIES, PAUSES, WIPED, Cause, MailKind, as_text, one_line
+from govern.services.notifications.rules import LEASE, MOST_TRIES, PAUSES, WIPED, Cause, MailKind, one_line
+from govern.services.notifications.rules.shape import Layout, Parts, blocks_of, button_block
 
 # --- What people do not want to be sent, and their private calendar address. Addresses are signed, not kept.
 
@@ -125,6 +126,7 @@ class Due:
     subject: str
     text: str
     button: str
+    layout: str
     language: str
     secret: bool
     created_at: datetime
@@ -139,10 +141,11 @@ def queue_mail(  # noqa: PLR0913 - the parts of a mail
     key: str,
     to: str,
     subject: str,
-    text: str,
+    text: Parts,
     button: tuple[str, str] | None = None,
-    more: str = "",
+    more: Parts = "",
     small: str = "",
+    proof: str = "",
     user_id: int | None = None,
     kind: MailKind | None = None,
     secret: bool = False,
@@ -154,7 +157,10 @@ def queue_mail(  # noqa: PLR0913 - the parts of a mail
     ``text``: one sentence, without a greeting; what else must be known before one goes on follows after an empty line.
     ``button``: what one does now and where, such as ``(_("Open your ballot"), link(...))``. ``more``: what stands below
     it, such as an agenda. ``small``: what few need to read. The cluster's name, how to answer and how to end mails of
-    this kind are added to each mail.
+    this kind are added to each mail. ``proof``: lines that stand last and are kept to the letter, such as a checkpoint.
+
+    ``text`` and ``more`` can be lists of the parts in ``rules/shape.py``:
+    ``[_("This is your invoice."), Facts([Fact(_("Amount"), Money(4100, "EUR")), Fact(_("Pay by"), due_on)])]``.
 
     ``kind``: of a mail that somebody may do without; whoever does gets none. ``secret``: the text holds a way to sign
     in and is wiped once sent. ``enclosure``: "kind:key" of a file that is made when the mail goes out, see
@@ -164,15 +170,17 @@ def queue_mail(  # noqa: PLR0913 - the parts of a mail
         return
     now = clock.now()
     off = unsubscribe_address(user_id, kind) if kind and user_id else ""
-    subject, text, more, small = map(str, (subject, text, more, small))  # of a message: the reader's words
-    shown = f"{one_line(str(button[0]))}:\n{button[1]}" if button else ""
+    buttons = [button_block(*button)] if button else []
+    blocks = [*blocks_of(text), *buttons, *blocks_of(more)]
+    layout = Layout(blocks, _small_print(str(small), off), proof)
     statement = database.upsert_into(Mail).values(
         key=key,
         user_id=user_id,
         to=to.strip(),
-        subject=one_line(subject),
-        text=as_text(text, shown, more, _small_print(small, off)),
-        button=shown,
+        subject=one_line(str(subject)),
+        text=layout.as_text(),
+        button=Layout(buttons).as_text().strip(),
+        layout=layout.as_json(),
         language=str(get_locale() or "en"),
         secret=secret,
         unsubscribe=off,
@@ -186,11 +194,11 @@ def queue_mail(  # noqa: PLR0913 - the parts of a mail
     db.session.execute(statement.on_conflict_do_nothing(index_elements=["key"]))
 
 
-def _small_print(small: str, off: str) -> str:
+def _small_print(small: str, off: str) -> list[str]:
     cluster = find_cluster()
     answer = _("Questions? Reply to this e-mail.") if cluster and cluster.help_email else ""
     end = _("No more e-mails of this kind: %(link)s", link=off) if off else ""
-    return "\n".join(str(line) for line in (one_line(small), answer, end) if line)
+    return [str(line) for line in (one_line(small), answer, end) if line]
 
 
 def has_due() -> bool:
@@ -208,7 +216,7 @@ def claim() -> Due | None:
         return None
     now = clock.now()
     with database.short_write() as connection:
-        told = (Mail.id, Mail.key, Mail.to, Mail.subject, Mail.text, Mail.button, Mail.language)
+        told = (Mail.id, Mail.key, Mail.to, Mail.subject, Mail.text, Mail.button, Mail.layout, Mail.language)
         columns = (
             *told,
             Mail.secret,
@@ -242,7 +250,7 @@ def _due(now: datetime) -> Any:
 
 
 def mark_sent(mail: Due) -> None:
-    text = {"text": WIPED, "button": ""} if mail.secret else {}
+    text = {"text": WIPED, "button": "", "layout": ""} if mail.secret else {}
     _change(mail, sent_at=clock.now(), leased_until=None, last_error="", **text)
 
 
@@ -289,7 +297,7 @@ def forget_mails(user_id: int, address: str) -> None:
     db.session.execute(
         update(Mail).where(mine, Mail.sent_at.is_(None)).values(sent_at=clock.now(), last_error="erased")
     )
-    db.session.execute(update(Mail).where(mine).values(to="", subject="", text="", button="", secret=False))
+    db.session.execute(update(Mail).where(mine).values(to="", subject="", text="", button="", layout="", secret=False))
 
 
 def send_again(address: str) -> None:

@@ -44,10 +44,10 @@ from govern.services.notifications.rules import (
     Server,
     TokenError,
     TokenRefusedError,
-    as_text,
     cause_in,
     one_line,
 )
+from govern.services.notifications.rules.shape import Layout, blocks_of
 
 # --- The message as it travels: one quiet form for all mails, as text and as HTML.
 
@@ -409,13 +409,15 @@ def check_server(settings: Settings) -> None:
 def send_now(settings: Settings, to: str, subject: str, text: str, *, language: str) -> None:
     """Send one mail, built like all others, while somebody waits; errors say why it was not taken."""
     now = clock.now()
+    layout = Layout(blocks_of(text))
     mail = Due(
         id=0,
         key=token_hex(16),
         to=to,
         subject=subject,
-        text=as_text(text, "", "", ""),
+        text=layout.as_text(),
         button="",
+        layout=layout.as_json(),
         language=language,
         secret=False,
         created_at=now,
