@@ -1,7 +1,9 @@
 """What the released versions made, and where their pages were, still works.
 
 The sample of 376f59b is the demo's cluster on 19 November 2026: a standard, a budget, held meetings with sealed
-minutes, papers, a secret election, an approved relief and a merger. Its keys were made for it alone.
+minutes, papers, a secret election, an approved relief and a merger. That of 5bb051b is nine clinics on 12 December 2026:
+a complaint, a deferral, a write-off, two mandates, an assembly with an election, and an extract of its minutes.
+The keys of each were made for it alone.
 """
 
 import re
@@ -49,12 +51,13 @@ def folder(tmp_path, monkeypatch):
     return tmp_path / "instance"
 
 
-def test_its_database_is_upgraded_checked_and_exported(folder, tmp_path):
-    shutil.copytree(SAMPLE / "instance", folder)
+@pytest.mark.parametrize(("version", "decisions"), [("376f59b", 6), ("5bb051b", 2)])
+def test_its_database_is_upgraded_checked_and_exported(folder, tmp_path, version, decisions):
+    shutil.copytree(SAMPLES / version / "instance", folder)
     for key in folder.glob("*.key"):
         key.chmod(0o600)
     run("upgrade")
-    assert re.search(r"holds +6  decisions: stored result", run("check"))
+    assert re.search(rf"holds +{decisions}  decisions: stored result", run("check"))
     run("export", "--decision", "2026-001", tmp_path / "bundle.zip")
     assert "The bundle holds." in run("verify", tmp_path / "bundle.zip")
 
@@ -75,12 +78,14 @@ def test_its_answers_still_count_and_its_evidence_waits_to_be_accepted(folder):
 
 
 @pytest.mark.usefixtures("folder")
-def test_its_backup_is_restored():
-    assert "every check holds" in run("restore", SAMPLE / "backup.zip")
+@pytest.mark.parametrize("version", ["376f59b", "5bb051b"])
+def test_its_backup_is_restored(version):
+    assert "every check holds" in run("restore", SAMPLES / version / "backup.zip")
 
 
-def test_its_bundle_is_verified():
-    assert "The bundle holds." in run("verify", SAMPLE / "bundle.zip")
+@pytest.mark.parametrize("file", ["376f59b/bundle.zip", "5bb051b/bundle.zip", "5bb051b/extract.zip"])
+def test_its_bundle_is_verified(file):
+    assert "The bundle holds." in run("verify", SAMPLES / file)
 
 
 def test_the_program_names_its_version():
@@ -92,7 +97,7 @@ def shape(address):
     return re.sub(r"<(?:(\w+)[^>]*:)?\w+>", lambda part: f"<{part[1] or 'string'}>", address)
 
 
-@pytest.mark.parametrize("version", ["15ee3b4", "376f59b"])
+@pytest.mark.parametrize("version", ["15ee3b4", "376f59b", "5bb051b"])
 def test_every_address_is_still_there(lite_app, version):
     today = {shape(f"{method} {rule}") for rule in lite_app.url_map.iter_rules() for method in rule.methods}
     then = (SAMPLES / version / "addresses.txt").read_text().splitlines()
