@@ -28,7 +28,7 @@ from govern.finance.dues.queries.invariants import check_balances
 from govern.finance.dues.queries.invoices import list_invoices
 from govern.finance.dues.queries.statements import get_statement
 from govern.finance.dues.rules.declarations import ReliefKind
-from govern.finance.invoices.actions import send_invoices, set_billing
+from govern.finance.invoices.actions import set_billing
 from govern.finance.invoices.queries import get_invoice
 from govern.finance.invoices.queries.payers import contacts_of
 from govern.finance.invoices.rules import reference_of
@@ -354,5 +354,4 @@ def test_a_debit_note_is_not_mailed_as_an_invoice(four):
     factories.delegate(four[0][0], role=Role.DUES_CONTACT)
     credit = cancel_invoice(SYSTEM, four[1][0], reason="Left", on=TODAY, amount_minor=1170_00)
     debit = cancel_invoice(SYSTEM, credit, reason="It stays", on=TODAY)
-    send_invoices(SYSTEM, [debit], on=TODAY)
     assert db.session.scalars(select(Mail.subject).order_by(Mail.id)).all()[-1].startswith(f"Debit note {debit.number}")

@@ -13,10 +13,11 @@ from govern.finance.banking.actions.booking import book_payment
 from govern.finance.banking.actions.imports import add_account
 from govern.finance.banking.queries.lines import list_open, proposals
 from govern.finance.dues.actions.invoicing import cancel_invoice, issue_invoices
+from govern.finance.dues.actions.sending import send_invoice
 from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.tariffs import weights
-from govern.finance.invoices.actions import send_invoice, set_billing
+from govern.finance.invoices.actions import set_billing
 from govern.finance.invoices.handlers import e_invoice_file
 from govern.finance.invoices.queries.papers import get_paper
 from govern.finance.invoices.rules import Sender, reference_of

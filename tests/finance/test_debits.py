@@ -9,7 +9,7 @@ from sqlalchemy import insert, select, update
 from sqlalchemy.exc import IntegrityError
 
 from govern.extensions import db
-from govern.finance.direct_debits import actions
+from govern.finance.direct_debits import mails
 from govern.finance.direct_debits.actions import (
     add_mandate,
     book_batch,
@@ -202,7 +202,7 @@ def test_the_contacts_of_all_members_are_looked_up_at_once(keys, monkeypatch):
     charge_costs(SYSTEM, other, amount_minor=20_00, text="Second copy", issued_on=date(2026, 10, 1))
     add_mandate(SYSTEM, other, scheme=Scheme.CORE, iban=IBAN, holder="", signed_on=TODAY)
     asked = []
-    monkeypatch.setattr(actions, "contacts_of", lambda members, on: asked.append(members) or contacts_of(members, on))
+    monkeypatch.setattr(mails, "contacts_of", lambda members, on: asked.append(members) or contacts_of(members, on))
     prepared(keys)
     assert [len(members) for members in asked] == [2]
 

@@ -114,7 +114,7 @@ def test_levels_follow_each_other_and_none_is_sent_twice(late):
     assert "Clinic 001" in notice.body
     mail = db.session.scalars(select(Mail)).one()
     assert mail.to == notice.sent_to
-    assert mail.text.startswith(notice.body.rstrip())
+    assert mail.text.startswith(notice.body.partition("Account:")[0])
     assert mail.button.endswith(f"\nhttp://127.0.0.1:8000/dues/mine?as=member:{notice.member_id}")
     send_in_worker({"run": run.id})
     assert db.session.scalar(select(func.count()).select_from(DunningNotice)) == 1

@@ -10,9 +10,9 @@ from sqlalchemy import select, update
 
 from govern.extensions import Model, db
 from govern.finance.dues.actions.payments import record_payment
+from govern.finance.dues.actions.sending import send_invoice, send_invoices
 from govern.finance.dues.queries.invoices import list_unsent
 from govern.finance.dues.queries.years import get_year
-from govern.finance.invoices.actions import send_invoice, send_invoices
 from govern.finance.invoices.models import Invoice
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import RuleBrokenError

@@ -8,6 +8,7 @@ from datetime import date
 from sqlalchemy import func, select, update
 
 from govern.extensions import db
+from govern.finance.direct_debits.mails import announce_debits, debit_not_paid, tell_withdrawn
 from govern.finance.direct_debits.models import Debit, DebitBatch, Mandate
 from govern.finance.direct_debits.queries import (
     Collectable,
@@ -34,26 +35,24 @@ from govern.finance.direct_debits.rules import (
 )
 from govern.finance.dues.actions.accounts import book_alone, reckon_anew
 from govern.finance.dues.actions.invoicing import charge_costs
+from govern.finance.dues.actions.notices import has_vote, tell_member
 from govern.finance.dues.actions.payments import account_into, record_payment, reverse_payment
 from govern.finance.dues.models import Payment
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.invoices.queries.papers import sender_on
-from govern.finance.invoices.queries.payers import Contact, contacts_of
 from govern.finance.invoices.rules import Sender, checked_bic, checked_iban, reference_of
 from govern.finance.ledger.actions import post_entry, seed_chart
 from govern.finance.ledger.rules import BANK, BANK_CHARGES, LegDraft
 from govern.kernel import clock
 from govern.kernel.actor import Actor
-from govern.kernel.currency import Money
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member
 from govern.services.audit.actions import record
 from govern.services.cluster.actions import draw_number
-from govern.services.cluster.queries import today_here, translated_for
+from govern.services.cluster.queries import today_here
 from govern.services.files.actions import keep_made
 from govern.services.files.rules import XML
-from govern.services.notifications.actions.queue import queue_mail
 
 
 def add_mandate(  # noqa: PLR0913 - the fields of a mandate
@@ -158,7 +157,7 @@ def remake_batch(actor: Actor, batch: DebitBatch) -> DebitBatch | None:
         if not one.refused and (minor := min(one.amount_minor, told[one.member.id])):
             found.append(replace(one, amount_minor=minor))
             told[one.member.id] -= minor
-    _tell_withdrawn(batch, told.keys() - {one.member.id for one in found})
+    tell_withdrawn(batch, told.keys() - {one.member.id for one in found})
     return _make_batch(actor, found, batch.scheme, batch.collect_on, batch.version) if found else None
 
 
@@ -193,13 +192,10 @@ def _make_batch(actor: Actor, found: list[Collectable], scheme: Scheme, collect_
         batch.id,
         after={"message": message, "count": len(found), "minor": total},
     )
-    debits = [_debit(batch, nth, one) for nth, one in enumerate(found, 1)]
-    db.session.add_all(debits)
+    db.session.add_all(_debit(batch, nth, one) for nth, one in enumerate(found, 1))
     db.session.flush()
     reckon_anew({one.member.id for one in found})
-    contacts = contacts_of({one.member.id for one in found}, today)
-    for debit, one in zip(debits, found, strict=True):
-        _tell(batch, debit, one, sender, contacts.get(one.member.id, ()))
+    announce_debits(list_debits(batch), sender)
     return batch
 
 
@@ -244,31 +240,6 @@ def _debit(batch: DebitBatch, nth: int, one: Collectable) -> Debit:
     )
 
 
-def _tell(batch: DebitBatch, debit: Debit, one: Collectable, sender: Sender, people: Sequence[Contact]) -> None:
-    values = {"amount": Money(one.amount_minor, EURO), "day": batch.collect_on}
-    for contact in people:
-        with translated_for(contact):
-            queue_mail(
-                key=f"debit:{debit.id}:{contact.id or contact.email}",
-                to=contact.email,
-                subject=_("%(amount)s will be collected on %(day)s", **values),
-                text=_(
-                    "On %(day)s we collect %(amount)s for invoice %(number)s from the account ending in %(ending)s. "
-                    "You need not do anything.",
-                    number=one.number,
-                    ending=one.mandate.iban[-4:],
-                    **values,
-                ),
-                more=_(
-                    "Mandate: %(mandate)s\nCreditor identifier: %(creditor)s\nReference: %(reference)s",
-                    mandate=one.mandate.reference,
-                    creditor=sender.creditor_id,
-                    reference=reference_of(one.number),
-                ),
-                user_id=contact.id,
-            )
-
-
 def check_current(batch: DebitBatch) -> None:
     """Raise RuleBrokenError for a batch that is out of date."""
     if names := list_changed(batch, today_here()):
@@ -292,20 +263,7 @@ def withdraw_batch(actor: Actor, batch: DebitBatch, *, on: date) -> None:
     is_over = batch.state not in {BatchState.PREPARED, BatchState.SENT}
     if is_over or db.session.scalar(booked) is not None:
         raise RuleBrokenError(_("This batch was already booked or withdrawn."))
-    _tell_withdrawn(batch, _withdraw(actor, batch, min(on, today_here())))
-
-
-def _tell_withdrawn(batch: DebitBatch, members: set[int]) -> None:
-    for member_id, people in contacts_of(members, today_here()).items():
-        for contact in people:
-            with translated_for(contact):
-                queue_mail(
-                    key=f"debit-withdrawn:{batch.id}:{member_id}:{contact.id or contact.email}",
-                    to=contact.email,
-                    subject=_("Nothing will be collected on %(day)s", day=batch.collect_on),
-                    text=_("The direct debit that we announced is withdrawn. Your dues page shows what is still open."),
-                    user_id=contact.id,
-                )
+    tell_withdrawn(batch, _withdraw(actor, batch, min(on, today_here())))
 
 
 def _withdraw(actor: Actor, batch: DebitBatch, on: date) -> set[int]:
@@ -405,6 +363,7 @@ def return_debit(  # noqa: PLR0913 - what came back, why, and at what cost
     invoice = debit.invoice
     text = f"Charges for the returned debit of invoice {invoice.number}"
     payment = get_payment(debit.payment_id)
+    had_vote = has_vote(payment.member_id, on)
     _take_back(actor, payment, on, reason)
     debit.ended_on, debit.end_reason, debit.charges_minor = on, reason, charges_minor
     db.session.flush()
@@ -422,3 +381,4 @@ def return_debit(  # noqa: PLR0913 - what came back, why, and at what cost
         charge_costs(actor, debit.mandate.member, amount_minor=charges_minor, text=text, issued_on=on)
     after = {"on": on, "reason": reason, "charges_minor": charges_minor, "invoice": invoice.number}
     record(actor, "debit.returned", "debit", debit.id, after=after)
+    tell_member(debit_not_paid(debit, on, charges_minor=charges_minor if pass_on else 0), had_vote=had_vote)

@@ -195,6 +195,27 @@ def mandate_accounts() -> Select[str, int]:
     return select(Mandate.iban, Mandate.member_id)
 
 
+def find_collecting(members: Collection[int], on: date) -> dict[int, DirectDebit]:
+    """Return by member the mandate with which the next batch would collect.
+
+    None where the bank did not pay a debit of an invoice that is still open: that member is asked for a transfer.
+    """
+    failed = (
+        select(Debit.id)
+        .join(DebitBatch, DebitBatch.id == Debit.batch_id)
+        .join(OpenItem, and_(OpenItem.invoice_id == Debit.invoice_id, open_on(on)))
+        .where(Debit.mandate_id == Mandate.id, Debit.ended_on.is_not(None), DebitBatch.withdrawn_on.is_(None))
+    )
+    statement = select(Mandate, _LAST_USED, _USED).where(
+        Mandate.member_id.in_(members), live_mandate(on), ~failed.exists()
+    )
+    found = {}
+    for mandate, last_used, used in db.session.execute(statement):
+        if not is_spent(mandate.signed_on, last_used, on, one_off=mandate.one_off, used=used):
+            found[mandate.member_id] = DirectDebit(mandate.reference, mandate.iban)
+    return found
+
+
 def find_orders(invoices: Sequence[Invoice]) -> dict[int, DirectDebit]:
     """By invoice, the mandate with which it is collected: the one that stood on the day of issue, and served."""
     given: dict[int, dict[Mandate, list[tuple[int, date]]]] = defaultdict(dict)

@@ -5,13 +5,15 @@ from sqlalchemy import exists
 
 from govern.finance.banking.signals import debit_collector
 from govern.finance.direct_debits.handlers import COLLECTOR
+from govern.finance.direct_debits.mails import rewrite_announcement, rewrite_withdrawal
 from govern.finance.direct_debits.models import Mandate
-from govern.finance.direct_debits.queries import find_orders, list_running
+from govern.finance.direct_debits.queries import find_collecting, find_orders, list_running
 from govern.finance.direct_debits.routes import bp, link
-from govern.finance.dues.signals import dues_links, running_debits
+from govern.finance.dues.signals import collecting_mandates, dues_links, running_debits
 from govern.finance.invoices.signals import debit_orders
 from govern.services.cluster.rules import Extra
 from govern.services.cluster.signals import extra_data
+from govern.services.notifications.signals import rewriters
 
 
 def register(app: Flask) -> None:
@@ -19,5 +21,7 @@ def register(app: Flask) -> None:
     debit_orders.fill(app, find_orders)
     debit_collector.fill(app, COLLECTOR)
     running_debits.fill(app, list_running)
+    collecting_mandates.fill(app, find_collecting)
+    rewriters.fill(app, {"debit": rewrite_announcement, "debit-withdrawn": rewrite_withdrawal})
     dues_links.connect(app, link)
     extra_data.fill(app, {Extra.DIRECT_DEBITS: exists(Mandate.id)})

@@ -5,9 +5,9 @@ from datetime import date
 from typing import Protocol
 
 from govern.finance.dues.actions.invoicing import issue_invoices
+from govern.finance.dues.actions.sending import send_invoices
 from govern.finance.dues.actions.tariffs import adopt_decided, withdraw_decided
 from govern.finance.dues.queries.invoices import list_unsent
-from govern.finance.invoices.actions import send_invoices
 from govern.kernel.actor import Actor
 from govern.services.cluster.queries import today_here
 from govern.services.files.actions import ExportProgress, Maker

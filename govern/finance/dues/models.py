@@ -11,6 +11,7 @@ from govern.extensions import Model
 from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.declarations import DeclarationState, ReliefKind, RequestState
 from govern.finance.invoices.models import Instalment, Invoice
+from govern.kernel.messages import packed, unpacked
 from govern.people.members.models import Member
 from govern.services.audit.models import certified
 
@@ -198,6 +199,36 @@ class Credit(Model):
     first_on: Mapped[date] = mapped_column(primary_key=True)
     until_on: Mapped[date]
     minor: Mapped[int] = mapped_column(BigInteger)
+
+
+class AccountNotice(Model):
+    """A change of an account that its member was told of, kept so that the email can be worded again as it leaves.
+
+    ``words``: subject and text as messages (JSON). ``had_vote``: dues let the member vote before the change.
+    """
+
+    __tablename__ = "account_notice"
+    __table_args__ = (UniqueConstraint("cause", "member_id"),)
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    cause: Mapped[str | None]
+    member_id: Mapped[int] = mapped_column(ForeignKey("member.id"))
+    on: Mapped[date]
+    had_vote: Mapped[bool]
+    words: Mapped[str]
+
+    def say(self, subject: str, text: str) -> None:
+        self.words = json.dumps({"subject": packed(subject), "text": packed(text)})
+
+    @property
+    def subject(self) -> str:
+        subject: str = unpacked(json.loads(self.words)["subject"])
+        return subject
+
+    @property
+    def text(self) -> str:
+        text: str = unpacked(json.loads(self.words)["text"])
+        return text
 
 
 @certified()

@@ -1,10 +1,11 @@
 """What packages above this one hear of it, and answer for it."""
 
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Mapping
 from datetime import date
 
 from govern.finance.dues.models import Payment
 from govern.finance.dues.rules.account import Span
+from govern.finance.invoices.rules import DirectDebit
 from govern.hooks import Signal, Slot
 from govern.kernel.actor import Actor
 
@@ -12,6 +13,8 @@ dues_links: Signal[[], dict[str, str] | None] = Signal()
 """Asks for further pages about dues, each as label, href and icon."""
 running_debits: Slot[Callable[[Collection[int]], Iterable[tuple[int, Span]]]] = Slot()
 """Says for these members what was under way by direct debit, and when."""
+collecting_mandates: Slot[Callable[[Collection[int], date], Mapping[int, DirectDebit]]] = Slot()
+"""Says from which of these members the cluster is going to collect, as things stand on a day, and with which mandate."""
 payment_withdrawn: Signal[[Actor, Payment, date, str], None] = Signal()
 """A payment that was recorded wrongly is about to be taken back on a day, for a reason."""
 payment_returned: Signal[[Actor, Payment, date, str], None] = Signal()

@@ -3,6 +3,8 @@
 from flask import Flask
 
 from govern.finance.dues.actions.accounts import book_mergers, follow_merger
+from govern.finance.dues.actions.notices import NOTICE, rewrite_notice
+from govern.finance.dues.actions.sending import SENDING, rewrite_invoice_mail
 from govern.finance.dues.handlers import MAKERS
 from govern.finance.dues.queries.accounts import list_late, standing_of
 from govern.finance.dues.queries.invariants import CHECKS
@@ -16,6 +18,7 @@ from govern.people.members.signals import dues_reader, merger_changed
 from govern.services.audit.signals import checks
 from govern.services.files.signals import makers
 from govern.services.jobs.signals import daily_jobs
+from govern.services.notifications.signals import rewriters
 
 
 def register(app: Flask) -> None:
@@ -24,6 +27,7 @@ def register(app: Flask) -> None:
     dues_reader.fill(app, DuesReader(standing_of, list_late, list_invoices_of, list_payments))
     merger_changed.connect(app, follow_merger)
     daily_jobs.fill(app, {"dues.book_mergers": book_mergers})
+    rewriters.fill(app, {SENDING: rewrite_invoice_mail, NOTICE: rewrite_notice})
     entry_proof.fill(app, proof_href)
     income_years.fill(app, years_of_entries)
     checks.connect(app, *CHECKS)

@@ -1,8 +1,8 @@
 """Reminding: terms, texts, exceptions, and sending, which happens in the worker."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from datetime import date, timedelta
+from datetime import date
 from itertools import groupby
 from operator import attrgetter
 from typing import Any
@@ -17,6 +17,7 @@ from govern.finance.dues.models import OpenItem
 from govern.finance.dues.queries.accounts import list_open_items
 from govern.finance.dues.queries.tariffs import find_tariff
 from govern.finance.dunning import signals
+from govern.finance.dunning.mails import ReminderText
 from govern.finance.dunning.models import (
     DunningHold,
     DunningItem,
@@ -28,7 +29,14 @@ from govern.finance.dunning.models import (
     DunningText,
     ExclusionProposal,
 )
-from govern.finance.dunning.queries import find_text, oldest_late, preview, why_stopped
+from govern.finance.dunning.queries import (
+    get_notice,
+    get_terms,
+    list_cases,
+    oldest_late,
+    preview,
+    why_stopped,
+)
 from govern.finance.dunning.rules import (
     DunningStep,
     Terms,
@@ -37,25 +45,22 @@ from govern.finance.dunning.rules import (
     check_text,
     find_language,
     levels_text,
-    text_of,
 )
-from govern.finance.invoices.queries.papers import party_of, sender_on
+from govern.finance.invoices.queries import get_invoice
+from govern.finance.invoices.queries.papers import party_of
 from govern.finance.invoices.queries.payers import Contact, contacts_of
-from govern.finance.invoices.rules import reference_of, title_of
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor, Capacity
 from govern.kernel.currency import Money
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.kernel.messages import shown
-from govern.kernel.texts import in_fours
-from govern.people.accounts.rules import capacity_key
 from govern.people.members.models import Member
 from govern.people.members.queries.register import get_member
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import find_cluster, get_cluster, in_cluster_language, today_here
 from govern.services.jobs.actions import enqueue
-from govern.services.notifications.actions.queue import link, queue_mail
+from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.rules.shape import Words
 
 SEND_JOB = "dunning.send"
 LONGEST = 200
@@ -175,9 +180,8 @@ def _send(actor: Actor, run: DunningRun, one: DunningStep, people: list[Contact]
         fee = charge_costs(actor, get_member(case.member_id), amount_minor=one.fee_minor, text=text, issued_on=on)
     party = party_of(case.member_id)
     with force_locale(language):
-        subject, body = find_text(one.level, language)
-        subject, body = text_of(str(subject), values := _values(one, on)), text_of(str(body), values)
-        way = (_("Pay, or ask for instalments"), link("/dues/mine", capacity_key(Capacity.MEMBER, case.member_id)))
+        reminder = ReminderText(case, level=one.level, fee_minor=one.fee_minor, language=language, on=on)
+        body = reminder.as_letter()
     notice = DunningNotice(
         run_id=run.id,
         member_id=case.member_id,
@@ -185,7 +189,7 @@ def _send(actor: Actor, run: DunningRun, one: DunningStep, people: list[Contact]
         language=language,
         sent_to=", ".join(person.email for person in people),
         address="\n".join(line for line in (party.name, *party.address.splitlines(), party.country) if line),
-        subject=subject,
+        subject=reminder.subject,
         body=body,
         total_minor=case.total,
         currency=cluster.currency,
@@ -203,17 +207,35 @@ def _send(actor: Actor, run: DunningRun, one: DunningStep, people: list[Contact]
     db.session.flush()
     with force_locale(language):
         for person in people:
-            queue_mail(
-                key=f"dunning:{notice.id}:{person.id or person.email}",
-                to=person.email,
-                subject=notice.subject,
-                text=notice.body,
-                button=way if person.id else None,  # others have no way to sign in
-                user_id=person.id,
-            )
+            words = reminder.as_mail()
+            if person.id is None:  # nobody at that address can sign in
+                words["button"] = None
+            key = f"dunning:{notice.id}:{person.id or person.email}"
+            queue_mail(key=key, to=person.email, user_id=person.id, **words)
     after = {"member": case.code, "level": one.level, "total_minor": case.total}
     after["people"] = [person.id for person in people if person.id is not None]
     record(actor, "dunning.notice_sent", "dunning_notice", notice.id, after=after)
+
+
+def rewrite_reminder(key: Sequence[str]) -> Words | None:
+    """Word the email of a reminder anew as it leaves; None where the member would not be reminded any more."""
+    notice = get_notice(int(key[0]))
+    today = today_here()
+    case = next(iter(list_cases(today, notice.member_id)), None)
+    if case is None or case.held or case.total <= get_terms(today).tolerance_minor:
+        return None
+    # What fell late since was never reminded of, and must not get the words of a later level.
+    if not any(part.sent for part in case.parts):
+        return None
+    fee_minor = get_invoice(notice.fee_invoice_id).amount_minor if notice.fee_invoice_id else 0
+    words = ReminderText(case, level=notice.level, fee_minor=fee_minor, language=notice.language, on=today).as_mail()
+    if case.total != notice.total_minor:
+        words["small"] = _(
+            "This reminder was written on %(day)s for %(amount)s. It now says what is late today.",
+            day=notice.sent_on,
+            amount=Money(notice.total_minor, notice.currency),
+        )
+    return words
 
 
 def note_posted(actor: Actor, notice: DunningNotice, *, on: date) -> DunningLetter:
@@ -224,36 +246,6 @@ def note_posted(actor: Actor, notice: DunningNotice, *, on: date) -> DunningLett
     db.session.flush()
     record(actor, "dunning.letter_posted", "dunning_notice", notice.id, after={"on": on})
     return made
-
-
-def _values(one: DunningStep, on: date) -> dict[str, str]:
-    cluster, case = get_cluster(), one.case
-    currency = cluster.currency
-    tariff = find_tariff(on.year)
-    oldest = min(part.due_on for part in case.parts)
-    lines = [
-        _(
-            "- %(what)s, invoice %(number)s, due on %(day)s: %(amount)s",
-            what=title_of(part.what),
-            number=part.number,
-            day=part.due_on,
-            amount=Money(part.open_minor, currency),
-        )
-        for part in case.parts
-    ]
-    numbers = dict.fromkeys(part.number for part in case.parts)
-    suspended = oldest + timedelta(days=tariff.suspend_after_days if tariff is not None else 90)
-    return {
-        "member": case.name,
-        "amount": shown(Money(case.total, currency)),
-        "days": str((on - oldest).days),
-        "items": "\n".join(map(str, lines)),
-        "references": ", ".join(in_fours(reference_of(number)) for number in numbers),
-        "iban": sender_on(on).pay_to or str(_("our account")),
-        "fee": shown(Money(one.fee_minor, currency)),
-        "suspended_on": shown(suspended),
-        "cluster": cluster.name,
-    }
 
 
 def propose_exclusions(_arguments: Mapping[str, Any] | None = None) -> None:

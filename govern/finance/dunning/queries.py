@@ -118,10 +118,13 @@ def _late(on: date) -> Any:
     )
 
 
-def list_cases(on: date) -> list[Case]:
-    """Every member with something late on ``on``, with what was sent and what stops a notice."""
+def list_cases(on: date, of_member: int | None = None) -> list[Case]:
+    """Every member with something late on ``on``, or one, with what was sent and what stops a notice."""
+    statement = _late(on)
+    if of_member is not None:
+        statement = statement.where(OpenItem.member_id == of_member)
     cases = []
-    for member_id, group in groupby(db.session.execute(_late(on)), key=attrgetter("member_id")):
+    for member_id, group in groupby(db.session.execute(statement), key=attrgetter("member_id")):
         rows = list(group)
         rows = [row for row in rows if row.to_pay_minor] or rows
         first = rows[0]

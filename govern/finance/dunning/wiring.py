@@ -2,15 +2,17 @@
 
 from flask import Flask
 
-from govern.finance.dunning.actions import SEND_JOB, propose_exclusions, send_in_worker
+from govern.finance.dunning.actions import SEND_JOB, propose_exclusions, rewrite_reminder, send_in_worker
 from govern.finance.dunning.queries import check_reminders
 from govern.finance.dunning.routes import bp
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs, jobs
+from govern.services.notifications.signals import rewriters
 
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
     jobs.fill(app, {SEND_JOB: send_in_worker})
     daily_jobs.fill(app, {"dunning.propose_exclusions": propose_exclusions})
+    rewriters.fill(app, {"dunning": rewrite_reminder})
     checks.connect(app, check_reminders)

@@ -1,6 +1,6 @@
 """What is done to invoices. Each action checks, changes, books, records; it flushes and never commits."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict, replace
 from datetime import date
 
@@ -9,8 +9,7 @@ from sqlalchemy import func, insert, literal, select, update
 from govern.extensions import db
 from govern.finance.invoices.models import Billing, EarlyOffer, Instalment, Invoice, InvoiceParty, InvoiceSending
 from govern.finance.invoices.queries import agreed_on, find_order, is_cancelled, remainder_of
-from govern.finance.invoices.queries.papers import InvoiceDocument, papers_of
-from govern.finance.invoices.queries.payers import Contact, contacts_of
+from govern.finance.invoices.queries.payers import Contact
 from govern.finance.invoices.rules import (
     CHARGE,
     CREDIT_NOTE,
@@ -28,10 +27,8 @@ from govern.finance.invoices.rules import (
     checked_bic,
     compact,
     lines_text,
-    payment_address,
     split_account,
     tax_in,
-    title_of,
 )
 from govern.finance.ledger.actions import post_dues, reverse_entry, seed_chart, take_from_year
 from govern.finance.ledger.models import Entry
@@ -48,18 +45,14 @@ from govern.finance.ledger.rules import (
     opposite,
 )
 from govern.kernel import clock
-from govern.kernel.actor import Actor, Capacity
+from govern.kernel.actor import Actor
 from govern.kernel.countries import country_code
 from govern.kernel.currency import Money
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.kernel.texts import in_fours
-from govern.people.accounts.rules import capacity_key
 from govern.people.members.queries.register import member_address
 from govern.services.audit.actions import record
 from govern.services.cluster.actions import draw_number
-from govern.services.cluster.queries import translated_for
-from govern.services.notifications.actions.queue import link, queue_mail
 
 # --- Who bills: what stands on invoices about the cluster.
 
@@ -294,86 +287,16 @@ def agree_plan(actor: Actor, invoice: Invoice, parts: Parts, *, on: date, docume
 ENCLOSURE = "invoice"
 
 
-def send_invoice(actor: Actor, invoice: Invoice, *, on: date) -> InvoiceSending:
-    """Mail the invoice to whom the member's bills go; again, when it is asked for again.
-
-    RuleBrokenError where nobody has an address, and for a cancelled invoice: it would ask for money nobody owes.
-    """
-    if is_cancelled(invoice):
-        raise RuleBrokenError(
-            _("Invoice %(number)s is cancelled. Send the credit note instead.", number=invoice.number)
-        )
-    sent = send_invoices(actor, [invoice], on=on)
-    if not sent[0].sent_to:
-        raise RuleBrokenError(
-            _("This member has no dues contact, no delegate and no e-mail address. Print the invoice.")
-        )
-    return sent[0]
-
-
-def send_invoices(actor: Actor, invoices: Sequence[Invoice], *, on: date) -> list[InvoiceSending]:
-    """Mail each invoice to whom its member's bills go.
-
-    Members without any address are noted as such, so that their invoices can be printed.
-    """
-    contacts = contacts_of({invoice.member_id for invoice in invoices}, on)
-    now, made = clock.now(), []
-    for invoice in invoices:
-        to = ", ".join(person.email for person in contacts.get(invoice.member_id, []))
-        made.append(InvoiceSending(invoice_id=invoice.id, sent_to=to, sent_at=now, sent_by=actor.name))
-    db.session.add_all(made)
+def note_sendings(actor: Actor, readers: Mapping[Invoice, Sequence[Contact]]) -> list[InvoiceSending]:
+    """Note to whom each invoice is mailed, also where that is nobody."""
+    sendings = []
+    for invoice, people in readers.items():
+        to = ", ".join(person.email for person in people)
+        sendings.append(InvoiceSending(invoice_id=invoice.id, sent_to=to, sent_at=clock.now(), sent_by=actor.name))
+    db.session.add_all(sendings)
     db.session.flush()
-    for paper, sending in zip(papers_of(invoices), made, strict=True):
-        for person in contacts.get(paper.invoice.member_id, []):
-            _mail(paper, sending, person)
+    for sending, people in zip(sendings, readers.values(), strict=True):
         # Keys, not addresses: nothing is ever taken out of the log, and a person's address must be (docs: privacy).
-        people = [person.id for person in contacts.get(paper.invoice.member_id, []) if person.id is not None]
-        record(actor, "invoice.sent", "invoice", paper.invoice.id, after={"sending": sending.id, "people": people})
-    return made
-
-
-def _mail(paper: InvoiceDocument, sending: InvoiceSending, person: Contact) -> None:
-    """In the language of the person; the PDF is in that of the cluster."""
-    invoice = paper.invoice
-    with translated_for(person):
-        values = {"number": invoice.number, "amount": Money(abs(invoice.amount_minor), invoice.currency)}
-        if invoice.kind == CREDIT_NOTE:
-            subject = _("Credit note %(number)s: %(amount)s", **values)
-        elif invoice.kind == DEBIT_NOTE:
-            subject = _("Debit note %(number)s: %(amount)s", **values)
-        else:
-            subject = _("Invoice %(number)s: %(amount)s", **values)
-        queue_mail(
-            key=f"invoice-sending:{sending.id}:{person.id or person.email}",
-            to=person.email,
-            subject=subject,
-            text="\n".join(map(str, _asked(paper))),
-            button=(
-                _("See the invoice"),
-                link(f"/dues/invoices/{invoice.id}", capacity_key(Capacity.MEMBER, invoice.member_id)),
-            ),
-            user_id=person.id,
-            enclosure=f"{ENCLOSURE}:{invoice.id}",
-        )
-
-
-def _asked(paper: InvoiceDocument) -> Iterator[str]:
-    invoice, currency = paper.invoice, paper.invoice.currency
-    yield _("%(member)s: %(text)s", member=paper.party.name, text=title_of(invoice.text))
-    if paper.original:
-        return
-    yield ""
-    if paper.debit is not None:
-        yield _("We collect the amount from your account. You need not pay.")
-        return
-    for day, minor in paper.early:
-        yield _("If you pay by %(day)s, %(amount)s is enough.", day=day, amount=Money(minor, currency))
-    for day, minor in paper.parts:
-        yield _("%(amount)s is due on %(day)s.", amount=Money(minor, currency), day=day)
-    reference = in_fours(paper.reference)
-    if paper.sender.pay_to:
-        yield _("Pay to %(iban)s and name the reference %(reference)s.", iban=paper.sender.pay_to, reference=reference)
-    else:
-        yield _("Name the reference %(reference)s when you pay.", reference=reference)
-    if address := payment_address(paper.sender, paper.reference, paper.parts[0][1], currency):
-        yield _("Or pay online: %(address)s", address=address)
+        keys = [person.id for person in people if person.id is not None]
+        record(actor, "invoice.sent", "invoice", sending.invoice_id, after={"sending": sending.id, "people": keys})
+    return sendings

@@ -7,7 +7,7 @@ from werkzeug.wrappers import Response
 from govern.finance.invoices import queries, rules
 from govern.finance.invoices.actions import name_order, set_billing
 from govern.finance.invoices.forms import BillingForm, OrderForm
-from govern.finance.invoices.handlers import e_invoice_file, invoice_document, invoice_name, invoice_print
+from govern.finance.invoices.handlers import e_invoice_file, invoice_document, invoice_name, invoice_print, payment_code
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.papers import get_paper, list_billings, sender_on
 from govern.finance.invoices.rules import title_of
@@ -21,6 +21,7 @@ from govern.web.pages import page
 bp = Blueprint("invoices", __name__, url_prefix="/dues")
 bp.add_app_template_filter(title_of, "invoice_title")
 bp.add_app_template_filter(rules.rate_text, "tax_rate")
+bp.add_app_template_global(payment_code)
 
 
 @bp.get("/invoices/<int:invoice_id>/print")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING
 
 from sqlalchemy import ScalarSelect
@@ -12,6 +12,7 @@ from govern.hooks import KeyedSlot, Slot
 if TYPE_CHECKING:
     from govern.services.notifications.actions.queue import Due
     from govern.services.notifications.actions.sending import Enclosure, Letterhead
+    from govern.services.notifications.rules.shape import Words
 
 html_writer: Slot[Callable[[Due, Letterhead], str]] = Slot()
 """Writes the HTML of every mail."""
@@ -21,4 +22,10 @@ enclosures: KeyedSlot[str, Callable[[int, str], Enclosure]] = KeyedSlot()
 """``make(key, to)`` writes the file of a mail whose enclosure is "kind:key", by that kind.
 
 It is made when the mail goes out, so nothing is kept twice. A GovernError from it: the mail goes without the file.
+"""
+rewriters: KeyedSlot[str, Callable[[Sequence[str]], Words | None]] = KeyedSlot()
+"""``rewrite(pieces)`` words a mail anew as it leaves, or returns None for one that must no longer go out.
+
+For mails whose facts can change while they wait, by the first piece of their key: "debit:7:12" is asked of "debit" with
+``["7", "12"]``. The language of the mail is in force, and nothing can be written. A mail without a button gets none.
 """

@@ -26,6 +26,7 @@ from govern.finance.banking.queries.lines import (
 from govern.finance.banking.rules import BookingKind, check_parts
 from govern.finance.banking.rules.matching import ProposedBooking
 from govern.finance.dues.actions.accounts import book_alone
+from govern.finance.dues.actions.notices import has_vote, payment_taken_back, tell_member
 from govern.finance.dues.actions.payments import (
     account_into,
     record_payment,
@@ -279,7 +280,9 @@ def book_return(actor: Actor, line: BankLine, payment: Payment, *, reason: str) 
     if charges < 0 or not collector().give_back(actor, payment, on=day, reason=why, charges_minor=charges):
         if charges:
             raise RuleBrokenError(_("The returned amount is not the amount of this payment."))
+        had_vote = has_vote(payment.member_id, day)
         reverse_payment(actor, payment, on=day, reason=why)
+        tell_member(payment_taken_back(payment, day, returned=True), had_vote=had_vote)
     _note(actor, line, BookingKind.RETURN, line.amount_minor, payment_id=payment.id, reason=reason)
     _book_charges_beside(actor, line)
 
@@ -432,7 +435,9 @@ def _reverse(actor: Actor, booking: LineBooking, on: date, reason: str) -> None:
     elif payment := booking.payment:
         day = max(on, payment.received_on)
         if not collector().uncredit(actor, payment, on=day, reason=reason) and payment.reversed_on is None:
+            had_vote = has_vote(payment.member_id, day)
             reverse_payment(actor, payment, on=day, reason=reason)
+            tell_member(payment_taken_back(payment, day, returned=False), had_vote=had_vote)
     elif booking.entry_id is not None:
         entry, movement = get_entry(booking.entry_id), load_row(booking.line_id).movement
         if find_reversal(entry) is None:  # somebody may have reversed it in the books

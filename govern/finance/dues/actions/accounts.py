@@ -8,14 +8,17 @@ from typing import Any
 from sqlalchemy import delete, insert, or_, select, text
 
 from govern.extensions import db
+from govern.finance.dues.actions.notices import merger_recorded, merger_taken_back, tell_member
 from govern.finance.dues.models import AccountMovement, Credit, OpenItem, Relief
 from govern.finance.dues.queries.accounts import (
     list_mergers,
     list_outdated,
     load_facts,
     reckon_rows,
+    standing_of,
     with_relatives,
 )
+from govern.finance.dues.queries.asking import payer_of
 from govern.finance.dues.queries.statements import list_lines
 from govern.finance.dues.rules.account import NEVER, Facts, MovementKind, history, reckon
 from govern.finance.dues.rules.declarations import ReliefKind, sum_to_defer
@@ -169,9 +172,24 @@ def _split(actor: Actor, members: Collection[int], on: date) -> None:
 def follow_merger(actor: Actor, member_id: int, successor_id: int, on: date) -> None:
     """Move an account to the successor when a merger was recorded, and back when it was taken back."""
     book_alone()
-    if db.session.scalar(select(Succession.id).where(Succession.from_id == member_id)) is None:
+    day = max(on, today_here())
+    payer_id = payer_of(successor_id, day)
+    # What is stored of the accounts is still that from before.
+    before = standing_of(payer_id, day)
+    taken_back = db.session.scalar(select(Succession.id).where(Succession.from_id == member_id)) is None
+    if taken_back:
         _move(actor, member_id, successor_id, NEVER)
     settle(actor, [member_id, successor_id], on=min(on, today_here()))
+
+    gained = standing_of(payer_id, day).balance_minor - before.balance_minor
+    if not gained:
+        return
+    member = db.session.get_one(Member, member_id)
+    if taken_back:
+        tell_member(merger_taken_back(member, payer_id, on), had_vote=before.good)
+        tell_member(merger_taken_back(member, member_id, on), had_vote=True)
+    else:
+        tell_member(merger_recorded(member, payer_id, on, gained), had_vote=before.good)
 
 
 def book_mergers(_arguments: object = None) -> None:

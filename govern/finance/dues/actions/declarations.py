@@ -8,11 +8,13 @@ from sqlalchemy import select
 from govern import tariffs as engine
 from govern.extensions import db
 from govern.finance.dues.actions.accounts import book_alone, reckon_anew
+from govern.finance.dues.actions.notices import has_vote
 from govern.finance.dues.actions.payments import check_write_off, start_deferral, write_off
-from govern.finance.dues.actions.requests import answer_asked, reschedule
+from govern.finance.dues.actions.requests import reschedule, tell_granted, tell_refused
 from govern.finance.dues.actions.tariffs import renew_unbilled
 from govern.finance.dues.models import Assessment, DuesRequest, InvoicePlan, Relief, UnitDeclaration
 from govern.finance.dues.queries.accounts import has_waiting_plan, standing_of
+from govern.finance.dues.queries.declarations import first_day_of
 from govern.finance.dues.queries.tariffs import engine_of, find_tariff, found_day
 from govern.finance.dues.queries.years import Missing
 from govern.finance.dues.rules.declarations import (
@@ -258,6 +260,7 @@ def approve_relief(actor: Actor, made: Relief) -> Relief:
     """
     _check_open(made)
     check_second_person(actor.user_id or 0, made.proposed_by_id)
+    had_vote = has_vote(made.member_id, first_day_of(made, today_here()))
     made.approved_by_id, made.approved_by, made.approved_at = actor.user_id or 0, actor.name, clock.now()
     db.session.flush()
     record(actor, "relief.approved", "relief", made.id, after={"proposed_by": made.proposed_by})
@@ -273,7 +276,8 @@ def approve_relief(actor: Actor, made: Relief) -> Relief:
     elif made.kind in AT_ASSESSMENT:
         _compute_again(actor, made.member_id, made.valid_from.year, made.valid_to.year)
     reckon_anew([made.member_id])
-    answer_asked(made, granted=True)
+    if made.kind not in AT_ASSESSMENT:  # those change what will be billed, and the invoice says so
+        tell_granted(made, had_vote=had_vote)
     return made
 
 
@@ -283,7 +287,7 @@ def refuse_relief(actor: Actor, made: Relief) -> None:
     made.refused_at = clock.now()
     db.session.flush()
     record(actor, "relief.refused", "relief", made.id)
-    answer_asked(made, granted=False)
+    tell_refused(made)
 
 
 def _check_open(made: Relief) -> None:

@@ -10,7 +10,9 @@ from sqlalchemy import func, select
 from govern import tariffs as engine
 from govern.extensions import db
 from govern.finance.dues.actions.accounts import book_alone, settle
+from govern.finance.dues.actions.notices import has_vote
 from govern.finance.dues.actions.payments import begin_free, begin_members, review_discounts
+from govern.finance.dues.actions.sending import send_note
 from govern.finance.dues.actions.tariffs import assess, reassess
 from govern.finance.dues.models import Assessment, Tariff
 from govern.finance.dues.queries.invoices import asks_refund_back, sum_written_off
@@ -118,8 +120,8 @@ def cancel_invoice(  # noqa: PLR0913 - the fields of a credit note
 ) -> Invoice:
     """Answer ``invoice``, or ``amount_minor`` of it, with a credit note; what was paid too much then is credit.
 
-    A credit note over a part is answered with a debit note. ``key``: of the form that asks for it; sent again, it
-    returns the note it made first.
+    A credit note over a part is answered with a debit note. The note is mailed at once. ``key``: of the form that asks
+    for it; sent again, it returns the note it made first.
     """
     book_alone()
     if (made := find_made(key)) is not None:
@@ -130,12 +132,14 @@ def cancel_invoice(  # noqa: PLR0913 - the fields of a credit note
     if written_off and (amount_minor or remainder) > remainder - written_off:
         amount = Money(written_off, invoice.currency)
         raise RuleBrokenError(_("%(amount)s of this invoice is written off. Take that back first.", amount=amount))
+    had_vote = has_vote(invoice.member_id, on)
     note = issue_note(actor, invoice, reason=reason, on=on, amount_minor=amount_minor)
     note_made(key, note.id)
     settle(actor, [invoice.member_id], on=on)
     review_discounts(actor, invoice.member_id, on=on)
     if note.corrects_id is not None:
         begin_members(actor, {invoice.member_id: on})
+    send_note(actor, note, had_vote=had_vote)
     return note
 
 

@@ -10,6 +10,7 @@ from sqlalchemy import func, insert, select
 from govern.extensions import db
 from govern.finance.dues import signals
 from govern.finance.dues.actions.accounts import add_movement, book_alone, defer, settle
+from govern.finance.dues.actions.notices import has_vote, movement_taken_back, payment_taken_back, tell_member
 from govern.finance.dues.models import AccountMovement, EarlyDiscount, Payment, Relief
 from govern.finance.dues.queries.accounts import (
     discounts_to_change,
@@ -213,14 +214,16 @@ def take_back_by_hand(  # noqa: PLR0913 - the fields of the form
     if find_made(key) is not None:
         return
     _check_reversal(payment, on, reason)
+    had_vote = has_vote(payment.member_id, on)
     (signals.payment_returned if returned else signals.payment_withdrawn).send(actor, payment, on, reason)
     if payment.reversed_on is None:
         reverse_payment(actor, payment, on=on, reason=reason)
+    tell_member(payment_taken_back(payment, on, returned=returned), had_vote=had_vote)
     note_made(key, payment.id)
 
 
 def reverse_payment(actor: Actor, payment: Payment, *, on: date, reason: str) -> None:
-    """Take a payment back from ``on``. Another entry answers its entry."""
+    """Take a payment back from ``on``. Another entry answers its entry. The caller tells the member."""
     book_alone()
     _check_reversal(payment, on, reason)
     _take_back(actor, payment, on=on, reason=reason)
@@ -396,6 +399,7 @@ def reverse_movement(actor: Actor, movement: AccountMovement, *, on: date, reaso
         raise RuleBrokenError(_("This movement cannot be taken back, or was taken back already."))
     if on < movement.on and movement.kind is not MovementKind.DEFERRAL:
         raise RuleBrokenError(_("Choose the day of the entry or a later one."))
+    had_vote = has_vote(movement.member_id, max(on, movement.on))
     counter = AccountMovement(
         member_id=movement.member_id,
         kind=movement.kind,
@@ -411,3 +415,4 @@ def reverse_movement(actor: Actor, movement: AccountMovement, *, on: date, reaso
     db.session.expire(movement)
     if movement.entry_id is not None:
         signals.entry_withdrawn.send(actor, movement.entry_id)
+    tell_member(movement_taken_back(movement, counter.on, reason), had_vote=had_vote)

@@ -6,9 +6,10 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.finance.dues.actions.accounts import book_alone
-from govern.finance.dues.models import DuesRequest, Relief
+from govern.finance.dues.actions.notices import Change, tell_member
+from govern.finance.dues.models import AccountMovement, DuesRequest, Relief
 from govern.finance.dues.queries.accounts import list_open_items, standing_of
-from govern.finance.dues.queries.declarations import find_waiting
+from govern.finance.dues.queries.declarations import find_waiting, first_day_of
 from govern.finance.dues.queries.invoices import list_instalments
 from govern.finance.dues.rules.declarations import (
     ASKED_FOR,
@@ -20,15 +21,17 @@ from govern.finance.dues.rules.declarations import (
     spread,
 )
 from govern.finance.invoices.actions import agree_plan
+from govern.finance.invoices.queries.payers import Contact
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity
+from govern.kernel.currency import Money
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.rules import capacity_key
 from govern.people.members.models import Member
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import translated_for
+from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.services.notifications.actions.queue import link, queue_mail
 
 ANSWERS = {
@@ -96,7 +99,7 @@ def decline_request(actor: Actor, request: DuesRequest, *, remark: str) -> None:
     if not remark.strip():
         raise RuleBrokenError(_("Say why not; the member reads it."))
     _close(actor, request, remark.strip())
-    tell(request, remark.strip())
+    _tell_declined(request, remark.strip())
 
 
 def _close(actor: Actor, request: DuesRequest, remark: str) -> None:
@@ -114,26 +117,60 @@ def _close(actor: Actor, request: DuesRequest, remark: str) -> None:
     record(actor, verb, "dues_request", request.id, after={"remark": remark})
 
 
-def answer_asked(relief: Relief, *, granted: bool) -> None:
-    """Tell who asked for ``relief`` what became of it; nobody when the secretariat proposed it by itself."""
-    request = db.session.scalar(select(DuesRequest).where(DuesRequest.relief_id == relief.id))
-    if request is None:
-        return
-    if granted:
-        tell(request, _("It counts until %(day)s.", day=relief.valid_to), granted=True)
-    else:
-        tell(request, _("It was not approved. Ask the secretariat for the reason."))
+def tell_granted(relief: Relief, *, had_vote: bool) -> None:
+    """Tell the member what an approved relief changes. For whoever asked for it, the same email is the answer."""
+    subject, text = _granted_words(relief)
+    asker = []
+    request = _request_for(relief)
+    if request is not None:
+        subject = ANSWERS[request.kind, True]
+        person = get_user(request.asked_by_id)
+        asker.append(Contact(person.id, person.name, person.email, person.locale or ""))
+    change = Change(f"relief:{relief.id}", relief.member_id, first_day_of(relief, today_here()), subject, text)
+    tell_member(change, had_vote=had_vote, also=asker)
 
 
-def tell(request: DuesRequest, text: str, *, granted: bool = False) -> None:
+def _granted_words(relief: Relief) -> tuple[str, str]:
+    """Return the subject and the first sentence."""
+    currency = get_cluster().currency
+    if relief.kind is ReliefKind.WRITE_OFF:
+        amount = Money(relief.amount_minor, currency)
+        subject = _("%(amount)s of your debt is written off", amount=amount)
+        return subject, _("We have written off %(amount)s of what you owed, and no longer ask for it.", amount=amount)
+    if relief.kind is ReliefKind.WAIVER:
+        deferral = db.session.scalars(select(AccountMovement).filter_by(relief_id=relief.id)).one()
+        amount = Money(-deferral.amount_minor, currency)
+        subject = _("%(amount)s is deferred until %(day)s", amount=amount, day=relief.valid_to)
+        return subject, _("We have approved a deferral of %(amount)s. You still owe it.", amount=amount)
+    if relief.kind is ReliefKind.PLAN:
+        text = _("We have approved your payment plan. Its last instalment is due on %(day)s.", day=relief.valid_to)
+        return _("Your payment plan is approved"), text
+    subject = _("Late dues do not suspend your vote until %(day)s", day=relief.valid_to)
+    return subject, _(
+        "We have approved that you keep your vote until %(day)s, even if dues are late.", day=relief.valid_to
+    )
+
+
+def tell_refused(relief: Relief) -> None:
+    """Tell who asked for ``relief`` that it is refused; nobody when the secretariat proposed it by itself."""
+    request = _request_for(relief)
+    if request is not None:
+        _tell_declined(request, _("It was not approved. Ask the secretariat for the reason."))
+
+
+def _request_for(relief: Relief) -> DuesRequest | None:
+    return db.session.scalar(select(DuesRequest).where(DuesRequest.relief_id == relief.id))
+
+
+def _tell_declined(request: DuesRequest, why: str) -> None:
     person = get_user(request.asked_by_id)
     with translated_for(person):
-        subject = ANSWERS[request.kind, granted]
+        subject = ANSWERS[request.kind, False]
         queue_mail(
-            key=f"dues-request:{request.id}:{'granted' if granted else 'declined'}",
+            key=f"dues-request:{request.id}:declined",
             to=person.email,
             subject=subject,
-            text=f"{subject}. {text}",
+            text=f"{subject}. {why}",
             button=(_("Open your dues"), link("/dues/restore", capacity_key(Capacity.MEMBER, request.member_id))),
             user_id=person.id,
         )

@@ -38,7 +38,6 @@ from govern.finance.dues.rules.account import (
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dues.rules.standing import MOVED, Due, Policy, Standing, label_of, standing
 from govern.finance.invoices.models import EarlyOffer, Instalment, Invoice
-from govern.finance.invoices.queries import list_offers
 from govern.finance.invoices.rules import CREDIT_NOTE, NOTES
 from govern.kernel.errors import NotFoundError
 from govern.people.members.models import Member, Succession
@@ -47,7 +46,7 @@ from govern.services.cluster.queries import get_cluster
 DAY = timedelta(days=1)
 
 
-def open_on(day: date, item: Any = OpenItem) -> ColumnElement[bool]:
+def open_on(day: Any, item: Any = OpenItem) -> ColumnElement[bool]:
     """Condition: the item is what was open on ``day``."""
     return and_(item.first_on <= day, item.until_on > day)
 
@@ -251,11 +250,6 @@ def has_waiting_plan(invoice: Invoice) -> bool:
     """Whether other instalments of the invoice wait for a second person."""
     waits = (Relief.approved_at.is_(None), Relief.refused_at.is_(None), InvoicePlan.invoice_id == invoice.id)
     return db.session.scalar(select(Relief.id).join(InvoicePlan).where(*waits).limit(1)) is not None
-
-
-def find_offer(invoice_id: int, on: date) -> tuple[date, int] | None:
-    """(last day, minor units less) of the first offer of the invoice that can still be taken on ``on``, or None."""
-    return next((offer for offer in list_offers([invoice_id])[invoice_id] if offer[0] >= on), None)
 
 
 def discounts_to_change(member_id: int | None) -> tuple[list[Payment], list[Earned]]:

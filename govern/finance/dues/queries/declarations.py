@@ -1,6 +1,7 @@
 """Declared figures, reliefs, what members asked for, and drafts of tariffs."""
 
 from collections.abc import Sequence
+from datetime import date
 from typing import Any
 
 from sqlalchemy import Row, Select, and_, case, exists, extract, func, or_, select, union_all
@@ -20,7 +21,7 @@ from govern.finance.dues.models import (
     UnitDeclaration,
 )
 from govern.finance.dues.queries.tariffs import engine_of, find_tariff, read_document
-from govern.finance.dues.rules.declarations import AT_ASSESSMENT, DeclarationState
+from govern.finance.dues.rules.declarations import AT_ASSESSMENT, DeclarationState, ReliefKind
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries import find_live_invoice
 from govern.finance.invoices.rules import DUES
@@ -136,6 +137,13 @@ def list_reliefs(year: int | None = None) -> Sequence[Row[Any]]:
         within = and_(extract("year", Relief.valid_from) <= year, extract("year", Relief.valid_to) >= year)
         statement = statement.where(or_(within, answered == 0))
     return db.session.execute(statement.order_by(answered, Relief.id.desc()).limit(SHOWN)).all()
+
+
+def first_day_of(relief: Relief, today: date) -> date:
+    """Return the day from which a relief that is approved today changes the account."""
+    if relief.kind in (ReliefKind.WAIVER, ReliefKind.HOLD):
+        return max(today, relief.valid_from)
+    return today
 
 
 def get_draft(draft_id: int) -> TariffDraft:

@@ -125,9 +125,17 @@ def asks_refund_back(invoice: Invoice) -> bool:
     return db.session.scalar(found.limit(1)) is not None
 
 
-def has_open(day: date, *where: ColumnElement[bool]) -> ColumnElement[bool]:
+def has_open(day: Any, *where: ColumnElement[bool]) -> ColumnElement[bool]:
     """Condition: something of the invoice is open on ``day``."""
     return exists().where(OpenItem.invoice_id == Invoice.id, open_on(day), *where).correlate(Invoice)
+
+
+def is_to_send(day: date) -> ColumnElement[bool]:
+    """Condition: the invoice has to reach its member. It is open, or credit paid it at its issue.
+
+    One that was paid later has evidently arrived. One that credit paid is still needed for the member's tax.
+    """
+    return or_(has_open(day), and_(live_on(day), ~has_open(Invoice.issued_on)))
 
 
 def is_overdue(day: date) -> ColumnElement[bool]:
@@ -272,11 +280,11 @@ def list_instalments(invoice: Invoice, on: date) -> list[InstalmentRow]:
 
 
 def list_unsent(fiscal_year: int, on: date, *, limit: int | None = None) -> Sequence[Invoice]:
-    """Return invoices of a fiscal year that are still open and were never sent, in the order of their numbers."""
+    """Return invoices of a fiscal year that are to be sent and never were, in the order of their numbers."""
     statement = select(Invoice).where(
         Invoice.fiscal_year == fiscal_year,
         Invoice.kind != OPENING,
-        has_open(on),
+        is_to_send(on),
         ~exists().where(InvoiceSending.invoice_id == Invoice.id),
     )
     return db.session.scalars(statement.order_by(Invoice.year, Invoice.sequence).limit(limit)).all()

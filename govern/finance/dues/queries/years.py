@@ -10,7 +10,7 @@ from sqlalchemy.orm import aliased
 from govern import tariffs as engine
 from govern.extensions import db
 from govern.finance.dues.models import Assessment, Tariff, TariffDraft, UnitDeclaration
-from govern.finance.dues.queries.invoices import has_open
+from govern.finance.dues.queries.invoices import is_to_send
 from govern.finance.dues.queries.tariffs import (
     engine_of,
     find_running,
@@ -93,7 +93,7 @@ class Projected:
 class FiscalYear:
     """``done``: rows of Assessment, member code and name, invoice id and number (None while not billed).
 
-    Where it is billed also is_open, sent (somebody sent it) and reached (there was an address to send it to); where the
+    Where it is billed also is_to_send, sent (somebody sent it) and reached (there was an address for it); where the
     invoice was cancelled and none replaces it, cancelled_id.
     ``missing``: figures to be declared first, ``faults``: what else keeps members from being assessed,
     ``reliefs_waiting``: how many reliefs for it nobody has approved yet. ``skips``: the year before is not billed.
@@ -143,13 +143,13 @@ class FiscalYear:
 
     @property
     def unsent(self) -> list[Any]:
-        """Those whose invoice is open and was never sent."""
-        return [row for row in self.done if row.is_open and not row.sent]
+        """Those whose invoice is to be sent and never was."""
+        return [row for row in self.done if row.is_to_send and not row.sent]
 
     @property
     def unreached(self) -> list[Any]:
-        """Those whose invoice is open and had nobody to go to."""
-        return [row for row in self.done if row.is_open and row.sent and not row.reached]
+        """Those whose invoice is to be sent and had nobody to go to."""
+        return [row for row in self.done if row.is_to_send and row.sent and not row.reached]
 
     @property
     def done_minor(self) -> int:
@@ -214,7 +214,7 @@ def _done(year: int) -> Sequence[Any]:
             Invoice.id.label("invoice_id"),
             Invoice.number.label("invoice_number"),
             case((Invoice.id.is_(None), last.scalar_subquery())).label("cancelled_id"),
-            has_open(today_here()).label("is_open"),
+            is_to_send(today_here()).label("is_to_send"),
             sent.label("sent"),
             sent.where(InvoiceSending.sent_to != "").label("reached"),
         )

@@ -25,11 +25,10 @@ from govern.finance.dues.forms import (
 from govern.finance.dues.models import DuesRequest, Relief, UnitDeclaration
 from govern.finance.dues.queries import declarations as queries
 from govern.finance.dues.queries.accounts import list_granted, standing_of
+from govern.finance.dues.queries.asking import ask_account
 from govern.finance.dues.queries.declarations import find_last, find_waiting, get_request, list_requests
-from govern.finance.dues.queries.invoices import InvoiceFilter, list_invoices
 from govern.finance.dues.queries.pending import first_unbilled
 from govern.finance.dues.routes import bp
-from govern.finance.dues.routes.ledger import next_payment
 from govern.finance.dues.rules.declarations import (
     WAITING,
     ReliefKind,
@@ -234,7 +233,6 @@ def _restore_page(plan: PlanRequestForm, relief: ReliefRequestForm, shown: Flask
     who, today, currency = actor(), today_here(), get_cluster().currency
     member_id = who.member_id or 0
     standing = standing_of(member_id, today)
-    invoices = list_invoices(who, InvoiceFilter(member_id=member_id), on=today)
     last = find_last(member_id)
     return page(
         "dues/restore.html",
@@ -242,7 +240,7 @@ def _restore_page(plan: PlanRequestForm, relief: ReliefRequestForm, shown: Flask
         plan=plan.show(standing.overdue_minor, currency, today),
         relief=relief.show(standing, currency, today),
         standing=standing,
-        payment=next_payment(standing, invoices, today),
+        payment=ask_account(member_id, today).payment,
         asked=last,
         waits=last is not None and last.state in WAITING,
         asks=may_ask_relief(who),

@@ -8,12 +8,13 @@ from werkzeug.wrappers import Response
 from govern.finance.dues import rules
 from govern.finance.dues.actions import declarations
 from govern.finance.dues.actions.invoicing import cancel_invoice, charge_joiner, reissue_invoice
+from govern.finance.dues.actions.sending import send_invoice as send_one
+from govern.finance.dues.actions.sending import send_invoices
 from govern.finance.dues.forms import CreditNoteForm, IssueForm, PlanForm
 from govern.finance.dues.queries.accounts import has_waiting_plan
+from govern.finance.dues.queries.asking import ask_invoice
 from govern.finance.dues.queries.invoices import InvoiceFilter, list_instalments, list_invoices
 from govern.finance.dues.routes import bp
-from govern.finance.invoices.actions import send_invoice as send_one
-from govern.finance.invoices.actions import send_invoices
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries import (
     find_sending,
@@ -51,6 +52,7 @@ def _invoice_page(invoice: Invoice, form: PlainForm) -> Response:
     today = today_here()
     rows = list_invoices(actor(), InvoiceFilter(text=invoice.number), on=today)
     related, card = list_related(invoice), get_card(invoice.member_id)
+    row = next(row for row in rows if row.id == invoice.id)
     return page(
         "dues/invoice.html",
         form=form,
@@ -60,7 +62,8 @@ def _invoice_page(invoice: Invoice, form: PlainForm) -> Response:
         sending=find_sending(invoice),
         invoice=invoice,
         tax_name=tax_name_of(invoice),
-        row=next(row for row in rows if row.id == invoice.id),
+        row=row,
+        payment=ask_invoice(invoice, today).payment if row.to_pay_minor else None,
         card=card,
         unprintable=list_unprintable([get_cluster().name, card.member.name, card.member.address]),
         lines=lines_of(invoice.computation),

@@ -2,14 +2,14 @@
 
 from collections.abc import Sequence
 from datetime import date
-from typing import Any
 
 from flask import request
 from flask_login import current_user
 from werkzeug.wrappers import Response
 
 from govern.finance.dues import rules, signals
-from govern.finance.dues.queries.accounts import find_offer, list_open_items, standing_of
+from govern.finance.dues.queries.accounts import list_open_items, standing_of
+from govern.finance.dues.queries.asking import ask_account
 from govern.finance.dues.queries.invoices import InvoiceFilter, InvoiceRow, list_invoices, list_payments
 from govern.finance.dues.queries.statements import by_band, list_receivables
 from govern.finance.dues.queries.tariffs import find_share
@@ -17,11 +17,10 @@ from govern.finance.dues.queries.totals import as_read_by, list_year_totals, ope
 from govern.finance.dues.queries.years import list_fiscal_years
 from govern.finance.dues.routes import bp
 from govern.finance.dues.rules.declarations import may_declare_units
-from govern.finance.dues.rules.standing import MOVED, Standing, days_late
-from govern.finance.invoices.handlers import payment_code
+from govern.finance.dues.rules.standing import MOVED, days_late
 from govern.finance.invoices.queries import find_live_invoice
-from govern.finance.invoices.queries.papers import sender_on, tax_name_of
-from govern.finance.invoices.rules import lines_of, payment_address, reference_of
+from govern.finance.invoices.queries.papers import tax_name_of
+from govern.finance.invoices.rules import lines_of
 from govern.finance.ledger.routes import Table, amount_cell, day_of
 from govern.people.members.queries.register import get_card, list_categories
 from govern.services.cluster.queries import get_cluster, today_here
@@ -71,27 +70,6 @@ def index() -> Response:
     )
 
 
-def next_payment(standing: Standing, invoices: list[InvoiceRow], today: date) -> dict[str, Any] | None:
-    """What to pay next, to which account, with which reference, and the code a bank's app reads; None: nothing."""
-    first = next((row for row in invoices if row.id == standing.next_invoice_id), None)
-    if first is None:
-        return None
-    minor, sender, reference = standing.next_minor, sender_on(today), reference_of(first.number)
-    offer = None if standing.overdue_minor or first.to_pay_minor < first.open_minor else find_offer(first.id, today)
-    if offer is not None and offer[1] < first.open_minor:
-        minor = first.open_minor - offer[1]
-    asked = (sender, reference, minor, first.currency)
-    return {
-        "invoice": first,
-        "minor": minor,
-        "sender": sender,
-        "reference": reference,
-        "code": payment_code(*asked),
-        "link": payment_address(*asked),
-        "offer": offer,
-    }
-
-
 @bp.get("/mine")
 @allow(rules.may_read_own_dues)
 def mine() -> Response:
@@ -106,7 +84,7 @@ def mine() -> Response:
         today=today,
         standing=standing,
         invoices=invoices,
-        payment=next_payment(standing, invoices, today),
+        payment=ask_account(member_id, today).payment,
         payments=list_payments(actor(), member_id),
         share=share,
         invoice=invoice,

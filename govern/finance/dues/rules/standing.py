@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from enum import StrEnum
+from typing import Protocol
 
 from govern.finance.dues.rules.account import Item
 from govern.kernel.currency import Money
@@ -90,6 +91,11 @@ class Standing:
     under_way_minor: int = 0
     collect_on: date | None = None
 
+    @property
+    def balance_minor(self) -> int:
+        """What is owed; below 0 the credit."""
+        return self.owed_minor - self.credit_minor
+
 
 NOTHING_OWED = Standing(reason=_("Nothing is owed."))
 MOVED = Standing(reason=_("Another member took this one over, with what it owed."))
@@ -119,39 +125,64 @@ def age_of(due_on: date, on: date) -> int:
     return bisect_left(AGES, (on - due_on).days)
 
 
-def standing(dues: Sequence[Due], credit_minor: int, policy: Policy, on: date) -> Standing:
-    """Return the standing from what is open on ``on``, the oldest first; days count from the oldest that is to pay."""
-    if not dues:
-        return _in_credit(credit_minor, policy) if credit_minor else NOTHING_OWED
-    items = [due.item for due in dues]
+class OpenAmounts(Protocol):
+    """What is read of an ``Item``, or of the row in which one is kept."""
+
+    @property
+    def invoice_id(self) -> int: ...
+    @property
+    def due_on(self) -> date: ...
+    @property
+    def open_minor(self) -> int: ...
+    @property
+    def asked_minor(self) -> int: ...
+    @property
+    def to_pay_minor(self) -> int: ...
+    @property
+    def deferred_until(self) -> date | None: ...
+    @property
+    def collect_on(self) -> date | None: ...
+
+
+def sum_up(items: Sequence[OpenAmounts], on: date) -> Standing:
+    """Return the sums of these open items, the oldest first, and what to pay next; nothing about the vote."""
     found = Standing(
         owed_minor=sum(item.open_minor for item in items),
+        overdue_minor=sum(item.to_pay_minor for item in items if item.due_on < on),
         deferred_minor=sum(item.open_minor - item.asked_minor for item in items),
         deferred_until=min((item.deferred_until for item in items if item.deferred_until), default=None),
         under_way_minor=sum(item.asked_minor - item.to_pay_minor for item in items),
         collect_on=min((item.collect_on for item in items if item.collect_on), default=None),
     )
+    oldest = next((item for item in items if item.to_pay_minor), None)
+    if oldest is None:
+        return found
+    next_minor = found.overdue_minor or sum(item.to_pay_minor for item in items if item.due_on == oldest.due_on)
+    return replace(found, next_minor=next_minor, next_on=oldest.due_on, next_invoice_id=oldest.invoice_id)
+
+
+def standing(dues: Sequence[Due], credit_minor: int, policy: Policy, on: date) -> Standing:
+    """Return the standing from what is open on ``on``, the oldest first; days count from the oldest that is to pay."""
+    if not dues:
+        return _in_credit(credit_minor, policy) if credit_minor else NOTHING_OWED
+    items = [due.item for due in dues]
+    found = sum_up(items, on)
     oldest = next((due for due in dues if due.item.to_pay_minor), None)
     if oldest is None:
         return replace(found, reason=_nothing_to_pay(found, policy))
-    due_on, limit = oldest.item.due_on, on - timedelta(days=policy.suspend_after_days)
-    overdue = sum(item.to_pay_minor for item in items if item.due_on < on)
+    due_on = oldest.item.due_on
+    limit = on - timedelta(days=policy.suspend_after_days)
     held = oldest.item.held and due_on < limit
-    next_minor = overdue or sum(item.to_pay_minor for item in items if item.due_on == due_on)
     reason = _reason(oldest, policy, on)
-    if not overdue and next_minor != oldest.amount_minor:
-        reason = _("%(amount)s is due on %(day)s.", amount=Money(next_minor, policy.currency), day=due_on)
+    if not found.overdue_minor and found.next_minor != oldest.amount_minor:
+        reason = _("%(amount)s is due on %(day)s.", amount=Money(found.next_minor, policy.currency), day=due_on)
     return replace(
         found,
         good=held or due_on >= limit,
         days_overdue=max(0, (on - due_on).days),
-        overdue_minor=overdue,
         suspending_minor=0 if held else sum(item.to_pay_minor for item in items if item.due_on < limit),
         reason=HELD if held else reason,
-        way_out="" if held else _way_out(due_on, overdue, policy, on),
-        next_minor=next_minor,
-        next_on=due_on,
-        next_invoice_id=oldest.item.invoice_id,
+        way_out="" if held else _way_out(due_on, found.overdue_minor, policy, on),
     )
 
 

@@ -130,7 +130,7 @@ def papers_of(invoices: Sequence[Invoice]) -> list[InvoiceDocument]:
     )
     for invoice_id, due_on, minor in db.session.execute(first_plan.order_by(Instalment.position)):
         parts[invoice_id].append((due_on, minor))
-    senders, parties, offers = list_billings(), _parties(invoices), list_offers(ids)
+    senders, parties, offers = list_billings(), parties_of(invoices), list_offers(ids)
     find_orders = signals.debit_orders.find()
     orders = find_orders(invoices) if find_orders else {}
     papers = []
@@ -176,7 +176,7 @@ def _as_taxed(invoice: Invoice, sender: Sender, then: Sender) -> Sender:
     return sender
 
 
-def _parties(invoices: Sequence[Invoice]) -> dict[int, Party]:
+def parties_of(invoices: Sequence[Invoice]) -> dict[int, Party]:
     """To whom each went; what was not kept at its issue is read from the member."""
     statement = (
         select(Invoice.id, Member, InvoiceParty)

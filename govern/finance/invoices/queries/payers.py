@@ -51,10 +51,11 @@ class Contact:
     locale: str = ""
 
 
-def contacts_of(members: Iterable[int], on: date) -> dict[int, list[Contact]]:
+def contacts_of(members: Iterable[int], on: date, *, with_delegates: bool = False) -> dict[int, list[Contact]]:
     """For each member its dues contacts, or else its delegates, or else its addresses for billing.
 
-    The people of a member that has left stay: what it owes stays owed.
+    The people of a member that has left stay: what it owes stays owed. ``with_delegates``: these beside the dues
+    contacts, for what concerns the vote.
     """
     person = aliased(User)
     post = and_(
@@ -75,6 +76,8 @@ def contacts_of(members: Iterable[int], on: date) -> dict[int, list[Contact]]:
             people[member_id][Role(role)].append(Contact(user.id, user.name, user.email, user.locale or ""))
         else:
             people[member_id][None] = [Contact(None, name, email) for email in addresses_in(addresses)]
+    if with_delegates:
+        return {key: [*of[Role.DUES_CONTACT], *of[Role.DELEGATE]] or of[None] for key, of in people.items()}
     return {key: of[Role.DUES_CONTACT] or of[Role.DELEGATE] or of[None] for key, of in people.items()}
 
 

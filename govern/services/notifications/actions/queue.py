@@ -1,12 +1,12 @@
 """The queue: one row per mail."""
 
 from collections.abc import Collection
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime, timedelta, tzinfo
 from typing import Any
 
 from babel import Locale
-from flask_babel import get_locale
+from flask_babel import force_locale, get_locale
 from flask_babel import gettext as _
 from itsdangerous import BadSignature, URLSafeSerializer
 from sqlalchemy import and_, delete, exists, insert, or_, select, update
@@ -26,7 +26,7 @@ from govern.services.notifications import signals
 from govern.services.notifications.models import CalendarFeed, Mail, MailOptOut, SummaryReader
 from govern.services.notifications.queries import refused
 from govern.services.notifications.rules import LEASE, MOST_TRIES, PAUSES, WIPED, Cause, MailKind, one_line
-from govern.services.notifications.rules.shape import Layout, Parts, blocks_of, button_block
+from govern.services.notifications.rules.shape import Layout, Parts, Words, blocks_of, button_block
 
 # --- What people do not want to be sent, and their private calendar address. Addresses are signed, not kept.
 
@@ -134,6 +134,8 @@ class Due:
     unsubscribe: str
     enclosure: str
     lease: datetime
+    reader: str = ""
+    """The name that stands before the subject, where several people share the mailbox."""
 
 
 def queue_mail(  # noqa: PLR0913 - the parts of a mail
@@ -233,8 +235,41 @@ def claim() -> Due | None:
         taken = update(Mail).where(Mail.id == row.id)
         connection.execute(taken.values(leased_until=now + LEASE, tries=Mail.tries + 1, paused_by=None))
     found = dict(row._mapping) | {"tries": row.tries + 1, "lease": now + LEASE}
-    reader = found.pop("reader")
-    return Due(**found | {"subject": f"{reader}: {row.subject}" if reader else row.subject})
+    return Due(**found | {"reader": row.reader or "", "subject": _subject_for(row.reader, row.subject)})
+
+
+def _subject_for(reader: str | None, subject: str) -> str:
+    return f"{reader}: {subject}" if reader else subject
+
+
+def bring_up_to_date(mail: Due) -> Due | None:
+    """Return a claimed mail as it has to read now (see ``signals.rewriters``); None for one that is not sent."""
+    kind, *pieces = mail.key.split(":")
+    rewrite = signals.rewriters.find(kind)
+    if rewrite is None:
+        return mail
+    with database.in_mode(database.READ), force_locale(mail.language):
+        try:
+            words = rewrite(pieces)
+            columns = _columns_of(words, mail) if words else None
+        finally:
+            db.session.rollback()
+    if columns is None:
+        _change(mail, sent_at=clock.now(), leased_until=None, last_error="outdated")
+        return None
+    subject = _subject_for(mail.reader, columns["subject"])
+    if subject == mail.subject and columns["layout"] == mail.layout:
+        return mail
+    _change(mail, **columns)
+    return replace(mail, subject=subject, text=columns["text"], layout=columns["layout"], created_at=clock.now())
+
+
+def _columns_of(words: Words, mail: Due) -> dict[str, str]:
+    button = words.get("button")
+    buttons = [button_block(*button)] if button and mail.button else []
+    blocks = [*blocks_of(words["text"]), *buttons, *blocks_of(words.get("more", ""))]
+    layout = Layout(blocks, _small_print(str(words.get("small", "")), mail.unsubscribe))
+    return {"subject": one_line(str(words["subject"])), "text": layout.as_text(), "layout": layout.as_json()}
 
 
 def _waiting(now: datetime) -> Any:

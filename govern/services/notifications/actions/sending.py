@@ -35,7 +35,15 @@ from govern.kernel import clock
 from govern.kernel.errors import GovernError
 from govern.services.cluster.models import Cluster, Logo
 from govern.services.notifications import signals
-from govern.services.notifications.actions.queue import Due, claim, has_due, mark_failed, mark_sent, pause
+from govern.services.notifications.actions.queue import (
+    Due,
+    bring_up_to_date,
+    claim,
+    has_due,
+    mark_failed,
+    mark_sent,
+    pause,
+)
 from govern.services.notifications.rules import (
     BATCH,
     FINAL,
@@ -348,7 +356,10 @@ def send_due(
 def _sent(mail: Due, settings: Settings, deliver: Deliver) -> bool:
     """Whether the server took it. What is wrong with this mail alone does not stop the others; all else does."""
     try:
-        deliver(compose(mail, settings.mail_from, read_letterhead(), _enclosed(mail)))
+        current = bring_up_to_date(mail)
+        if current is None:
+            return False
+        deliver(compose(current, settings.mail_from, read_letterhead(), _enclosed(current)))
     except ABOUT_ONE_MAIL as error:
         if cause := _cause_of(error):
             log.warning("mail account refused", error=told(error))

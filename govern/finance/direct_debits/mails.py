@@ -1,0 +1,109 @@
+"""What members are told of their direct debits: that one is coming, that it is withdrawn, that it was not paid."""
+
+from collections.abc import Collection, Sequence
+from datetime import date
+
+from govern.finance.direct_debits.models import Debit, DebitBatch
+from govern.finance.direct_debits.queries import get_batch, get_debit
+from govern.finance.direct_debits.rules import EURO
+from govern.finance.dues.actions.notices import Change
+from govern.finance.dues.mails import account_parts
+from govern.finance.dues.queries.accounts import standing_of
+from govern.finance.invoices.queries.papers import sender_on
+from govern.finance.invoices.queries.payers import contacts_of
+from govern.finance.invoices.rules import Sender, reference_of
+from govern.kernel import clock
+from govern.kernel.currency import Money
+from govern.kernel.messages import gettext as _
+from govern.services.cluster.queries import get_cluster, today_here, translated_for
+from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.rules.shape import Fact, Facts, Words
+
+
+def announce_debits(debits: Sequence[Debit], sender: Sender) -> None:
+    """Give each member the notice that SEPA demands before a debit."""
+    contacts = contacts_of({debit.mandate.member_id for debit in debits}, today_here())
+    for debit in debits:
+        for contact in contacts.get(debit.mandate.member_id, ()):
+            with translated_for(contact):
+                queue_mail(
+                    key=f"debit:{debit.id}:{contact.id or contact.email}",
+                    to=contact.email,
+                    user_id=contact.id,
+                    **_announcement(debit, sender),
+                )
+
+
+def rewrite_announcement(key: Sequence[str]) -> Words | None:
+    """Return None for a debit that has ended while its notice waited: "You need not do anything" is no longer true."""
+    debit = get_debit(int(key[0]))
+    if debit.ended_on is not None:
+        return None
+    prepared_on = clock.local_day(debit.batch.prepared_at, get_cluster().zone)
+    return _announcement(debit, sender_on(prepared_on))
+
+
+def _announcement(debit: Debit, sender: Sender) -> Words:
+    amount = Money(debit.amount_minor, EURO)
+    day = debit.batch.collect_on
+    sentence = _(
+        "On %(day)s we collect %(amount)s for invoice %(number)s from the account ending in %(ending)s. "
+        "You need not do anything.",
+        day=day,
+        amount=amount,
+        number=debit.invoice.number,
+        ending=debit.mandate.iban[-4:],
+    )
+    facts = [
+        Fact(_("Amount"), amount),
+        Fact(_("Collected on"), day),
+        Fact(_("Mandate"), debit.mandate.reference),
+        Fact(_("Creditor identifier"), sender.creditor_id),
+        Fact(_("Reference"), reference_of(debit.invoice.number)),
+    ]
+    subject = _("%(amount)s will be collected on %(day)s", amount=amount, day=day)
+    return {"subject": subject, "text": [sentence, Facts(facts)]}
+
+
+def tell_withdrawn(batch: DebitBatch, members: Collection[int]) -> None:
+    for member_id, people in contacts_of(members, today_here()).items():
+        for contact in people:
+            with translated_for(contact):
+                queue_mail(
+                    key=f"debit-withdrawn:{batch.id}:{member_id}:{contact.id or contact.email}",
+                    to=contact.email,
+                    user_id=contact.id,
+                    **_withdrawal(batch, member_id),
+                )
+
+
+def rewrite_withdrawal(key: Sequence[str]) -> Words:
+    return _withdrawal(get_batch(int(key[0])), int(key[1]))
+
+
+def _withdrawal(batch: DebitBatch, member_id: int) -> Words:
+    today = today_here()
+    sentence = _("The direct debit that we announced for %(day)s is withdrawn.", day=batch.collect_on)
+    return {
+        "subject": _("The direct debit of %(day)s is withdrawn", day=batch.collect_on),
+        "text": [sentence, *account_parts(member_id, standing_of(member_id, today), today)],
+    }
+
+
+def debit_not_paid(debit: Debit, on: date, *, charges_minor: int = 0) -> Change:
+    """Say that the bank returned or refused a debit. ``charges_minor``: what the member is invoiced for that."""
+    amount = Money(debit.amount_minor, EURO)
+    text = _(
+        "The bank did not pay our direct debit of %(amount)s for invoice %(number)s, or took it back. "
+        "Its reason: %(reason)s",
+        amount=amount,
+        number=debit.invoice.number,
+        reason=debit.end_reason,
+    )
+    if charges_minor:
+        charges = Money(charges_minor, EURO)
+        text = _("%(text)s\n\nWe invoice you %(amount)s for the bank's charges.", text=text, amount=charges)
+    # The payment of a returned debit can be taken back in the ledger too, which is the same event.
+    cause = f"payment:{debit.payment_id}" if debit.payment_id else f"debit:{debit.id}"
+    subject = _("The direct debit of %(amount)s has failed", amount=amount)
+    return Change(cause, debit.mandate.member_id, on, subject, text)

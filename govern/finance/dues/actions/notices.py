@@ -1,0 +1,136 @@
+"""Tell a member, in one email, that its debt or its right to vote has changed.
+
+An action asks ``has_vote`` before it changes the account, and calls ``tell_member`` as its last step.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.finance.dues.mails import notice_words
+from govern.finance.dues.models import AccountMovement, AccountNotice, Payment
+from govern.finance.dues.queries.accounts import standing_of
+from govern.finance.dues.queries.asking import payer_of
+from govern.finance.dues.rules.account import MovementKind
+from govern.finance.invoices.queries.payers import Contact, contacts_of
+from govern.kernel.currency import Money
+from govern.kernel.messages import gettext as _
+from govern.people.members.models import Member
+from govern.services.cluster.queries import get_cluster, today_here, translated_for
+from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.rules.shape import Words
+
+NOTICE = "account-notice"
+"""With what the key of a notice's email begins."""
+
+
+@dataclass(frozen=True, slots=True)
+class Change:
+    """What happened to the account of ``member_id`` on a day. ``subject`` and ``text`` are messages.
+
+    ``cause`` names it, such as "payment:12": where one action sets off another, only the first of them tells.
+    It is "" for what can happen again, and is told each time.
+    """
+
+    cause: str
+    member_id: int
+    on: date
+    subject: str
+    text: str
+    enclosure: str = ""
+
+
+def has_vote(member_id: int, on: date) -> bool:
+    """Whether dues let the member, or its successor, vote today; for a change that is dated ahead, on that day."""
+    day = max(on, today_here())
+    return standing_of(payer_of(member_id, day), day).good
+
+
+def tell_member(change: Change, *, had_vote: bool, also: Sequence[Contact] = ()) -> list[Contact]:
+    """Write to those who get the bills of the member, or of its successor; return to whom.
+
+    Where the vote changes its delegates are told too. ``also``: further people, such as who asked for the change.
+    """
+    today = today_here()
+    day = max(change.on, today)
+    payer_id = payer_of(change.member_id, day)
+    told = select(AccountNotice.id).filter_by(cause=change.cause, member_id=payer_id)
+    if change.cause and db.session.scalar(told) is not None:
+        return []
+    notice = AccountNotice(cause=change.cause or None, member_id=payer_id, on=change.on, had_vote=had_vote)
+    notice.say(change.subject, change.text)
+    db.session.add(notice)
+    db.session.flush()
+
+    vote_changes = standing_of(payer_id, day).good != had_vote
+    contacts = contacts_of([payer_id], today, with_delegates=vote_changes).get(payer_id, [])
+    people = {person.id or person.email: person for person in [*contacts, *also]}
+    for who, person in people.items():
+        with translated_for(person):
+            words = notice_words(notice, today)
+            if person.id is None:  # nobody at that address can sign in
+                words["button"] = None
+            queue_mail(
+                key=f"account-notice:{notice.id}:{who}",
+                to=person.email,
+                user_id=person.id,
+                enclosure=change.enclosure,
+                **words,
+            )
+    return list(people.values())
+
+
+def rewrite_notice(key: Sequence[str]) -> Words:
+    """Word a notice anew as it leaves."""
+    return notice_words(db.session.get_one(AccountNotice, int(key[0])), today_here())
+
+
+def payment_taken_back(payment: Payment, on: date, *, returned: bool) -> Change:
+    """Say that a payment no longer counts: the bank ``returned`` it, or it was recorded wrongly."""
+    values = {"amount": Money(payment.amount_minor, payment.currency), "day": payment.received_on}
+    if returned:
+        subject = _("Your payment of %(amount)s came back", amount=values["amount"])
+        text = _("The bank has returned your payment of %(amount)s of %(day)s, so it no longer counts.", **values)
+    else:
+        subject = _("A payment of %(amount)s is taken off your account", amount=values["amount"])
+        text = _(
+            "We recorded a payment of %(amount)s of %(day)s wrongly, and have taken it off your account.", **values
+        )
+    return Change(f"payment:{payment.id}", payment.member_id, on, subject, text)
+
+
+def movement_taken_back(movement: AccountMovement, on: date, reason: str) -> Change:
+    """Say that a deferral, a write-off or another movement is undone."""
+    amount = Money(abs(movement.amount_minor), get_cluster().currency)
+    if movement.kind is MovementKind.DEFERRAL:
+        subject = _("The deferral of %(amount)s is taken back", amount=amount)
+    elif movement.kind is MovementKind.WRITE_OFF:
+        subject = _("The write-off of %(amount)s is taken back", amount=amount)
+    elif movement.kind is MovementKind.REFUND:
+        subject = _("The refund of %(amount)s is taken back", amount=amount)
+    else:
+        subject = _("An entry of %(amount)s on your account is taken back", amount=amount)
+    text = _("%(what)s from %(day)s. The reason: %(reason)s", what=subject, day=on, reason=reason)
+    return Change(f"movement:{movement.id}", movement.member_id, on, subject, text)
+
+
+def merger_recorded(member: Member, successor_id: int, on: date, minor: int) -> Change:
+    """Say that the successor takes over the balance of ``member``: a debt, or below 0 a credit."""
+    values = {"member": member.name, "amount": Money(abs(minor), get_cluster().currency)}
+    if minor > 0:
+        subject = _("You take over a debt of %(amount)s from %(member)s", **values)
+        text = _("%(member)s merges into you on %(day)s. Its debt of %(amount)s becomes yours.", day=on, **values)
+    else:
+        subject = _("You take over a credit of %(amount)s from %(member)s", **values)
+        text = _("%(member)s merges into you on %(day)s. Its credit of %(amount)s becomes yours.", day=on, **values)
+    return Change("", successor_id, on, subject, text)
+
+
+def merger_taken_back(member: Member, told_id: int, on: date) -> Change:
+    """Say to ``member`` or to its former successor that each has its own account again."""
+    subject = _("The merger of %(member)s is taken back", member=member.name)
+    text = _("The merger of %(member)s is taken back. It keeps its own debt or credit.", member=member.name)
+    return Change("", told_id, on, subject, text)

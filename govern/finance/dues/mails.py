@@ -1,0 +1,183 @@
+"""The words of emails about money. Each says what the account says when it is written, and again when it leaves."""
+
+from datetime import date
+
+from govern.finance.dues.models import AccountNotice
+from govern.finance.dues.queries.accounts import standing_of
+from govern.finance.dues.queries.asking import Asked, NextPayment, ask_account
+from govern.finance.dues.rules.standing import MOVED, Standing
+from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.rules import DEBIT_NOTE, title_of
+from govern.kernel.actor import Capacity
+from govern.kernel.currency import Money
+from govern.kernel.messages import gettext as _
+from govern.kernel.texts import in_fours
+from govern.people.accounts.rules import capacity_key
+from govern.people.members.queries.register import get_card
+from govern.services.cluster.queries import get_cluster
+from govern.services.notifications.actions.queue import link
+from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Outcome, Part, Words
+
+
+def invoice_words(invoice: Invoice, billed: str, asked: Asked) -> Words:
+    """Write the email of an invoice to the member that owes it; ``billed``: the name of the one it was issued to."""
+    whole = _money(invoice.amount_minor)
+    open_minor = asked.figures.owed_minor
+    text: list[Part] = [_("%(member)s: %(text)s", member=billed, text=title_of(invoice.text))]
+    if asked.member_id != invoice.member_id:
+        text.append(_("You took this invoice over when %(member)s merged into you.", member=billed))
+    if not open_minor:
+        text.append(_("The invoice is for %(amount)s. None of it is open, so you need not pay.", amount=whole))
+    elif open_minor != invoice.amount_minor:
+        text.append(
+            _("The invoice is for %(amount)s. Of that, %(rest)s is open.", amount=whole, rest=_money(open_minor))
+        )
+    text += payment_parts(asked)
+    if asked.others_minor:
+        others = _money(asked.others_minor)
+        text.append(_("Other invoices ask for %(amount)s. A payment pays the oldest invoice first.", amount=others))
+    role = capacity_key(Capacity.MEMBER, asked.member_id)
+    return {
+        "subject": _invoice_subject(invoice, asked.to_pay_minor),
+        "text": text,
+        "button": (_("See the invoice"), link(f"/dues/invoices/{invoice.id}", role)),
+        "small": _("The enclosed invoice is as it was issued. This e-mail says what is open today."),
+    }
+
+
+def _invoice_subject(invoice: Invoice, to_pay_minor: int) -> str:
+    if not to_pay_minor:
+        return _("Invoice %(number)s: nothing to pay", number=invoice.number)
+    if to_pay_minor < invoice.amount_minor:
+        return _("Invoice %(number)s: %(amount)s to pay", number=invoice.number, amount=_money(to_pay_minor))
+    return _("Invoice %(number)s: %(amount)s", number=invoice.number, amount=_money(to_pay_minor))
+
+
+def moved_invoice_words(invoice: Invoice) -> Words:
+    """Write the email of an invoice that went to another member while the email waited."""
+    return {
+        "subject": _invoice_subject(invoice, 0),
+        "text": _(
+            "Another member now owes what is open of invoice %(number)s. You need not pay.", number=invoice.number
+        ),
+    }
+
+
+def cancelled_invoice_words(invoice: Invoice) -> Words:
+    """Write the email of an invoice that was cancelled while the email waited. Its credit note follows it."""
+    return {
+        "subject": _invoice_subject(invoice, 0),
+        "text": _("Invoice %(number)s is cancelled. You need not pay.", number=invoice.number),
+    }
+
+
+def note_subject(note: Invoice) -> str:
+    amount = _money(abs(note.amount_minor))
+    if note.kind == DEBIT_NOTE:
+        return _("Debit note %(number)s: %(amount)s", number=note.number, amount=amount)
+    return _("Credit note %(number)s: %(amount)s", number=note.number, amount=amount)
+
+
+def notice_words(notice: AccountNotice, today: date) -> Words:
+    """Write a notice: what happened, what it means for the vote, and what the account asks for now."""
+    day = max(today, notice.on)
+    standing = standing_of(notice.member_id, day)
+    text: list[Part] = [notice.text]
+    if day > today:
+        text.append(_("This is how your account will stand on %(day)s, unless you pay before then.", day=day))
+    text += _vote_parts(notice, standing)
+    text += account_parts(notice.member_id, standing, day)
+    return {"subject": notice.subject, "text": text, "button": dues_button(notice.member_id)}
+
+
+def dues_button(member_id: int) -> tuple[str, str]:
+    return _("Open your dues"), link("/dues/mine", capacity_key(Capacity.MEMBER, member_id))
+
+
+def _vote_parts(notice: AccountNotice, standing: Standing) -> list[Part]:
+    card = get_card(notice.member_id)
+    if card.no_vote:  # whatever it pays
+        return []
+    name = card.member.name
+    if not standing.good:
+        detail = _("%(reason)s %(way_out)s", reason=standing.reason, way_out=standing.way_out)
+        if notice.had_vote:
+            return [Outcome(_("The vote of %(member)s is suspended", member=name), detail, good=False)]
+        return [Outcome(_("The vote of %(member)s stays suspended", member=name), detail, good=False)]
+    if not notice.had_vote:
+        return [Outcome(_("%(member)s can vote again", member=name), standing.way_out, good=True)]
+    return [standing.way_out]
+
+
+def account_parts(member_id: int, standing: Standing, on: date) -> list[Part]:
+    """Say what a member owes in all, and what it is asked to pay next."""
+    if standing is MOVED or not standing.owed_minor:
+        return [standing.reason]
+    owed = _("You owe %(amount)s in all.", amount=_money(standing.owed_minor))
+    return [owed, *payment_parts(ask_account(member_id, on))]
+
+
+def payment_parts(asked: Asked) -> list[Part]:
+    """Say what is not asked for now, then what to pay, how, and what follows later."""
+    figures = asked.figures
+    parts: list[Part] = []
+    if figures.deferred_minor:
+        amount = _money(figures.deferred_minor)
+        parts.append(_("%(amount)s is deferred until %(day)s.", amount=amount, day=figures.deferred_until))
+    if figures.under_way_minor:
+        amount = _money(figures.under_way_minor)
+        parts.append(
+            _("We collect %(amount)s by direct debit on %(day)s. Do not pay it.", amount=amount, day=figures.collect_on)
+        )
+    payment = asked.payment
+    if payment is None:
+        return parts
+    parts += next_payment_parts(payment)
+    if payment.offer is not None:
+        discount = _money(payment.offer.minor)
+        heading = _("A discount of %(amount)s is taken off. If you pay later, this is due:", amount=discount)
+        parts.append(Listing([_due(day, minor) for day, minor in asked.parts], heading))
+        return parts
+    later = []
+    covered = 0
+    for day, minor in asked.parts:
+        covered += minor
+        if covered > payment.minor:
+            later.append(_due(day, minor))
+    parts.append(Listing(later, _("Due later:")))
+    return parts
+
+
+def next_payment_parts(payment: NextPayment) -> list[Part]:
+    """Give the box from which a bookkeeper pays, and the payment link."""
+    amount = Fact(_("Amount"), _money(payment.minor))
+    if payment.debit is not None:
+        facts = [amount, Fact(_("Due on"), payment.due_on), Fact(_("Mandate"), payment.debit.mandate)]
+        return [_("We collect the amount from your account. You need not pay."), Facts(facts)]
+    if payment.offer is not None:
+        day = Fact(_("Pay by"), payment.offer.until_on)
+    elif payment.is_late:
+        day = Fact(_("Due since"), payment.due_on)
+    else:
+        day = Fact(_("Pay by"), payment.due_on)
+    sender = payment.sender
+    facts = [
+        amount,
+        day,
+        Fact(_("Payable to"), sender.seller, wraps=True),
+        Fact(_("Account"), sender.pay_to, wraps=not sender.iban),
+        Fact(_("BIC"), sender.bic),
+        Fact(_("Reference"), in_fours(payment.reference)),
+    ]
+    parts: list[Part] = [Facts(facts)]
+    if payment.link:
+        parts.append(_("Or pay online: %(address)s", address=payment.link))
+    return parts
+
+
+def _due(day: date, minor: int) -> Item:
+    return Item(_("%(amount)s by %(day)s", amount=_money(minor), day=day))
+
+
+def _money(minor: int) -> Money:
+    return Money(minor, get_cluster().currency)

@@ -1,0 +1,183 @@
+"""What a member is asked to pay today. Every page, email, payment code and payment link that asks for money reads it."""
+
+from collections import Counter, defaultdict
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.finance.dues import signals
+from govern.finance.dues.models import EarlyDiscount, OpenItem, Payment
+from govern.finance.dues.queries.accounts import open_on
+from govern.finance.dues.rules.standing import Standing, sum_up
+from govern.finance.invoices.models import EarlyOffer, Invoice
+from govern.finance.invoices.queries.papers import sender_on
+from govern.finance.invoices.rules import DirectDebit, Parts, Sender, payment_address, reference_of
+from govern.people.members.queries.membership import list_heirs
+
+
+@dataclass(frozen=True, slots=True)
+class NextPayment:
+    """The one transfer to make next. It names ``invoice``, the oldest that it pays.
+
+    ``offer``: the discount that is taken off ``minor``, which holds until the offer's last day.
+    ``debit``: the mandate with which the cluster will collect it, so that the member need not pay.
+    """
+
+    invoice: Invoice
+    minor: int
+    due_on: date
+    is_late: bool
+    covers_several: bool
+    sender: Sender
+    offer: EarlyOffer | None = None
+    debit: DirectDebit | None = None
+
+    @property
+    def reference(self) -> str:
+        return reference_of(self.invoice.number)
+
+    @property
+    def link(self) -> str:
+        """The payment link for this amount; "" where the cluster has none, or collects."""
+        if self.debit is not None:
+            return ""
+        return payment_address(self.sender, self.reference, self.minor, self.invoice.currency)
+
+
+@dataclass(frozen=True, slots=True)
+class Asked:
+    """What ``member_id`` is asked for, of its whole account or of one invoice.
+
+    ``figures``: what is open, deferred and under way. ``parts``: what is to pay, by due day. ``payment``: None when
+    nothing is to pay. ``others_minor``: what its other invoices ask for besides.
+    """
+
+    member_id: int
+    figures: Standing
+    parts: Parts
+    payment: NextPayment | None
+    others_minor: int = 0
+
+    @property
+    def to_pay_minor(self) -> int:
+        return sum(minor for _day, minor in self.parts)
+
+
+def payer_of(member_id: int, on: date) -> int:
+    """Return the member that owes what this one was billed: itself, or its successor after a merger."""
+    return list_heirs(on).get(member_id, member_id)
+
+
+def ask_account(member_id: int, on: date) -> Asked:
+    """Return what a member is asked for on a day, over all its invoices."""
+    accounts = _Accounts([member_id], on)
+    return accounts.ask(member_id, accounts.items[member_id])
+
+
+def ask_invoice(invoice: Invoice, today: date) -> Asked:
+    return ask_invoices([invoice], today)[invoice.id]
+
+
+def ask_invoices(invoices: Sequence[Invoice], today: date) -> dict[int, Asked]:
+    """Return what each invoice asks for today, and of whom. One that is dated ahead is read on its day of issue."""
+    by_day: dict[date, list[Invoice]] = defaultdict(list)
+    for invoice in invoices:
+        by_day[max(today, invoice.issued_on)].append(invoice)
+    found = {}
+    for day, of_day in by_day.items():
+        heirs = list_heirs(day)
+        payers = {invoice.id: heirs.get(invoice.member_id, invoice.member_id) for invoice in of_day}
+        accounts = _Accounts(set(payers.values()), day)
+        for invoice_id, payer_id in payers.items():
+            own = [item for item in accounts.items[payer_id] if item.invoice_id == invoice_id]
+            found[invoice_id] = accounts.ask(payer_id, own)
+    return found
+
+
+class _Accounts:
+    """The open items of some members on a day, and all else that a request needs; in a fixed number of statements."""
+
+    def __init__(self, members: Collection[int], on: date) -> None:
+        self.on = on
+        self.items: dict[int, list[OpenItem]] = defaultdict(list)
+        statement = select(OpenItem).where(open_on(on), OpenItem.member_id.in_(members))
+        everything = db.session.scalars(statement.order_by(OpenItem.due_on, OpenItem.instalment_id)).all()
+        for item in everything:
+            self.items[item.member_id].append(item)
+        self.offers: Mapping[int, EarlyOffer] = {}
+        self.mandates: Mapping[int, DirectDebit] = {}
+        if not any(item.to_pay_minor for item in everything):
+            return
+        self.sender = sender_on(on)
+        self.offers = _running_offers({item.invoice_id for item in everything}, on)
+        find_mandates = signals.collecting_mandates.find()
+        if find_mandates is not None and self.sender.creditor_id:
+            self.mandates = find_mandates(members, on)
+
+    def ask(self, member_id: int, items: Sequence[OpenItem]) -> Asked:
+        """Return what these items of the member ask for."""
+        figures = sum_up(items, self.on)
+        by_day = Counter[date]()
+        for item in items:
+            if item.to_pay_minor:
+                by_day[item.due_on] += item.to_pay_minor
+        in_all = sum(item.to_pay_minor for item in self.items[member_id])
+        payment = self._next_payment(member_id, items, figures)
+        return Asked(member_id, figures, sorted(by_day.items()), payment, in_all - by_day.total())
+
+    def _next_payment(self, member_id: int, items: Sequence[OpenItem], figures: Standing) -> NextPayment | None:
+        first = next((item for item in items if item.to_pay_minor), None)
+        if first is None:
+            return None
+        own = [item for item in items if item.invoice_id == first.invoice_id]
+        own_minor = sum(item.to_pay_minor for item in own if item.due_on < self.on or item.due_on == first.due_on)
+        payment = NextPayment(
+            invoice=first.invoice,
+            minor=figures.next_minor,
+            due_on=first.due_on,
+            is_late=bool(figures.overdue_minor),
+            covers_several=figures.next_minor > own_minor,
+            sender=self.sender,
+        )
+        if payment.is_late:
+            # What no debit has collected by its day is reminded of, so it is asked for whatever the mandate.
+            return payment
+        if member_id in self.mandates:
+            return replace(payment, debit=self.mandates[member_id])
+        offer = self.offers.get(first.invoice_id)
+        open_minor = sum(item.open_minor for item in own)
+        if offer is not None and offer.minor < open_minor and self._earns_discount(member_id, first.invoice):
+            return replace(payment, minor=open_minor - offer.minor, offer=offer, covers_several=False)
+        return payment
+
+    def _earns_discount(self, member_id: int, invoice: Invoice) -> bool:
+        """Whether paying what is open of this invoice alone earns its discount, as ``rules.account.earned`` decides."""
+        if invoice.member_id != member_id:
+            return False
+        for item in self.items[member_id]:
+            if (item.invoice.issued_on, item.invoice_id) < (invoice.issued_on, invoice.id):
+                return False
+            if item.invoice_id == invoice.id and item.to_pay_minor < item.open_minor:
+                return False
+        return True
+
+
+def _running_offers(invoice_ids: Collection[int], on: date) -> dict[int, EarlyOffer]:
+    """Return by invoice the first offer that has not lapsed; none where a discount is credited already."""
+    credited = (
+        select(EarlyOffer.invoice_id)
+        .join(EarlyDiscount, EarlyDiscount.offer_id == EarlyOffer.id)
+        .join(Payment, Payment.id == EarlyDiscount.payment_id)
+        .where(EarlyOffer.invoice_id.in_(invoice_ids), Payment.reversed_on.is_(None))
+        .correlate(None)
+    )
+    statement = select(EarlyOffer).where(
+        EarlyOffer.invoice_id.in_(invoice_ids), EarlyOffer.until_on >= on, EarlyOffer.invoice_id.not_in(credited)
+    )
+    found: dict[int, EarlyOffer] = {}
+    for offer in db.session.scalars(statement.order_by(EarlyOffer.until_on)):
+        found.setdefault(offer.invoice_id, offer)
+    return found

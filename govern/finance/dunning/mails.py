@@ -1,0 +1,84 @@
+"""The words of a reminder: as a letter, and as an email with a box of facts."""
+
+from datetime import date, timedelta
+
+from govern.finance.dues.mails import next_payment_parts
+from govern.finance.dues.queries.asking import ask_account
+from govern.finance.dues.queries.tariffs import find_tariff
+from govern.finance.dunning.queries import find_text
+from govern.finance.dunning.rules import Case, LateInstalment, default_text, text_of
+from govern.finance.invoices.queries.papers import sender_on
+from govern.finance.invoices.rules import reference_of, title_of
+from govern.kernel.actor import Capacity
+from govern.kernel.currency import Money
+from govern.kernel.messages import gettext as _
+from govern.kernel.messages import shown
+from govern.kernel.texts import in_fours
+from govern.people.accounts.rules import capacity_key
+from govern.services.cluster.queries import get_cluster
+from govern.services.notifications.actions.queue import link
+from govern.services.notifications.rules.shape import Item, Listing, Part, Words
+
+
+class ReminderText:
+    """The reminder of a level for what is late on a day. Make and use it with ``language`` in force."""
+
+    def __init__(self, case: Case, *, level: int, fee_minor: int, language: str, on: date) -> None:
+        self.case = case
+        self.on = on
+        self.values = _values(case, fee_minor, on)
+        subject, body = find_text(level, language)
+        self.is_ours = (subject, body) == default_text(level)
+        self.subject = text_of(str(subject), self.values)
+        self.paragraphs = str(body).split("\n\n")
+        if fee_minor and self.is_ours:  # before the cluster's name
+            self.paragraphs.insert(-1, str(_("The fee for this reminder is {fee}. It has an invoice of its own.")))
+
+    def as_letter(self) -> str:
+        return text_of("\n\n".join(self.paragraphs), self.values)
+
+    def as_mail(self) -> Words:
+        payment = ask_account(self.case.member_id, self.on).payment
+        box = next_payment_parts(payment) if payment else []
+        text: list[Part] = []
+        for paragraph in self.paragraphs:
+            if paragraph.strip() == "{items}":
+                text.append(Listing([Item(_line(part).removeprefix("- ")) for part in self.case.parts]))
+            elif self.is_ours and "{iban}" in paragraph:
+                text += box
+            else:
+                text.append(text_of(paragraph, self.values))
+        if not self.is_ours:  # the cluster's own words stay whole
+            text += box
+        address = link("/dues/mine", capacity_key(Capacity.MEMBER, self.case.member_id))
+        return {"subject": self.subject, "text": text, "button": (_("Pay, or ask for instalments"), address)}
+
+
+def _values(case: Case, fee_minor: int, on: date) -> dict[str, str]:
+    cluster = get_cluster()
+    tariff = find_tariff(on.year)
+    oldest = min(part.due_on for part in case.parts)
+    numbers = dict.fromkeys(part.number for part in case.parts)
+    suspended = oldest + timedelta(days=tariff.suspend_after_days if tariff is not None else 90)
+    return {
+        "member": case.name,
+        "amount": shown(Money(case.total, cluster.currency)),
+        "days": str((on - oldest).days),
+        "items": "\n".join(_line(part) for part in case.parts),
+        "references": ", ".join(in_fours(reference_of(number)) for number in numbers),
+        "iban": sender_on(on).pay_to or str(_("our account")),
+        "fee": shown(Money(fee_minor, cluster.currency)),
+        "suspended_on": shown(suspended),
+        "cluster": cluster.name,
+    }
+
+
+def _line(part: LateInstalment) -> str:
+    line = _(
+        "- %(what)s, invoice %(number)s, due on %(day)s: %(amount)s",
+        what=title_of(part.what),
+        number=part.number,
+        day=part.due_on,
+        amount=Money(part.open_minor, get_cluster().currency),
+    )
+    return str(line)
