@@ -19,8 +19,8 @@ def member(demo_app):
 
 def test_a_year_adds_up_to_what_other_pages_say(demo_app, member):
     found = get_contribution(db.session.get(Member, member), clock.now().year)
-    assert found.invoiced_minor > 0
-    assert found.statement.closing_minor == found.statement.opening_minor + found.invoiced_minor - found.paid_minor
+    assert found.sums["invoiced"] > 0
+    assert found.statement.closing_minor == found.statement.opening_minor + found.sums.total()
     for done, of in (found.votes, found.meetings, found.tasks):
         assert 0 <= done <= of
     assert found.votes[1] > 0

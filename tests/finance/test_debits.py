@@ -85,10 +85,10 @@ def test_the_file_is_what_banks_take(keys, version):
     schema = next(one for one in (files("sepaxml") / "schemas").iterdir() if one.name == f"{version}.xsd")
     xmlschema.XMLSchema(str(schema)).validate(content.decode())
     text = content.decode()
-    for said in ("1560.00", "DE89370400440532013000", "M002-1", "FRST", "PT45ZZZ100001", "CORE", "Arztehaus Strasse"):
+    for said in ("1560.00", "DE89370400440532013000", "M002-1", "RCUR", "PT45ZZZ100001", "CORE", "Arztehaus Strasse"):
         assert said in text
     assert "<MsgId>DD2026-0001</MsgId>" in text
-    assert "<PmtInfId>DD2026-0001-FRST</PmtInfId>" in text
+    assert "<PmtInfId>DD2026-0001-RCUR</PmtInfId>" in text
 
 
 def test_an_account_outside_the_eea_needs_the_debtors_address(keys):
@@ -255,7 +255,7 @@ def test_only_what_is_open_and_due_is_collected_the_first_of_a_mandate_as_first(
     reckon_anew([invoice.member_id])
     record_payment(SYSTEM, late(keys), received_on=TODAY, amount_minor=200_00)
     found = list_collectable(Scheme.CORE, COLLECT, TODAY)
-    assert [(one.amount_minor, one.sequence) for one in found] == [(300_00, "FRST"), (500_00, "RCUR")]
+    assert [(one.amount_minor, one.sequence) for one in found] == [(300_00, "RCUR"), (500_00, "RCUR")]
     assert not list_collectable(Scheme.B2B, COLLECT, TODAY)
 
 

@@ -1,19 +1,25 @@
 """The board reads sums over all members, and no member's figures."""
 
+import re
 from datetime import date
 
 import pytest
 from sqlalchemy import func, select
 
 from govern.extensions import db
-from govern.finance.dues.actions.invoicing import issue_invoices
+from govern.finance.dues.actions.invoicing import import_opening_balances, issue_invoices
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.actions.tariffs import open_year
-from govern.finance.dues.queries.totals import list_year_totals
+from govern.finance.dues.queries.totals import list_year_totals, open_figures
+from govern.finance.dues.rules.opening import OpeningPlan, OpenItem
 from govern.finance.invoices.models import Invoice
 from govern.kernel.actor import SYSTEM, Role
+from govern.people.members.actions.status import merge_member
 from govern.people.members.models import Member
 from tests.support import factories
+from tests.support.banking import billed
+from tests.support.dues import TODAY, browse, write_off
+from tests.support.pages import text_in
 
 DAY = date(2026, 1, 15)
 
@@ -84,3 +90,28 @@ def test_no_sum_and_no_difference_of_sums_tells_what_one_member_owes(books):
         pay(db.session.get(Member, key), owed[key])
     (none,) = list_year_totals(day)
     assert (none.received_minor, none.open_minor, none.overdue_minor) == (sum(owed.values()), 0, 0)
+
+
+def test_totals_and_ledger_agree_after_a_merger_a_write_off_and_opening_balances(app, at_d):
+    members, _invoices, _account = billed(4)
+    items = (
+        OpenItem(2, members[0].id, date(2025, 6, 30), 250_00, ""),
+        OpenItem(3, members[1].id, date(2026, 1, 31), 100_00, ""),
+    )
+    import_opening_balances(SYSTEM, OpeningPlan(items, ()), on=DAY, content=b"open items")
+    merge_member(SYSTEM, members[3], members[2], on=TODAY, reason="One owner", document="Deed")
+    write_off(members[2], 60_00)
+    record_payment(SYSTEM, members[0], received_on=TODAY, amount_minor=300_00)
+    year, opening = list_year_totals(TODAY, fewest=1)
+    assert (year.year, year.invoiced_minor, year.received_minor, year.open_minor) == (2026, 6240_00, 50_00, 6130_00)
+    assert year.late_members == open_figures(TODAY).late_members == 3
+    assert (opening.is_opening, opening.received_minor, opening.open_minor) == (True, 250_00, 100_00)
+    staff = browse(app, factories.staff().id)
+    ledger, totals = staff.get("/dues/?year=2026"), staff.get("/dues/totals")
+    for shown in (text_in(ledger, "figures"), text_in(totals, "newest")):
+        assert re.findall(r"[\d,]+\.\d\d", shown)[:2] == ["6,240.00", "50.00"]
+    assert "nothing invoiced" in text_in(staff.get("/dues/?year=2025"), "figures")
+    assert "2025" not in text_in(totals, "years")
+    assert "50.00 of EUR\u00a06,240.00" in staff.get("/").text
+    # One write-off would follow from invoiced less received less open.
+    assert list_year_totals(TODAY)[0].received_minor is None

@@ -72,7 +72,7 @@ def test_it_is_credited_when_all_is_paid_in_time_and_taken_back_with_the_payment
     figures = year_figures(2026, ON)
     assert (figures.paid_minor, figures.discounted_minor, figures.open_minor) == (950_00, 50_00, 0)
     statement = get_statement(member, date(2026, 1, 1), ON)
-    assert [(line.minor, line.is_money) for line, _balance in statement.movements] == [
+    assert [(line.minor, line.heading == "paid") for line, _balance in statement.movements] == [
         (1000_00, False),
         (-350_00, True),
         (-600_00, True),

@@ -19,7 +19,7 @@ ALL = {"open", "received", "overdue"}
         ({PAID: 20, COMING: 1, LATE: 20}, {"open", "received"}),  # open less overdue is what the one will owe
         ({PAID | LATE: 20}, ALL),
         (
-            {PAID: 20, PAID | int(Part.DISCOUNTED): 1, LATE: 20},
+            {PAID: 20, PAID | int(Part.FORGONE): 1, LATE: 20},
             {"open", "overdue"},
         ),  # else it follows what the one had off
     ],

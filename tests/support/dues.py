@@ -7,16 +7,19 @@ import pypdfium2
 import pytest
 
 from govern.extensions import db
+from govern.finance.dues.actions.declarations import approve_relief, propose_relief
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
 from govern.finance.dues.rules.account import Facts, LiveInstalment, Span, reckon
+from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dues.rules.standing import Due, Policy, standing
 from govern.finance.invoices.rules import Sender
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
 from govern.people.members.actions.register import report_units
 from govern.people.members.models import UnitReport
+from govern.services.cluster.queries import today_here
 from govern.web import pdf
 from tests.support import factories
 
@@ -139,6 +142,12 @@ def browse(app, user, capacity="staff"):
 OTHER = Actor(
     user_id=77, name="Second Person", capacity=Capacity.STAFF, capacity_key="staff", roles=frozenset({Role.SECRETARIAT})
 )
+
+
+def write_off(member, minor):
+    today = today_here()
+    values = {"valid_from": today, "valid_to": today, "reason": "Insolvent", "amount_minor": minor}
+    approve_relief(OTHER, propose_relief(STAFF, member, kind=ReliefKind.WRITE_OFF, **values))
 
 
 def on_day(day):

@@ -59,6 +59,7 @@ from govern.finance.banking.queries.imports import Preview, get_import, list_imp
 from govern.finance.banking.queries.lines import (
     PER_PAGE,
     LineRow,
+    collector,
     count_open,
     list_bookings,
     list_open,
@@ -66,11 +67,13 @@ from govern.finance.banking.queries.lines import (
     load_row,
     next_open,
     proposals,
+    received_of,
     returnable,
 )
 from govern.finance.banking.rules.matching import ProposedBooking
 from govern.finance.banking.rules.past import HEADINGS, PastPlan, understood
 from govern.finance.dues.queries.invoices import get_payment
+from govern.finance.dues.routes.recoveries import flash_recovery
 from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.invoices.queries.payers import get_payer
 from govern.finance.ledger.queries.balances import list_choices, offer_uses
@@ -83,6 +86,7 @@ from govern.people.members.queries.register import list_names
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here, written_here
 from govern.tables.headings import columns_by
 from govern.tables.sheet import Sheet, read_sheet
+from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.amounts import read_amount
 from govern.web.columns import columns_kept, columns_page
@@ -355,6 +359,9 @@ def record_past(run: PastImport) -> Response:
     if plan is None:
         return _past_page(run, form)
     flash_message(ngettext("%(num)s payment recorded.", "%(num)s payments recorded.", len(plan.created)))
+    if recovered := queries.sum_recovered(run):
+        amount = formats.current().money(recovered, get_cluster().currency)
+        flash_message(_("%(amount)s of them pays debts that were written off.", amount=amount), kind="info")
     return _to_past_import(run)
 
 
@@ -481,6 +488,7 @@ def _line_page(row: LineRow, form: FlaskForm | None = None) -> Response:
         bookings=list_bookings(row.line),
         returns=returnable(row) if row.line.amount_minor < 0 else [],
         refunds=list_refunds(row),
+        batch=collector().waiting(received_of(row).text),
     )
 
 
@@ -522,9 +530,19 @@ def _book(line: LineRow, form: LineForm) -> None:
     parts = form.read_parts(currency) or [(text_value(form.member), line.line.amount_minor + kept)]
     payers = [(get_payer(text).id, minor) for text, minor in parts]
     reason = in_cluster_language(messages.gettext("Chosen by hand"))
-    book_payment(
-        actor(), line.line, payers, reason=reason, kept_minor=kept, withheld_minor=withheld, another=form.another.data
+    named = "; ".join(text for text, _minor in parts)
+    payments = book_payment(
+        actor(),
+        line.line,
+        payers,
+        reason=reason,
+        kept_minor=kept,
+        withheld_minor=withheld,
+        another=form.another.data,
+        named=named,
     )
+    for payment in payments:
+        flash_recovery(payment, f"{received_of(line).text}; {named}")
 
 
 @bp.post("/lines/<int:line_id>/aside")

@@ -2,7 +2,8 @@
 
 Words: a *mandate* is a member's signed permission to collect from its account. A *batch* is one file for the bank: what
 is open of the members with a mandate, each instalment one *debit*. The bank credits it, and every debit becomes a
-payment of dues; one that *came back* takes its payment back, and what it settled is owed again.
+payment of dues; one that *came back* takes its payment back, and what it settled is owed again. One that the bank
+*refused* never became a payment; the rest of its batch is credited without it.
 
 States of a batch, derived from its days: prepared -> sent -> booked, or withdrawn before anything of it is booked.
 

@@ -13,6 +13,7 @@ from govern.finance.direct_debits.models import Debit, DebitBatch, Mandate
 from govern.finance.direct_debits.queries import (
     Collectable,
     find_mandate,
+    for_one_file,
     free_reference,
     is_possible,
     list_changed,
@@ -120,7 +121,7 @@ def end_mandate(actor: Actor, mandate: Mandate, *, on: date, reason: str) -> Non
 
 
 def prepare_batch(actor: Actor, *, scheme: Scheme, collect_on: date, version: str = VERSIONS[0]) -> DebitBatch:
-    """A file for the bank over everything ``list_collectable`` finds and banks take, and a notice to each member.
+    """A file for the bank over what ``list_collectable`` finds and one file takes, and a notice to each member.
 
     RuleBrokenError when nothing is to be collected, the day is too near, or Billing lacks account or identifier.
     """
@@ -129,7 +130,7 @@ def prepare_batch(actor: Actor, *, scheme: Scheme, collect_on: date, version: st
     check_collection_day(collect_on, today)
     _check_sender(sender_on(today), version)
     due = list_collectable(scheme, collect_on, today)
-    found = [one for one in due if not one.refused]
+    found = for_one_file(due)
     if not found:
         reasons = dict.fromkeys(f"{one.member.name}: {one.refused}" for one in due)
         raise RuleBrokenError(*(reasons or [_("Nothing is to be collected by that day.")]))
@@ -267,13 +268,13 @@ def withdraw_batch(actor: Actor, batch: DebitBatch, *, on: date) -> None:
 
 
 def _withdraw(actor: Actor, batch: DebitBatch, on: date) -> set[int]:
-    """End every debit of the batch; return its members."""
+    """End every debit of the batch that still runs; return their members."""
+    members = {debit.mandate.member_id for debit in list_debits(batch) if debit.ended_on is None}
     batch.withdrawn_on = on
     ended = {"ended_on": on, "end_reason": "withdrawn"}
-    db.session.execute(update(Debit).where(Debit.batch_id == batch.id).values(**ended))
+    db.session.execute(update(Debit).where(Debit.batch_id == batch.id, Debit.ended_on.is_(None)).values(**ended))
     db.session.flush()
     record(actor, "debits.withdrawn", "debit_batch", batch.id, after={"on": on})
-    members = {debit.mandate.member_id for debit in list_debits(batch)}
     reckon_anew(members)
     return members
 
@@ -288,6 +289,8 @@ def book_batch(actor: Actor, batch: DebitBatch, *, on: date) -> None:
             _("The bank collects the money on %(collect_on)s. Book it from that day.", collect_on=batch.collect_on)
         )
     debits = db.session.scalars(select(Debit.id).where(Debit.batch_id == batch.id, Debit.ended_on.is_(None))).all()
+    if not debits:
+        raise RuleBrokenError(_("The bank refused every debit of this batch. Withdraw it."))
     credit_debits(actor, debits, on=on)
 
 
@@ -304,7 +307,7 @@ def credit_debits(actor: Actor, debit_ids: Sequence[int], *, on: date, into: str
         .execution_options(populate_existing=True)
     ).all()
     if any(debit.ended_on is not None and debit.payment_id is None for debit in debits):
-        raise RuleBrokenError(_("One of these debits was already withdrawn or returned."))
+        raise RuleBrokenError(_("One of these debits was already withdrawn, refused or returned."))
     for debit in debits:
         if debit.payment_id is None:
             debit.payment_id = record_payment(
@@ -357,7 +360,7 @@ def return_debit(  # noqa: PLR0913 - what came back, why, and at what cost
     book_alone()
     db.session.refresh(debit)
     if debit.payment_id is None or debit.ended_on is not None:
-        raise RuleBrokenError(_("Only a booked debit can be returned."))
+        raise RuleBrokenError(_("Only a booked debit can be returned. If no money came, mark it as refused."))
     if charges_minor < 0:
         raise RuleBrokenError(_("Charges cannot be below 0."))
     invoice = debit.invoice
@@ -382,3 +385,48 @@ def return_debit(  # noqa: PLR0913 - what came back, why, and at what cost
     after = {"on": on, "reason": reason, "charges_minor": charges_minor, "invoice": invoice.number}
     record(actor, "debit.returned", "debit", debit.id, after=after)
     tell_member(debit_not_paid(debit, on, charges_minor=charges_minor if pass_on else 0), had_vote=had_vote)
+
+
+def refuse_debit(actor: Actor, debit: Debit, *, on: date, reason: str) -> None:
+    """The bank does not collect this one debit of a sent batch: its member has to pay, and nothing is booked."""
+    book_alone()
+    batch = debit.batch
+    db.session.refresh(debit)
+    db.session.refresh(batch)
+    if batch.sent_on is None or debit.ended_on is not None or debit.payment_id is not None:
+        raise RuleBrokenError(_("Only a debit that was sent to the bank and is not booked yet can be refused."))
+    if not batch.sent_on <= on <= today_here():
+        raise RuleBrokenError(_("Choose a day from %(day)s, when the batch was sent, until today.", day=batch.sent_on))
+    debit.ended_on = on
+    debit.end_reason = reason
+    db.session.flush()
+    reckon_anew([debit.mandate.member_id])
+    record(
+        actor, "debit.refused", "debit", debit.id, after={"on": on, "reason": reason, "invoice": debit.invoice.number}
+    )
+    if any(other.payment_id for other in list_debits(batch)):
+        # It may have been the last one that the batch waited for.
+        _note_booked(actor, batch, on)
+
+
+def undo_refusal(actor: Actor, debit: Debit) -> None:
+    """The debit was marked as refused by mistake: it waits for the bank again."""
+    book_alone()
+    db.session.refresh(debit)
+    db.session.refresh(debit.batch)
+    if not debit.is_refused:
+        raise RuleBrokenError(_("This debit is not marked as refused."))
+    running = select(Debit).where(Debit.instalment_id == debit.instalment_id, Debit.ended_on.is_(None))
+    if other := db.session.scalar(running):
+        raise RuleBrokenError(
+            _(
+                "Batch %(message)s collects this amount again. Withdraw that batch first.",
+                message=other.batch.message,
+            )
+        )
+    debit.ended_on = None
+    debit.end_reason = ""
+    debit.batch.booked_on = None
+    db.session.flush()
+    reckon_anew([debit.mandate.member_id])
+    record(actor, "debit.waiting", "debit", debit.id, after={"on": today_here(), "invoice": debit.invoice.number})

@@ -40,8 +40,10 @@ class DayForm(FlaskForm):
     on = DateField(_l("Day"), [Required()])
 
 
-class ReturnForm(FlaskForm):
-    on = DateField(_l("Day"), [Required()])
+class RefusalForm(DayForm):
     reason = StringField(_l("Reason"), [InputRequired(_l("Type the reason the bank gives.")), Length(max=LONG)])
+
+
+class ReturnForm(RefusalForm):
     charges = StringField(_l("Bank charges"))
     pass_on = BooleanField(_l("Invoice the charges to the member"))

@@ -8,6 +8,7 @@ from govern.finance.banking.rules.matching import ProposedBooking, Received
 from govern.finance.direct_debits.actions import credit_debits, return_debit, uncredit_debit
 from govern.finance.direct_debits.queries import (
     find_debit_of,
+    find_waiting_batch,
     list_collected,
     mandate_accounts,
     payment_named,
@@ -45,6 +46,7 @@ COLLECTOR = Collector(
     accounts=mandate_accounts,
     propose=_propose,
     named=payment_named,
+    waiting=find_waiting_batch,
     credit=credit_debits,
     uncredit=_uncredit,
     give_back=_give_back,

@@ -67,9 +67,10 @@ class DebitBatch(Model):
 
 @certified()
 class Debit(Model):
-    """One instalment, or what is open of it, in a batch. ``ended_on``: returned by the bank, or the batch withdrawn.
+    """One instalment, or what is open of it, in a batch.
 
-    Only one debit of an instalment runs at a time; the database holds that.
+    ``ended_on``: returned by the bank (it has a payment), refused by it (it has none), or the batch withdrawn. Only one
+    debit of an instalment runs at a time; the database holds that.
     """
 
     __tablename__ = "debit"
@@ -101,3 +102,7 @@ class Debit(Model):
     batch: Mapped[DebitBatch] = relationship()
     invoice: Mapped[Invoice] = relationship()
     mandate: Mapped[Mandate] = relationship()
+
+    @property
+    def is_refused(self) -> bool:
+        return self.ended_on is not None and self.payment_id is None and self.batch.withdrawn_on is None

@@ -29,6 +29,7 @@ from govern.finance.direct_debits.rules import (
 from govern.finance.dues.models import OpenItem, Payment
 from govern.finance.dues.queries.accounts import list_open_items, open_on
 from govern.finance.dues.rules.account import NEVER, Span
+from govern.finance.dues.rules.references import BATCH
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.rules import DirectDebit
 from govern.kernel import clock
@@ -173,10 +174,31 @@ def list_collectable(scheme: Scheme, collect_on: date, today: date) -> list[Coll
                 due_on=row.due_on,
                 amount_minor=row.to_pay_minor,
                 mandate=mandate,
-                sequence=sequence_of(one_off=mandate.one_off, used=began),
+                sequence=sequence_of(one_off=mandate.one_off),
             )
         )
     return found
+
+
+def for_one_file(due: Sequence[Collectable]) -> list[Collectable]:
+    """Return what banks take of ``due`` in one block; some refuse a file with two.
+
+    Mandates for one collection only are a block of their own, so they wait for the next batch.
+    """
+    taken = [one for one in due if not one.refused]
+    recurring = [one for one in taken if not one.mandate.one_off]
+    return recurring or taken
+
+
+def find_waiting_batch(text: str) -> tuple[int, str] | None:
+    """Return key and name of the batch that a text of the bank names, while it waits for its money."""
+    said = BATCH.search(text.upper())
+    if said is None:
+        return None
+    batch = db.session.scalar(select(DebitBatch).filter_by(message=f"DD{said[1]}-{said[2]}"))
+    if batch is None or batch.state is not BatchState.SENT:
+        return None
+    return batch.id, batch.message
 
 
 def find_debit_of(payment_id: int) -> Debit | None:

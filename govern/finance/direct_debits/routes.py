@@ -9,7 +9,7 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.finance.direct_debits import actions, queries
-from govern.finance.direct_debits.forms import BatchForm, DayForm, MandateForm, ReturnForm
+from govern.finance.direct_debits.forms import BatchForm, DayForm, MandateForm, RefusalForm, ReturnForm
 from govern.finance.direct_debits.models import Debit, DebitBatch, Mandate
 from govern.finance.direct_debits.rules import MANDATE, NOTICE, Scheme, hand_in_days
 from govern.finance.dues.rules import may_manage_dues, may_read_ledger
@@ -110,10 +110,12 @@ def new_batch() -> Response:
     known = form.scheme.data in {scheme.value for scheme in Scheme} and form.collect_on.data is not None
     scheme, day = Scheme(form.scheme.data) if known else Scheme.CORE, form.collect_on.data or today_here()
     due = queries.list_collectable(scheme, day, today_here())
+    found = queries.for_one_file(due)
     return page(
         "direct_debits/new_batch.html",
         form=form,
-        found=[one for one in due if not one.refused],
+        found=found,
+        later=sum(not one.refused for one in due) - len(found),
         # One line a member, however many of its instalments are due.
         refused={one.member.id: one for one in due if one.refused}.values(),
         currency=get_cluster().currency,
@@ -220,3 +222,27 @@ def return_debit(debit: Debit) -> Response:
         return redirect(url_for("direct_debits.batch", batch_id=debit.batch_id), code=303)
     invoice, card = debit.invoice, get_card(debit.mandate.member_id)
     return page("direct_debits/return_debit.html", form=form, debit=debit, invoice=invoice, card=card)
+
+
+@bp.route("/debits/refused/<int:debit_id>", methods=["GET", "POST"])
+@allow(may_manage_dues, debit=queries.get_debit)
+def refuse_debit(debit: Debit) -> Response:
+    form = prefilled(RefusalForm, on=today_here())
+
+    def act() -> None:
+        actions.refuse_debit(actor(), debit, on=date_value(form.on), reason=text_value(form.reason))
+
+    if submitted(form, act, _("The debit is marked as refused. The member has to pay the amount.")):
+        return redirect(url_for("direct_debits.batch", batch_id=debit.batch_id), code=303)
+    return page("direct_debits/refuse_debit.html", form=form, debit=debit)
+
+
+@bp.post("/debits/refused/<int:debit_id>/undo")
+@allow(may_manage_dues, debit=queries.get_debit)
+def undo_refusal(debit: Debit) -> Response:
+    form = PlainForm()
+    if form.validate_on_submit() and accepted(form, lambda: actions.undo_refusal(actor(), debit)):
+        flash_message(_("The debit waits for the bank again."))
+    elif form.form_errors:
+        flash_message(str(form.form_errors[0]), kind="warn")
+    return redirect(url_for("direct_debits.batch", batch_id=debit.batch_id), code=303)

@@ -8,6 +8,7 @@ from enum import StrEnum
 from xml.etree import ElementTree as ET
 
 from govern.finance.banking.rules.matching import CERTAIN, ProposedBooking, Received
+from govern.finance.dues.rules.references import BATCH
 from govern.finance.invoices.rules import Sender
 from govern.kernel.countries import country_code
 from govern.kernel.errors import InputError, RuleBrokenError
@@ -49,7 +50,7 @@ class BatchState(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Collection:
-    """One debit as the file for the bank names it. ``sequence``: FRST, RCUR, FNAL or OOFF."""
+    """One debit as the file for the bank names it. ``sequence``: RCUR or OOFF."""
 
     name: str
     iban: str
@@ -63,11 +64,12 @@ class Collection:
     address: Address
 
 
-def sequence_of(*, one_off: bool, used: bool) -> str:
-    """OOFF for a single collection, FRST for the first of many, RCUR afterwards."""
-    if one_off:
-        return "OOFF"
-    return "RCUR" if used else "FRST"
+def sequence_of(*, one_off: bool) -> str:
+    """OOFF for a single collection, otherwise RCUR.
+
+    Also for the first of many: FRST has been optional since November 2016, and would split the file into two blocks.
+    """
+    return "OOFF" if one_off else "RCUR"
 
 
 def check_mandate(reference: str, signed_on: date, today: date) -> None:
@@ -130,7 +132,6 @@ def check_state(state: BatchState, expected: BatchState) -> None:
 
 DAYS = 5
 """A credit that names nothing is that of a batch when it comes so soon after its day, in exactly its sum."""
-_NAMED = re.compile(r"DD\s?(\d{4})[- ]?(\d{4})(?:[- ]?(\d{1,5}))?(?!\d)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -186,12 +187,12 @@ def propose_collections(
 
 def debit_named(text: str) -> tuple[str, int] | None:
     """File and place of the one debit of ours that a text names by its end-to-end reference, or None."""
-    said = _NAMED.search(text.upper())
+    said = BATCH.search(text.upper())
     return (f"DD{said[1]}-{said[2]}", int(said[3])) if said and said[3] else None
 
 
 def _named(waiting: _Waiting, line: Received) -> tuple[list[Collected], str, int]:
-    said = _NAMED.search(line.text.upper())
+    said = BATCH.search(line.text.upper())
     if said is None:
         return [], "", 0
     message = f"DD{said[1]}-{said[2]}"

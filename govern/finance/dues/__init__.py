@@ -4,8 +4,8 @@ Words: a *tariff* is a document (govern-tariff/1, docs/reference/tariff.md) that
 *draft* is one being written. A *declaration* is a figure a member states for a year, a *relief* less to pay or more
 time for one member, proposed by one person and approved by another. Opening a year makes one *assessment* per member,
 which its invoice asks for. A member's *account* is its invoices, notes, payments and *movements* (deferral, write-off,
-refund, tax withheld, merger). ``rules/account.py`` alone says what is open, asked and under way on a day; that is kept
-as *open items*, and *standing* is read from them.
+refund, tax withheld, merger, and *recovery*: money that came for a written-off debt). ``rules/account.py`` alone says
+what is open, asked and under way on a day; that is kept as *open items*, and *standing* is read from them.
 
 States of an invoice, derived: open -> part paid -> paid, or overdue; cancelled; written off. Standing: good, or the
 vote is suspended after more days overdue than the tariff allows (90 unless it says otherwise).

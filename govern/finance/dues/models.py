@@ -123,7 +123,7 @@ class AccountMovement(Model):
     """What else moves a member's account. It never changes: a counter-movement of the opposite amount undoes it.
 
     ``amount_minor``: what the member owes more, or below 0 less; of a deferral what it is asked less until ``last_on``.
-    A write-off names its invoice, a move the successor, on whose account it counts the other way round.
+    A write-off and a recovery name the invoice, a move the successor, on whose account it counts the other way round.
     """
 
     __tablename__ = "account_movement"
@@ -148,6 +148,17 @@ class AccountMovement(Model):
         """Moves follow their merger, and a refund that is asked back its invoice."""
         follows = self.kind in (MovementKind.MOVE, MovementKind.RECLAIMED)
         return not follows and self.reverses_id is None and self.counter is None
+
+
+@certified()
+class Recovery(Model):
+    """The payment and the write-off that a movement of kind recovery stands on. It is undone with either."""
+
+    __tablename__ = "recovery"
+
+    movement_id: Mapped[int] = mapped_column(ForeignKey("account_movement.id"), primary_key=True)
+    payment_id: Mapped[int] = mapped_column(ForeignKey("payment.id"), index=True)
+    write_off_id: Mapped[int] = mapped_column(ForeignKey("account_movement.id"), index=True)
 
 
 class OpenItem(Model):

@@ -646,6 +646,7 @@ TITLES: tuple[tuple[str, Callable[..., str]], ...] = (
     (r"Refund asked back", lambda: _("Refund asked back")),
     # What only the books say.
     (r"Write-off: (.+)", lambda text: _("Write-off: %(text)s", text=text)),
+    (r"Recovery: (.+)", lambda text: _("Recovery: %(text)s", text=text)),
     (r"Refund: (.+)", lambda text: _("Refund: %(text)s", text=text)),
     (r"Tax withheld: (.+)", lambda text: _("Tax withheld: %(text)s", text=text)),
     (r"Merger: (.+)", lambda text: _("Merger: %(text)s", text=text)),

@@ -1,6 +1,6 @@
 """The year as the record shows it: its steps, its books, and what each member gave and had."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
@@ -13,11 +13,11 @@ from govern.database import in_year
 from govern.extensions import db
 from govern.finance.dues.models import Assessment, Tariff
 from govern.finance.dues.queries.pending import waiting_for
-from govern.finance.dues.queries.statements import Statement, get_statement
+from govern.finance.dues.queries.statements import Heading, Statement, get_statement
 from govern.finance.dues.queries.tariffs import find_share
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.papers import sender_on
-from govern.finance.invoices.rules import Sender
+from govern.finance.invoices.rules import OPENING, Sender
 from govern.finance.ledger.models import Closing, Entry
 from govern.finance.ledger.queries.balances import Balance
 from govern.finance.ledger.queries.reports import (
@@ -89,7 +89,10 @@ def _counts(year: int, today: date) -> Any:
         count(waiting_for(year), what=Member.id).label("unbilled"),
         count(Tariff.from_year <= year, what=Tariff.id).label("tariffs"),
         count(Assessment.year == year, what=Assessment.id).label("assessed"),
-        select(func.min(Invoice.issued_on)).where(Invoice.fiscal_year == year).scalar_subquery().label("issued_on"),
+        select(func.min(Invoice.issued_on))
+        .where(Invoice.fiscal_year == year, Invoice.kind != OPENING)
+        .scalar_subquery()
+        .label("issued_on"),
         select(func.max(Closing.last_on)).where(Closing.reopened_at.is_(None)).scalar_subquery().label("closed"),
         select(func.min(Entry.booked_on)).scalar_subquery().label("first_entry"),
         count(what=InterestDuty.id).label("asked"),
@@ -227,13 +230,15 @@ def read_year(year: int, today: date, result: str) -> YearPaper:
 
 @dataclass(frozen=True, slots=True)
 class Contribution:
-    """A member's year. Pairs are (how many, of how many); amounts in minor units of ``currency``."""
+    """A member's year. Pairs are (how many, of how many); amounts in minor units of ``currency``.
+
+    ``sums``: what it owes more by the lines of its statement under each heading, below 0 less.
+    """
 
     year: int
     currency: str
     statement: Statement
-    invoiced_minor: int
-    paid_minor: int
+    sums: Counter[Heading]
     relieved_minor: int
     weight: int
     votes: tuple[int, int]
@@ -255,13 +260,14 @@ def get_contribution(member: Member, year: int) -> Contribution:
     columns = (votes.c.done, votes.c.given, came.c.done, came.c.given, tasks.c.done, tasks.c.given, came.c.excused)
     together = votes.join(came, true()).join(tasks, true())  # one row each
     row = db.session.execute(select(*columns).select_from(together)).one()
-    paid = sum(line.minor for line, _balance in statement.movements if line.is_money)
+    sums = Counter[Heading]()
+    for line, _balance in statement.movements:
+        sums[line.heading] += line.minor
     return Contribution(
         year=year,
         currency=cluster.currency,
         statement=statement,
-        invoiced_minor=statement.closing_minor - statement.opening_minor - paid,
-        paid_minor=-paid,
+        sums=sums,
         relieved_minor=share.assessment.relieved_minor if share else 0,
         weight=share.votes if share else 0,
         votes=(row[0], row[1]),

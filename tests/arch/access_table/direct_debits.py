@@ -13,6 +13,8 @@ KEPT = (
     "withdraw_batch",
     "book_batch",
     "return_debit",
+    "refuse_debit",
+    "undo_refusal",
 )
 TABLE = {
     "direct_debits.mandates": ("may_read_ledger", READERS),

@@ -15,6 +15,7 @@ KEPT = (
     "refund",
     "withheld",
     "write_off",
+    "recovery",
     "reverse_movement",
     "open_year",
     "record_figures",

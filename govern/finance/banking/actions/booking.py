@@ -21,6 +21,7 @@ from govern.finance.banking.queries.lines import (
     load_row,
     open_among,
     proposals,
+    received_of,
     returnable,
 )
 from govern.finance.banking.rules import BookingKind, check_parts
@@ -64,12 +65,14 @@ def book_payment(  # noqa: PLR0913 - the fields of a booking
     kept_minor: int = 0,
     withheld_minor: int = 0,
     another: bool = False,
+    named: str = "",
 ) -> list[Payment]:
     """Book money received as payments of members: ``parts`` are (member id, minor units), together what was sent.
 
     That is the line and what banks kept of it on the way (``kept_minor``), which is the cluster's cost.
     ``withheld_minor``: tax that the one payer kept back besides. A part that was recorded by hand is only tied to the
     line, unless it is ``another`` payment. The account it came from is remembered for these members.
+    ``named``: what a person typed for the payer, which may be the number of an invoice.
     """
     row = _open_row(line)
     check_parts(line.amount_minor, list(parts), kept_minor)
@@ -89,6 +92,7 @@ def book_payment(  # noqa: PLR0913 - the fields of a booking
                 amount_minor=minor,
                 reference=(line.reference or line.end_to_end_id)[:LONGEST],
                 into=row.account.ledger_account,
+                named=f"{received_of(row).text}; {named}",
             )
             _note(actor, line, BookingKind.PAYMENT, minor, payment_id=payment.id, reason=reason)
         payments.append(payment)

@@ -101,7 +101,7 @@ def record_past(actor: Actor, run: PastImport, *, today: date, skip_refused: boo
     # Oldest first, so that the books tell of each day what was so on that day.
     ordered = sorted(plan.created, key=lambda one: (one.received_on, one.row))
     keys = record_payments(
-        actor, [Received(one.member_id, one.received_on, one.amount_minor, one.reference) for one in ordered]
+        actor, [Received(one.member_id, one.received_on, one.amount_minor, one.reference, one.named) for one in ordered]
     )
     rows = [
         {"past_import_id": run.id, "payment_id": key, "identity": one.identity, "occurrence": one.occurrence}

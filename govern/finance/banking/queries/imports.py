@@ -22,6 +22,8 @@ from govern.finance.banking.queries.accounts import find_among, list_accounts, r
 from govern.finance.banking.queries.invariants import Misread, list_misread
 from govern.finance.banking.rules.identity import Found, Keys, Told, sort_out, told_by, words_of
 from govern.finance.banking.rules.past import Books, PastPlan, plan_past, understood
+from govern.finance.dues.models import Recovery
+from govern.finance.dues.queries.recoveries import list_recoveries
 from govern.finance.invoices.models import Invoice
 from govern.kernel.currency import Money
 from govern.kernel.errors import InputError, RuleBrokenError
@@ -355,3 +357,9 @@ def last_past_import() -> PastImport:
 
 def list_past_imports() -> Sequence[PastImport]:
     return db.session.scalars(select(PastImport).order_by(PastImport.id.desc()).limit(SHOWN)).all()
+
+
+def sum_recovered(run: PastImport) -> int:
+    """Return how much of the payments of an import was for debts that were written off."""
+    payments = select(PastPayment.payment_id).where(PastPayment.past_import_id == run.id)
+    return sum(one.amount_minor for one in list_recoveries(Recovery.payment_id.in_(payments)))

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any, NamedTuple
 
@@ -14,6 +14,7 @@ from govern.finance.banking import signals
 from govern.finance.banking.models import AccountMemory, BankAccount, BankLine, BankMovement, LineBooking
 from govern.finance.banking.rules import BookingKind, may_manage_bank
 from govern.finance.banking.rules.matching import (
+    CERTAIN,
     Known,
     OpenInvoice,
     ProposedBooking,
@@ -25,10 +26,14 @@ from govern.finance.banking.rules.matching import (
 from govern.finance.dues.models import AccountMovement, OpenItem, Payment
 from govern.finance.dues.queries.accounts import open_on
 from govern.finance.dues.queries.invoices import SAME_MONEY_DAYS, has_open, select_payments_near
+from govern.finance.dues.queries.recoveries import list_debtors
 from govern.finance.dues.rules.account import MovementKind
+from govern.finance.dues.rules.recoveries import Debtor, recovered_by
 from govern.finance.invoices.models import Invoice
 from govern.kernel.actor import Actor
+from govern.kernel.currency import Money
 from govern.kernel.errors import NotFoundError
+from govern.kernel.messages import gettext as _
 from govern.pending import select_item
 from govern.people.members.queries.register import list_names, member_card
 from govern.services.cluster.queries import today_here
@@ -45,6 +50,7 @@ class Collector:
     ``accounts()``: select of (account, member id) known to be a member's.
     ``propose(lines, others)``: which lines, each with its booking day, are collected money; ``others``: what they are
     otherwise. ``named(text)``: select of the payment whose collection a text names, or None.
+    ``waiting(text)``: key and name of the batch that a text names, while it waits for its money, or None.
     ``credit(actor, debits, on=, into=)``: the bank has credited these debits of a proposal; returns their payments.
     ``uncredit(actor, payment, on=, reason=)``: the money was something else after all.
     ``give_back(actor, payment, on=, reason=, charges_minor=)``: the bank took it back. Both return False, and do
@@ -57,6 +63,7 @@ class Collector:
         lambda _lines, _others: {}
     )
     named: Callable[[str], Select[Any] | None] = lambda _text: None
+    waiting: Callable[[str], tuple[int, str] | None] = lambda _text: None
     credit: Callable[..., list[Payment]] = lambda *_debits, **_how: []
     uncredit: Callable[..., bool] = lambda *_payment, **_how: False
     give_back: Callable[..., bool] = lambda *_payment, **_how: False
@@ -182,6 +189,8 @@ def proposals(rows: Sequence[LineRow]) -> dict[int, ProposedBooking]:
     days = [row.movement.booked_on for row in rows]
     recorded = list_recorded(min(days), max(days))
     invoices = _list_invoices({one.member_id for one in recorded})
+    debtors = list_debtors()
+    invoices += _list_written_off(debtors, {invoice.number for invoice in invoices if invoice.open_minor})
     members = list_names()
     known = select(AccountMemory.account, AccountMemory.member_id).union(collector().accounts())
     memory = db.session.execute(known)
@@ -194,7 +203,39 @@ def proposals(rows: Sequence[LineRow]) -> dict[int, ProposedBooking]:
     )
     found |= _recognise(lines, found, recorded)
     found |= collector().propose(lines, found)
+    for row in rows:
+        if row.line.id in found:
+            found[row.line.id] = _with_recoveries(found[row.line.id], row, debtors)
     return found
+
+
+def _list_written_off(debtors: Mapping[int, Debtor], still_open: Collection[str]) -> list[OpenInvoice]:
+    """Return the invoices of which nothing is asked any more, but which a line may pay after all."""
+    found = {}
+    for debtor in debtors.values():
+        for loss in debtor.losses:
+            if loss.number not in still_open:
+                found[loss.number] = OpenInvoice(loss.number, debtor.member_id, 0, loss.on)
+    return list(found.values())
+
+
+def _with_recoveries(proposal: ProposedBooking, row: LineRow, debtors: Mapping[int, Debtor]) -> ProposedBooking:
+    """Add to the reasons of a proposal what booking it does to a debt that was written off."""
+    if proposal.known or proposal.debits:
+        return proposal
+    text = received_of(row).text
+    for member_id, minor in proposal.parts:
+        debtor = debtors.get(member_id)
+        if debtor is None:
+            continue
+        if recovered := sum(recovered_by(debtor, minor, text).values()):
+            reason = _("%(amount)s pays a debt that was written off", amount=Money(recovered, row.movement.currency))
+            proposal = replace(proposal, reasons=(*proposal.reasons, reason))
+        elif not debtor.named_in(text):
+            # Only a person can tell whether it is for the open invoices or for the old debt.
+            reason = _("it pays open invoices, although a debt of the member is written off")
+            proposal = replace(proposal, reasons=(*proposal.reasons, reason), score=min(proposal.score, CERTAIN - 1))
+    return proposal
 
 
 def _list_invoices(paid_by_hand: Collection[int]) -> list[OpenInvoice]:

@@ -15,7 +15,7 @@ from datetime import date
 from difflib import SequenceMatcher
 from itertools import combinations
 
-from govern.finance.invoices.rules import number_of
+from govern.finance.dues.rules.references import numbers_in
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import plain_words
 
@@ -117,14 +117,12 @@ HINTS = (
     ("text", BY_NAME, _("the text contains the member's name")),
 )
 LARGEST_SET = 10
-_RF = re.compile(r"RF\d{2}(?:[ ]?[0-9A-Z]){1,21}", re.IGNORECASE)
-_NUMBER = re.compile(r"(?<!\d)((?:19|20|21)\d\d)[-/. _]?(\d{4,6})(?!\d)")
 _CODE = re.compile(r"[A-Z]{1,4}-?\d{1,5}")
 
 
 @dataclass(frozen=True, slots=True)
 class OpenInvoice:
-    """What is still asked of an invoice, in minor units; 0 for one that a line may name although it is paid."""
+    """What is still asked of an invoice, in minor units; 0 for one that a line may name although it is settled."""
 
     number: str
     member_id: int
@@ -270,24 +268,8 @@ def _propose(index: _Index, line: Received) -> ProposedBooking | None:
 
 def _named(index: _Index, text: str) -> tuple[list[OpenInvoice], bool]:
     """Open invoices the text names, and whether by a reference with check digits."""
-    found: dict[str, OpenInvoice] = {}
-    checked = False
-    for match in _RF.finditer(text):
-        number = _reference(match[0])
-        if number in index.by_number:
-            found[number] = index.by_number[number]
-            checked = True
-    for match in _NUMBER.finditer(_RF.sub(" ", text) if checked else text):
-        number = f"{match[1]}-{match[2]}"
-        if number in index.by_number:
-            found.setdefault(number, index.by_number[number])
-    return list(found.values()), checked
-
-
-def _reference(text: str) -> str:
-    """The invoice number of a creditor reference, whatever follows it without a blank."""
-    plain = text.replace(" ", "")
-    return next((number for end in range(len(plain), 9, -1) if (number := number_of(plain[:end]))), "")
+    known = {number: checked for number, checked in numbers_in(text).items() if number in index.by_number}
+    return [index.by_number[number] for number in known], any(known.values())
 
 
 def _several(line: Received, named: list[OpenInvoice]) -> ProposedBooking:

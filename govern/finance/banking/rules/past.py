@@ -28,7 +28,7 @@ Values = tuple[int, date, int, str]
 
 @dataclass(frozen=True, slots=True)
 class Past:
-    """One payment to be recorded; ``member``: the code."""
+    """One payment to be recorded; ``member``: the code. ``named``: the cells that may name its invoice."""
 
     row: int
     member: str
@@ -38,6 +38,7 @@ class Past:
     reference: str
     identity: str
     occurrence: int
+    named: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,12 +74,14 @@ def plan_past(sheet: Sheet, given: Mapping[str, str], books: Books, today: date)
     order = given.get("date_order") or order_in(cells[columns["date"]] for _number, cells in sheet.rows)
     rows: dict[int, Values] = {}
     refused: list[Refusal] = []
+    named = {}
     for number, cells in sheet.rows:
         row = {name: cells[place] for name, place in columns.items()}
         values, faults = _understand(row, books, (decimal, order), today)
         refused += [{"row": number, "field": field, "why": why} for field, why in faults]
         if values is not None:
             rows[number] = values
+            named[number] = f"{row.get('member', '')}; {row.get('invoice', '')}"
     left_out: list[Refusal] = [
         {"row": each.row, "field": "member", "why": _("'%(text)s' is left out: %(why)s", text=each.text, why=each.why)}
         for each in sheet.left_out
@@ -93,7 +96,17 @@ def plan_past(sheet: Sheet, given: Mapping[str, str], books: Books, today: date)
             unchanged += 1
         else:
             created.append(
-                Past(number, books.codes[member_id], member_id, day, minor, reference, identity, seen[identity])
+                Past(
+                    number,
+                    books.codes[member_id],
+                    member_id,
+                    day,
+                    minor,
+                    reference,
+                    identity,
+                    seen[identity],
+                    named[number],
+                )
             )
     return PastPlan(tuple(created), unchanged, tuple(refused), tuple(left_out))
 

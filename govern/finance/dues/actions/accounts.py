@@ -44,6 +44,7 @@ TITLES = {
     MovementKind.WITHHELD: "Tax withheld",
     MovementKind.MOVE: "Merger",
     MovementKind.RECLAIMED: "Refund asked back",
+    MovementKind.RECOVERY: "Recovery",
 }
 """How the books store a movement; ``invoices.rules.title_of`` says it in the reader's language."""
 
@@ -112,7 +113,7 @@ def add_movement(
     return movement
 
 
-def _open_day(day: date) -> date:
+def open_day(day: date) -> date:
     """Return ``day``, or the first one after it on which the books are open."""
     closed = closed_through()
     return max(day, closed + timedelta(days=1)) if closed else day
@@ -123,7 +124,7 @@ def _reclaim(actor: Actor, member_id: int, own: Facts, on: date) -> bool:
     paid_back = [span.first for one in own.family(NEVER) for span in one.money if span.minor < 0]
     if not paid_back:
         return False
-    day = _open_day(max(on, *paid_back))
+    day = open_day(max(on, *paid_back))
     missing = -reckon(own, max(day, today_here())).credit_minor
     if missing <= 0:
         return False
@@ -152,7 +153,7 @@ def _move(actor: Actor, member_id: int, successor_id: int, merged_on: date) -> N
                 member_id=member_id, successor_id=successor_id, on=day, amount_minor=minor, text=names
             )
             made.kind = MovementKind.MOVE
-            add_movement(actor, made, booked_on=_open_day(day))
+            add_movement(actor, made, booked_on=open_day(day))
             gone += minor
 
 
@@ -164,7 +165,7 @@ def _split(actor: Actor, members: Collection[int], on: date) -> None:
         if move := min(owed.get(key, 0), -held.get(key, 0)):
             title = "Credit set against what is owed" if move > 0 else "Credit kept for the next invoice"
             legs = (LegDraft(PREPAYMENTS, move, key), LegDraft(RECEIVABLES, -move, key))
-            drafts.append(EntryDraft(_open_day(on), title, "settlement", legs))
+            drafts.append(EntryDraft(open_day(on), title, "settlement", legs))
     if drafts:
         post_entries(actor, drafts, currency=get_cluster().currency)
 

@@ -15,7 +15,7 @@ from govern.finance.dues.actions.payments import begin_free, begin_members, revi
 from govern.finance.dues.actions.sending import send_note
 from govern.finance.dues.actions.tariffs import assess, reassess
 from govern.finance.dues.models import Assessment, Tariff
-from govern.finance.dues.queries.invoices import asks_refund_back, sum_written_off
+from govern.finance.dues.queries.invoices import asks_refund_back, sum_movements
 from govern.finance.dues.queries.tariffs import (
     engine_of,
     find_assessment,
@@ -24,6 +24,7 @@ from govern.finance.dues.queries.tariffs import (
     sharing_with,
     tariff_of_year,
 )
+from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.assessment import lines_of_steps
 from govern.finance.dues.rules.opening import OpeningPlan, OpenItem
 from govern.finance.dues.rules.standing import due_day
@@ -128,7 +129,7 @@ def cancel_invoice(  # noqa: PLR0913 - the fields of a credit note
         return get_invoice(made)
     if asks_refund_back(invoice):
         raise RuleBrokenError(_("This invoice asks for a refund back. Take the refund back, or write the debt off."))
-    remainder, written_off = remainder_of(invoice).amount_minor, sum_written_off(invoice)
+    remainder, written_off = remainder_of(invoice).amount_minor, sum_movements(invoice, MovementKind.WRITE_OFF)
     if written_off and (amount_minor or remainder) > remainder - written_off:
         amount = Money(written_off, invoice.currency)
         raise RuleBrokenError(_("%(amount)s of this invoice is written off. Take that back first.", amount=amount))

@@ -9,9 +9,10 @@ from sqlalchemy import func, insert, select
 
 from govern.extensions import db
 from govern.finance.dues import signals
-from govern.finance.dues.actions.accounts import add_movement, book_alone, defer, settle
+from govern.finance.dues.actions.accounts import add_movement, book_alone, defer, open_day, settle
 from govern.finance.dues.actions.notices import has_vote, movement_taken_back, payment_taken_back, tell_member
-from govern.finance.dues.models import AccountMovement, EarlyDiscount, Payment, Relief
+from govern.finance.dues.actions.recoveries import book_recoveries, tie_recoveries, undo_recoveries
+from govern.finance.dues.models import AccountMovement, EarlyDiscount, Payment, Recovery, Relief
 from govern.finance.dues.queries.accounts import (
     discounts_to_change,
     is_discount,
@@ -20,8 +21,10 @@ from govern.finance.dues.queries.accounts import (
     standing_of,
 )
 from govern.finance.dues.queries.invoices import select_payments_near
+from govern.finance.dues.queries.recoveries import find_debtor, list_debtors, list_recoverable
 from govern.finance.dues.rules.account import MovementKind, history, reckon
 from govern.finance.dues.rules.declarations import sum_to_defer
+from govern.finance.dues.rules.recoveries import recovered_by, spread
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries import get_invoice, live_on
 from govern.finance.invoices.rules import tax_in
@@ -94,12 +97,14 @@ def record_payment(  # noqa: PLR0913 - the fields of a payment
     key: str = "",
     into: str = BANK,
     ask_if_known: bool = False,
+    named: str = "",
 ) -> Payment:
     """Money received from or for ``member`` on ``received_on`` (day of the cluster), in the cluster's currency.
 
-    It settles what is due oldest first; what is left over stays as credit for the next invoice. ``key``: of the form
-    that asks for it; sent again, it returns the payment it made first and books nothing. ``into``: the account of the
-    chart that the money came into. ``ask_if_known``: refuse what seems to be recorded already.
+    It settles what is due oldest first; what is left over stays as credit for the next invoice, unless it recovers a
+    debt that was written off. ``key``: of the form that asks for it; sent again, it returns the payment it made first
+    and books nothing. ``into``: the account of the chart that the money came into. ``ask_if_known``: refuse what seems
+    to be recorded already. ``named``: what besides the reference may name its invoice.
     """
     _check_payment(amount_minor, received_on)
     book_alone()
@@ -114,11 +119,35 @@ def record_payment(  # noqa: PLR0913 - the fields of a payment
             )
         )
     draft = EntryDraft(received_on, f"Payment by {member.name}", reference, (LegDraft(into, amount_minor),))
+    debtor = find_debtor(member.id)
+    recovered = recovered_by(debtor, amount_minor, f"{reference}; {named}") if debtor else {}
+    # Recoveries are booked first, so that the money is never a prepayment in the books.
+    recoveries = book_recoveries(actor, member.id, recovered, on=received_on)
     payment = _receive(actor, member, draft, year=received_on.year)
+    tie_recoveries(recoveries, payment)
     note_made(key, payment.id)
     review_discounts(actor, member.id, on=received_on)
     begin_members(actor, {member.id: received_on})
     return payment
+
+
+def count_as_recovery(actor: Actor, payment: Payment, *, amount_minor: int, key: str = "") -> None:
+    """Say that so much of a payment was for a written-off debt; what it paid instead is owed again."""
+    book_alone()
+    if find_made(key) is not None:
+        return
+    debtor = find_debtor(payment.member_id)
+    most = list_recoverable(payment.member_id, debtor)[payment.id]
+    if debtor is None or not most:
+        raise RuleBrokenError(_("Nothing of this payment can be for a debt that was written off."))
+    if not 0 < amount_minor <= most:
+        raise RuleBrokenError(_("Up to %(amount)s of this payment can be a recovery.", amount=_money(most)))
+    day = open_day(payment.received_on)
+    parts = spread(amount_minor, debtor.losses)
+    tie_recoveries(book_recoveries(actor, payment.member_id, parts, on=day), payment)
+    note_made(key, payment.id)
+    settle(actor, [payment.member_id], on=day)
+    review_discounts(actor, payment.member_id, on=day)
 
 
 def _check_payment(amount_minor: int, received_on: date) -> None:
@@ -167,6 +196,7 @@ class Received(NamedTuple):
     received_on: date
     amount_minor: int
     reference: str
+    named: str = ""
 
 
 def record_payments(actor: Actor, received: Sequence[Received]) -> list[int]:
@@ -174,6 +204,31 @@ def record_payments(actor: Actor, received: Sequence[Received]) -> list[int]:
     for one in received:
         _check_payment(one.amount_minor, one.received_on)
     book_alone()
+    # What a payment recovers depends on those before it, so the few of such members are recorded one by one.
+    debtors = list_debtors()
+    together = iter(_record_together(actor, [one for one in received if one.member_id not in debtors]))
+    keys = []
+    for one in received:
+        if one.member_id in debtors:
+            keys.append(_record_alone(actor, one))
+        else:
+            keys.append(next(together))
+    return keys
+
+
+def _record_alone(actor: Actor, one: Received) -> int:
+    payment = record_payment(
+        actor,
+        get_member(one.member_id),
+        received_on=one.received_on,
+        amount_minor=one.amount_minor,
+        reference=one.reference,
+        named=one.named,
+    )
+    return payment.id
+
+
+def _record_together(actor: Actor, received: Sequence[Received]) -> list[int]:
     currency, owed = get_cluster().currency, balances_by_member(RECEIVABLES)
     members = {member.id: member for member in list_names()}
     drafts = []
@@ -185,7 +240,15 @@ def record_payments(actor: Actor, received: Sequence[Received]) -> list[int]:
         owed[one.member_id] = max(0, left - one.amount_minor)
     entries = post_entries(actor, drafts, currency=currency)
     rows = [
-        one._asdict() | {"currency": currency, "entry_id": entry} for one, entry in zip(received, entries, strict=True)
+        {
+            "member_id": one.member_id,
+            "received_on": one.received_on,
+            "amount_minor": one.amount_minor,
+            "reference": one.reference,
+            "currency": currency,
+            "entry_id": entry,
+        }
+        for one, entry in zip(received, entries, strict=True)
     ]
     if not rows:
         return []
@@ -252,6 +315,7 @@ def _take_back(actor: Actor, payment: Payment, *, on: date, reason: str, booked_
     payment.reversed_on = on
     payment.reversal_entry_id = entry.id
     db.session.flush()
+    undo_recoveries(actor, Recovery.payment_id == payment.id, on=on)
     settle(actor, [payment.member_id], on=on)
     record(actor, "payment.reversed", "payment", payment.id, after={"on": on, "reason": reason})
 
@@ -293,6 +357,7 @@ def reverse_payments(actor: Actor, payments: Sequence[Payment], *, reason: str) 
         payment.reversed_on, payment.reversal_entry_id = payment.received_on, entry_id
         record(actor, "payment.reversed", "payment", payment.id, after={"on": payment.received_on, "reason": reason})
     db.session.flush()
+    undo_recoveries(actor, Recovery.payment_id.in_([one.id for one in payments]), on=date.min)
     if payments:
         settle(actor, {one.member_id for one in payments}, on=max(one.received_on for one in payments))
         review_discounts(actor, None, on=min(one.received_on for one in payments))
@@ -411,7 +476,12 @@ def reverse_movement(actor: Actor, movement: AccountMovement, *, on: date, reaso
         reverses_id=movement.id,
     )
     legs = legs_of(get_entry(movement.entry_id)) if movement.entry_id else []
+    # With its write-off gone, the money that was recovered pays the invoice itself.
+    payers = undo_recoveries(actor, Recovery.write_off_id == movement.id, on=counter.on)
     _record(actor, counter, next((leg.account for leg in legs if leg.account != RECEIVABLES), ""))
+    for payer_id in sorted(payers - {movement.member_id}):
+        settle(actor, [payer_id], on=counter.on)
+        review_discounts(actor, payer_id, on=counter.on)
     db.session.expire(movement)
     if movement.entry_id is not None:
         signals.entry_withdrawn.send(actor, movement.entry_id)

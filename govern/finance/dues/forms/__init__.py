@@ -69,6 +69,10 @@ class MovementForm(UndoForm):
     amount = StringField(_l("Amount"), [Required(), Length(max=LONG)])
 
 
+class RecoveryForm(OnceForm):
+    amount = StringField(_l("Amount"), [Required(), Length(max=LONG)])
+
+
 class WriteOffForm(FlaskForm):
     amount = StringField(_l("Amount"), [Required(), Length(max=LONG)])
     reason = TextAreaField(_l("Reason"), [Required(), Length(max=LONG)])

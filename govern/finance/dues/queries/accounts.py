@@ -190,7 +190,7 @@ def _add_movements(facts: dict[int, Facts]) -> None:
             own.deferrals.append(
                 span._replace(until=min(span.until, min(one.last_on, NEVER - DAY) + DAY), day=one.last_on)
             )
-        elif one.invoice_id is not None:
+        elif one.kind is MovementKind.WRITE_OFF and one.invoice_id is not None:
             own.forgiven.setdefault(one.invoice_id, []).append(span)
         elif one.kind is not MovementKind.MOVE:  # moves follow the merger into statement and books
             own.money.append(span)
@@ -297,14 +297,12 @@ def is_discount(payment_id: int) -> bool:
     return db.session.get(EarlyDiscount, payment_id) is not None
 
 
-def discounted_on(on: date, *, by_member: bool = False) -> Select[*tuple[Any, ...]]:
-    """What was credited for paying early by ``on``: fiscal_year of the invoice, minor; ``by_member``: member_id too."""
-    keys = (Invoice.fiscal_year, Invoice.member_id) if by_member else (Invoice.fiscal_year,)
+def discounted_on(on: date) -> Select[*tuple[Any, ...]]:
+    """What was credited for paying early by ``on``: invoice_id, minor."""
     return (
-        select(*keys, func.sum(Payment.amount_minor).label("minor"))
-        .join(EarlyOffer, EarlyOffer.invoice_id == Invoice.id)
+        select(EarlyOffer.invoice_id, func.sum(Payment.amount_minor).label("minor"))
         .join(EarlyDiscount, EarlyDiscount.offer_id == EarlyOffer.id)
         .join(Payment, Payment.id == EarlyDiscount.payment_id)
         .where(Payment.received_on <= on, or_(Payment.reversed_on.is_(None), Payment.reversed_on > on))
-        .group_by(*keys)
+        .group_by(EarlyOffer.invoice_id)
     )

@@ -109,15 +109,17 @@ def credited_on(day: date) -> ColumnElement[int]:
 
 
 def written_off_on(day: date) -> ColumnElement[int]:
-    """What was written off of the invoice by ``day``."""
+    """What was written off of the invoice by ``day``, less what was recovered: that counts as paid."""
     total = select(-func.sum(AccountMovement.amount_minor)).where(
         AccountMovement.invoice_id == Invoice.id, AccountMovement.on <= day
     )
     return func.coalesce(total.correlate(Invoice).scalar_subquery(), 0)
 
 
-def sum_written_off(invoice: Invoice) -> int:
-    return int(db.session.scalars(select(written_off_on(date.max)).where(Invoice.id == invoice.id)).one())
+def sum_movements(invoice: Invoice, kind: MovementKind) -> int:
+    """Return what is written off of the invoice, or recovered of that."""
+    total = select(func.coalesce(func.sum(AccountMovement.amount_minor), 0))
+    return abs(int(db.session.scalars(total.filter_by(invoice_id=invoice.id, kind=kind)).one()))
 
 
 def asks_refund_back(invoice: Invoice) -> bool:

@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
+from enum import StrEnum
 from typing import Any, NamedTuple
 
 from sqlalchemy import CompoundSelect, Row, literal, or_, select, union_all
@@ -16,7 +17,7 @@ from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.standing import AGES, age_of
 from govern.finance.invoices.models import EarlyOffer, Invoice
 from govern.finance.invoices.queries.papers import party_of, sender_on
-from govern.finance.invoices.rules import NOTES, Party, Sender, title_of
+from govern.finance.invoices.rules import NOTES, OPENING, Party, Sender, title_of
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member
@@ -29,19 +30,43 @@ NAMES = {
     MovementKind.WITHHELD: _("Tax withheld"),
     MovementKind.MOVE: _("Merger"),
     MovementKind.RECLAIMED: _("Refund moved to invoice"),
+    MovementKind.RECOVERY: _("Recovery of written-off invoice"),
+}
+
+
+class Heading(StrEnum):
+    """What a line of a statement is added up as."""
+
+    INVOICED = "invoiced"
+    OPENING = "opening"
+    MERGED = "merged"
+    DISCOUNTED = "discounted"
+    WRITTEN_OFF = "written_off"
+    PAID = "paid"
+
+
+HEADINGS = {
+    MovementKind.DEFERRAL: Heading.INVOICED,
+    MovementKind.WRITE_OFF: Heading.WRITTEN_OFF,
+    MovementKind.RECOVERY: Heading.WRITTEN_OFF,
+    MovementKind.REFUND: Heading.PAID,
+    MovementKind.WITHHELD: Heading.PAID,
+    MovementKind.MOVE: Heading.MERGED,
+    MovementKind.RECLAIMED: Heading.PAID,
 }
 
 
 class StatementLine(NamedTuple):
-    """``minor``: what the member owes more after it, or below 0 less. ``is_money``: it was paid, or paid back."""
+    """``minor``: what the member owes more after it, or below 0 less."""
 
     member_id: int
     on: date
     name: str
     text: str
     minor: int
+    heading: Heading
     movement: AccountMovement | None = None
-    is_money: bool = False
+    payment_id: int | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,21 +102,30 @@ def list_lines(members: Collection[int]) -> list[StatementLine]:
 
 
 def _invoices(members: Collection[int]) -> Iterator[StatementLine]:
+    opening = set()
     for one in db.session.scalars(select(Invoice).where(Invoice.member_id.in_(members)).order_by(Invoice.id)):
         text = (
             one.number if one.kind in NOTES else _("%(number)s %(title)s", number=one.number, title=title_of(one.text))
         )
-        yield StatementLine(one.member_id, one.issued_on, NOTES.get(one.kind, _("Invoice")), text, one.amount_minor)
+        heading = Heading.INVOICED
+        # A note on an opening balance corrects that, and not what was invoiced.
+        if one.kind == OPENING or one.cancels_id in opening or one.corrects_id in opening:
+            opening.add(one.id)
+            heading = Heading.OPENING
+        name = NOTES.get(one.kind, _("Invoice"))
+        yield StatementLine(one.member_id, one.issued_on, name, text, one.amount_minor, heading)
 
 
 def _payments(members: Collection[int]) -> Iterator[StatementLine]:
     statement = select(Payment, Payment.id.in_(select(EarlyDiscount.payment_id))).where(Payment.member_id.in_(members))
     for one, discount in db.session.execute(statement.order_by(Payment.id)):
-        name, text = _("Discount for paying early") if discount else _("Payment"), title_of(one.reference)
-        yield StatementLine(one.member_id, one.received_on, name, text, -one.amount_minor, is_money=not discount)
+        name = _("Discount for paying early") if discount else _("Payment")
+        heading = Heading.DISCOUNTED if discount else Heading.PAID
+        text = title_of(one.reference)
+        yield StatementLine(one.member_id, one.received_on, name, text, -one.amount_minor, heading, payment_id=one.id)
         if one.reversed_on is not None:
             name = _("Payment taken back")
-            yield StatementLine(one.member_id, one.reversed_on, name, text, one.amount_minor, is_money=not discount)
+            yield StatementLine(one.member_id, one.reversed_on, name, text, one.amount_minor, heading)
 
 
 def _movements(members: Collection[int]) -> Iterator[StatementLine]:
@@ -100,15 +134,15 @@ def _movements(members: Collection[int]) -> Iterator[StatementLine]:
     )
     for one in db.session.scalars(statement.options(joinedload(AccountMovement.counter)).order_by(AccountMovement.id)):
         name = _("Taken back: %(text)s", text=NAMES[one.kind]) if one.reverses_id else NAMES[one.kind]
+        heading = HEADINGS[one.kind]
         if one.last_on is not None:
             amount = Money(abs(one.amount_minor), get_cluster().currency)
             text = _("%(amount)s until %(day)s", amount=amount, day=one.last_on)
-            yield StatementLine(one.member_id, one.on, name, text, 0, one)
+            yield StatementLine(one.member_id, one.on, name, text, 0, heading, one)
             continue
-        is_money = one.kind in (MovementKind.REFUND, MovementKind.WITHHELD)
-        yield StatementLine(one.member_id, one.on, name, one.text, one.amount_minor, one, is_money)
+        yield StatementLine(one.member_id, one.on, name, one.text, one.amount_minor, heading, one)
         if one.successor_id is not None:
-            yield StatementLine(one.successor_id, one.on, name, one.text, -one.amount_minor, one)
+            yield StatementLine(one.successor_id, one.on, name, one.text, -one.amount_minor, heading, one)
 
 
 def find_proof(entry_id: int) -> Row[str, int] | None:

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, and_, case, exists, func, literal, select, true
+from sqlalchemy import ColumnElement, Select, Subquery, and_, case, exists, func, literal, select
 
 from govern.extensions import db
 from govern.finance.dues.models import Assessment, OpenItem
@@ -16,35 +16,41 @@ from govern.finance.dues.rules import FEWEST, Part, may_read_ledger, tellable
 from govern.finance.dues.rules.standing import AGES, age_of
 from govern.finance.invoices.models import Instalment, Invoice
 from govern.finance.invoices.queries import live_on
+from govern.finance.invoices.rules import OPENING
 from govern.kernel.actor import Actor
 from govern.people.members.models import Member
+from govern.people.members.queries.membership import select_heirs
+
+EARLIER_BOOKS = 0
+"""Stands for the year of opening balances: they are owed, but were invoiced in no year of these books."""
+_SUMS = ("invoiced", "written_off", "discounted", "open", "overdue")
+_YEAR = case((Invoice.kind == OPENING, EARLIER_BOOKS), else_=Invoice.fiscal_year)
 
 
 @dataclass(frozen=True, slots=True)
 class YearFigures:
-    """What was asked for a fiscal year and what became of it; counts are of invoices, sums in minor units.
+    """What was asked for a fiscal year and what became of it, in minor units; opening balances are in no sum.
 
+    ``invoices`` to ``overdue`` count the rows of the ledger's lists; ``billed``: those that are no opening balances.
     ``invoiced_minor`` is after credit notes. ``lowered_minor``: what reliefs took off at the assessment;
-    ``discounted_minor``: credited for paying early.
+    ``discounted_minor``: credited for paying early. ``written_off_minor`` is after recoveries, which count as paid.
     """
 
     invoices: int
     cancelled: int
     open: int
     overdue: int
-    invoiced_minor: int
-    written_off_minor: int
-    open_minor: int
+    billed: int
     lowered_minor: int
+    invoiced_minor: int
+    paid_minor: int
+    written_off_minor: int
     discounted_minor: int
+    open_minor: int
 
     @property
     def paid(self) -> int:
         return self.invoices - self.open
-
-    @property
-    def paid_minor(self) -> int:
-        return self.invoiced_minor - self.open_minor - self.discounted_minor - self.written_off_minor
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,26 +82,25 @@ def _sum(condition: ColumnElement[bool], what: Any = 1) -> Any:
 def year_figures(year: int, on: date) -> YearFigures:
     """What was asked for ``year`` and how much of it came in by ``on``."""
     live = live_on(on)
-    unpaid = select(func.coalesce(func.sum(OpenItem.open_minor), 0)).join(OpenItem.invoice).correlate(None)
     lowered = select(func.coalesce(func.sum(Assessment.relieved_minor), 0)).where(Assessment.year == year)
-    credited = discounted_on(on).subquery("credited")
-    discounted = select(func.coalesce(func.sum(credited.c.minor), 0)).where(credited.c.fiscal_year == year)
-    statement = (
-        select(
-            _sum(live),
-            _sum(~live),
-            _sum(has_open(on)),
-            _sum(has_open(on, is_overdue(on))),
-            _sum(live, Invoice.amount_minor - credited_on(on)),
-            _sum(live, written_off_on(on)),
-            unpaid.where(open_on(on), Invoice.fiscal_year == year).scalar_subquery(),
-            lowered.scalar_subquery(),
-            discounted.scalar_subquery(),
-        )
-        .select_from(Invoice)
-        .where(Invoice.fiscal_year == year)
+    counts = select(
+        _sum(live).label("invoices"),
+        _sum(~live).label("cancelled"),
+        _sum(has_open(on)).label("open"),
+        _sum(has_open(on, is_overdue(on))).label("overdue"),
+        _sum(and_(live, Invoice.kind != OPENING)).label("billed"),
+        lowered.scalar_subquery().label("lowered_minor"),
     )
-    return YearFigures(*(int(value) for value in tuple(db.session.execute(statement).one())))
+    counted = db.session.execute(counts.select_from(Invoice).where(Invoice.fiscal_year == year)).one()
+    rows = db.session.execute(_by_parts(on, year)).all()
+    return YearFigures(
+        **{name: int(value) for name, value in counted._mapping.items()},
+        invoiced_minor=_total(rows, "invoiced"),
+        paid_minor=_total(rows, "received"),
+        written_off_minor=_total(rows, "written_off"),
+        discounted_minor=_total(rows, "discounted"),
+        open_minor=_total(rows, "open"),
+    )
 
 
 def open_figures(on: date) -> OpenFigures:
@@ -134,8 +139,9 @@ def open_figures(on: date) -> OpenFigures:
 class YearTotals:
     """A fiscal year in minor units; None for a sum that too few members make up.
 
-    ``late_members``: how many owe something that is overdue. ``relieved_minor``: what reliefs took off, what was
-    written off, and what is deferred now. ``invoiced_minor`` is after credit notes and write-offs.
+    ``year``: EARLIER_BOOKS for the opening balances. ``late_members``: how many owe something that is overdue.
+    ``relieved_minor``: what reliefs took off, what was written off, and what is deferred now. ``invoiced_minor`` is
+    after credit notes.
     """
 
     year: int
@@ -147,12 +153,16 @@ class YearTotals:
     late_members: int
     relieved_minor: int | None
 
+    @property
+    def is_opening(self) -> bool:
+        return self.year == EARLIER_BOOKS
+
 
 def list_year_totals(on: date, fewest: int = FEWEST) -> Sequence[YearTotals]:
-    """Every fiscal year with at least ``fewest`` invoiced members as of ``on``, newest first."""
+    """Every fiscal year with at least ``fewest`` invoiced members as of ``on``, newest first; then opening balances."""
     found: dict[int, list[Any]] = defaultdict(list)
     for row in db.session.execute(_by_parts(on)):
-        found[row.fiscal_year].append(row)
+        found[row.year].append(row)
     relieved = relieved_by_year(on)
     return [
         _totals_of(year, rows, relieved.get(year, {}), fewest)
@@ -177,43 +187,62 @@ def as_read_by(actor: Actor, today: date) -> tuple[date, int]:
     return (today, 1) if may_read_ledger(actor) else (today.replace(day=1) - timedelta(days=1), FEWEST)
 
 
-def _by_parts(on: date, year: int | None = None) -> Select[*tuple[Any, ...]]:
-    """For each year, or one, the members with something in the same ``Part``s: how many they are, and their sums."""
-    less = discounted_on(on, by_member=True).subquery("less")
+def _by_member(on: date, year: int | None) -> Subquery:
+    """Select for each year, or one, what each member was invoiced and what became of it. All sums come from here.
+
+    The invoices of a member that merged count as its successor's, as its debt does in the ledger.
+    """
+    heirs = select_heirs(on).subquery("heirs")
+    discounts = discounted_on(on).subquery("discounts")
     items = select(func.coalesce(func.sum(OpenItem.open_minor), 0)).where(
         OpenItem.invoice_id == Invoice.id, open_on(on)
     )
     late = items.with_only_columns(func.coalesce(func.sum(OpenItem.to_pay_minor), 0)).where(is_overdue(on))
-    invoiced = Invoice.amount_minor - credited_on(on) - written_off_on(on)
-    member = (
+    statement = (
         select(
-            Invoice.fiscal_year,
-            Invoice.member_id,
-            func.sum(invoiced).label("invoiced"),
-            func.sum(invoiced - items.scalar_subquery()).label("settled"),
-            func.sum(items.scalar_subquery()).label("open"),
-            func.sum(late.scalar_subquery()).label("overdue"),
+            _YEAR.label("year"),
+            func.coalesce(heirs.c.heir_id, Invoice.member_id).label("member_id"),
+            (Invoice.amount_minor - credited_on(on)).label("invoiced"),
+            written_off_on(on).label("written_off"),
+            func.coalesce(discounts.c.minor, 0).label("discounted"),
+            items.scalar_subquery().label("open"),
+            late.scalar_subquery().label("overdue"),
         )
-        .where(live_on(on), true() if year is None else Invoice.fiscal_year == year)
-        .group_by(Invoice.fiscal_year, Invoice.member_id)
-        .subquery("member_dues")
+        .outerjoin_from(Invoice, heirs, heirs.c.member_id == Invoice.member_id)
+        .outerjoin(discounts, discounts.c.invoice_id == Invoice.id)
+        .where(live_on(on))
     )
-    discounted = func.coalesce(less.c.minor, 0)
+    if year is not None:
+        statement = statement.where(Invoice.fiscal_year == year, Invoice.kind != OPENING)
+    invoice = statement.subquery("invoice_dues")
+    keys = (invoice.c.year, invoice.c.member_id)
+    sums = [func.sum(invoice.c[name]).label(name) for name in _SUMS]
+    return select(*keys, *sums).group_by(*keys).subquery("member_dues")
+
+
+def _by_parts(on: date, year: int | None = None) -> Select[*tuple[Any, ...]]:
+    """For each year, or one, the members with something in the same ``Part``s: how many they are, and their sums."""
+    member = _by_member(on, year)
+    forgone = member.c.written_off + member.c.discounted
+    received = member.c.invoiced - forgone - member.c.open
     amounts = {
-        Part.RECEIVED: member.c.settled - discounted,
-        Part.DISCOUNTED: discounted,
+        Part.RECEIVED: received,
+        Part.FORGONE: forgone,
         Part.COMING: member.c.open - member.c.overdue,
         Part.OVERDUE: member.c.overdue,
     }
     parts = sum((case((minor > 0, int(each)), else_=0) for each, minor in amounts.items()), start=literal(0))
-    same_year = and_(less.c.fiscal_year == member.c.fiscal_year, less.c.member_id == member.c.member_id)
-    each = select(member, discounted.label("discounted"), parts.label("parts")).outerjoin(less, same_year).subquery()
-    sums = [func.sum(each.c[name]).label(name) for name in ("invoiced", "settled", "discounted", "open", "overdue")]
+    each = select(member, received.label("received"), parts.label("parts")).subquery()
+    sums = [func.sum(each.c[name]).label(name) for name in (*_SUMS, "received")]
     return (
-        select(each.c.fiscal_year, each.c.parts, func.count().label("members"), *sums)
-        .group_by(each.c.fiscal_year, each.c.parts)
-        .order_by(each.c.fiscal_year.desc())
+        select(each.c.year, each.c.parts, func.count().label("members"), *sums)
+        .group_by(each.c.year, each.c.parts)
+        .order_by(each.c.year.desc())
     )
+
+
+def _total(rows: Sequence[Any], name: str) -> int:
+    return sum(int(getattr(row, name)) for row in rows)
 
 
 def relieved_by_year(on: date) -> dict[int, dict[int, int]]:
@@ -221,10 +250,8 @@ def relieved_by_year(on: date) -> dict[int, dict[int, int]]:
     deferred = OpenItem.open_minor - OpenItem.asked_minor
     statements = [
         select(Assessment.year, Assessment.member_id, Assessment.relieved_minor).where(Assessment.relieved_minor > 0),
-        select(Invoice.fiscal_year, Invoice.member_id, written_off_on(on)).where(written_off_on(on) > 0),
-        select(Invoice.fiscal_year, OpenItem.member_id, deferred)
-        .join(OpenItem.invoice)
-        .where(open_on(on), deferred > 0),
+        select(_YEAR, Invoice.member_id, written_off_on(on)).where(written_off_on(on) > 0),
+        select(_YEAR, OpenItem.member_id, deferred).join_from(OpenItem, Invoice).where(open_on(on), deferred > 0),
     ]
     found: dict[int, dict[int, int]] = defaultdict(lambda: defaultdict(int))
     for statement in statements:
@@ -235,17 +262,13 @@ def relieved_by_year(on: date) -> dict[int, dict[int, int]]:
 
 def _totals_of(year: int, rows: Sequence[Any], relieved: dict[int, int], fewest: int) -> YearTotals:
     may_tell = tellable({row.parts: row.members for row in rows}, fewest)
-
-    def total(name: str) -> int:
-        return sum(int(getattr(row, name)) for row in rows)
-
     return YearTotals(
         year=year,
-        members=total("members"),
-        invoiced_minor=total("invoiced"),
-        received_minor=total("settled") - total("discounted") if "received" in may_tell else None,
-        open_minor=total("open") if "open" in may_tell else None,
-        overdue_minor=total("overdue") if "overdue" in may_tell else None,
+        members=_total(rows, "members"),
+        invoiced_minor=_total(rows, "invoiced"),
+        received_minor=_total(rows, "received") if "received" in may_tell else None,
+        open_minor=_total(rows, "open") if "open" in may_tell else None,
+        overdue_minor=_total(rows, "overdue") if "overdue" in may_tell else None,
         late_members=sum(row.members for row in rows if row.parts & Part.OVERDUE),
         relieved_minor=sum(relieved.values()) if not relieved or len(relieved) >= fewest else None,
     )

@@ -11,5 +11,6 @@ from govern.finance.dues.routes import (  # noqa: E402 - they hang on bp
     ledger,
     opening,
     payments,
+    recoveries,
     years,
 )

@@ -13,8 +13,9 @@ from govern.finance.dues.actions.sending import send_invoices
 from govern.finance.dues.forms import CreditNoteForm, IssueForm, PlanForm
 from govern.finance.dues.queries.accounts import has_waiting_plan
 from govern.finance.dues.queries.asking import ask_invoice
-from govern.finance.dues.queries.invoices import InvoiceFilter, list_instalments, list_invoices
+from govern.finance.dues.queries.invoices import InvoiceFilter, list_instalments, list_invoices, sum_movements
 from govern.finance.dues.routes import bp
+from govern.finance.dues.rules.account import MovementKind
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries import (
     find_sending,
@@ -69,6 +70,7 @@ def _invoice_page(invoice: Invoice, form: PlainForm) -> Response:
         lines=lines_of(invoice.computation),
         parts=list_instalments(invoice, today),
         offers=list_offers([invoice.id])[invoice.id],
+        recovered=sum_movements(invoice, MovementKind.RECOVERY),
         proposed=has_waiting_plan(invoice),
         related=related,
         reference=reference_of((related[0] if invoice.kind in NOTES else invoice).number),

@@ -16,8 +16,11 @@ from govern.finance.dues.forms import MovementForm, PaymentForm, ReversalForm, U
 from govern.finance.dues.models import AccountMovement, Payment
 from govern.finance.dues.queries.accounts import get_movement, is_discount, standing_of, was_refunded
 from govern.finance.dues.queries.invoices import InvoiceFilter, InvoiceRow, get_payment, list_invoices
+from govern.finance.dues.queries.recoveries import find_debtor, list_recoverable, list_recoveries_of
 from govern.finance.dues.queries.statements import NAMES, Statement, find_proof, get_statement
 from govern.finance.dues.routes import bp
+from govern.finance.dues.routes.recoveries import flash_recovery
+from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.invoices.queries.papers import party_of, sender_on
 from govern.finance.invoices.queries.payers import get_payer
@@ -57,6 +60,7 @@ def new_payment() -> Response:
                 reference=text_value(form.reference),
                 key=form.key("payment", actor().user_id),
                 ask_if_known=not form.another.data,
+                named=text_value(form.member),
             )
         except payments.KnownPaymentError:
             form.asks_if_another = True
@@ -64,6 +68,7 @@ def new_payment() -> Response:
 
     if form.validate_on_submit() and (payment := attempt(form, act)):
         flash_message(_("Payment recorded"))
+        flash_recovery(payment, f"{payment.reference}; {form.member.data}")
         return redirect(url_for("members.show", member_id=payment.member_id) + "#dues", code=303)
     return page("dues/new_payment.html", form=form, members=list_names(), currency=get_cluster().currency)
 
@@ -91,6 +96,7 @@ def reverse_payment(payment: Payment) -> Response:
         payment=payment,
         card=get_card(payment.member_id),
         refunded=was_refunded(payment.member_id),
+        recovered=sum(one.amount_minor for one in list_recoveries_of(payment)),
     )
 
 
@@ -110,7 +116,10 @@ def refund(member: Member) -> Response:
     if submitted(form, lambda: _record(payments.refund, member, form), _("Saved.")):
         return _to_statement(member.id)
     lead = _("For credit that the cluster has paid back. When the bank brings it, it is recognised.")
-    return _movement_page(form, member, title=_("Refund to a member"), lead=lead, submit=_("Record the refund"))
+    debtor = find_debtor(member.id)
+    return _movement_page(
+        form, member, title=_("Refund to a member"), lead=lead, submit=_("Record the refund"), debtor=debtor
+    )
 
 
 @bp.route("/statements/<int:member_id>/withheld", methods=["GET", "POST"])
@@ -161,6 +170,8 @@ def reverse_movement(movement: AccountMovement) -> Response:
     amount = formats.current().money(abs(movement.amount_minor), get_cluster().currency)
     title = _("Take back: %(what)s, %(amount)s", what=NAMES[movement.kind], amount=amount)
     lead = _("The movement stays on the statement, and its opposite is added.")
+    if movement.kind is MovementKind.RECOVERY:
+        lead = _("The money then pays open invoices or is credit, and the debt is a loss again.")
     return _movement_page(form, member, title=title, lead=lead, submit=_("Take back"))
 
 
@@ -176,11 +187,13 @@ def _statement(card: Card) -> Statement:
 def statement(member: Card) -> Response:
     """Account movements, the balance after each, and what is open."""
     own = not rules.may_read_ledger(actor())
+    debtor = find_debtor(member.member.id) if rules.may_manage_dues(actor()) else None
     return page(
         "dues/statement.html",
         card=member,
         found=_statement(member),
         own=own,
+        recoverable=list_recoverable(member.member.id, debtor),
         standing=standing_of(member.member.id, today_here()),
         manages=rules.may_manage_dues(actor()),
         currency=get_cluster().currency,
@@ -213,6 +226,7 @@ def receipt_paper(payment: Payment) -> dict[str, Any]:
         "language": get_cluster().locale,
         "payment": payment,
         "credited": is_discount(payment.id),
+        "recoveries": list_recoveries_of(payment),
         "sender": sender_on(payment.received_on),
         "party": party_of(payment.member_id),
     }

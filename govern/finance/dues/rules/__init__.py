@@ -59,10 +59,10 @@ FEWEST = 3
 
 
 class Part(IntFlag):
-    """What became of the dues that were invoiced."""
+    """What became of the dues that were invoiced. Forgone are discounts and write-offs."""
 
     RECEIVED = 1
-    DISCOUNTED = 2
+    FORGONE = 2
     COMING = 4
     OVERDUE = 8
 

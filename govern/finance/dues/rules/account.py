@@ -22,7 +22,8 @@ class MovementKind(StrEnum):
 
     deferral: a fixed sum is not asked for until a day; it books nothing. write_off: a part of an invoice is given up.
     refund: credit is paid back. withheld: the payer paid a part to the tax office. move: the balance goes to a
-    successor. reclaimed: a refund whose payment was taken back, and that an invoice asks for instead.
+    successor. reclaimed: a refund whose payment was taken back, and that an invoice asks for instead. recovery: a part
+    of a payment that is for a written-off debt; it lowers the loss, so it pays no invoice and is no credit.
     """
 
     DEFERRAL = "deferral"
@@ -31,6 +32,7 @@ class MovementKind(StrEnum):
     WITHHELD = "withheld"
     MOVE = "move"
     RECLAIMED = "reclaimed"
+    RECOVERY = "recovery"
 
 
 class Span(NamedTuple):
@@ -60,9 +62,9 @@ class LiveInstalment(NamedTuple):
 class Facts:
     """All that ever moved one account.
 
-    ``forgiven``: by invoice. ``money``: what came in, below 0 what was paid back. ``holds``: periods in which
-    late dues cost no vote. ``absorbed``: members that merged into this one, by day. ``merged_on``: when it merged
-    itself, ``moved_by``: the entry that moved its balance on that day.
+    ``forgiven``: by invoice. ``money``: what came in, below 0 what was paid back or recovered. ``holds``:
+    periods in which late dues cost no vote. ``absorbed``: members that merged into this one, by day. ``merged_on``:
+    when it merged itself, ``moved_by``: the entry that moved its balance on that day.
     """
 
     parts: list[LiveInstalment] = field(default_factory=list)
@@ -257,8 +259,15 @@ def earned(claims: Sequence[Claim], received: Sequence[tuple[date, int]]) -> Map
 
 def _paid_on(minor: int, received: Sequence[tuple[date, int]]) -> date | None:
     """Return the day since which so much has come in, refunds taken off; None while it has not."""
+    # A recovery and its payment have one day, and count together.
+    by_day = Counter[date]()
+    for day, amount in received:
+        by_day[day] += amount
     since = None
-    for day, amount in sorted(received):
-        minor -= amount
-        since = since or day if minor <= 0 else None
+    for day in sorted(by_day):
+        minor -= by_day[day]
+        if minor > 0:
+            since = None
+        elif since is None:
+            since = day
     return since

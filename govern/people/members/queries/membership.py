@@ -148,6 +148,18 @@ def list_heirs(day: date) -> dict[int, int]:
     return heirs
 
 
+def select_heirs(day: date) -> Select[*tuple[Any, ...]]:
+    """Select what ``list_heirs`` returns, as member_id and heir_id."""
+    done = select(Succession.from_id.label("member_id"), Succession.to_id.label("heir_id")).where(Succession.on <= day)
+    first = done.cte("successors", recursive=True)
+    further = select(first.c.member_id, Succession.to_id).join_from(
+        first, Succession, Succession.from_id == first.c.heir_id
+    )
+    chain = first.union(further.where(Succession.on <= day))
+    merged = select(Succession.from_id).where(Succession.on <= day)
+    return select(chain).where(chain.c.heir_id.not_in(merged))
+
+
 def absorbed_by(member_id: int, day: date) -> Select[Any]:
     """Ids of the members whose open dues stay with ``member_id`` on ``day``, also through a chain of mergers."""
     done = select(Succession.from_id).where(Succession.on <= day)

@@ -101,6 +101,7 @@ ACTIONS = {
     "cost.assigned": _("Cost assigned to a budget line"),
     "criterion.added": _("Criterion added"),
     "criterion.retired": _("Criterion ended"),
+    "debit.refused": _("Direct debit refused by the bank"),
     "debit.returned": _("Direct debit returned"),
     "debit.waiting": _("Direct debit waits"),
     "debits.booked": _("Direct debits booked"),

@@ -1,0 +1,66 @@
+"""Money for a debt that was written off: saying what became of it, and counting a payment as that."""
+
+from flask import redirect, url_for
+from flask_babel import gettext as _
+from werkzeug.wrappers import Response
+
+from govern.finance.dues import rules
+from govern.finance.dues.actions.payments import count_as_recovery
+from govern.finance.dues.forms import RecoveryForm
+from govern.finance.dues.models import Payment
+from govern.finance.dues.queries.invoices import get_payment
+from govern.finance.dues.queries.recoveries import find_debtor, list_recoverable, list_recoveries_of
+from govern.finance.dues.routes import bp
+from govern.kernel.currency import major_text
+from govern.web import formats
+from govern.web.access import actor, allow
+from govern.web.amounts import minor_typed
+from govern.web.forms import flash_message, prefilled, submitted, text_value
+from govern.web.pages import page
+
+
+@bp.route("/payments/<int:payment_id>/recovery", methods=["GET", "POST"])
+@allow(rules.may_manage_dues, payment=get_payment)
+def recovery(payment: Payment) -> Response:
+    debtor = find_debtor(payment.member_id)
+    most = list_recoverable(payment.member_id, debtor)[payment.id]
+    form = prefilled(RecoveryForm, amount=major_text(most, payment.currency))
+
+    def act() -> None:
+        minor = minor_typed(text_value(form.amount), payment.currency)
+        key = form.key("recovery", actor().user_id, payment.id)
+        count_as_recovery(actor(), payment, amount_minor=minor, key=key)
+
+    if submitted(form, act, _("The recovery is booked against the loss.")):
+        return redirect(url_for("dues.statement", member_id=payment.member_id), code=303)
+    return page("dues/recovery.html", form=form, payment=payment, debtor=debtor)
+
+
+def flash_recovery(payment: Payment, text: str) -> None:
+    """Say what a payment just recorded did to a written-off debt, or ask where its ``text`` leaves that open."""
+    money = formats.current().money
+    name = payment.member.name
+    if recoveries := list_recoveries_of(payment):
+        amount = money(sum(one.amount_minor for one in recoveries), payment.currency)
+        flash_message(
+            _("%(amount)s from %(name)s pays a debt that was written off. It is no credit.", amount=amount, name=name),
+            kind="info",
+            href=url_for("dues.statement", member_id=payment.member_id),
+            href_text=_("Statement"),
+        )
+        return
+    debtor = find_debtor(payment.member_id)
+    if debtor is None or debtor.named_in(text):
+        return
+    if list_recoverable(payment.member_id, debtor)[payment.id]:
+        amount = money(debtor.lost_minor, payment.currency)
+        flash_message(
+            _(
+                "The payment went to open invoices. Was it for the %(amount)s of %(name)s that is written off?",
+                amount=amount,
+                name=name,
+            ),
+            kind="warn",
+            href=url_for("dues.recovery", payment_id=payment.id),
+            href_text=_("Count as a recovery"),
+        )
