@@ -25,7 +25,7 @@ from govern.finance.dues.models import AccountMovement, Payment
 from govern.finance.dues.queries.accounts import list_standing, standing_of
 from govern.finance.dues.queries.invoices import list_invoices
 from govern.finance.dues.queries.statements import get_statement
-from govern.finance.dues.queries.totals import open_figures
+from govern.finance.dues.queries.totals import list_year_totals, open_figures, year_figures
 from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dunning.queries import list_cases
@@ -33,7 +33,7 @@ from govern.finance.invoices.actions import set_billing
 from govern.finance.invoices.models import Invoice
 from govern.finance.ledger.actions import close_period
 from govern.finance.ledger.queries.balances import balance_of
-from govern.finance.ledger.rules import PREPAYMENTS, RECEIVABLES
+from govern.finance.ledger.rules import PREPAYMENTS, RECEIVABLES, WRITTEN_OFF
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.people.members.actions.status import merge_member, move_member
@@ -96,8 +96,30 @@ class Life:
 
     def pay(self, member):
         minor, day = self.amount(), self.day - timedelta(days=self.chance.randint(0, 20))
+        heir, loss = self.model.payer(member.id, self.day), balance_of(WRITTEN_OFF)
+        too_much = max(0, minor - max(0, self.model.balance(heir, self.day)))
+        lost = sum(
+            row.written_off_minor for row in list_invoices(STAFF) if self.model.payer(row.member_id, self.day) == heir
+        )
         record_payment(SYSTEM, member, received_on=day, amount_minor=minor)
+        assert loss - balance_of(WRITTEN_OFF) == min(lost, too_much)
         return {member.id: -minor}
+
+    def pay_after_all(self, _member):
+        """Somebody pays what is open of a written-off invoice, and a part of what was given up."""
+        invoice_id = self.any(AccountMovement, AccountMovement.kind == MovementKind.WRITE_OFF).invoice_id
+        row, loss = next(row for row in list_invoices(STAFF) if row.id == invoice_id), balance_of(WRITTEN_OFF)
+        member, more = db.session.get(Member, row.member_id), (row.written_off_minor + 1) // 2
+        record_payment(SYSTEM, member, received_on=self.day, amount_minor=row.open_minor + more, reference=row.number)
+        assert loss - balance_of(WRITTEN_OFF) == more
+        return {member.id: -row.open_minor - more}
+
+    def recovered(self):
+        """What of its payments went against losses: any step that books or undoes a payment may change it."""
+        found = Counter()
+        for movement in db.session.scalars(select(AccountMovement).filter_by(kind=MovementKind.RECOVERY)):
+            found[movement.member_id] += movement.amount_minor
+        return found
 
     def pay_what_is_asked(self, member):
         before = standing_of(member.id, self.day)
@@ -158,7 +180,9 @@ class Life:
     def undo(self, _member):
         movement = self.any(AccountMovement)
         payments.reverse_movement(SYSTEM, movement, on=self.day, reason="Wrong")
-        return {} if movement.kind is MovementKind.DEFERRAL else {movement.member_id: -movement.amount_minor}
+        if movement.kind in (MovementKind.DEFERRAL, MovementKind.RECOVERY):
+            return {}
+        return {movement.member_id: -movement.amount_minor}
 
     def prepare_debits(self, _member):
         debits.prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=self.day + timedelta(days=14))
@@ -186,6 +210,13 @@ class Life:
         debit = self.any(Debit, Debit.payment_id.is_not(None))
         debits.return_debit(SYSTEM, debit, on=self.day, reason="AM04", charges_minor=3_00, pass_on=True)
         return {debit.mandate.member_id: debit.amount_minor + 3_00}
+
+    def refuse_debit(self, _member):
+        debit = self.any(Debit, Debit.payment_id.is_(None), Debit.ended_on.is_(None))
+        debits.refuse_debit(SYSTEM, debit, on=self.day, reason="AC04")
+
+    def undo_refusal(self, _member):
+        debits.undo_refusal(SYSTEM, self.any(Debit, Debit.payment_id.is_(None), Debit.ended_on.is_not(None)))
 
     def merge(self, member):
         heir, on = self.chance.choice(self.members), self.day + timedelta(days=self.chance.choice([-10, 0, 10]))
@@ -220,6 +251,9 @@ DEEDS = [
     "hold",
     "plan",
     "write_off",
+    "write_off",
+    "pay_after_all",
+    "pay_after_all",
     "withhold",
     "refund",
     "refund",
@@ -231,6 +265,9 @@ DEEDS = [
     "book_debits",
     "book_debits",
     "return_debit",
+    "refuse_debit",
+    "refuse_debit",
+    "undo_refusal",
     "merge",
     "come_back",
     "leave",
@@ -256,6 +293,22 @@ def compare(life):
     assert figures.suspended_members == sum(not one.good for one in all_of_them)
 
 
+def compare_totals(life):
+    """The sums of each year are those of the ledger's rows, and together those of the books."""
+    years, rows = list_year_totals(life.day, fewest=1), [row for row in list_invoices(STAFF) if row.live]
+    for year in years:
+        own, figures = [row for row in rows if row.fiscal_year == year.year], year_figures(year.year, life.day)
+        assert (
+            year.invoiced_minor == figures.invoiced_minor == sum(row.amount_minor - row.credited_minor for row in own)
+        )
+        assert year.received_minor == figures.paid_minor == sum(row.paid_minor for row in own)
+        assert year.late_members == len({row.member_id for row in own if row.days_late})
+    assert sum(year.open_minor for year in years) == balance_of(RECEIVABLES)
+    assert sum(year.overdue_minor for year in years) == open_figures(life.day).overdue_minor
+    assert sum(row.written_off_minor for row in rows) == balance_of(WRITTEN_OFF)
+    assert all(row.written_off_minor >= 0 for row in rows)
+
+
 def compare_pages(app, life, contacts):
     key = life.chance.choice([one.id for one in life.members if one.left_on is None] or [None])
     if key is not None:
@@ -279,10 +332,14 @@ def test_everything_names_the_same_sum_after_every_step(app, at_d, seed):
         with on_day(life.day):
             book_mergers()
             with suppress(RuleBrokenError), db.session.begin_nested():
+                recovered = life.recovered()
                 life.model.own.update(getattr(life, deed)(life.chance.choice(life.members)) or {})
+                life.model.own.update(life.recovered())
+                life.model.own.subtract(recovered)
                 done[deed] += 1
             db.session.commit()
             compare(life)
+            compare_totals(life)
             compare_pages(app, life, contacts)
     with on_day(life.day):
         assert [
