@@ -49,7 +49,7 @@ from govern.voting.secret_ballots.actions import destroy_remains
 from govern.voting.votes import wiring as votes
 from govern.voting.votes.actions.declaring import declare_due
 from govern.voting.votes.actions.lifecycle import end_complete_votes, open_due_calls
-from govern.voting.votes.actions.mails import remind_due
+from govern.voting.votes.actions.reminders import remind_due
 from govern.web import styleguide
 from govern.web.shell import Frame
 from govern.web.signals import nav_entries

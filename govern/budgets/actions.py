@@ -31,7 +31,7 @@ from govern.services.attachments.queries import LARGEST_KEY
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.services.notifications.actions.queue import link
-from govern.services.notifications.rules.shape import Words
+from govern.services.notifications.rules.shape import Fact, Facts, Words
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.actions.motions import REVISED, draft_motion, revise_motion
 from govern.voting.votes.models import Decision, Motion, Vote
@@ -196,10 +196,11 @@ def _tell_held(line: BudgetLine, leg_id: int, amount: Money) -> None:
     db.session.flush()
 
     def letter(role: str) -> Words:
-        told = {"line": f"{line.code} {line.title}", "amount": amount, "why": why_held(line)[0]}
+        name = f"{line.code} {line.title}"
+        facts = [Fact(_("Budget line"), name, wraps=True), Fact(_("Paid"), amount)]
         return Words(
-            subject=_("Paid during a review or objection: %(line)s", **told),
-            text=_("%(amount)s were paid on budget line %(line)s.\n\n%(why)s", **told),
+            subject=_("Paid during a review or objection: %(line)s", line=name),
+            text=[_("Money was paid during a review or objection."), Facts(facts), why_held(line)[0]],
             button=(_("See the payment"), link(f"/budgets/held/{leg_id}", role)),
         )
 
@@ -216,15 +217,17 @@ def _tell_overspent(cause: str, year: int, line: BudgetLine, usage: Usage, payer
     """``payers``: those that are told beside the ones that share the line now."""
 
     def letter(role: str) -> Words:
-        sums = {"planned": usage.planned, "used": usage.used, "over": usage.over}
-        told = {name: Money(minor, get_cluster().currency) for name, minor in sums.items()}
+        name = f"{line.code} {line.title}"
+        currency = get_cluster().currency
+        facts = [
+            Fact(_("Budget line"), name, wraps=True),
+            Fact(_("Planned"), Money(usage.planned, currency)),
+            Fact(_("Spent or ordered"), Money(usage.used, currency)),
+            Fact(_("Over budget"), Money(usage.over, currency)),
+        ]
         return Words(
-            subject=_("Over budget: %(title)s", title=f"{line.code} {line.title}"),
-            text=_(
-                "This line has %(planned)s, and %(used)s are spent or ordered: %(over)s too much. "
-                "No payer is charged more than its share.",
-                **told,
-            ),
+            subject=_("Over budget: %(title)s", title=name),
+            text=[_("This line is over its budget. No payer is charged more than its share."), Facts(facts)],
             button=(_("See the budget"), link(f"/budgets/{year}", role)),
         )
 

@@ -126,7 +126,7 @@ def changing(case: Case, hand: Hand = CLOCK, *, is_new: bool = False) -> Iterato
         sides = {side for side in turn if side not in waited}.union(*(_concerned(each, turn) for each in news))
         if hand.side is Side.COMPLAINANT and not is_new:
             sides.discard(Side.COMPLAINANT)
-        mails.tell(case, str(news[-1].id), sides, turn, but=hand.user_id)
+        mails.tell(case, str(news[-1].id), sides, turn, but=hand.user_id, is_new=is_new)
 
 
 def _concerned(entry: CaseEntry, turn: frozenset[Side]) -> frozenset[Side]:

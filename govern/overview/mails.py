@@ -31,15 +31,23 @@ from govern.services.audit.queries.checkpoints import find_decision_entry, sign_
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules import MailKind
+from govern.services.notifications.rules.shape import Outcome, Part, Quote
+from govern.texts import plain
 from govern.voting.bylaws.rules.roll import NO_QUORUM
+from govern.voting.votes.actions.declaring import ADOPTED
 from govern.voting.votes.models import Decision, Elector, Vote
 from govern.voting.votes.queries.access import find_ground, guarded_votes, seat_holder
-from govern.voting.votes.queries.votes import get_vote
+from govern.voting.votes.queries.motions import readable as without_notation
+from govern.voting.votes.queries.votes import get_motion, get_vote
 from govern.voting.votes.routes.labels import OUTCOMES
 from govern.voting.votes.rules.decisions import winners_of
 
 LONGEST_WAIT = timedelta(hours=12)
 """For a meeting that nobody ends."""
+LONGEST_WORDS = 3000
+"""So many characters of a decision's text stand in the mail."""
+GOOD = {"ok": True, "bad": False}
+"""Whether an outcome with a tag of this kind is drawn as good news."""
 FOLLOWS = {
     DecisionState.IN_FORCE: _("The decision is in force."),
     DecisionState.UNDER_REVIEW: _("The departments review it first. Until then it is not fully in force."),
@@ -50,10 +58,11 @@ FOLLOWS = {
 
 @dataclass(frozen=True, slots=True)
 class Result:
-    """``follows``: sentences; ``guarded``: somebody may have a conflict of interest."""
+    """``words``: those voted on; ``follows``: sentences; ``guarded``: somebody may have a conflict of interest."""
 
     decision: Decision
     vote: Vote
+    words: str
     follows: Sequence[str]
     guarded: bool
 
@@ -74,8 +83,9 @@ def tell_results() -> None:
         for_all = list(filter(None, signals.consequences.send(decision)))
         follows = for_all or list(filter(None, [FOLLOWS.get(states[decision.id][0])]))
         vote = get_vote(decision.vote_id)
+        words = plain(without_notation(get_motion(vote.motion_id).text)).strip()
         for user in _readers(vote, all_members=bool(for_all) and not vote.confidential):
-            told[user].append(Result(decision, vote, follows, vote.id in guarded))
+            told[user].append(Result(decision, vote, words, follows, vote.id in guarded))
     note, key = sign_checkpoint(find_latest_head())
     for user, results in told.items():
         with translated_for(user):
@@ -105,16 +115,29 @@ def _is_kept_from(user: User, result: Result) -> bool:
     return vote.confidential or (result.guarded and find_ground(seat_holder(user.id, vote.body_id), vote) is not None)
 
 
-def _say(user: User, result: Result) -> list[str]:
-    """The lines about one decision; the first is fit for a subject."""
+def _say(user: User, result: Result) -> tuple[Outcome, list[Part]]:
+    """The outcome of one decision, whose text is fit for a subject, and what stands below it."""
     decision = result.decision
     if _is_kept_from(user, result):
-        return [str(_("Decision %(number)s was taken", number=decision.number))]
+        return Outcome(str(_("Decision %(number)s was taken", number=decision.number))), []
     stored = loads(decision.result)
     figures = [_figures(first) for first in stored.get("criteria", [])[:1] if decision.outcome != NO_QUORUM]
     winners = ", ".join(winners_of(stored))
-    head = f"{OUTCOMES[decision.outcome][1]}: {decision.title} ({decision.number})"
-    return [head, *figures, *filter(None, [winners]), *map(str, result.follows)]
+    tag, word, _icon = OUTCOMES[decision.outcome]
+    detail = "\n".join(filter(None, [*figures, winners]))
+    outcome = Outcome(f"{word}: {decision.title} ({decision.number})", detail, GOOD.get(tag))
+    return outcome, [*_words(result), *result.follows]
+
+
+def _words(result: Result) -> list[Part]:
+    """What was voted on. A long text ends after a whole line, never within a number or a clause, and says so."""
+    heading = _("What was decided") if result.decision.outcome == ADOPTED else _("What was put to the vote")
+    if len(result.words) <= LONGEST_WORDS:
+        return [Quote(result.words, heading)]
+    beginning, _break, _rest = result.words[:LONGEST_WORDS].rpartition("\n")
+    if not beginning.strip():
+        return [_("The whole text is on the page of the decision.")]
+    return [Quote(f"{beginning.rstrip()}\n…", heading), _("The whole text is on the page of the decision.")]
 
 
 def _figures(criterion: Mapping[str, str]) -> str:
@@ -123,13 +146,18 @@ def _figures(criterion: Mapping[str, str]) -> str:
 
 
 def _write(user: User, results: Sequence[Result], checkpoint: str) -> None:
-    said, first = [_say(user, result) for result in results], results[0].decision
+    first = results[0].decision
+    said = [_say(user, result) for result in results]
+    text: list[Part] = []
     if len(results) == 1:
-        subject, text, parts = said[0][0], "\n\n".join(said[0]), []
+        subject = said[0][0].text
         button = _("See the decision"), config.address(f"/decisions/{first.number}")
     else:
-        subject = text = _("Results of %(count)s votes", count=len(results))
-        parts, button = ["\n".join(lines) for lines in said], (_("See the decisions"), config.address("/decisions"))
+        subject = _("Results of %(count)s votes", count=len(results))
+        button = _("See the decisions"), config.address("/decisions")
+        text.append(subject)
+    for outcome, below in said:
+        text += [outcome, *below]
     keep = _(
         "Keep this mail. With the lines below you can check at any time that nobody has changed the record: %(link)s",
         link=config.address("/check"),
@@ -138,9 +166,10 @@ def _write(user: User, results: Sequence[Result], checkpoint: str) -> None:
         key=f"results:{first.id}:{user.id}",
         to=user.email,
         subject=subject,
-        text="\n\n".join([str(text), *parts]),
+        text=text,
         button=button,
-        more=f"{keep}\n\n{checkpoint}",
+        small=keep,
+        proof=checkpoint,
         user_id=user.id,
         kind=MailKind.RESULTS,
     )

@@ -15,7 +15,7 @@ from govern.reviews.models import ReviewPause
 from govern.reviews.queries import ReviewLine, list_liaisons
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.services.notifications.actions.queue import day_text, link, queue_mail
-from govern.services.notifications.rules.shape import Words
+from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Part, Quote, Words
 
 Letter = Callable[[str], Words]
 """Writes the mail in the language now in force; its links open in the role that is given."""
@@ -55,21 +55,21 @@ def _call(lines: Sequence[tuple[ReviewLine, str]], again: bool, role: str) -> Wo
     if again:
         subject = _("Reminder: answer by %(day)s, decision %(number)s", **told)
         lead = _("%(title)s (decision %(number)s) has no answer yet.", **told)
-    rule = _(
-        "The %(department)s can answer until the end of %(day)s. If it does not answer, it does not object.", **told
-    )
-    parts = []
+    facts = [Fact(_("Department"), first.department, wraps=True), Fact(_("Answer by"), told["day"])]
+    rule = _("The department can answer until the end of that day. If it does not answer, it does not object.")
+    items = []
     for line, away in lines:
-        parts.append(f"- {line.review.subject_code} {line.review.subject_title}: {_link(line.id, role)}")
-        if away:
-            parts.append("  " + _("%(names)s cannot answer: conflict of interest.", names=away))
+        tied = _("%(names)s cannot answer: conflict of interest.", names=away) if away else ""
+        subject_name = f"{line.review.subject_code} {line.review.subject_title}"
+        items.append(Item(subject_name, note=tied, link=_link(line.id, role)))
+    more: list[Part] = [Listing(items, _("To be answered"))]
     if role == Capacity.STAFF:
         vacant = _("It has no other liaison.") if lines[0][1] else _("It has no liaison.")
-        parts.append("\n" + vacant)
+        more.append(vacant)
         button = (_("Appoint a liaison"), link("/people", role))
     else:
         button = (_("Answer"), _link(first.id, role))
-    return Words(subject=subject, text=f"{lead} {rule}", button=button, more="\n".join(parts))
+    return Words(subject=subject, text=[lead, Facts(facts), rule], button=button, more=more)
 
 
 def asked(line: ReviewLine, pause: ReviewPause, *, again: bool = False) -> None:
@@ -87,13 +87,11 @@ def asked(line: ReviewLine, pause: ReviewPause, *, again: bool = False) -> None:
             else _(
                 "Question of the %(department)s on decision %(number)s", department=line.department, number=line.number
             ),
-            text=_(
-                "%(by)s asks about %(subject)s:\n\n%(question)s\n\nReply by %(day)s.",
-                by=pause.asked_by,
-                subject=line.review.subject_title,
-                question=pause.question,
-                day=day_text(pause.due_on) if pause.due_on else "",
-            ),
+            text=[
+                _("%(by)s asks about %(subject)s:", by=pause.asked_by, subject=line.review.subject_title),
+                Quote(pause.question),
+                Facts([Fact(_("Decision"), line.number), Fact(_("Reply by"), pause.due_on)]),
+            ],
             button=(_("Reply"), _link(line.id, role)),
             small=_("The deadline is paused until then."),
         ),
@@ -101,19 +99,18 @@ def asked(line: ReviewLine, pause: ReviewPause, *, again: bool = False) -> None:
 
 
 def replied(line: ReviewLine, pause: ReviewPause) -> None:
+    last_day = local_day(line.last_moment, get_cluster().zone)
     send(
         f"review-replied:{pause.id}",
         liaisons_of(line.review.department_id),
         lambda role: Words(
             subject=_("Reply to your question on decision %(number)s", number=line.number),
-            text=_(
-                "You asked about %(subject)s:\n\n%(question)s\n\nThe secretariat replies:\n\n%(reply)s\n\n"
-                "You can answer until the end of %(day)s.",
-                subject=line.review.subject_title,
-                question=pause.question,
-                reply=pause.reply,
-                day=day_text(local_day(line.last_moment, get_cluster().zone)),
-            ),
+            text=[
+                _("You asked about %(subject)s:", subject=line.review.subject_title),
+                Quote(pause.question),
+                Quote(pause.reply, _("The secretariat replies")),
+                Facts([Fact(_("Decision"), line.number), Fact(_("Answer by"), last_day)]),
+            ],
             button=(_("Answer"), _link(line.id, role)),
         ),
     )
@@ -128,14 +125,15 @@ def objected(line: ReviewLine) -> None:
             subject=_(
                 "Objection of the %(department)s to %(code)s", department=line.department, code=line.review.subject_code
             ),
-            text=_(
-                "%(by)s objects to %(subject)s of decision %(number)s. Only this part is blocked.\n\n"
-                "What would remove the objection:\n\n%(remedy)s",
-                by=line.review.answered_by,
-                subject=line.review.subject_title,
-                number=line.number,
-                remedy=line.review.remedy,
-            ),
+            text=[
+                _(
+                    "%(by)s objects to %(subject)s of decision %(number)s. Only this part is blocked.",
+                    by=line.review.answered_by,
+                    subject=line.review.subject_title,
+                    number=line.number,
+                ),
+                Quote(line.review.remedy, _("What would remove the objection")),
+            ],
             button=(_("See the objection"), _link(line.id, role)),
         ),
     )

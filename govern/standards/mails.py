@@ -5,12 +5,13 @@ from collections.abc import Callable
 from govern.kernel.messages import gettext as _
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.queue import link, queue_mail
+from govern.services.notifications.rules.shape import Parts, parts_of
 from govern.standards.queries.editions import list_courses, list_held
-from govern.tasks.mails import owners
+from govern.tasks.mails.readers import owners
 from govern.tasks.rules import Owner
 from govern.voting.votes.models import Decision
 
-Said = tuple[str, str, str]
+Said = tuple[str, Parts, str]
 """Subject, text and button of a mail."""
 
 
@@ -19,13 +20,19 @@ def tell(owner: Owner, key: str, path: str, words: Callable[[], Said], *, but: i
 
     ``key``: what is told; nobody is told twice. ``but``: who did it knows it already.
     """
-    for reader, role in owners(owner).values():
-        if reader.id != but:
-            with translated_for(reader):
+    for reader in owners(owner).values():
+        user = reader.user
+        if user.id != but:
+            with translated_for(user):
                 subject, text, press = words()
-                button = press, link(path, role)
-                to, who = reader.email, reader.id
-                queue_mail(key=f"{key}:{who}", to=to, subject=subject, text=text, button=button, user_id=who)
+                queue_mail(
+                    key=f"{key}:{user.id}",
+                    to=user.email,
+                    subject=subject,
+                    text=[subject, *parts_of(text)],  # the text goes on from the subject
+                    button=(press, link(path, reader.role)),
+                    user_id=user.id,
+                )
 
 
 def say_in_force(decision: Decision) -> str:

@@ -9,11 +9,11 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.models import User
 from govern.people.bodies.queries import list_seats
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import find_cluster, in_cluster_language, today_here
 from govern.tasks import mails, queries, signals
+from govern.tasks.mails.readers import Reader, readers_of
 from govern.tasks.models import Goal, Task, TaskDraft, TaskEvent
 from govern.tasks.queries import find_goal, get_goal, tasks_of
 from govern.tasks.rules import (
@@ -344,19 +344,17 @@ def remind_of_tasks(_arguments: object = None) -> None:
     tasks: defaultdict[Owner, list[Task]] = defaultdict(list)
     for task in queries.list_pressing(today):
         tasks[owner_of(task)].append(task)
-    people: dict[int, User] = {}
-    letters: defaultdict[int, list[tuple[Task, str]]] = defaultdict(list)
+    letters: defaultdict[int, list[tuple[Task, Reader]]] = defaultdict(list)
     for pressing in tasks.values():
         if not any(reminder_due(task.due_on, task.reminded_on, today) for task in pressing):
             continue
         for task in pressing:
-            for key, (reader, role) in mails.readers_of(task).items():
-                people[key] = reader
-                letters[key].append((task, role))
+            for key, reader in readers_of(task).items():
+                letters[key].append((task, reader))
             task.reminded_on = today
     db.session.flush()
-    for key, listed in letters.items():
-        mails.remind(people[key], listed, today)
+    for listed in letters.values():
+        mails.remind(listed, today)
 
 
 def _ask_judges(today: date) -> None:

@@ -30,6 +30,7 @@ from govern.tasks.forms import (
     owner_named,
     task_filter,
 )
+from govern.tasks.mails.readers import reaches_nobody
 from govern.tasks.models import Goal, Task
 from govern.tasks.rules import TaskAction, TaskState
 from govern.web.access import actor, allow
@@ -95,7 +96,10 @@ def new() -> Response:
     """Assign a task that comes from no meeting; an address may name its ``title``."""
     form = _with_owners(prefilled(TaskForm, title=request.args.get("title")))
     if form.validate_on_submit() and (task := attempt(form, lambda: assign_task(actor(), **form.draft))):
-        flash_message(_("Task assigned"))
+        if reaches_nobody(task):
+            flash_message(_("The task is assigned, but nobody acts for its owner. Invite somebody."), kind="warn")
+        else:
+            flash_message(_("Task assigned"))
         return redirect(url_for(".show", task_id=task.id), code=303)
     return page("tasks/new.html", form=form)
 

@@ -19,7 +19,7 @@ from govern.services.notifications.models import Mail
 from govern.services.notifications.rules import MailKind
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.lifecycle import extend_vote, withdraw_vote
-from govern.voting.votes.actions.mails import remind_due
+from govern.voting.votes.actions.reminders import remind_due
 from govern.voting.votes.models import Ballot
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import ReminderStage, due_stage

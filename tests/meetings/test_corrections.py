@@ -120,7 +120,7 @@ def test_whoever_asked_hears_how_it_was_answered(house):
     assert taken.user_id == refused.user_id == house.people["hana"]
     assert taken.subject == "Your correction was accepted: Board meeting"
     assert "Offer B, not A." in taken.text
-    assert "New text:\nOffer B." in taken.text
+    assert "New text\n> Offer B." in taken.text
     assert f"/meetings/{meeting.id}/minutes?as=seat:{house.seats['hana_seat']}" in taken.text
     assert refused.subject == "Your correction was not accepted: Board meeting"
     assert "The recording says otherwise." in refused.text

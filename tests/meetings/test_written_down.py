@@ -105,7 +105,7 @@ def test_a_mail_is_in_the_language_of_its_reader(house, petra):
     db.session.commit()
     assert petra.post("/meetings/proposals/1/take").status_code == 303
     mail = db.session.scalars(select(Mail).where(Mail.key.startswith("proposal:"))).one()
-    assert (mail.language, mail.text.startswith("It is on the agenda of: Board meeting.")) == ("en", True)
+    assert (mail.language, "It is on the agenda of: Board meeting." in mail.text) == ("en", True)
 
 
 def test_the_role_in_an_invitation(house, petra):

@@ -16,8 +16,8 @@ from govern.services.notifications.models import Mail
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.actions import lifecycle
 from govern.voting.votes.actions.lifecycle import prepare_vote
-from govern.voting.votes.actions.mails import remind_due
 from govern.voting.votes.actions.motions import draft_motion
+from govern.voting.votes.actions.reminders import remind_due
 from govern.voting.votes.models import Ballot
 from tests.support import factories
 from tests.support import votes as story

@@ -7,6 +7,7 @@ from sqlalchemy import select, update
 
 from govern.extensions import db
 from govern.kernel.currency import Money
+from govern.people.accounts.queries.privacy import collect
 from govern.services.notifications.actions.queue import forget_mails, queue_mail
 from govern.services.notifications.models import Mail
 from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Outcome, Quote
@@ -80,7 +81,9 @@ def test_no_column_keeps_the_words_of_a_secret_mail_or_of_an_erased_person():
     def stored():
         return str(db.session.execute(select(Mail.__table__)).all())
 
-    queue(text=[Facts([Fact("Code", "way-in")])], secret=True)
+    user = factories.user()
+    queue(text=[Facts([Fact("Code", "way-in")])], button=("Open", "way-in"), user_id=user.id, secret=True)
+    assert "way-in" not in str(collect(user.id)["mail"]), "whoever fetches a person's data gets no way in"
     queue(key="2", text=[Listing([Item("Ana Lopes")])])
     assert "way-in" in stored()
     Mailbox().take()

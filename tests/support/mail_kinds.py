@@ -42,7 +42,8 @@ class Module:
         for function in self.tree.body:
             for node in ast.walk(function):
                 if isinstance(node, ast.Call):
-                    found.append((self._full_name(node.func), function, node))
+                    call = _without_partial(node)
+                    found.append((self._full_name(call.func), function, call))
         return found
 
     def _full_name(self, called):
@@ -51,6 +52,13 @@ class Module:
         if isinstance(called, ast.Attribute):
             return f"{self._full_name(called.value)}.{called.attr}"
         return ""
+
+
+def _without_partial(call):
+    """``partial(tell, key)`` as ``tell(key)``."""
+    if isinstance(call.func, ast.Name) and call.func.id == "partial":
+        return ast.Call(call.args[0], call.args[1:], call.keywords)
+    return call
 
 
 @cache
@@ -69,17 +77,20 @@ def callers(home, name):
     return found
 
 
-def _patterns(node, module, function):
+def _patterns(node, module, function):  # noqa: PLR0911 - one for each kind of expression
     """All that an expression in this function can be, with ANY for what the source does not say."""
     if isinstance(node, ast.Constant) and isinstance(node.value, str):
         return {node.value}
     if isinstance(node, ast.FormattedValue):
         return _patterns(node.value, module, function)
-    if isinstance(node, ast.JoinedStr):
-        pieces = [_patterns(piece, module, function) for piece in node.values]
+    if isinstance(node, ast.JoinedStr | ast.BinOp):
+        joined = node.values if isinstance(node, ast.JoinedStr) else [node.left, node.right]
+        pieces = [_patterns(piece, module, function) for piece in joined]
         return {"".join(choice) for choice in product(*pieces)}
     if isinstance(node, ast.IfExp):
         return _patterns(node.body, module, function) | _patterns(node.orelse, module, function)
+    if isinstance(node, ast.Call):
+        return _returned(ast.unparse(node.func), module) or {ANY}
     if isinstance(node, ast.Name):
         return _assigned(node.id, module, function) | _passed(node.id, module, function) or {ANY}
     return {ANY}
@@ -88,9 +99,22 @@ def _patterns(node, module, function):
 def _assigned(name, module, function):
     found = set()
     for node in ast.walk(function):
-        if isinstance(node, ast.Assign) and ast.unparse(node.targets[0]) == name:
-            found |= _patterns(node.value, module, function)
+        if isinstance(node, ast.Assign):
+            pairs = [(node.targets[0], node.value)]
+            if isinstance(node.targets[0], ast.Tuple) and isinstance(node.value, ast.Tuple):
+                pairs = zip(node.targets[0].elts, node.value.elts, strict=False)
+            for target, value in pairs:
+                if ast.unparse(target) == name:
+                    found |= _patterns(value, module, function)
     return found
+
+
+def _returned(name, module):
+    """What a function of the same module returns, where its name says that it makes a key."""
+    for function in module.tree.body:
+        if isinstance(function, ast.FunctionDef) and function.name == name and name.endswith("key"):
+            return _patterns(function.body[-1].value, module, function)
+    return set()
 
 
 def _passed(name, module, function):
@@ -101,7 +125,9 @@ def _passed(name, module, function):
     for caller, outer, call in callers(module.name, function.name):
         given = dict(zip(positional, call.args, strict=False))
         given.update((keyword.arg, keyword.value) for keyword in call.keywords)
-        if name in given and outer is not function:
+        if any(isinstance(argument, ast.Starred) for argument in call.args) and name not in given:
+            found.add(ANY)
+        elif name in given and outer is not function:
             found |= _patterns(given[name], caller, outer)
     return found
 

@@ -22,9 +22,9 @@ from govern.voting.proxies import actions as proxies
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.lifecycle import announce_vote, extend_vote, withdraw_vote
-from govern.voting.votes.actions.mails import remind_due
 from govern.voting.votes.actions.recusals import contest, rule_on
 from govern.voting.votes.actions.register import annul_decision
+from govern.voting.votes.actions.reminders import remind_due
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests.support import factories
@@ -99,7 +99,7 @@ def test_every_mail_about_a_vote_names_the_question_and_has_a_button(house):
     told = [(mail.to, mail.subject, mail.text) for mail in mails]
     assert len(told) == len(set(told)), "nobody gets the same thing twice"
     for word in ("asks you", "extended"):
-        assert "It closes " in to(house.delegates["M02"], word)[0].text
+        assert "Closes: " in to(house.delegates["M02"], word)[0].text
     assert open_until in to(house.delegates["M02"], "extended")[0].text
 
 
@@ -133,7 +133,7 @@ def test_who_takes_over_is_told_for_whom_and_gets_its_ballots(app, house):
         db.session.commit()
         (asked,) = to(new)
         assert "as delegate (Member M02)" in asked.text
-        assert "ballot-link" not in asked.text
+        assert asked.text.count("ballot-link") == 1
         (gone,) = to(old, "no longer")
         assert "Nia Brook is appointed in your place" in gone.text
         email, page = new.email, f"/votes/{open_vote.id}"

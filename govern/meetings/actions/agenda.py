@@ -33,6 +33,7 @@ from govern.services.attachments.queries import papers_of
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.queue import day_text, link, queue_mail
+from govern.services.notifications.rules.shape import Item, Listing
 from govern.tasks.models import Task
 from govern.tasks.queries import list_missed
 from govern.voting.votes.models import Vote
@@ -502,13 +503,13 @@ def join_demand(actor: Actor, proposal: Proposal) -> None:
     demanded = list_demands([proposal])[proposal.id]
     for user in list_holders({Role.SECRETARIAT, Role.CHAIR}, today_here()) if demanded.binds else ():
         with translated_for(user):
+            subject = _("Members demand an assembly: %(title)s", title=proposal.title)
+            members = Listing([Item(name) for name in demanded.members.values()])
             queue_mail(
                 key=f"assembly-demanded:{proposal.id}:{user.id}",
                 to=user.email,
-                subject=_("Members demand an assembly: %(title)s", title=proposal.title),
-                text=_(
-                    "Enough members demand it, so it must be called: %(names)s.", names=list(demanded.members.values())
-                ),
+                subject=subject,
+                text=[subject, _("Enough members demand it, so it must be called:"), members],
                 button=(_("Proposed items"), link("/meetings/proposals", "")),
                 user_id=user.id,
             )
@@ -556,7 +557,7 @@ def _tell(proposal: Proposal, answer: str) -> None:
             key=f"proposal:{proposal.id}:{proposal.answered_at:%Y%m%d%H%M%S}",
             to=user.email,
             subject=subject,
-            text=answer,
+            text=[subject, answer],
             button=(_("See my proposals"), link("/meetings/proposals", "")),
             user_id=user.id,
         )

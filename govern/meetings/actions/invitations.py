@@ -4,7 +4,6 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 from datetime import UTC, datetime, timedelta
 from email.utils import parseaddr
 from functools import cache
-from textwrap import indent
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
@@ -31,7 +30,7 @@ from govern.services.attachments.queries import papers_of
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.services.notifications.actions.queue import day_text, link, queue_mail, zone_text
 from govern.services.notifications.actions.sending import Enclosure
-from govern.services.notifications.rules.shape import Words
+from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Part, Quote, Words, parts_of
 from govern.voting.votes.queries.motions import readable
 from govern.voting.votes.rules.lifecycle import VoteState
 
@@ -148,29 +147,19 @@ def called(meeting: Meeting, people: Sequence[Participant], others: Sequence[Add
     by_proxy = signals.proxies.find() is not None and most_proxies(meeting) > 0
 
     @cache
-    def agenda(_language: str) -> str:
-        return "\n".join(_agenda_lines(item, votes.get(item.id, ()), for_all) for item in items)
+    def agenda(_language: str) -> Listing:
+        return Listing([_agenda_item(item, votes.get(item.id, ()), for_all) for item in items], _("Agenda"))
 
     def letter(person: Participant | None) -> Words:
-        invited = _(
-            "You are invited to a meeting of the %(body)s.\n\n%(title)s\n%(when)s\n%(place)s",
-            body=meeting.body.name,
-            title=meeting.title,
-            when=_when(meeting.starts_at),
-            place=meeting.shown_place,
-        )
-        more = _(
-            "Agenda\n\n%(agenda)s\n\n%(statement)s\n\n%(papers)s:\n%(link)s",
-            agenda=agenda(str(get_locale())),
-            statement=meeting.statement,
-            papers=ngettext("%(num)s paper", "%(num)s papers", count) if count else _("Papers"),
-            link=_link(meeting, person),
-        )
+        invited = _("You are invited to a meeting of the %(body)s.", body=meeting.body.name)
+        text: list[Part] = [invited, Facts(_facts(meeting)), _second_call(meeting)]
+        papers = ngettext("%(num)s paper", "%(num)s papers", count) if count else _("Papers")
+        more: list[Part] = [agenda(str(get_locale())), meeting.statement, f"{papers}:\n{_link(meeting, person)}"]
         if by_proxy and person and person.member_id:
             way = link(f"/meetings/{meeting.id}/proxies", person.role)
-            more = _("If you cannot come, another member can vote for you:\n%(link)s", link=way) + f"\n\n{more}"
+            more.insert(0, _("If you cannot come, another member can vote for you:\n%(link)s", link=way))
         subject = _("Notice: %(title)s, %(when)s", title=meeting.title, when=_when(meeting.starts_at))
-        return _asking(meeting, person, Words(subject=subject, text=invited + _second_call(meeting), more=more))
+        return _asking(meeting, person, Words(subject=subject, text=text, more=more))
 
     # Whoever is off the list in between, and comes after all, gets it again.
     _send(f"meeting-called:{meeting.id}:{clock.now():%Y%m%d%H%M%S}", meeting, people, letter, others)
@@ -180,16 +169,11 @@ def moved(meeting: Meeting, people: Iterable[Participant], others: Sequence[Addr
     """Another time or place. ``was``: when it was to begin."""
 
     def letter(person: Participant | None) -> Words:
-        text = _(
-            "The meeting of the %(body)s has moved.\n\nNow: %(when)s\n%(place)s\n\nBefore: %(was)s",
-            body=meeting.body.name,
-            when=_when(meeting.starts_at),
-            place=meeting.shown_place,
-            was=_when(was),
-        )
+        said = _("The meeting of the %(body)s has moved.", body=meeting.body.name)
+        facts = [*_facts(meeting), Fact(_("Was planned for"), _when(was))]
         words = Words(
             subject=_("Moved: %(title)s, now %(when)s", title=meeting.title, when=_when(meeting.starts_at)),
-            text=text + _second_call(meeting),
+            text=[said, Facts(facts), _second_call(meeting)],
             more=_("Agenda and papers:\n%(link)s", link=_link(meeting, person)),
         )
         return _asking(meeting, person, words)
@@ -202,11 +186,11 @@ def cancelled(meeting: Meeting, people: Iterable[Participant], others: Sequence[
     def letter(person: Participant | None) -> Words:
         return Words(
             subject=_("Cancelled: %(title)s, %(when)s", title=meeting.title, when=_when(meeting.starts_at)),
-            text=_(
-                "The meeting of the %(body)s does not take place.\n\nReason: %(reason)s",
-                body=meeting.body.name,
-                reason=meeting.cancel_reason,
-            ),
+            text=[
+                _("The meeting of the %(body)s does not take place.", body=meeting.body.name),
+                Facts(_facts(meeting)),
+                Quote(meeting.cancel_reason, _("Reason")),
+            ],
             button=(_("See the meeting"), _link(meeting, person)),
         )
 
@@ -219,7 +203,10 @@ def not_invited(meeting: Meeting, people: Iterable[Participant]) -> None:
     def letter(_person: Participant | None) -> Words:
         return Words(
             subject=_("No longer invited: %(title)s, %(when)s", title=meeting.title, when=_when(meeting.starts_at)),
-            text=_("You need not come to this meeting any more. Somebody else represents your organisation."),
+            text=[
+                _("You need not come to this meeting any more. Somebody else represents your organisation."),
+                Facts(_facts(meeting)),
+            ],
             more=_("Is this wrong? Write to %(help)s.", help=get_cluster().help_email or get_cluster().name),
         )
 
@@ -284,24 +271,32 @@ def _asking(meeting: Meeting, person: Participant | None, words: Words) -> Words
             "Your organisation has no delegate in Govern yet. If another mail invited you to Govern, open its link. "
             "Otherwise tell the secretariat who comes."
         )
-        words["text"] = f"{words['text']}\n\n{no_delegate}"
+        words["text"] = [*parts_of(words["text"]), no_delegate]
     return words
 
 
 def _second_call(meeting: Meeting) -> str:
     if not meeting.second_call_after:
         return ""
-    said = _(
+    said: str = _(
         "Without a quorum the meeting is held on second call, in the same place and with the same agenda: %(when)s.",
         when=_when(meeting.starts_at + timedelta(minutes=meeting.second_call_after)),
     )
-    return f"\n\n{said}"
+    return said
 
 
-def _agenda_lines(item: AgendaItem, votes: Sequence[VoteLine], for_all: Collection[int]) -> str:
+def _facts(meeting: Meeting) -> list[Fact]:
+    return [
+        Fact(_("Meeting"), meeting.title, wraps=True),
+        Fact(_("When"), _when(meeting.starts_at)),
+        Fact(_("Place"), meeting.shown_place, wraps=True),
+    ]
+
+
+def _agenda_item(item: AgendaItem, votes: Sequence[VoteLine], for_all: Collection[int]) -> Item:
     """Words that are closed, or that a conflict of interest may hide from somebody, stay on the agenda's page."""
     if item.confidential:
-        return f"{item.position}. {item.title}"
+        return Item(item.title, item.position)
     guarded = item.earlier_vote_id is not None or votes  # somebody may still be recused when a vote opens
     told = [
         "" if guarded else item.purpose,
@@ -312,7 +307,7 @@ def _agenda_lines(item: AgendaItem, votes: Sequence[VoteLine], for_all: Collecti
         told.append(_("Vote: %(title)s", title=each.sheet.motion.title))
         told.append(texts.plain(readable(each.sheet.text)) if shown else _("The text is on the page of the meeting."))
         told += [f"- {option}" for option in each.options if shown]
-    return "\n".join([f"{item.position}. {item.title}", *(indent(part, "   ") for part in told if part)])
+    return Item(item.title, item.position, note="\n".join(filter(None, told)))
 
 
 def _when(instant: datetime) -> str:

@@ -15,6 +15,7 @@ from govern.people.accounts.models import User
 from govern.people.accounts.queries.people import list_holders
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.queue import day_text, link, queue_mail
+from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Quote
 from govern.tasks.queries import list_kept
 from govern.voting.votes.queries.access import seat_holder
 from govern.voting.votes.rules.decisions import winners_of
@@ -31,24 +32,21 @@ def circulated(meeting: Meeting, people: Sequence[Participant], lines: Sequence[
     for reader in {each.user_id: each for each in people}.values():
         own = [each for each in people if each.user_id == reader.user_id]
         with translated_for(reader):
-            text = _(
-                "The minutes of the %(body)s are ready. You can ask for corrections until the end of %(day)s. "
-                "If you do not answer, you agree.",
-                body=meeting.body.name,
-                day=day_text(until),
-            )
+            ready = _("The minutes of the %(body)s are ready.", body=meeting.body.name)
+            facts = [Fact(_("Meeting"), meeting.title, wraps=True), Fact(_("Corrections until"), until)]
+            silence = _("You can ask for corrections until the end of that day. If you do not answer, you agree.")
             queue_mail(
                 key=f"minutes-circulated:{meeting.id}:{reader.user_id}",
                 to=reader.email,
                 subject=_("Minutes of %(day)s: %(title)s", day=day_of(meeting), title=meeting.title),
-                text="\n\n".join(filter(None, (text, _decided(lines), _tasks_of(own, meeting, lines)))),
+                text=[ready, Facts(facts), silence, *_decided(lines), _tasks_of(own, meeting, lines)],
                 button=(_("Read the minutes"), link(f"/meetings/{meeting.id}/minutes", reader.role)),
                 user_id=reader.user_id,
             )
 
 
-def _decided(lines: Sequence[ItemLine]) -> str:
-    """The first decisions with their numbers, "" without any."""
+def _decided(lines: Sequence[ItemLine]) -> tuple[Listing, str]:
+    """The first decisions with their numbers, and how many more there are."""
     words = {"adopted": _("adopted"), "rejected": _("rejected"), "no_quorum": _("no quorum"), "tied": _("tied")}
     words["further_ballot"] = _("further ballot")
     made = [
@@ -58,13 +56,13 @@ def _decided(lines: Sequence[ItemLine]) -> str:
         f"{one.number} {one.title}: {words.get(one.outcome) or '; '.join(winners_of(loads(one.result))) or _('vacant')}"
         for one in made[:MOST_DECISIONS]
     ]
-    if len(made) > MOST_DECISIONS:
-        told.append(ngettext("and %(num)s more", "and %(num)s more", len(made) - MOST_DECISIONS))
-    return "\n".join([_("Decided:"), *told]) if told else ""
+    others = len(made) - len(told)
+    more = ngettext("and %(num)s more", "and %(num)s more", others) if others else ""
+    return Listing([Item(line) for line in told], _("Decided:")), more
 
 
-def _tasks_of(reader: Sequence[Participant], meeting: Meeting, lines: Sequence[ItemLine]) -> str:
-    """What the organisations that somebody represents, or the body it sits on, have to do; "" for nothing."""
+def _tasks_of(reader: Sequence[Participant], meeting: Meeting, lines: Sequence[ItemLine]) -> Listing:
+    """What the organisations that somebody represents, or the body it sits on, have to do."""
     members = {each.member_id for each in reader if each.member_id is not None}
     bodies = {meeting.body_id for each in reader if each.seat_id is not None}
     tasks = [row.Task for line in lines for row in line.tasks]
@@ -76,7 +74,7 @@ def _tasks_of(reader: Sequence[Participant], meeting: Meeting, lines: Sequence[I
         for task in tasks
         if task.member_id in members or task.id in of_body
     ]
-    return "\n".join([_("Your tasks:"), *told]) if told else ""
+    return Listing([Item(line) for line in told], _("Your tasks:"))
 
 
 def correction_asked(meeting: Meeting, correction: Correction) -> None:
@@ -87,7 +85,7 @@ def correction_asked(meeting: Meeting, correction: Correction) -> None:
                 key=f"correction-asked:{correction.id}:{user.id}",
                 to=user.email,
                 subject=_("Correction to the minutes: %(title)s", title=meeting.title),
-                text=_("%(by)s asks for a correction:\n\n%(text)s", by=correction.by, text=correction.text),
+                text=[_("%(by)s asks for a correction:", by=correction.by), Quote(correction.text)],
                 button=(_("Answer"), link(f"/meetings/corrections/{correction.id}/answer", Capacity.STAFF)),
                 user_id=user.id,
             )
@@ -101,17 +99,15 @@ def correction_answered(meeting: Meeting, correction: Correction, reader: User) 
         else:
             subject = _("Your correction was not accepted: %(title)s", title=meeting.title)
         parts = [
-            _("You asked:\n%(text)s", text=correction.text),
-            _("Answer of %(by)s:\n%(text)s", by=correction.answered_by, text=correction.answer)
-            if correction.answer
-            else "",
-            _("New text:\n%(text)s", text=correction.text_after) if correction.text_after else "",
+            Quote(correction.text, _("You asked")),
+            Quote(correction.answer, _("Answer of %(by)s", by=correction.answered_by)),
+            Quote(correction.text_after, _("New text")),
         ]
         queue_mail(
             key=f"correction-answered:{correction.id}:{reader.id}",
             to=reader.email,
             subject=subject,
-            text="\n\n".join(part for part in parts if part),
+            text=[subject, *parts],
             button=(_("Read the minutes"), link(f"/meetings/{meeting.id}/minutes", correction.role)),
             user_id=reader.id,
         )
@@ -124,7 +120,10 @@ def to_sign(meeting: Meeting, reader: User) -> None:
             key=f"minutes-to-sign:{meeting.id}:{reader.id}",
             to=reader.email,
             subject=_("Sign the minutes: %(title)s", title=meeting.title),
-            text=_("The minutes of the meeting that you chaired are approved. Only your signature is missing."),
+            text=[
+                _("The minutes of the meeting that you chaired are approved. Only your signature is missing."),
+                Facts([Fact(_("Meeting"), meeting.title, wraps=True), Fact(_("Day"), day_of(meeting))]),
+            ],
             button=(_("Sign the minutes"), link(f"/meetings/{meeting.id}/minutes", "")),
             user_id=reader.id,
         )

@@ -42,6 +42,7 @@ from govern.services.cluster.rules import Extra
 from govern.services.notifications.actions.queue import queue_mail, send_again, settle
 from govern.services.notifications.models import SummaryReader
 from govern.services.notifications.queries import find_pause, list_undelivered
+from govern.services.notifications.rules.shape import Item, Listing
 from govern.voting.votes.queries.access import seat_holder
 from govern.voting.votes.queries.lists import count_prepared
 from govern.voting.votes.rules.access import may_manage as may_manage_votes
@@ -608,13 +609,13 @@ def _write(user: User, items: Sequence[PendingItem]) -> None:
     written, lines = formats.current(), []
     for item in items:
         due = written.closing_text(item.due_at) if item.due_at else written.day(item.due_on) if item.due_on else ""
-        lines.append(" · ".join(filter(None, [KINDS[item.kind].told(item.title), due])))
+        lines.append(Item(KINDS[item.kind].told(item.title), note=due))
     subject = ngettext("This week: %(num)s thing waits for you", "This week: %(num)s things wait for you", len(items))
     queue_mail(
         key=f"summary:{today_here().isoformat()}:{user.id}",
         to=user.email,
         subject=subject,
-        text="\n\n".join([f"{subject}.", *lines]),
+        text=[f"{subject}.", Listing(lines)],
         button=(_("Go to home"), address("/")),
         small=_("No more e-mails of this kind: %(link)s", link=address("/reminders")),
         user_id=user.id,

@@ -111,8 +111,8 @@ class SignInSession(Model):
 class SignInLink(Model):
     """A one-time link sent by e-mail (sign-in, invitation, ballot); consumed by POST only.
 
-    ``hat_key``: as what the person acts then; "" leaves that as it was. ``appointment_id``: what an invitation is
-    to.
+    ``hat_key``: as what the person acts then; "" leaves that as it was. ``appointment_id``: what using it
+    accepts.
     """
 
     __tablename__ = "sign_in_link"

@@ -10,12 +10,13 @@ from sqlalchemy import Select
 
 from govern.hooks import Signal, Slot
 from govern.people.accounts.models import Appointment, User
+from govern.services.notifications.rules.shape import Part
 
 if TYPE_CHECKING:
     from govern.people.accounts.actions.people import Days
     from govern.people.accounts.queries.terms import Duty
 
-waiting_ballots: Slot[Callable[[User, Appointment], str]] = Slot()
+waiting_ballots: Slot[Callable[[User, Appointment], list[Part]]] = Slot()
 """Names the votes that wait for a person by an appointment, for a mail about it."""
 seat_term: Slot[Callable[[int, int, date], Days]] = Slot()
 """Checks that a person may take a seat (both by key) on a day, and returns when the term ends."""

@@ -3,6 +3,7 @@
 from flask import Flask
 
 from govern.people.accounts.actions.appointments import AFTER_JOB, FIRST_DAY_JOB, tell_after_deputy, tell_first_day
+from govern.people.accounts.actions.invited import REMIND_JOB, mail_reminders
 from govern.people.accounts.actions.login import LINK_JOB, forget_expired, mail_sign_in_link
 from govern.people.accounts.queries.people import name_in_shared_mailbox
 from govern.people.accounts.queries.terms import list_liaison_posts
@@ -16,6 +17,7 @@ def register(app: Flask) -> None:
     app.register_blueprint(bp)
     app.register_blueprint(people_bp)
     jobs.fill(app, {LINK_JOB: mail_sign_in_link, FIRST_DAY_JOB: tell_first_day, AFTER_JOB: tell_after_deputy})
+    jobs.fill(app, {REMIND_JOB: mail_reminders})
     daily_jobs.fill(app, {"accounts.forget_expired": forget_expired})
     liaison_posts.fill(app, list_liaison_posts)
     reader_name.fill(app, name_in_shared_mailbox)

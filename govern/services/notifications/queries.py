@@ -1,6 +1,6 @@
 """Mails that did not arrive, for the secretariat."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
@@ -58,6 +58,11 @@ def _paused() -> ColumnElement[bool]:
 def _in_pause() -> ColumnElement[bool]:
     """Condition: it waits while others are paused, as mails do that were written since."""
     return and_(Mail.sent_at.is_(None), Mail.given_up_at.is_(None), exists().where(_paused()).correlate(None))
+
+
+def list_queued(keys: Collection[str]) -> set[str]:
+    """Those of these keys under which a mail was queued, sent or not."""
+    return set(db.session.scalars(select(Mail.key).where(Mail.key.in_(keys))))
 
 
 def find_pause() -> Pause | None:

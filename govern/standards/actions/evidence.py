@@ -17,6 +17,7 @@ from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
+from govern.services.notifications.rules.shape import Quote
 from govern.standards.mails import Said, tell
 from govern.standards.models import Answer, Checked, Evidence, EvidenceClause, Standard, Waiting
 from govern.standards.queries.commitments import count_waiting, find_party, open_book
@@ -227,13 +228,13 @@ def _checked(piece: Evidence, note: str) -> Said:
     if piece.verdict is Verdict.ACCEPTED:
         subject = _("Evidence accepted: %(title)s", title=piece.title)
         text = _("%(by)s has accepted it after all.", by=piece.checked_by)
-    return subject, f"{text}\n\n{note}".rstrip(), _("See the evidence")
+    return subject, [text, Quote(note)], _("See the evidence")
 
 
 def _decided(answer: Answer) -> Said:
     code, by, note = answer.code, answer.checked_by, answer.check_note
     if answer.verdict is Verdict.ACCEPTED:
-        text = _("%(by)s has granted it.", by=by) + f"\n\n{note}".rstrip()
-        return _("Your request on %(code)s is granted", code=code), text, _("Our commitments")
-    text = _("%(by)s has not accepted it.", by=by) + f"\n\n{note}"
-    return _("Your request on %(code)s is refused", code=code), text, _("Answer")
+        text = _("%(by)s has granted it.", by=by)
+        return _("Your request on %(code)s is granted", code=code), [text, Quote(note)], _("Our commitments")
+    text = _("%(by)s has not accepted it.", by=by)
+    return _("Your request on %(code)s is refused", code=code), [text, Quote(note)], _("Answer")

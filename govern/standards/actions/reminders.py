@@ -19,6 +19,7 @@ from govern.reviews.models import Review
 from govern.services.cluster.queries import find_cluster, today_here
 from govern.services.jobs.actions import Finish, enqueue
 from govern.services.notifications.actions.queue import day_text
+from govern.services.notifications.rules.shape import Item, Listing
 from govern.standards.actions.evidence import follow_agreements, recount
 from govern.standards.mails import Said, tell
 from govern.standards.models import Waiting
@@ -55,42 +56,45 @@ def remind_members(arguments: Mapping[str, Any]) -> Finish:
     """Slow job: count what waits for the answers of some ``members``, remind the late ones, and warn of what ends."""
     today, wanted = today_here(), arguments["members"]
     book, counted = open_book(today, *wanted), list_waiting(wanted)
-    mails, outdated = [], []
+    mails: list[Callable[[], None]] = []
+    outdated = []
     for member in list_parties(today, Member.id.in_(wanted)):
         lines = book.lines_of(member)
         waiting = count_waiting(member, lines)
         if waiting != counted[member.id]:
             outdated.append(member.id)
-        found = _warnings(member.id, lines, today)
+        mails += _warnings(member.id, lines, today)
         if waiting and (due_on := min(day for day, _number in waiting.values())) <= today:
             late = partial(_late, sum(number for _day, number in waiting.values()), due_on)
-            found[f"commitments-late:{member.id}:{due_on}"] = f"/standards/commitments/{member.id}", late
-        mails += [(Owner(member_id=member.id), key, *mail) for key, mail in found.items()]
+            page = f"/standards/commitments/{member.id}"
+            mails.append(
+                partial(tell, Owner(member_id=member.id), f"commitments-late:{member.id}:{due_on}", page, late)
+            )
 
     def write() -> None:
         follow_agreements(*wanted)
         recount(*outdated)  # anew, because they may have answered meanwhile
-        for mail in mails:
-            tell(*mail)
+        for send in mails:
+            send()
 
     return write
 
 
-def _warnings(
-    member_id: int, lines: Sequence[CommitmentLine], today: date
-) -> dict[str, tuple[str, Callable[[], Said]]]:
-    """Mails by key, a month before an exception ends or the last proof of a clause; of licences the register warns."""
-    mails: dict[str, tuple[str, Callable[[], Said]]] = {}
+def _warnings(member_id: int, lines: Sequence[CommitmentLine], today: date) -> list[Callable[[], None]]:
+    """What sends the mails a month before an exception or the last proof of a clause ends; licences have their own."""
+    owner = Owner(member_id=member_id)
+    mails: list[Callable[[], None]] = []
     for line in lines:
         ends_on, proof, (standard_id, code) = line.ends_on, line.last_proof, line.address
         if ends_on is None or ends_on > today + WARNED:
             continue
         page = f"/standards/commitments/{member_id}/{standard_id}/{code}"
         if line.state is State.EXCEPTION and line.objection is not None:
-            mails[f"exception-ends:{line.objection.id}"] = page, partial(_exception_ends, code, ends_on)
+            words = partial(_exception_ends, code, ends_on)
+            mails.append(partial(tell, owner, f"exception-ends:{line.objection.id}", page, words))
         elif proof is not None and not proof.licensed:
             words = partial(_proof_ends, proof.title, code, ends_on)
-            mails.setdefault(f"proof-ends:{proof.id}:{ends_on}", (page, words))
+            mails.append(partial(tell, owner, f"proof-ends:{proof.id}:{ends_on}", page, words))
     return mails
 
 
@@ -126,4 +130,4 @@ def tell_board(_arguments: object = None) -> None:
 def _named(due_on: date, members: Sequence[str]) -> Said:
     subject = ngettext("%(num)s member has not answered", "%(num)s members have not answered", len(members))
     text = _("The answers were due on %(day)s. These members have not answered:", day=day_text(due_on))
-    return subject, "\n".join([text, "", *members]), _("See all answers")
+    return subject, [text, Listing([Item(name) for name in members])], _("See all answers")

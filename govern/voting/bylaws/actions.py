@@ -24,6 +24,7 @@ from govern.services.attachments.queries import tell_papers
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here, translated_for
 from govern.services.notifications.actions.queue import link, queue_mail
+from govern.services.notifications.rules.shape import Outcome, Quote
 from govern.voting.bylaws.models import PaperVote, RuleDraft, RuleProfile
 from govern.voting.bylaws.queries import (
     check_shares,
@@ -297,12 +298,13 @@ def _tell_members(vote: PaperVote) -> None:
                 source=vote.source,
             )
             then = _("If this is not what was decided, tell the chair.")
+            subject = _("Decided on paper: %(title)s", title=vote.title)
             queue_mail(
                 key=f"paper-vote-{vote.id}-{user.id}",
                 to=user.email,
-                subject=str(_("Decided on paper: %(title)s", title=vote.title)),
-                text=f"{said}\n\n{then}",
+                subject=subject,
+                text=[Outcome(subject), said, then],
                 button=(str(_("Read it, with the minutes")), link(f"/votes/on-paper/{vote.id}", "")),
-                more=vote.text,
+                more=[Quote(vote.text, _("What was decided"))],
                 user_id=user.id,
             )

@@ -18,6 +18,7 @@ from govern.people.members.queries.register import get_member
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.queue import link, queue_mail
+from govern.services.notifications.rules.shape import Fact, Facts, parts_of
 from govern.voting.bylaws.queries import get_profile, terms_of
 from govern.voting.bylaws.rules.roll import check_resolution, told_later
 from govern.voting.elections.actions import put_content
@@ -151,7 +152,7 @@ def _tell_of_meeting(meeting: rules.Gathering, user: User, key: str, write: Call
             key=f"{key}:{user.id}",
             to=user.email,
             subject=f"{letter.subject}: {meeting.title}",
-            text=letter.said,
+            text=[*parts_of(letter.said), Facts([Fact(_("Meeting"), meeting.title, wraps=True)])],
             button=(_("Your proxies"), link("/votes/proxies", "")),
             user_id=user.id,
         )
@@ -230,7 +231,8 @@ def _revoked(member: str) -> mails.Letter:
         "You no longer vote for this member. If you have already voted for it, that vote counts until the "
         "member votes itself."
     )
-    return mails.Letter(_("%(member)s has revoked its proxy", member=member), said)
+    subject = _("%(member)s has revoked its proxy", member=member)
+    return mails.Letter(subject, [f"{subject}.", said])
 
 
 def cast_by_proxy(actor: Actor, vote_id: int, proxy: Proxy, choice: Choice, *, mandate: str = "") -> str:

@@ -9,7 +9,8 @@ from govern.voting.bylaws.signals import drafter
 from govern.voting.votes.actions.casting import CAST_FOR
 from govern.voting.votes.actions.declaring import compare_counts
 from govern.voting.votes.actions.lifecycle import draft_with_motion
-from govern.voting.votes.actions.mails import ballots_waiting, tell_delegate
+from govern.voting.votes.actions.mails import tell_delegate
+from govern.voting.votes.actions.reminders import ballots_waiting
 from govern.voting.votes.queries import checks as checks_queries
 from govern.voting.votes.queries.checks import check_present
 from govern.voting.votes.queries.lists import closed_votes

@@ -64,6 +64,7 @@ TABLE = {
     "people.refuse_rescue": ("may_erase", {"secretariat"}, {"rescue_id": "@waiting_rescue"}),
     "people.index": ("may_invite", INVITERS),
     "people.export": ("may_invite", INVITERS),
+    "people.remind": ("may_invite", INVITERS),
     "people.new": ("may_invite", INVITERS),
     "people.end": ("may_end_appointment", {"secretariat"}),
     "people.question": ("may_answer", {"delegate"}, {"appointment_id": "@asked_appointment"}),

@@ -40,6 +40,7 @@ TABLE = {
     "votes.rule_recusal": ("may_see_recusals", INSIDE),
     "votes.withdraw": ("may_withdraw", STAFF, PREPARED),
     "votes.notice": ("may_manage_prepared", STAFF, PREPARED),
+    "votes.remind_invited": ("may_remind_invited", STAFF, {"vote_id": "@open_contest"}),
     "votes.extension": ("may_extend", STAFF, {"vote_id": "@open_contest"}),
     "votes.check_extension": ("may_extend", STAFF, {"vote_id": "@open_contest"}),
     "votes.certification": ("may_certify", {"secretariat", "chair"}),

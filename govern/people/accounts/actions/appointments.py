@@ -35,6 +35,7 @@ from govern.services.audit.actions import record
 from govern.services.cluster.queries import find_cluster, today_here
 from govern.services.jobs.actions import enqueue
 from govern.services.notifications.actions.queue import day_text, link, queue_mail
+from govern.services.notifications.rules.shape import Item, Listing, Part
 
 # --- Appointments that give no right before somebody has agreed: who is asked.
 
@@ -167,13 +168,11 @@ def tell_ended(actor: Actor, ended: Sequence[Appointment], *, successor: str = "
             )
         else:
             said = _("%(actor)s has ended your appointment for %(label)s.", actor=actor.signature, label=label)
-        if more:
-            said += "\n\n" + _("This has ended too:") + "".join(f"\n- {post}" for post in more)
         queue_mail(
             key=f"ended:{_key(ended)}",
             to=user.email,
             subject=subject,
-            text=said,
+            text=[said, Listing([Item(post) for post in more], _("This has ended too:"))],
             small=_("Votes you have cast stay valid."),
             user_id=user.id,
         )
@@ -193,13 +192,13 @@ def tell_duties(user: User) -> None:
     duties, today = list_duties(user.id), today_here()
     for reader in {user, *list_holders({Role.SECRETARIAT}, today)} if duties else ():
         with written_for(reader):
-            lines = "\n".join(f"- {duty.text}" for duty in duties)
+            held = Listing([Item(duty.text) for duty in duties])
             stays = _("The account stays open for this.") if any(duty.binds for duty in duties) else ""
             queue_mail(
                 key=f"duties:{user.id}:{today}:{reader.id}",
                 to=reader.email,
                 subject=_("%(name)s leaves, and a vote is affected", name=user.name),
-                text=_("%(name)s leaves", name=user.name) + f":\n\n{lines}\n\n{stays}",
+                text=[_("%(name)s leaves", name=user.name) + ":", held, stays],
                 user_id=reader.id,
             )
 
@@ -229,11 +228,7 @@ def _tell(actor: Actor, reader: User, began: Sequence[Appointment], ended: Seque
             key=f"posts:{_key(began)}:{_key(ended)}:{reader.id}",
             to=reader.email,
             subject=_("Changed: who acts for %(label)s", label=get_appointment_label(first)),
-            text=_(
-                "%(actor)s has recorded:\n\n%(lines)s",
-                actor=actor.signature,
-                lines="\n".join(f"- {line}" for line in lines),
-            ),
+            text=[_("%(actor)s has recorded:", actor=actor.signature), Listing([Item(line) for line in lines])],
             button=(
                 _("See who acts today"),
                 link(f"/members/{first.member_id}", "") if first.member_id else link("/people", Capacity.STAFF),
@@ -291,7 +286,7 @@ def tell_first_day(arguments: Mapping[str, Any]) -> None:
         with written_for(user):
             subject = _("From today on you act for %(label)s", label=post_text(post))
             said = _("The last day is %(day)s.", day=day_text(post.valid_to)) if post.valid_to else ""
-            _write(f"begins:{post.id}", user, subject, said, list_ballots(user, post))
+            _write(f"begins:{post.id}", user, subject, said, *list_ballots(user, post))
     elif is_deputy(post):
         for delegate, _held in _delegates(post):
             with written_for(delegate):
@@ -312,7 +307,7 @@ def tell_after_deputy(arguments: Mapping[str, Any]) -> None:
                 label = get_appointment_label(post)
                 subject = _("You alone vote for %(label)s again", label=label)
                 said = _("%(name)s no longer stands in for you.", name=post.user.name)
-                _write(f"back:{post.id}", delegate, subject, said, ballots)
+                _write(f"back:{post.id}", delegate, subject, said, *ballots)
 
 
 def _delegates(post: Appointment) -> list[tuple[User, Appointment]]:
@@ -320,12 +315,12 @@ def _delegates(post: Appointment) -> list[tuple[User, Appointment]]:
     return [(user, other) for other, user in held if other.role is Role.DELEGATE and user.active]
 
 
-def _write(key: str, user: User, subject: str, *said: str) -> None:
+def _write(key: str, user: User, subject: str, *said: Part) -> None:
     queue_mail(
         key=key,
         to=user.email,
         subject=subject,
-        text="\n\n".join([f"{subject}.", *filter(None, said)]),
+        text=[f"{subject}.", *said],
         button=(_("Sign in"), address("/sign-in")),
         user_id=user.id,
         secret=True,
@@ -360,17 +355,17 @@ def tell_leaving(actor: Actor, change_id: int, member_id: int, name: str, on: da
     """
     for user, posts in _concerned(actor, list_lost(member_id, on)):
         with written_for(user) as cluster:
+            said = _(
+                "%(member)s is no member of %(cluster)s from %(day)s on. With that day this ends:",
+                member=name,
+                cluster=cluster.name,
+                day=day_text(on),
+            )
             queue_mail(
                 key=f"leaving:{change_id}:{user.id}",
                 to=user.email,
                 subject=_("%(member)s leaves the cluster on %(day)s", member=name, day=day_text(on)),
-                text=_(
-                    "%(member)s is no member of %(cluster)s from %(day)s on. With that day this ends:\n\n%(lines)s",
-                    member=name,
-                    cluster=cluster.name,
-                    day=day_text(on),
-                    lines="\n".join(f"- {post_text(post)}" for post in posts),
-                ),
+                text=[said, Listing([Item(post_text(post)) for post in posts])],
                 button=(_("See what is owed"), link("/dues/mine", capacity_key(Capacity.MEMBER, member_id))),
                 small=_("Votes you have cast stay valid."),
                 user_id=user.id,

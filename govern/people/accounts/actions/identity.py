@@ -11,6 +11,7 @@ from govern.kernel.texts import plain_words
 from govern.people.accounts.actions import mails
 from govern.people.accounts.actions.login import end_links
 from govern.people.accounts.actions.mailboxes import tell_apart
+from govern.people.accounts.keys import token_hash
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.people import find_person, get_user
 from govern.services.audit.actions import record
@@ -94,7 +95,7 @@ def _ask(user: User, new: str, *, to: str) -> None:
     token = _signer().dumps([user.id, user.email, new, to])
     with mails.written_for(user) as cluster:
         queue_mail(
-            key=f"address:{token}",
+            key=f"address:{token_hash(token)}",
             to=to,
             subject=_("Your new e-mail address at %(cluster)s", cluster=cluster.name),
             text=_(

@@ -1,6 +1,6 @@
 """Signing in: attempts and their limits, sessions and sign-in links."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
@@ -28,6 +28,8 @@ from govern.services.jobs.actions import enqueue
 SIGN_IN = "sign_in"
 INVITATION = "invitation"
 BALLOT = "ballot"
+ACCEPTING = (INVITATION, BALLOT)
+"""What a link can be for that accepts an appointment."""
 LINK_JOB = "accounts.mail_sign_in_link"
 KEPT_ENDED = rules.SESSION_LIFETIME
 
@@ -159,21 +161,34 @@ def make_link(
 def make_ballot_link(user: User, post: Appointment, *, next_url: str, expires_at: datetime) -> str:
     """The address that signs ``user`` in once, in the capacity of ``post``, and leads to ``next_url``.
 
-    It holds until ``expires_at`` or for a week, whichever ends first.
+    It holds until ``expires_at`` or for a week, whichever ends first. For somebody who has not accepted ``post`` yet
+    it accepts that too, and holds until ``expires_at``: the invitation may be too old by then.
     """
     token, now = keys.new_token(), clock.now()
+    accepts = post.awaits is rules.Awaits.PERSON
+    if not accepts:
+        expires_at = min(expires_at, now + rules.BALLOT_LINK_LIFETIME)
     link = SignInLink(
         token_hash=keys.token_hash(token),
         user_id=user.id,
         purpose=BALLOT,
         next_url=rules.local_path(next_url),
         hat_key=capacity_of(post),
+        appointment_id=post.id if accepts else None,
         created_at=now,
-        expires_at=min(expires_at, now + rules.BALLOT_LINK_LIFETIME),
+        expires_at=expires_at,
     )
     db.session.add(link)
     db.session.flush()
     return address(f"/ballot-link/{token}")
+
+
+def prolong_accepting_links(next_url: str, expires_at: datetime) -> None:
+    """Let the links to this page that accept an appointment hold until later."""
+    statement = update(SignInLink).where(
+        SignInLink.purpose == BALLOT, SignInLink.next_url == next_url, SignInLink.appointment_id.is_not(None)
+    )
+    db.session.execute(statement.values(expires_at=expires_at))
 
 
 def use_link(token: str, purpose: str) -> tuple[User, str, str] | None:
@@ -201,11 +216,11 @@ def end_links(user_id: int) -> None:
     db.session.execute(statement.values(used_at=clock.now()))
 
 
-def end_invitations(user_id: int, appointment_id: int | None) -> None:
-    """Invitations to this appointment stop working, and no other link; None: those to no appointment at all."""
+def end_invitations(user_id: int, appointment_id: int | None, *, purposes: Collection[str] = ACCEPTING) -> None:
+    """The links that accept this appointment stop working, and no other; None: invitations to no appointment at all."""
     statement = update(SignInLink).where(
         SignInLink.user_id == user_id,
-        SignInLink.purpose == INVITATION,
+        SignInLink.purpose.in_(purposes if appointment_id else [INVITATION]),
         SignInLink.used_at.is_(None),
         SignInLink.appointment_id.is_not_distinct_from(appointment_id),
     )

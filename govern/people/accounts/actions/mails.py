@@ -7,7 +7,7 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 
 from govern import config
-from govern.kernel import clock
+from govern.kernel import clock, messages
 from govern.kernel.actor import Actor, Role
 from govern.people.accounts import signals
 from govern.people.accounts.keys import token_hash
@@ -16,6 +16,7 @@ from govern.people.accounts.queries.people import get_appointment_label
 from govern.services.cluster.models import Cluster
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.services.notifications.actions.queue import day_text, queue_mail
+from govern.services.notifications.rules.shape import Fact, Facts, Part
 
 ROLE_NAMES = {
     Role.DELEGATE: lazy("delegate"),
@@ -40,6 +41,7 @@ WORK = {
     Role.LIAISON: lazy("You answer for your department when a decision is about its money or its licences."),
 }
 """What somebody from outside the office will do here."""
+PASSWORD_NEEDED = messages.gettext("Choose a password: others use this mailbox too.")
 
 
 def post_text(held: Appointment) -> str:
@@ -55,9 +57,19 @@ def span(held: Appointment) -> str:
     return str(_("from %(first)s on", first=day_text(held.valid_from))) if coming else ""
 
 
-def list_ballots(user: User, appointment: Appointment) -> str:
-    """The votes that wait for the person by this appointment, each with its link; "" for none."""
+def list_ballots(user: User, appointment: Appointment) -> list[Part]:
+    """The votes that wait for the person by this appointment, each with its link."""
     return signals.waiting_ballots.get()(user, appointment)
+
+
+def link_accepts(held: Appointment) -> str:
+    """What somebody who is only invited must know of the links in a mail about a vote or a task."""
+    return str(
+        _(
+            "You are invited to act for %(post)s and have not accepted yet. You can accept with a link in this e-mail.",
+            post=post_text(held),
+        )
+    )
 
 
 @contextmanager
@@ -99,7 +111,7 @@ def invitation(actor: Actor, user: User, held: Appointment, label: str, token: s
                 target=", ".join(filter(None, [label, span(held)])),
             ),
             button=(_("Accept the invitation"), config.address(f"/invitations/{token}")),
-            more=str(WORK.get(held.role, "")),
+            more=[str(WORK.get(held.role, "")), *list_ballots(user, held)],
             small=_("The link works once and for 14 days. Is this not meant for you? Then do nothing."),
             user_id=user.id,
             secret=True,
@@ -109,6 +121,7 @@ def invitation(actor: Actor, user: User, held: Appointment, label: str, token: s
 
 def new_capacity(actor: Actor, user: User, held: Appointment, label: str) -> None:
     with written_for(user):
+        ballots = list_ballots(user, held)
         queue_mail(
             key=f"accept:{held.id}",
             to=user.email,
@@ -120,7 +133,42 @@ def new_capacity(actor: Actor, user: User, held: Appointment, label: str) -> Non
                 target=", ".join(filter(None, [label, span(held)])),
             ),
             button=(_("Accept or decline"), config.address(f"/appointments/{held.id}")),
+            more=ballots,
             user_id=user.id,
+            secret=bool(ballots),
+        )
+
+
+def reminder_key(held: Appointment) -> str:
+    """The key of today's reminder, so that nobody gets two a day."""
+    return f"invitation-reminder:{held.id}:{today_here()}"
+
+
+def invitation_reminder(user: User, held: Appointment, token: str) -> None:
+    """``token``: of a new invitation; "" for somebody who can sign in already."""
+    with written_for(user) as cluster:
+        if token:
+            button = (_("Accept the invitation"), config.address(f"/invitations/{token}"))
+            small = _("The link works once and for 14 days. Is this not meant for you? Then do nothing.")
+        else:
+            button = (_("Accept or decline"), config.address(f"/appointments/{held.id}"))
+            small = ""
+        facts = [
+            Fact(_("Acts for"), get_appointment_label(held), wraps=True),
+            Fact(_("Role"), str(ROLE_NAMES[held.role]).capitalize(), wraps=True),
+            Fact(_("First day"), held.valid_from),
+            Fact(_("Last day"), held.valid_to),
+        ]
+        queue_mail(
+            key=reminder_key(held),
+            to=user.email,
+            subject=_("Reminder: you are invited to %(cluster)s", cluster=cluster.name),
+            text=[_("You have not accepted your invitation to %(cluster)s yet.", cluster=cluster.name), Facts(facts)],
+            button=button,
+            more=list_ballots(user, held),
+            small=small,
+            user_id=user.id,
+            secret=True,
         )
 
 

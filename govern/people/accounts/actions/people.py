@@ -218,7 +218,7 @@ def ask_or_tell(actor: Actor, user: User, held: Appointment) -> None:
         ask_secretariat(actor, held)
     elif held.awaits is None:
         mails.appointed(user, held, label)
-    elif _has_signed_in(user):
+    elif has_signed_in(user):
         mails.new_capacity(actor, user, held, label)
     else:
         _link, token = renew_invitation(user, held.id)
@@ -303,7 +303,7 @@ def _check_seat(user: User, seat_id: int, day: date) -> None:
         )
 
 
-def _has_signed_in(user: User) -> bool:
+def has_signed_in(user: User) -> bool:
     statement = select(SignInSession.id).where(SignInSession.user_id == user.id).limit(1)
     return user.password_hash is not None or db.session.scalar(statement) is not None
 

@@ -23,7 +23,7 @@ from govern.extensions import Model, db
 from govern.people.accounts import signals
 from govern.people.accounts.models import Appointment, Erasure, User
 from govern.people.accounts.queries.signed_in import agreed_on
-from govern.services.notifications.rules import WIPED
+from govern.services.notifications.rules import WIPED_COLUMNS
 
 SECRETS = frozenset(
     {"password_hash", "totp_secret", "totp_last_step", "token_hash", "code_hash", "mac", "payload", "share", "given"}
@@ -62,8 +62,8 @@ def collect(user_id: int, *, for_others: bool = False) -> dict[str, list[dict[st
 
 
 def _without_links(row: dict[str, Any]) -> dict[str, Any]:
-    """A mail that waits to be sent may hold a way to sign in."""
-    return {**row, "text": WIPED} if row.get("secret") else row
+    """A mail that waits to be sent may hold a way to sign in: in its text, its button and its layout."""
+    return row | WIPED_COLUMNS if row.get("secret") else row
 
 
 def _places(table: Table, user: User) -> list[Any]:

@@ -7,4 +7,4 @@ bp = Blueprint("accounts", __name__)
 people_bp = Blueprint("people", __name__)
 
 
-from govern.people.accounts.routes import account, login, people  # noqa: E402 - they need bp
+from govern.people.accounts.routes import account, invited, login, people  # noqa: E402 - they need bp

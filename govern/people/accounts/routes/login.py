@@ -18,6 +18,7 @@ from govern.kernel.actor import under
 from govern.kernel.errors import NotFoundError, TooManyError
 from govern.people.accounts import keys, rules
 from govern.people.accounts.actions.auth_methods import rescue
+from govern.people.accounts.actions.invited import accept_by_link
 from govern.people.accounts.actions.login import (
     BALLOT,
     SIGN_IN,
@@ -32,9 +33,10 @@ from govern.people.accounts.actions.login import (
     open_session,
     use_link,
 )
-from govern.people.accounts.actions.mails import ROLE_NAMES
+from govern.people.accounts.actions.mails import ROLE_NAMES, post_text
 from govern.people.accounts.forms import CodeForm, LinkForm, OwnForm, ProofForm, SignInForm, secret
 from govern.people.accounts.models import User
+from govern.people.accounts.queries.invited import find_link_that_holds
 from govern.people.accounts.queries.people import (
     find_link,
     get_appointment,
@@ -133,8 +135,14 @@ def _end_present_session() -> None:
         end_session(here.actor, get_session(here.actor, here.session_id))
 
 
-def let_in(user: User, *, method: str, next_url: str | None = "", capacity_key: str = "") -> Response:
-    """A new session for this browser; the one it had ends, and with it everything the old cookie held."""
+def let_in(
+    user: User, *, method: str, next_url: str | None = "", capacity_key: str = "", accepts: int | None = None
+) -> Response:
+    """A new session for this browser; the one it had ends, and with it everything the old cookie held.
+
+    ``accepts``: the appointment that the way in accepts, now that every step is passed.
+    """
+    accept_by_link(user, accepts)
     _end_present_session()
     token = open_session(
         user,
@@ -165,11 +173,13 @@ def reach_also(vote: str) -> None:
         session[ONLY] = [*session[ONLY], vote]
 
 
-def first_step_done(candidate: Candidate, *, method: str, next_url: str | None, capacity_key: str = "") -> Response:
+def first_step_done(
+    candidate: Candidate, *, method: str, next_url: str | None, capacity_key: str = "", accepts: int | None = None
+) -> Response:
     """Let the person in, or ask for the second step where it is set up and not to be taken away by now."""
     user = get_user(candidate.user_id)
     if not candidate.second_step or rescue(user):
-        return let_in(user, method=method, next_url=next_url, capacity_key=capacity_key)
+        return let_in(user, method=method, next_url=next_url, capacity_key=capacity_key, accepts=accepts)
     _end_present_session()
     session.clear()
     session[HALF_WAY] = {
@@ -179,6 +189,7 @@ def first_step_done(candidate: Candidate, *, method: str, next_url: str | None, 
         "method": method,
         "next": rules.local_path(next_url),
         "hat": capacity_key,
+        "accepts": accepts,
     }
     return redirect(url_for("accounts.second_step"), code=303)
 
@@ -279,7 +290,13 @@ def second_step() -> Response:
             user = get_user(state["user"])
             if still_sealed(user, state):
                 method = f"{state['method']}+code"
-                return let_in(user, method=method, next_url=state["next"], capacity_key=state.get("hat", ""))
+                return let_in(
+                    user,
+                    method=method,
+                    next_url=state["next"],
+                    capacity_key=state.get("hat", ""),
+                    accepts=state.get("accepts"),
+                )
         form.code.errors = [_("This code is wrong or was used before. Type the one your authenticator shows now.")]
     return page("accounts/second_step.html", form=form)
 
@@ -369,12 +386,22 @@ def prove(form: FlaskForm, user_id: int, email: str) -> tuple[Candidate, str] | 
 
 
 def _ballot_link_page(token: str, form: OwnForm) -> Response:
-    found = find_link(token, BALLOT)
+    found = find_link_that_holds(token, BALLOT)
     if found is None:
         return page("accounts/ballot_link.html", status=410, token=token, person=None)
     shared = shares_mailbox(found.user)
     asks = shared and has_own_proof(found.user) and not _is_here(found.user)
-    return page("accounts/ballot_link.html", token=token, person=found.user, shared=shared, asks=asks, form=form)
+    post = get_appointment(found.appointment_id) if found.appointment_id else None
+    return page(
+        "accounts/ballot_link.html",
+        token=token,
+        person=found.user,
+        shared=shared,
+        asks=asks,
+        form=form,
+        accepts=post_text(post) if post and post.awaits else "",
+        to_ballot=found.next_url.startswith("/votes/"),
+    )
 
 
 def _is_here(user: User) -> bool:
@@ -389,12 +416,18 @@ def ballot_link(token: str) -> Response:
 
     Whoever is signed in here already stays so: what other tabs hold is not lost. Where others read the mailbox too,
     whoever has a password or an authenticator proves who it is: the ballot is one person's.
+
+    Somebody who is only invited accepts that appointment by it, and gets such a link to a task too.
     """
     form = OwnForm()
     if not form.is_submitted():  # mail programs open links by themselves
         return _ballot_link_page(token, form)
-    found, proven = find_link(token, BALLOT), None
-    if found and not _is_here(found.user) and has_own_proof(found.user) and shares_mailbox(found.user):
+    found = find_link_that_holds(token, BALLOT)
+    if found is None:
+        return _ballot_link_page("", form)
+    accepts = found.appointment_id
+    proven = None
+    if not _is_here(found.user) and has_own_proof(found.user) and shares_mailbox(found.user):
         key, email = found.user.id, found.user.email
         proven = prove(form, key, email) if form.validate_on_submit() else None
         if proven is None:
@@ -404,11 +437,12 @@ def ballot_link(token: str) -> Response:
         return _ballot_link_page("", form)
     user, next_url, capacity_key = used
     if _is_here(user):
+        accept_by_link(user, accepts)
         reach_also(next_url)
         return redirect(under(next_url, capacity_key), code=303)
     candidate, by = proven or (candidate_of(user), "")
     method = "ballot+code" if by == "code" else "ballot"
-    return first_step_done(candidate, method=method, next_url=next_url, capacity_key=capacity_key)
+    return first_step_done(candidate, method=method, next_url=next_url, capacity_key=capacity_key, accepts=accepts)
 
 
 def load_person(token: str) -> SignedIn | None:

@@ -30,6 +30,7 @@ from govern.people.accounts.forms import (
     secret,
 )
 from govern.people.accounts.models import Appointment, Erasure, User
+from govern.people.accounts.queries.invited import list_invited_by
 from govern.people.accounts.queries.people import (
     Question,
     find_link,
@@ -88,6 +89,7 @@ def index() -> Response:
         role_names=ROLE_NAMES,
         awaited=AWAITED,
         may_end=may_end,
+        invited=len(list_invited_by(actor())),
         manages=actor().is_staff,
         idle=list_idle() if actor().is_staff else (),
         unreachable={line.to for line in list_undelivered()} if actor().is_staff else set(),

@@ -19,6 +19,7 @@ from govern.people.members.rules import warning_due
 from govern.people.members.rules.admission import ADMITTED
 from govern.services.cluster.queries import find_cluster, get_cluster, today_here, translated_for
 from govern.services.notifications.actions.queue import day_text, link, queue_mail
+from govern.services.notifications.rules.shape import Fact, Facts, Outcome, Part, Quote
 
 # --- Letters to applicants, in the cluster's language.
 
@@ -27,19 +28,18 @@ def received(application: Application, address: str) -> None:
     """The application arrived; where to follow it, and by when there will be an answer."""
     cluster = get_cluster()
     with translated_for():
+        facts = [*_facts(application), Fact(_("Answer by"), application.answer_on)]
         queue_mail(
             key=f"application-received:{application.id}",
             to=application.email,
             subject=_("Your application to %(cluster)s", cluster=cluster.name),
-            text=_(
-                "We received the application %(number)s of %(name)s. You get an answer in writing by %(day)s at the "
-                "latest.",
-                number=application.number,
-                name=application.name,
-                day=day_text(application.answer_on),
-            ),
+            text=[_("We have received your application. You get an answer in writing."), Facts(facts)],
             button=(_("Follow the application"), address),
         )
+
+
+def _facts(application: Application) -> list[Fact]:
+    return [Fact(_("Application"), application.number), Fact(_("Organisation"), application.name, wraps=True)]
 
 
 def another(application: Application, newer: Application, address: str) -> None:
@@ -67,21 +67,15 @@ def answered(application: Application, address: str, appeal_on: date) -> None:
     """The answer in writing; a refusal with its reasons and the way to appeal."""
     cluster = get_cluster()
     with translated_for():
+        text: list[Part]
         if application.outcome == ADMITTED:
-            text = _(
-                "%(name)s is admitted as a member of %(cluster)s. Membership begins when the first dues are paid; the "
-                "invoice comes separately.",
-                name=application.name,
-                cluster=cluster.name,
-            )
+            said = _("%(name)s is admitted as a member of %(cluster)s.", name=application.name, cluster=cluster.name)
+            begins = _("Membership begins when the first dues are paid. The invoice comes separately.")
+            text = [Outcome(said, good=True), begins]
         else:
-            text = _(
-                "The application of %(name)s was refused.\n\nReasons:\n%(reasons)s\n\nYou can appeal to the assembly "
-                "until %(day)s.",
-                name=application.name,
-                reasons=application.reasons,
-                day=day_text(appeal_on),
-            )
+            said = _("The application of %(name)s was refused.", name=application.name)
+            appeal = _("You can appeal to the assembly until %(day)s.", day=day_text(appeal_on))
+            text = [Outcome(said, good=False), Quote(application.reasons, _("Reasons")), appeal]
         queue_mail(
             key=f"application-answered:{application.id}",
             to=application.email,
@@ -97,13 +91,15 @@ def decided_on_appeal(application: Application) -> None:
         return
     cluster = get_cluster()
     with translated_for():
+        if application.appeal_outcome == ADMITTED:
+            outcome = Outcome(_("The assembly admitted the organisation."), good=True)
+        else:
+            outcome = Outcome(_("The assembly upheld the refusal. This is final."), good=False)
         queue_mail(
             key=f"application-appeal:{application.id}",
             to=application.email,
             subject=_("Your application to %(cluster)s", cluster=cluster.name),
-            text=_("The assembly admitted the organisation.")
-            if application.appeal_outcome == ADMITTED
-            else _("The assembly upheld the refusal. This is final."),
+            text=[outcome, Facts(_facts(application))],
         )
 
 

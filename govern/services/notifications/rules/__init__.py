@@ -16,6 +16,8 @@ text and the last answer can take together, so that no second worker sends it to
 BATCH = 10  # mails over one connection; many servers hang up after some
 MOST_TRIES = 20  # almost three days
 WIPED = "(The text is not kept: it held a way to sign in.)"
+WIPED_COLUMNS = {"text": WIPED, "button": "", "layout": ""}
+"""What is left of the words of a mail that holds a way to sign in."""
 FINAL = range(500, 600)
 """Answers that stay the same however often one asks (RFC 5321, 4.2.1)."""
 

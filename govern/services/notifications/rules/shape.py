@@ -126,12 +126,14 @@ def layout_of_old_mail(text: str, button: str) -> Layout:
     return Layout(blocks, small.strip().splitlines())
 
 
+def parts_of(parts: Parts) -> list[Part]:
+    return [parts] if isinstance(parts, str) else list(parts)
+
+
 def blocks_of(parts: Parts) -> list[Block]:
     """Put the parts into the words of the language now in force, and leave out the empty ones."""
-    if isinstance(parts, str):
-        parts = [parts]
     blocks: list[Block] = []
-    for part in parts:
+    for part in parts_of(parts):
         if isinstance(part, Facts):
             blocks += _box(part.facts)
         elif isinstance(part, Listing):

@@ -18,6 +18,7 @@ from govern.people.accounts.rules import capacity_key
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.notifications.actions.queue import closing_text
+from govern.services.notifications.rules.shape import Part, Quote
 from govern.voting.bylaws.queries import get_profile, terms_of
 from govern.voting.discussion import rules
 from govern.voting.discussion.models import Comment, CommentWording, Discussion
@@ -191,11 +192,9 @@ def _tell_author(vote: Vote, comment: Comment) -> None:
 
     def write() -> mails.Letter:
         answer = "" if comment.disposition is None else str(ANSWERED[comment.disposition])
-        wrote = _("You wrote:\n\n%(text)s", text=comment.text)
-        said = [answer, _("Reason: %(reason)s", reason=comment.reason) if comment.reason else "", wrote]
-        go = _("See the discussion")
+        said: list[Part] = [answer, Quote(comment.reason, _("Reason")), Quote(comment.text, _("You wrote"))]
         return mails.Letter(
-            _("Your comment is answered"), "\n\n".join(filter(None, said)), go, f"/votes/{vote.id}/discussion"
+            _("Your comment is answered"), said, _("See the discussion"), f"/votes/{vote.id}/discussion"
         )
 
     answer = mails.answer_key(comment.disposition, comment.reason)

@@ -16,6 +16,7 @@ from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.canonical import canonical_text, digest, sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.people.accounts.actions.login import prolong_accepting_links
 from govern.people.bodies.queries import list_bodies
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.actions.applications import hand_on_application
@@ -543,6 +544,7 @@ def extend_vote(actor: Actor, vote: Vote, *, closes_at: datetime, reason: str) -
     db.session.add(extension)
     vote.closes_at = closes_at
     db.session.flush()
+    prolong_accepting_links(f"/votes/{vote.id}", closes_at)
     told = {"closes_at": closes_at, "reason": extension.reason}
     record(actor, "vote.extended", "vote", vote.id, before={"closes_at": extension.closed_at}, after=told)
 

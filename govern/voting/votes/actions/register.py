@@ -9,6 +9,7 @@ from govern.kernel.errors import InputError, NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
+from govern.services.notifications.rules.shape import Item, Listing, Outcome, Quote
 from govern.voting.bylaws.actions import drop_adopted_by
 from govern.voting.bylaws.queries import terms_of
 from govern.voting.votes import signals
@@ -153,8 +154,8 @@ def annul(actor: Actor, decision: Decision, *, reason: str) -> Annulment:
 
     def write() -> mails.Letter:
         what = _("Decision %(number)s is annulled.", number=decision.number)
-        why = _("Reason: %(reason)s", reason=reason)
-        return mails.Letter(_("Annulled"), str(what), inside="\n\n".join(map(str, [why, *said])))
+        effects = Listing([Item(effect) for effect in said])
+        return mails.Letter(_("Annulled"), [Outcome(what, good=False)], inside=[Quote(reason, _("Reason")), effects])
 
     mails.tell_roll(vote, "annulled", write)
     return annulment

@@ -342,10 +342,10 @@ def list_reminded(vote_ids: Collection[int]) -> set[tuple[int, ReminderStage, An
     return {(row.vote_id, row.stage, row.about) for row in rows}
 
 
-def list_silent(vote_id: int) -> Sequence[Elector]:
-    """Who may vote and has not, by code; the recused are told nothing."""
+def list_silent(vote_id: int, *only: ColumnElement[bool]) -> Sequence[Elector]:
+    """Who may vote and has not, by code; the recused are told nothing. ``only``: conditions that narrow it."""
     voting = (Elector.vote_id == vote_id, Elector.entitled.is_(True), Elector.recused.is_(False))
-    return db.session.scalars(select(Elector).where(*voting, ~TOOK_PART).order_by(Elector.code)).all()
+    return db.session.scalars(select(Elector).where(*voting, *only, ~TOOK_PART).order_by(Elector.code)).all()
 
 
 def list_closings(members: Collection[int], seats: Collection[int]) -> Sequence[Row[*tuple[Any, ...]]]:

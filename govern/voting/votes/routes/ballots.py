@@ -27,6 +27,7 @@ from govern.voting.bylaws.rules.roll import told_later
 from govern.voting.bylaws.rules.sentences import deciding, sentences
 from govern.voting.votes import signals
 from govern.voting.votes.actions.casting import cast_and_store
+from govern.voting.votes.actions.reminders import list_invited_to
 from govern.voting.votes.forms import CHOICES, BallotForm, read_choice
 from govern.voting.votes.models import BallotMandate, Elector
 from govern.voting.votes.queries.access import find_ground
@@ -58,6 +59,7 @@ from govern.voting.votes.rules.access import (
     may_declare,
     may_manage,
     may_propose_annulling,
+    may_remind_invited,
     may_see,
     may_see_ballots,
     may_see_roll,
@@ -616,6 +618,7 @@ def common(vote: VoteDetail) -> dict[str, Any]:
         "rule": sentences(as_shown(bylaw)),
         "deciding": deciding(bylaw),
         "may_manage": may_manage(actor()),
+        "invited": len(list_invited_to(vote.vote)) if may_remind_invited(actor(), vote) else 0,
         "may_declare": may_declare(actor(), vote),
         "may_see_roll": may_see_roll(actor(), vote),
         "sees_reasons": sees_reasons(actor()),

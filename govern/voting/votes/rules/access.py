@@ -73,6 +73,11 @@ def may_manage_prepared(actor: Actor, sheet: VoteHead) -> bool:
     return may_manage(actor) and sheet.state is VoteState.PREPARED
 
 
+def may_remind_invited(actor: Actor, sheet: VoteHead) -> bool:
+    """The secretariat may remind those who could vote in an open vote if they accepted their invitation."""
+    return may_manage(actor) and sheet.state is VoteState.OPEN
+
+
 def may_answer_nomination(actor: Actor, option: Nominated) -> bool:
     """The person nominated, and the secretariat for it, may accept or decline."""
     return actor.is_staff or (option.user_id is not None and option.user_id == actor.user_id)
