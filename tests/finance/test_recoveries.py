@@ -31,6 +31,7 @@ from govern.people.members.actions.status import merge_member
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
 from tests.support.dues import SENDER, TODAY, browse, write_off
+from tests.support.mailbox import Mailbox
 from tests.support.pages import flashed, leads_to, notices, refusal, text_in
 
 DUES = 1560_00
@@ -115,6 +116,7 @@ def test_by_hand_it_is_a_recovery_up_to_the_loss_and_the_pages_say_so(lite_app, 
 def test_with_open_invoices_and_no_number_the_secretariat_is_asked_and_can_change_its_mind(lite_app, lost):
     member, _other, _invoice = lost
     charge_costs(SYSTEM, member, amount_minor=500_00, text="Stand", issued_on=TODAY)
+    factories.delegate(member)
     staff, key = browse(lite_app, factories.staff().id), member.id
     form = {"member": "M001", "amount": "300.00", "received_on": TODAY.isoformat()}
     answer = staff.post("/dues/payments/new", data=form, follow_redirects=True)
@@ -126,6 +128,7 @@ def test_with_open_invoices_and_no_number_the_secretariat_is_asked_and_can_chang
     assert "300.00" in refusal(staff.post(address, data={"amount": "300.01"}))
     staff.post(address, data={"amount": "300.00"})
     assert books(member) == (500_00, 0, 1260_00)
+    Mailbox().take("account-notice")[-1].says("EUR 300.00 of your payment", "You owe EUR 500.00 in all.")
     assert refusal(staff.post(address, data={"amount": "1.00"}))
     reverse_movement(SYSTEM, movement(MovementKind.RECOVERY), on=TODAY, reason="It was for the stand")
     assert books(member) == (200_00, 0, DUES)

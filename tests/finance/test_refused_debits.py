@@ -12,12 +12,13 @@ from govern.finance.direct_debits.rules import BatchState, Scheme
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.rules.references import numbers_in
 from govern.finance.invoices.actions import set_billing
-from govern.kernel.actor import SYSTEM
+from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.services.files.queries import content_of, get_file
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
 from tests.support.dues import SENDER, TODAY, browse
+from tests.support.mailbox import Mailbox
 from tests.support.pages import figures_in, leads_to, notices, refusal
 
 COLLECT = TODAY + timedelta(days=14)
@@ -99,3 +100,14 @@ def test_a_refused_debit_is_collected_again_and_then_stays_refused(members):
         actions.undo_refusal(SYSTEM, debits[0])
     actions.withdraw_batch(SYSTEM, batch, on=TODAY)
     assert [one.end_reason for one in list_debits(batch)] == ["AM04", "withdrawn", "withdrawn"]
+
+
+def test_the_member_is_told_of_the_refusal_and_of_a_mistake(members):
+    address = factories.delegate(members[0], role=Role.DUES_CONTACT).email
+    debit, mailbox = list_debits(sent())[0], Mailbox()
+    for _again in range(2):
+        actions.refuse_debit(SYSTEM, debit, on=TODAY, reason="AC04 account closed")
+        mail = mailbox.one("account-notice", to=address)
+        mail.says("EUR 1,560.00", "2026-0001", "AC04 account closed", "The vote of Clinic Aurora is suspended")
+        actions.undo_refusal(SYSTEM, debit)
+        mailbox.one("account-notice", to=address).says("by mistake", "Do not pay it.", "Clinic Aurora can vote again")

@@ -8,7 +8,7 @@ from datetime import date
 from sqlalchemy import func, select, update
 
 from govern.extensions import db
-from govern.finance.direct_debits.mails import announce_debits, debit_not_paid, tell_withdrawn
+from govern.finance.direct_debits.mails import announce_debits, debit_not_paid, refusal_taken_back, tell_withdrawn
 from govern.finance.direct_debits.models import Debit, DebitBatch, Mandate
 from govern.finance.direct_debits.queries import (
     Collectable,
@@ -397,6 +397,7 @@ def refuse_debit(actor: Actor, debit: Debit, *, on: date, reason: str) -> None:
         raise RuleBrokenError(_("Only a debit that was sent to the bank and is not booked yet can be refused."))
     if not batch.sent_on <= on <= today_here():
         raise RuleBrokenError(_("Choose a day from %(day)s, when the batch was sent, until today.", day=batch.sent_on))
+    had_vote = has_vote(debit.mandate.member_id, on)
     debit.ended_on = on
     debit.end_reason = reason
     db.session.flush()
@@ -407,6 +408,7 @@ def refuse_debit(actor: Actor, debit: Debit, *, on: date, reason: str) -> None:
     if any(other.payment_id for other in list_debits(batch)):
         # It may have been the last one that the batch waited for.
         _note_booked(actor, batch, on)
+    tell_member(debit_not_paid(debit, on), had_vote=had_vote)
 
 
 def undo_refusal(actor: Actor, debit: Debit) -> None:
@@ -424,9 +426,12 @@ def undo_refusal(actor: Actor, debit: Debit) -> None:
                 message=other.batch.message,
             )
         )
+    today = today_here()
+    had_vote = has_vote(debit.mandate.member_id, today)
     debit.ended_on = None
     debit.end_reason = ""
     debit.batch.booked_on = None
     db.session.flush()
     reckon_anew([debit.mandate.member_id])
-    record(actor, "debit.waiting", "debit", debit.id, after={"on": today_here(), "invoice": debit.invoice.number})
+    record(actor, "debit.waiting", "debit", debit.id, after={"on": today, "invoice": debit.invoice.number})
+    tell_member(refusal_taken_back(debit, today), had_vote=had_vote)

@@ -104,6 +104,21 @@ def debit_not_paid(debit: Debit, on: date, *, charges_minor: int = 0) -> Change:
         charges = Money(charges_minor, EURO)
         text = _("%(text)s\n\nWe invoice you %(amount)s for the bank's charges.", text=text, amount=charges)
     # The payment of a returned debit can be taken back in the ledger too, which is the same event.
-    cause = f"payment:{debit.payment_id}" if debit.payment_id else f"debit:{debit.id}"
+    # A refusal can be undone and marked again, so it is told each time.
+    cause = f"payment:{debit.payment_id}" if debit.payment_id else ""
     subject = _("The direct debit of %(amount)s has failed", amount=amount)
     return Change(cause, debit.mandate.member_id, on, subject, text)
+
+
+def refusal_taken_back(debit: Debit, on: date) -> Change:
+    """Say that a debit goes ahead although the member was told that it had failed."""
+    amount = Money(debit.amount_minor, EURO)
+    subject = _("The direct debit of %(amount)s has not failed after all", amount=amount)
+    text = _(
+        "We told you by mistake that our direct debit of %(amount)s for invoice %(number)s had failed. "
+        "It is collected as announced, for %(day)s.",
+        amount=amount,
+        number=debit.invoice.number,
+        day=debit.batch.collect_on,
+    )
+    return Change("", debit.mandate.member_id, on, subject, text)

@@ -102,6 +102,18 @@ def payment_taken_back(payment: Payment, on: date, *, returned: bool) -> Change:
     return Change(f"payment:{payment.id}", payment.member_id, on, subject, text)
 
 
+def payment_recovered(payment: Payment, minor: int, on: date) -> Change:
+    """Say that a part of a payment, which paid open invoices or was credit, counts for a written-off debt."""
+    amount = Money(minor, payment.currency)
+    subject = _("%(amount)s counts for your written-off debt", amount=amount)
+    text = _(
+        "%(amount)s of your payment of %(day)s was for a debt that we had written off. It pays no other invoice.",
+        amount=amount,
+        day=payment.received_on,
+    )
+    return Change("", payment.member_id, on, subject, text)
+
+
 def movement_taken_back(movement: AccountMovement, on: date, reason: str) -> Change:
     """Say that a deferral, a write-off or another movement is undone."""
     amount = Money(abs(movement.amount_minor), get_cluster().currency)

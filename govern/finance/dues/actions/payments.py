@@ -10,7 +10,13 @@ from sqlalchemy import func, insert, select
 from govern.extensions import db
 from govern.finance.dues import signals
 from govern.finance.dues.actions.accounts import add_movement, book_alone, defer, open_day, settle
-from govern.finance.dues.actions.notices import has_vote, movement_taken_back, payment_taken_back, tell_member
+from govern.finance.dues.actions.notices import (
+    has_vote,
+    movement_taken_back,
+    payment_recovered,
+    payment_taken_back,
+    tell_member,
+)
 from govern.finance.dues.actions.recoveries import book_recoveries, tie_recoveries, undo_recoveries
 from govern.finance.dues.models import AccountMovement, EarlyDiscount, Payment, Recovery, Relief
 from govern.finance.dues.queries.accounts import (
@@ -143,11 +149,13 @@ def count_as_recovery(actor: Actor, payment: Payment, *, amount_minor: int, key:
     if not 0 < amount_minor <= most:
         raise RuleBrokenError(_("Up to %(amount)s of this payment can be a recovery.", amount=_money(most)))
     day = open_day(payment.received_on)
+    had_vote = has_vote(payment.member_id, day)
     parts = spread(amount_minor, debtor.losses)
     tie_recoveries(book_recoveries(actor, payment.member_id, parts, on=day), payment)
     note_made(key, payment.id)
     settle(actor, [payment.member_id], on=day)
     review_discounts(actor, payment.member_id, on=day)
+    tell_member(payment_recovered(payment, amount_minor, day), had_vote=had_vote)
 
 
 def _check_payment(amount_minor: int, received_on: date) -> None:
