@@ -117,7 +117,13 @@ def _is_open(task: Task) -> bool:
         return True
     if task.member_id is None:
         return False
+    # An observer belongs to no body, so nothing closed opens to it; the delegate has the member's conflicts.
+    observer = Actor(0, "", Capacity.OFFICE, roles=frozenset({Role.OBSERVER}))
     roles = frozenset({Role.DELEGATE})
     delegate = Actor(0, "", Capacity.MEMBER, roles=roles, member_id=task.member_id, members=frozenset({task.member_id}))
-    _readable, opens_source = reach(delegate, task)
+    return _opens_source(observer, task) and _opens_source(delegate, task)
+
+
+def _opens_source(actor: Actor, task: Task) -> bool:
+    _opens_task, opens_source = reach(actor, task)
     return opens_source

@@ -25,8 +25,8 @@ from govern.services.jobs.rules import wait_before_next
 from govern.services.notifications import signals
 from govern.services.notifications.models import CalendarFeed, Mail, MailOptOut, SummaryReader
 from govern.services.notifications.queries import refused
-from govern.services.notifications.rules.shape import Layout, Parts, Words, blocks_of, button_block
 from govern.services.notifications.rules import LEASE, MOST_TRIES, PAUSES, WIPED_COLUMNS, Cause, MailKind, one_line
+from govern.services.notifications.rules.shape import Layout, Parts, Words, blocks_of, button_block
 
 # --- What people do not want to be sent, and their private calendar address. Addresses are signed, not kept.
 

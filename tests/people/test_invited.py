@@ -1,0 +1,276 @@
+"""Whoever is invited and has not accepted gets votes and tasks too, accepts by their link, and can be reminded."""
+
+import re
+from datetime import timedelta
+from urllib.parse import urlsplit
+
+import pyotp
+import pytest
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Role
+from govern.meetings.actions.minutes import assign_task as assign_under_item
+from govern.meetings.queries.meetings import list_items
+from govern.people.accounts import keys
+from govern.people.accounts.actions.people import dismiss, end_appointment, invite
+from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.people import get_appointment
+from govern.people.accounts.rules import Awaits
+from govern.people.interests.rules import InterestKind
+from govern.people.members.actions.people import replace_representative
+from govern.people.members.actions.status import merge_member, move_member
+from govern.people.members.rules import MemberStatus
+from govern.services.jobs.actions import run_due
+from govern.services.notifications.models import Mail
+from govern.tasks.actions import assign_task, remind_of_tasks
+from govern.voting.votes.actions.lifecycle import extend_vote, set_confidential
+from govern.voting.votes.actions.reminders import remind_due
+from govern.voting.votes.models import Ballot
+from govern.voting.votes.rules.lifecycle import SubjectDraft
+from tests.conftest import D
+from tests.support import factories, meetings
+from tests.support import votes as story
+from tests.support.mailbox import Mailbox
+from tests.support.motions import tie
+from tests.support.pages import flashed, leads_to, text_in, to_do
+
+NIA = "nia@clinic.example"
+TITLE = "A bridge to the island"
+WORDS = "The bridge costs EUR 90,000."
+
+
+@pytest.fixture
+def house(lite_app, at_d):
+    """M02 has no delegate any more."""
+    house = story.found(members=["M01", "M02", "M17"], weights=False)
+    held = db.session.scalars(db.select(Appointment).filter_by(user_id=house.delegates["M02"].id)).one()
+    end_appointment(house.staff, held)
+    house.rule = story.adopt(house, story.simple())
+    return house
+
+
+def invite_to(actor, member_id, email=NIA, name="Nia Brook", role=Role.DELEGATE):
+    given = {"target_name": "", "day": clock.now().date(), "document": "Letter"}
+    return invite(actor, email=email, name=name, role=role, target=member_id, **given).id
+
+
+def invite_nia(house, **given):
+    return invite_to(house.staff, house.members["M02"].id, **given)
+
+
+def open_vote(house, days=20, *, confidential=False, **given):
+    vote = story.prepare(house, house.rule, title=TITLE, text=WORDS, **given)
+    set_confidential(house.staff, vote, confidential=confidential)
+    story.open_now(house, vote, days=days)
+    remind_due()
+    return vote
+
+
+def path_of(address):
+    return urlsplit(address).path
+
+
+def waits(appointment_id):
+    return get_appointment(appointment_id).awaits is Awaits.PERSON
+
+
+def test_the_link_accepts_and_opens_that_ballot_alone_for_as_long_as_the_vote_runs(lite_app, house):
+    post = invite_nia(house)
+    vote = open_vote(house)
+    page = f"/votes/{vote.id}"
+    mail = Mailbox().one("vote", to=NIA)
+    mail.says(TITLE, WORDS, "Member M02 (delegate)")
+    extend_vote(house.staff, vote, closes_at=D + timedelta(days=30), reason="A storm")
+    link = path_of(mail.button)
+    nia = lite_app.test_client()
+    with clock.frozen_at(D + timedelta(days=30)):
+        assert nia.get(link).status_code == 410
+    with clock.frozen_at(D + timedelta(days=29)):
+        assert "Member M02 (delegate)" in text_in(nia.get(link), "accepts")
+        assert waits(post), "mail programs open links by themselves"
+        assert nia.post(link).location == page
+        assert not waits(post)
+        assert nia.post(f"{page}/ballots", data={"choice": "yes"}).status_code == 303
+        assert db.session.scalars(db.select(Ballot)).one()
+        for other in ("/account", "/account/password", "/"):
+            assert nia.get(other).location.startswith("/sign-in")
+        assert get_appointment(post).user.password_hash is None
+        assert lite_app.test_client().post(link).status_code == 410
+
+
+def test_reminders_go_to_the_invited_too_but_not_where_somebody_else_has_to_agree_first(house):
+    factories.delegate(house.members["M02"], "Deputy", role=Role.ALTERNATE)
+    invite_nia(house)
+    others = {}
+    for awaits in (Awaits.MEMBER, Awaits.SECRETARIAT):
+        others[awaits] = factories.delegate(house.members["M01"], role=Role.ALTERNATE, awaits=awaits).email
+    later = D.date() + timedelta(days=40)
+    others["later"] = factories.delegate(house.members["M17"], awaits=Awaits.PERSON, valid_from=later).email
+    open_vote(house)
+    box = Mailbox()
+    for day in (0, 17, 19):
+        with clock.frozen_at(D + timedelta(days=day, hours=1)):
+            remind_due()
+            told = [mail.to for mail in box.take("vote")]
+        assert NIA in told
+        assert len(told) == 4, "two delegates, the invited one, and the deputy who can vote until then"
+        assert not set(others.values()) & set(told)
+
+
+def test_the_words_of_closed_matters_stay_out_until_the_person_has_accepted(house):
+    invite_nia(house)
+    delegate = house.delegates["M01"].email
+    box = Mailbox()
+    closed = open_vote(house, confidential=True)
+    box.one("vote", to=delegate).says(TITLE, WORDS)
+    mail = box.one("vote", to=NIA)
+    mail.says(f"Vote {closed.id}")
+    mail.never_says(TITLE, WORDS)
+
+    tie(house, "M17", InterestKind.SUPPLIER, code="L3")
+    open_vote(house, subjects=[SubjectDraft("budget_line", "L3", "Fairs", 12_000_00, {})])
+    box.one("vote", to=delegate).says(WORDS)
+    mail = box.one("vote", to=NIA)
+    mail.says(TITLE)
+    mail.never_says(WORDS)
+
+    invite_nia(house, email="omar@clinic.example", name="Omar Reed", role=Role.ALTERNATE)
+    assert box.one("invitation", to="omar@clinic.example").items == [f"- Vote {closed.id}", f"- {TITLE}"]
+
+
+@pytest.mark.parametrize("end", ["withdrawn", "invited again", "replaced", "left", "merged"])
+def test_the_link_ends_with_the_invitation(lite_app, house, end):
+    post = invite_nia(house)
+    open_vote(house)
+    link = path_of(Mailbox().one("vote", to=NIA).button)
+    member, today = house.members["M02"], D.date()
+    if end == "withdrawn":
+        dismiss(house.staff, get_appointment(post))
+    elif end == "invited again":
+        invite_nia(house)
+    elif end == "replaced":
+        held = get_appointment(post)
+        replace_representative(house.staff, member, held, factories.user(), document="Letter", valid_from=today)
+    elif end == "left":
+        move_member(house.staff, member, MemberStatus.EXCLUDED, on=today, reason="Fraud", document="Decision")
+    else:
+        merge_member(house.staff, member, house.members["M01"], on=today, reason="Bought", document="Deed")
+    nia = lite_app.test_client()
+    assert nia.get(link).status_code == 410
+    assert nia.post(link).status_code == 410
+    assert waits(post)
+
+
+def test_nothing_is_accepted_before_the_second_step(lite_app, house):
+    post = invite_nia(house)
+    secret = keys.new_totp_secret()
+    get_appointment(post).user.totp_secret = secret
+    open_vote(house)
+    nia = lite_app.test_client()
+    step = nia.post(path_of(Mailbox().one("vote", to=NIA).button)).location
+    assert waits(post)
+    assert nia.post(step, data={"code": pyotp.TOTP(secret).at(clock.now())}).status_code == 303
+    assert not waits(post)
+
+
+def test_who_shares_a_mailbox_is_asked_for_a_password_after_accepting(lite_app, house):
+    house.delegates["M01"].email = NIA
+    house.delegates["M01"].password_hash = "set"
+    invite_nia(house)
+    open_vote(house)
+    box = Mailbox()
+    (mail,) = [mail for mail in box.take("vote") if mail.subject.startswith("Nia Brook")]
+    lite_app.test_client().post(path_of(mail.button))
+    box.one("password-link").says("Nia Brook")
+
+
+@pytest.mark.reads_back("mail:invitation-reminder")
+def test_one_button_reminds_once_a_day_and_earlier_ballot_links_go_on_working(lite_app, house):
+    invite_nia(house)
+    invite_to(house.staff, house.members["M01"].id, "bea@clinic.example", "Bea Stone", Role.DUES_CONTACT)
+    page = f"/votes/{open_vote(house).id}"
+    staff_id = house.staff_user.id
+    box = Mailbox()
+    ballot = path_of(box.one("vote", to=NIA).button)
+    with clock.frozen_at(D + timedelta(days=15)):
+        petra = lite_app.test_client().as_user(staff_id, "staff")
+        assert leads_to(petra.get(page), f"{page}/remind-invited")
+        for _press in range(2):
+            assert flashed(petra.post(f"{page}/remind-invited", follow_redirects=True)).startswith("1 reminder")
+        assert leads_to(petra.get("/people"), "/people/remind")
+        petra.post("/people/remind")
+        db.session.commit()
+        run_due()
+        to_nia, to_bea = box.take("invitation-reminder")
+        assert to_nia.facts == {"Acts for": "Member M02", "Role": "Delegate", "First day": "Fri 20 Nov 2026"}
+        assert to_nia.items == [f"- {TITLE}"]
+        assert (to_bea.facts["Role"], to_bea.items) == ("Dues contact", [])
+        assert "today already" in flashed(petra.post("/people/remind", follow_redirects=True), "warn")
+
+        assert lite_app.test_client().post(path_of(to_bea.button), data={"name": "Bea Stone"}).status_code == 303
+        assert lite_app.test_client().post(ballot).location == page
+        assert not leads_to(petra.get("/people"), "/people/remind")
+        assert not leads_to(petra.get(page), f"{page}/remind-invited")
+
+
+def test_the_administrator_of_a_member_reminds_its_own_people_alone(lite_app, house):
+    invite_nia(house)
+    invite_to(house.staff, house.members["M01"].id, "bea@clinic.example", "Bea Stone", Role.DUES_CONTACT)
+    admin = factories.delegate(house.members["M01"], role=Role.MEMBER_ADMIN)
+    lite_app.test_client().as_user(admin).post("/people/remind")
+    run_due()
+    assert [mail.to for mail in Mailbox().take("invitation-reminder")] == ["bea@clinic.example"]
+
+
+def test_home_tells_somebody_invited_to_accept(lite_app, house):
+    post = invite_nia(house)
+    nobody = factories.user().id
+    assert "no role" in lite_app.test_client().as_user(nobody).get("/").text
+    home = lite_app.test_client().as_user(NIA).get("/")
+    assert "no role" not in home.text
+    assert f"/appointments/{post}" in to_do(home)
+
+
+def test_a_task_reaches_the_invited_and_its_link_accepts_and_opens_that_task(lite_app, house):
+    member_id, due_on = house.members["M02"].id, D.date() + timedelta(days=30)
+    petra = lite_app.test_client().as_user(house.staff_user, "staff")
+    staff = house.staff
+    form = {"title": "Send the list", "owner": member_id, "due_on": due_on}
+    assert "nobody acts" in flashed(petra.post("/tasks/new", data=form, follow_redirects=True), "warn")
+
+    post = invite_to(staff, member_id)
+    page = f"/tasks/{assign_task(staff, title='Send the report', member_id=member_id, due_on=due_on).id}"
+    box = Mailbox()
+    mail = box.one("task-assigned", to=NIA)
+    mail.says("Send the report", "Sun 20 Dec 2026")
+    with clock.frozen_at(D + timedelta(days=31)):
+        remind_of_tasks()
+        assert box.one("task-reminder", to=NIA).items == ["- Send the list", "- Send the report"]
+        assert not db.session.scalars(db.select(Mail).where(Mail.layout.contains("ballot-link"))).all()
+        nia = lite_app.test_client()
+        assert "Open your task" in nia.get(path_of(mail.button)).text
+        assert nia.post(path_of(mail.button)).location == page
+        assert not waits(post)
+        assert nia.post(f"{page}/accept").location.startswith(page)
+        assert nia.get("/tasks/1").location.startswith("/sign-in")
+
+
+def test_a_task_from_a_closed_item_reaches_the_invited_without_its_words(lite_app, at_d):
+    house = meetings.found()
+    invite_to(house["staff"], house.members["M03"], role=Role.MEMBER_ADMIN)
+    grace = db.session.get(User, house.people["grace"]).email
+    meeting = meetings.hold(house, body=house.assembly)
+    closed, open_item = list_items(meeting.id)
+    closed.confidential = True
+    box = Mailbox()
+    with clock.frozen_at(meetings.START + timedelta(hours=1)):
+        given = {"member_id": house.members["M03"], "due_on": D.date() + timedelta(days=40), "detail": "By post."}
+        assign_under_item(house["staff"], open_item, title="Publish the dates", **given)
+        box.one("task-assigned", to=NIA).says("Publish the dates", "By post.")
+        box.take()
+        assign_under_item(house["staff"], closed, title="Dismiss the director", **given)
+        box.one("task-assigned", to=grace).says("Dismiss the director", "By post.")
+        mail = box.one("task-assigned", to=NIA)
+    mail.never_says("Dismiss the director", "By post.", closed.title)
+    assert re.fullmatch(r"Task until Wed 30 Dec 2026: Task \d+", mail.subject)
