@@ -19,7 +19,6 @@ from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.tariffs import weights
 from govern.finance.invoices.actions import set_billing
 from govern.finance.invoices.handlers import e_invoice_file
-from govern.finance.invoices.queries.papers import get_paper
 from govern.finance.invoices.rules import Sender, reference_of
 from govern.finance.ledger.actions import close_period
 from govern.finance.ledger.queries.balances import balance_of
@@ -72,7 +71,7 @@ def test_a_year_is_billed_paid_and_closed(app, go_to, currency, dues, sender, wr
 
 
 def figures(invoice):
-    root = ET.fromstring(e_invoice_file(get_paper(invoice)))  # noqa: S314 - our own file
+    root = ET.fromstring(e_invoice_file(invoice)[1])  # noqa: S314 - our own file
     names = ("TypeCode", "CategoryCode", "RateApplicablePercent", "TaxBasisTotalAmount", "TaxTotalAmount")
     return [root.findtext(f".//{{*}}{name}") for name in (*names, "GrandTotalAmount")]
 
@@ -100,7 +99,7 @@ def test_account_and_link_stand_on_the_invoice_in_its_mail_and_under_how_to_pay(
     client = browse(app, contact.id, f"member:{member.id}")
     for address in ("/dues/mine", f"/dues/invoices/{key}/print"):
         page = unescape(client.get(address).text)
-        assert (ACCOUNT in page, f'href="{link}"' in page, 'class="segno"' in page) == (True, True, True)
+        assert (ACCOUNT in page, f'href="{link}"' in page, "Payment code" in page) == (True, True, True)
 
 
 @pytest.mark.parametrize(

@@ -18,13 +18,14 @@ from govern.extensions import db
 from govern.finance.dues.actions.invoicing import cancel_invoice, reissue_invoice
 from govern.finance.dues.queries.statements import get_statement
 from govern.finance.invoices.actions import agree_plan, set_billing
-from govern.finance.invoices.handlers import invoice_document
+from govern.finance.invoices.handlers import get_copy
 from govern.finance.invoices.models import Invoice, InvoiceParty
 from govern.finance.invoices.queries.papers import get_paper
 from govern.finance.invoices.rules import DirectDebit, Item, Party, write_xml
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.people.members.actions.register import change_member
+from govern.services.documents.handlers import pdf_document
 from govern.web import pdf
 from tests.support import factories
 from tests.support.dues import SENDER, billed, browse, missing, pdf_text
@@ -34,17 +35,19 @@ EXEMPT = {"tax_category": "E", "vat_id": "PT503504564", "exemption": "Exempt und
 
 @pytest.fixture
 def keys(lite_app, at_d):
-    found = billed(2)
-    set_billing(SYSTEM, SENDER, from_day=date(2026, 1, 1))
-    return found
+    return billed(2, SENDER)
 
 
 def paper(keys):
     return get_paper(db.session.get(Invoice, keys["invoice"]))
 
 
+def document(keys):
+    return pdf_document(get_copy(db.session.get(Invoice, keys["invoice"])))
+
+
 def made(keys):
-    return pdf.render(invoice_document(paper(keys)))
+    return pdf.render(document(keys))
 
 
 def test_the_pdf_says_what_is_owed_and_its_code_can_be_scanned(keys, needs_pdf):
@@ -75,7 +78,7 @@ def test_the_same_record_gives_the_same_bytes(keys, needs_pdf):
 
 
 def test_the_pdf_is_tagged_archival_and_holds_the_e_invoice(keys, needs_pdf):
-    plain = invoice_document(paper(keys))
+    plain = document(keys)
     picture = (Path(__file__).parents[2] / "docs" / "pictures" / "home.png").as_uri()
     content = pdf.render(replace(plain, html=plain.html.replace("</main>", f'<img alt="x" src="{picture}"></main>')))
     reader = pypdf.PdfReader(io.BytesIO(content))
@@ -112,7 +115,9 @@ def valid(xml):
     return xml_check_xsd(xml, flavor="factur-x", level="en16931")
 
 
-@pytest.mark.parametrize("how", ["transfer", "exempt", "debit", "instalments", "capped", "credit note", "taxed"])
+@pytest.mark.parametrize(
+    "how", ["transfer", "exempt", "debit", "instalments", "capped", "credit note", "taxed", "prepaid", "paid"]
+)
 def test_every_e_invoice_passes_the_official_rules(keys, how, tmp_path):
     xml = write_xml(VARIANTS[how](keys))
     assert valid(xml)
@@ -162,6 +167,8 @@ def _credit_note(keys):
 
 VARIANTS = {
     "taxed": _taxed,
+    "prepaid": lambda keys: _with(keys, prepaid_minor=560_00, parts=[(date(2026, 3, 1), 1000_00)]),
+    "paid": lambda keys: _with(keys, prepaid_minor=1560_00, parts=[]),
     "transfer": lambda keys: paper(keys).e_invoice,
     "exempt": _exempt,
     "debit": _debit,

@@ -16,7 +16,7 @@ from govern.finance.dues.queries.invoices import list_payments
 from govern.finance.dues.queries.statements import get_statement
 from govern.finance.dues.queries.totals import year_figures
 from govern.finance.dues.routes.payments import RECEIPT, receipt_paper
-from govern.finance.invoices.handlers import invoice_print
+from govern.finance.invoices.handlers import get_copy
 from govern.finance.invoices.queries.papers import get_paper
 from govern.finance.invoices.rules import title_of
 from govern.finance.ledger.models import Entry
@@ -26,6 +26,7 @@ from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import Message
 from govern.services.audit.signals import checks
+from govern.services.documents.handlers import print_html
 from govern.web.pdf import render_print
 from tests.support import factories
 from tests.support.pages import text_in
@@ -103,7 +104,7 @@ def test_it_lapses_by_its_day_and_goes_with_its_invoice(billed):
 def test_invoice_and_pages_say_both_amounts(billed):
     member, invoice = billed
     paper = get_paper(invoice)
-    assert "EUR 950.00 settles it" in invoice_print(paper).replace("\xa0", " ")
+    assert "EUR 950.00 settles it" in print_html(get_copy(invoice)).replace("\xa0", " ")
     assert paper.e_invoice.early == [(date(2026, 1, 31), 950_00)]
     contact = factories.delegate(member, role=Role.DUES_CONTACT)
     db.session.commit()

@@ -14,6 +14,7 @@ from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
 from govern.finance.dues.rules.account import Facts, LiveInstalment, Span, reckon
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dues.rules.standing import Due, Policy, standing
+from govern.finance.invoices.actions import set_billing
 from govern.finance.invoices.rules import Sender
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
@@ -114,8 +115,10 @@ def cluster(app, at_d):
 TODAY = date(2026, 11, 20)
 
 
-def billed(count):
+def billed(count, sender=None):
     factories.cluster()
+    if sender is not None:
+        set_billing(SYSTEM, sender, from_day=date(2026, 1, 1))
     clinics = factories.category("CLI", "Clinics", factories.college(), unit="licensed room or chair")
     rules = [(clinics, clinics.unit, 1200_00, 60_00, 3000_00)]
     bands = [(1000_00, 1), (2000_00, 2), (None, 3)]

@@ -4,8 +4,8 @@ import itertools
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
-from datetime import date, timedelta
-from typing import Any
+from datetime import date, datetime, timedelta
+from typing import Any, NamedTuple
 
 from sqlalchemy import ColumnElement, Select, and_, exists, func, or_, select
 from sqlalchemy.orm import contains_eager, joinedload
@@ -32,6 +32,7 @@ from govern.finance.dues.rules.account import NEVER, Span
 from govern.finance.dues.rules.references import BATCH
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.rules import DirectDebit
+from govern.finance.ledger.models import Entry
 from govern.kernel import clock
 from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member
@@ -218,55 +219,73 @@ def mandate_accounts() -> Select[str, int]:
 
 
 def find_collecting(members: Collection[int], on: date) -> dict[int, DirectDebit]:
-    """Return by member the mandate with which the next batch would collect.
+    """Return by open invoice of these members the mandate with which the next batch would collect it.
 
-    None where the bank did not pay a debit of an invoice that is still open: that member is asked for a transfer.
+    None for an invoice whose debit the bank did not pay: for that the member is asked for a transfer.
     """
     failed = (
         select(Debit.id)
         .join(DebitBatch, DebitBatch.id == Debit.batch_id)
-        .join(OpenItem, and_(OpenItem.invoice_id == Debit.invoice_id, open_on(on)))
-        .where(Debit.mandate_id == Mandate.id, Debit.ended_on.is_not(None), DebitBatch.withdrawn_on.is_(None))
+        .where(Debit.invoice_id == OpenItem.invoice_id, Debit.ended_on.is_not(None), DebitBatch.withdrawn_on.is_(None))
     )
-    statement = select(Mandate, _LAST_USED, _USED).where(
-        Mandate.member_id.in_(members), live_mandate(on), ~failed.exists()
+    statement = (
+        select(OpenItem.invoice_id, Mandate, _LAST_USED, _USED)
+        .join(Mandate, and_(Mandate.member_id == OpenItem.member_id, live_mandate(on)))
+        .where(OpenItem.member_id.in_(members), open_on(on), ~failed.exists())
     )
     found = {}
-    for mandate, last_used, used in db.session.execute(statement):
+    for invoice_id, mandate, last_used, used in db.session.execute(statement):
         if not is_spent(mandate.signed_on, last_used, on, one_off=mandate.one_off, used=used):
-            found[mandate.member_id] = DirectDebit(mandate.reference, mandate.iban)
+            found[invoice_id] = DirectDebit(mandate.reference, mandate.iban)
     return found
 
 
+class _Use(NamedTuple):
+    """A debit of a mandate: of which invoice, for which day, and when it was prepared."""
+
+    invoice_id: int
+    collect_on: date
+    prepared_at: datetime
+
+
 def find_orders(invoices: Sequence[Invoice]) -> dict[int, DirectDebit]:
-    """By invoice, the mandate with which it is collected: the one that stood on the day of issue, and served."""
-    given: dict[int, dict[Mandate, list[tuple[int, date]]]] = defaultdict(dict)
+    """By invoice, the mandate that its paper names: the one that was known, stood and served when it was issued."""
+    given: dict[int, dict[Mandate, list[_Use]]] = defaultdict(dict)
     statement = (
-        select(Mandate, Debit.invoice_id, DebitBatch.collect_on)
+        select(Mandate, Debit.invoice_id, DebitBatch.collect_on, DebitBatch.prepared_at)
         .outerjoin(Debit, and_(Debit.mandate_id == Mandate.id, Debit.ended_on.is_(None)))
         .outerjoin(DebitBatch, DebitBatch.id == Debit.batch_id)
         .where(Mandate.member_id.in_({invoice.member_id for invoice in invoices}))
         .order_by(Mandate.id)
     )
-    for mandate, invoice_id, day in db.session.execute(statement):
+    for mandate, invoice_id, day, prepared_at in db.session.execute(statement):
         uses = given[mandate.member_id].setdefault(mandate, [])
         if invoice_id is not None:
-            uses.append((invoice_id, day))
+            uses.append(_Use(invoice_id, day, prepared_at))
+    if not given:
+        return {}
+    # An invoice can be dated back or ahead. Its entry in the books says when it was really written.
+    entries = select(Entry.id, Entry.recorded_at).where(Entry.id.in_([invoice.entry_id for invoice in invoices]))
+    written_at = {row.id: row.recorded_at for row in db.session.execute(entries)}
     found: dict[int, DirectDebit] = {}
     for invoice in invoices:
-        serving = (mandate for mandate, uses in given[invoice.member_id].items() if _serves(mandate, uses, invoice))
-        if (order := next(serving, None)) is not None:
-            found[invoice.id] = DirectDebit(order.reference, order.iban)
+        for mandate, uses in given[invoice.member_id].items():
+            if _serves(mandate, uses, invoice, written_at[invoice.entry_id]):
+                found[invoice.id] = DirectDebit(mandate.reference, mandate.iban)
+                break
     return found
 
 
-def _serves(mandate: Mandate, uses: Sequence[tuple[int, date]], invoice: Invoice) -> bool:
-    """``uses``: invoices that were collected with the mandate, or are being collected, and when."""
+def _serves(mandate: Mandate, uses: Sequence[_Use], invoice: Invoice, written_at: datetime) -> bool:
     on = invoice.issued_on
-    stood = mandate.signed_on <= on and (mandate.ended_on is None or mandate.ended_on > on)
-    last_used = max((day for _of, day in uses if day <= on), default=None)
-    elsewhere = any(of != invoice.id for of, _day in uses)
-    return stood and not is_spent(mandate.signed_on, last_used, on, one_off=mandate.one_off, used=elsewhere)
+    if mandate.recorded_at > written_at or mandate.signed_on > on:
+        return False
+    if mandate.ended_on is not None and mandate.ended_on <= on:
+        return False
+    earlier = [use for use in uses if use.prepared_at <= written_at]
+    last_used = max((use.collect_on for use in earlier if use.collect_on <= on), default=None)
+    elsewhere = any(use.invoice_id != invoice.id for use in earlier)
+    return not is_spent(mandate.signed_on, last_used, on, one_off=mandate.one_off, used=elsewhere)
 
 
 def _at_bank() -> ColumnElement[bool]:

@@ -14,7 +14,7 @@ dues_links: Signal[[], dict[str, str] | None] = Signal()
 running_debits: Slot[Callable[[Collection[int]], Iterable[tuple[int, Span]]]] = Slot()
 """Says for these members what was under way by direct debit, and when."""
 collecting_mandates: Slot[Callable[[Collection[int], date], Mapping[int, DirectDebit]]] = Slot()
-"""Says from which of these members the cluster is going to collect, as things stand on a day, and with which mandate."""
+"""Says by open invoice of these members with which mandate it is going to be collected, as things stand on a day."""
 payment_withdrawn: Signal[[Actor, Payment, date, str], None] = Signal()
 """A payment that was recorded wrongly is about to be taken back on a day, for a reason."""
 payment_returned: Signal[[Actor, Payment, date, str], None] = Signal()

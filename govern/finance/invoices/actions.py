@@ -9,11 +9,13 @@ from sqlalchemy import func, insert, literal, select, update
 from govern.extensions import db
 from govern.finance.invoices.models import Billing, EarlyOffer, Instalment, Invoice, InvoiceParty, InvoiceSending
 from govern.finance.invoices.queries import agreed_on, find_order, is_cancelled, remainder_of
+from govern.finance.invoices.queries.orders import ORDER_NAMED
 from govern.finance.invoices.queries.payers import Contact
 from govern.finance.invoices.rules import (
     CHARGE,
     CREDIT_NOTE,
     DEBIT_NOTE,
+    DOCUMENT,
     DUES,
     JOINING,
     NOTES,
@@ -53,6 +55,7 @@ from govern.kernel.messages import gettext as _
 from govern.people.members.queries.register import member_address
 from govern.services.audit.actions import record
 from govern.services.cluster.actions import draw_number
+from govern.services.documents.actions import fix_documents
 
 # --- Who bills: what stands on invoices about the cluster.
 
@@ -93,7 +96,10 @@ BOOKED_AGAINST = {DUES: DUES_INCOME, JOINING: JOINING_FEES, CHARGE: CHARGES_PASS
 
 
 def issue_invoice(actor: Actor, draft: InvoiceDraft, parts: Parts, *, issued_on: date) -> Invoice:
-    """Ask for the amount of ``draft`` in these parts; RuleBrokenError when they do not fit it."""
+    """Ask for the amount of ``draft`` in these parts; RuleBrokenError when they do not fit it.
+
+    The caller sets the member's credit against it, and then calls ``fix_papers``.
+    """
     check_instalments(parts, draft.amount_minor, draft.currency, issued_on)
     invoice = _claim(actor, draft, parts, issued_on=issued_on, booked_on=issued_on)
     _keep_party(invoice)
@@ -179,8 +185,20 @@ def _keep_party(invoice: Invoice, purchase_order: str = "") -> None:
     db.session.execute(insert(InvoiceParty).from_select(["invoice_id", "purchase_order", *columns], found))
 
 
+def fix_papers(invoices: Sequence[Invoice], prepaid: Mapping[int, int] | None = None) -> None:
+    """Store for good what these invoices and notes say; the last step of issuing them.
+
+    ``prepaid``: by invoice, what the member's credit paid of it on the day of issue.
+    """
+    if prepaid is not None:
+        for invoice in invoices:
+            invoice.prepaid_minor = prepaid[invoice.id]
+        db.session.flush()
+    fix_documents(DOCUMENT, [invoice.id for invoice in invoices])
+
+
 def name_order(actor: Actor, invoice: Invoice, purchase_order: str) -> None:
-    """The payer's purchase order stands on the invoice from now on; "" for none."""
+    """The payer's purchase order is added to the invoice with today's date; "" for none."""
     before, party = find_order(invoice), db.session.get(InvoiceParty, invoice.id)
     if party is None:  # an open item of earlier books
         _keep_party(invoice, purchase_order)
@@ -188,7 +206,7 @@ def name_order(actor: Actor, invoice: Invoice, purchase_order: str) -> None:
         party.purchase_order = purchase_order
         db.session.flush()
     told = {"purchase_order": purchase_order}
-    record(actor, "invoice.order_named", "invoice", invoice.id, before={"purchase_order": before}, after=told)
+    record(actor, ORDER_NAMED, "invoice", invoice.id, before={"purchase_order": before}, after=told)
 
 
 def issue_note(actor: Actor, invoice: Invoice, *, reason: str, on: date, amount_minor: int | None = None) -> Invoice:
@@ -225,6 +243,7 @@ def issue_note(actor: Actor, invoice: Invoice, *, reason: str, on: date, amount_
     _add_parts(note, [(on, note.amount_minor)], plan=1, agreed=on)
     after = {"credit_note": number, "reason": reason} | ({} if whole else {"amount_minor": minor})
     record(actor, "invoice.cancelled" if whole else "invoice.credited", "invoice", invoice.id, after=after)
+    fix_papers([note])
     return note
 
 

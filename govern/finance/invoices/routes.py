@@ -1,18 +1,19 @@
 """Invoices and credit notes as page to print, PDF and e-invoice; who bills. Their addresses are those of dues."""
 
-from flask import Blueprint, make_response, redirect, url_for
+from flask import Blueprint, redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.finance.invoices import queries, rules
 from govern.finance.invoices.actions import name_order, set_billing
 from govern.finance.invoices.forms import BillingForm, OrderForm
-from govern.finance.invoices.handlers import e_invoice_file, invoice_document, invoice_name, invoice_print, payment_code
+from govern.finance.invoices.handlers import e_invoice_file, get_copy, payment_code
 from govern.finance.invoices.models import Invoice
-from govern.finance.invoices.queries.papers import get_paper, list_billings, sender_on
+from govern.finance.invoices.queries.papers import list_billings, sender_on
 from govern.finance.invoices.rules import title_of
 from govern.services.cluster.queries import get_cluster, today_here
-from govern.services.files.routes import send, send_pdf, why_no_pdf
+from govern.services.documents.routes import send_copy, send_print
+from govern.services.files.routes import send
 from govern.services.files.rules import XML
 from govern.web.access import actor, allow
 from govern.web.forms import editing, flash_message, submitted, text_value
@@ -28,22 +29,21 @@ bp.add_app_template_global(payment_code)
 @allow(queries.may_open_invoice, invoice=queries.get_invoice)
 def print_invoice(invoice: Invoice) -> Response:
     """The invoice as it was issued, to be printed from the browser."""
-    return make_response(invoice_print(get_paper(invoice), why_no_pdf()))
+    return send_print(get_copy(invoice))
 
 
 @bp.get("/invoices/<int:invoice_id>/pdf")
 @allow(queries.may_open_invoice, invoice=queries.get_invoice)
 def pdf(invoice: Invoice) -> Response:
-    paper = get_paper(invoice)
     instead = url_for("invoices.print_invoice", invoice_id=invoice.id)
-    return send_pdf(invoice_document(paper), invoice_name(paper), instead)
+    return send_copy(get_copy(invoice), instead)
 
 
 @bp.get("/invoices/<int:invoice_id>/e-invoice")
 @allow(queries.may_open_invoice, invoice=queries.get_invoice)
 def e_invoice(invoice: Invoice) -> Response:
-    paper = get_paper(invoice)
-    return send(f"{invoice_name(paper)}.xml", XML, e_invoice_file(paper))
+    name, content = e_invoice_file(invoice)
+    return send(name, XML, content)
 
 
 @bp.route("/invoices/<int:invoice_id>/order", methods=["GET", "POST"])

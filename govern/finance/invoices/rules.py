@@ -211,6 +211,8 @@ DEBIT_NOTE = "debit_note"
 """Kinds of invoices. What was taken over from earlier books is an opening balance."""
 NOTES = {CREDIT_NOTE: _("Credit note"), DEBIT_NOTE: _("Debit note")}
 """The kinds that answer an invoice, and are no claim by themselves. A debit note takes a credit note back."""
+DOCUMENT = "invoice"
+"""The kind of issued document under which invoices and notes are stored."""
 Parts = Sequence[tuple[date, int]]
 """(due day, minor units) of each instalment."""
 
@@ -272,6 +274,16 @@ def lines_text(lines: Iterable[Line]) -> str:
 def _stored(line: Line) -> dict[str, Any]:
     message = {"message": packed(line.text)} if isinstance(line.text, Message) else {}
     return {"text": str.__str__(line.text), "minor": line.minor} | message
+
+
+def parts_left(parts: Parts, paid_minor: int) -> list[tuple[date, int]]:
+    """Return what each instalment still asks for once so much is paid, the earliest first; 0 for one that is paid."""
+    left = []
+    for day, minor in parts:
+        taken = min(minor, paid_minor)
+        paid_minor -= taken
+        left.append((day, minor - taken))
+    return left
 
 
 def check_instalments(parts: Parts, amount_minor: int, currency: str, issued_on: date) -> None:
@@ -375,6 +387,7 @@ class EInvoice:
     early: Sequence[tuple[date, int]] = ()
     kind: str = DUES
     tax_minor: int = 0
+    prepaid_minor: int = 0
 
     @property
     def total(self) -> int:
@@ -428,6 +441,24 @@ def write_xml(invoice: EInvoice) -> bytes:
     delivery = _add(deal, "ram:ApplicableHeaderTradeDelivery")  # must be there, and must not be empty
     _add(_add(delivery, "ram:ShipToTradeParty"), "ram:Name", invoice.party.name)  # BT-70
     _settlement(_add(deal, "ram:ApplicableHeaderTradeSettlement"), invoice)
+    made: bytes = ET.tostring(root, encoding="UTF-8", xml_declaration=True)
+    return made
+
+
+def with_order(xml: bytes, order: str, notes: Sequence[str]) -> bytes:
+    """Return an issued e-invoice with a purchase order that was named later ("" for none), and ``notes`` that date it.
+
+    Payers' programs look for the order in its own field (BT-13), and refuse an invoice that has it only in a note.
+    """
+    root = ET.fromstring(xml)  # noqa: S314 - a file that write_xml made
+    document = next(root.iterfind("rsm:ExchangedDocument", PREFIXES))
+    for note in notes:
+        _add(_add(document, "ram:IncludedNote"), "ram:Content", note)
+    agreement = next(root.iterfind(".//ram:ApplicableHeaderTradeAgreement", PREFIXES))
+    for earlier in agreement.findall("ram:BuyerOrderReferencedDocument", PREFIXES):
+        agreement.remove(earlier)
+    if order:
+        _add(_add(agreement, "ram:BuyerOrderReferencedDocument"), "ram:IssuerAssignedID", order)
     made: bytes = ET.tostring(root, encoding="UTF-8", xml_declaration=True)
     return made
 
@@ -505,7 +536,9 @@ def _settlement(settlement: ET.Element, invoice: EInvoice) -> None:
     _amount(total, "ram:TaxBasisTotalAmount", invoice.total, invoice)
     _amount(total, "ram:TaxTotalAmount", invoice.tax_minor, invoice).set("currencyID", invoice.currency)
     _amount(total, "ram:GrandTotalAmount", invoice.total + invoice.tax_minor, invoice)
-    _amount(total, "ram:DuePayableAmount", invoice.total + invoice.tax_minor, invoice)
+    if invoice.prepaid_minor:
+        _amount(total, "ram:TotalPrepaidAmount", invoice.prepaid_minor, invoice)  # BT-113
+    _amount(total, "ram:DuePayableAmount", invoice.total + invoice.tax_minor - invoice.prepaid_minor, invoice)
     if invoice.answers:
         original = _add(settlement, "ram:InvoiceReferencedDocument")
         _add(original, "ram:IssuerAssignedID", invoice.answers[0])  # BT-25

@@ -23,7 +23,7 @@ from govern.finance.dues.queries.statements import list_lines
 from govern.finance.dues.rules.account import NEVER, Facts, MovementKind, history, reckon
 from govern.finance.dues.rules.declarations import ReliefKind, sum_to_defer
 from govern.finance.dues.rules.standing import due_day
-from govern.finance.invoices.actions import issue_invoice
+from govern.finance.invoices.actions import fix_papers, issue_invoice
 from govern.finance.invoices.rules import CHARGE, InvoiceDraft, Line
 from govern.finance.ledger.actions import post_entries, post_entry, seed_chart
 from govern.finance.ledger.queries.balances import balances_by_member
@@ -135,6 +135,7 @@ def _reclaim(actor: Actor, member_id: int, own: Facts, on: date) -> bool:
         member_id=member_id, kind=MovementKind.RECLAIMED, on=day, amount_minor=-missing, text=invoice.number
     )
     add_movement(actor, made, against=CHARGES_PASSED_ON)
+    fix_papers([invoice])
     return True
 
 

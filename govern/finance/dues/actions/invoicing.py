@@ -1,7 +1,7 @@
 """Billing members: dues, joiners, costs and opening balances; credit notes."""
 
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 
@@ -15,7 +15,7 @@ from govern.finance.dues.actions.payments import begin_free, begin_members, revi
 from govern.finance.dues.actions.sending import send_note
 from govern.finance.dues.actions.tariffs import assess, reassess
 from govern.finance.dues.models import Assessment, Tariff
-from govern.finance.dues.queries.invoices import asks_refund_back, sum_movements
+from govern.finance.dues.queries.invoices import asks_refund_back, sum_movements, sum_prepaid
 from govern.finance.dues.queries.tariffs import (
     engine_of,
     find_assessment,
@@ -28,7 +28,7 @@ from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.assessment import lines_of_steps
 from govern.finance.dues.rules.opening import OpeningPlan, OpenItem
 from govern.finance.dues.rules.standing import due_day
-from govern.finance.invoices.actions import issue_invoice, issue_note, take_over
+from govern.finance.invoices.actions import fix_papers, issue_invoice, issue_note, take_over
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries import find_live_invoice, get_invoice, list_billed, remainder_of
 from govern.finance.invoices.queries.papers import sender_on
@@ -77,7 +77,15 @@ def issue_invoices(
     parts = {
         one.member_id: plans.get(one.member_id) or _parts_of(tariff, made, one, issued_on) for one in waiting[:most]
     }
-    return [_issue_dues(actor, made, one, issued_on, parts[one.member_id]) for one in waiting[:most]]
+    invoices = [_issue_dues(actor, made, one, issued_on, parts[one.member_id]) for one in waiting[:most]]
+    _fix(invoices)
+    return invoices
+
+
+def _fix(invoices: Sequence[Invoice]) -> None:
+    """Store the wording of new invoices, with what the credit of their members has paid of them."""
+    if invoices:
+        fix_papers(invoices, sum_prepaid(invoices))
 
 
 def _issue_dues(actor: Actor, made: engine.Tariff, assessment: Assessment, issued_on: date, parts: Parts) -> Invoice:
@@ -110,7 +118,7 @@ def _parts_of(tariff: Tariff, made: engine.Tariff, assessment: Assessment, issue
 
 
 def _issue(actor: Actor, draft: InvoiceDraft, parts: Parts, issued_on: date) -> Invoice:
-    """The invoice; credit of the member goes against it at once."""
+    """The invoice; credit of the member goes against it at once. The caller ends with ``_fix``."""
     invoice = issue_invoice(actor, draft, parts, issued_on=issued_on)
     settle(actor, [draft.member_id], on=issued_on)
     return invoice
@@ -162,6 +170,7 @@ def reissue_invoice(actor: Actor, invoice: Invoice, *, issued_on: date, key: str
     tariff = tariff_of_year(assessment.year)
     scale = engine_of(tariff)
     again = _issue_dues(actor, scale, assessment, issued_on, _parts_of(tariff, scale, assessment, issued_on))
+    _fix([again])
     note_made(key, again.id)
     return again
 
@@ -204,6 +213,7 @@ def charge_joiner(actor: Actor, member: Member, *, issued_on: date, key: str = "
         invoices.append(_issue(actor, draft, [(due_day(year, 1, 1, issued_on), draft.amount_minor)], issued_on))
     if not invoices and (billed or asked_before):
         raise RuleBrokenError(_("%(name)s was charged for %(year)s already.", name=member.name, year=year))
+    _fix(invoices)
     if invoices:
         begin_members(actor, {member.id: issued_on})
     else:
@@ -224,7 +234,9 @@ def charge_costs(actor: Actor, member: Member, *, amount_minor: int, text: str, 
         amount_minor=amount_minor,
         lines=[Line(text, amount_minor)],
     )
-    return _issue(actor, draft, [(due_day(issued_on.year, 1, 1, issued_on), amount_minor)], issued_on)
+    invoice = _issue(actor, draft, [(due_day(issued_on.year, 1, 1, issued_on), amount_minor)], issued_on)
+    _fix([invoice])
+    return invoice
 
 
 MARK = 16
@@ -252,6 +264,7 @@ def import_opening_balances(actor: Actor, plan: OpeningPlan, *, on: date, conten
     currency = get_cluster().currency
     made = [take_over(actor, _draft(item, currency, mark), due_on=item.due_on, booked_on=on) for item in plan.items]
     settle(actor, {item.member_id for item in plan.items}, on=on)
+    fix_papers(made)  # items of earlier books, which no credit of these has paid
     after = {"items": len(made), "total_minor": plan.total_minor, "sha256": mark, "on": on}
     record(actor, "opening.imported", "invoice", made[0].id, after=after)
     return made

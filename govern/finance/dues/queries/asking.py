@@ -1,4 +1,4 @@
-"""What a member is asked to pay today. Every page, email, payment code and payment link that asks for money reads it."""
+"""What a member is asked to pay today. Every page, email, payment code and link that asks for money reads it."""
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping, Sequence
@@ -145,8 +145,8 @@ class _Accounts:
         if payment.is_late:
             # What no debit has collected by its day is reminded of, so it is asked for whatever the mandate.
             return payment
-        if member_id in self.mandates:
-            return replace(payment, debit=self.mandates[member_id])
+        if first.invoice_id in self.mandates:
+            return replace(payment, debit=self.mandates[first.invoice_id])
         offer = self.offers.get(first.invoice_id)
         open_minor = sum(item.open_minor for item in own)
         if offer is not None and offer.minor < open_minor and self._earns_discount(member_id, first.invoice):

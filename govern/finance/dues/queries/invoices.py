@@ -25,6 +25,8 @@ from govern.services.cluster.queries import today_here
 
 SAME_MONEY_DAYS = timedelta(days=7)
 """A payment of the same member and amount so near to another may be the same money."""
+AT_ONCE = 1000
+"""So many keys go into one statement."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -120,6 +122,17 @@ def sum_movements(invoice: Invoice, kind: MovementKind) -> int:
     """Return what is written off of the invoice, or recovered of that."""
     total = select(func.coalesce(func.sum(AccountMovement.amount_minor), 0))
     return abs(int(db.session.scalars(total.filter_by(invoice_id=invoice.id, kind=kind)).one()))
+
+
+def sum_prepaid(invoices: Sequence[Invoice]) -> dict[int, int]:
+    """Return by new invoice what of it is not open on its day of issue: the credit of its member has paid that."""
+    prepaid = {invoice.id: invoice.amount_minor for invoice in invoices}
+    for start in range(0, len(invoices), AT_ONCE):
+        ids = [invoice.id for invoice in invoices[start : start + AT_ONCE]]
+        statement = select(OpenItem.invoice_id, OpenItem.open_minor).join(OpenItem.invoice)
+        for row in db.session.execute(statement.where(Invoice.id.in_(ids), open_on(Invoice.issued_on))):
+            prepaid[row.invoice_id] -= row.open_minor
+    return prepaid
 
 
 def asks_refund_back(invoice: Invoice) -> bool:

@@ -11,6 +11,7 @@ from govern.extensions import db
 from govern.finance.invoices import signals
 from govern.finance.invoices.models import Billing, Instalment, Invoice, InvoiceParty
 from govern.finance.invoices.queries import list_offers
+from govern.finance.invoices.queries.orders import list_named_orders
 from govern.finance.invoices.rules import (
     EXEMPT,
     NOTES,
@@ -24,6 +25,7 @@ from govern.finance.invoices.rules import (
     Sender,
     lines_of,
     name_of,
+    parts_left,
     reference_of,
     title_of,
 )
@@ -52,7 +54,10 @@ def sender_of(rows: Sequence[Billing], on: date) -> Sender:
 
 @dataclass(frozen=True, slots=True)
 class InvoiceDocument:
-    """An invoice or a credit note as it was issued; nothing that happened later changes it."""
+    """An invoice or a credit note as the record has it for the day of issue; its wording is drafted from this.
+
+    ``parts``: what each instalment asks for after the member's credit.
+    """
 
     invoice: Invoice
     sender: Sender
@@ -71,7 +76,17 @@ class InvoiceDocument:
     @property
     def early(self) -> list[tuple[date, int]]:
         """(last day, minor units that settle the whole invoice until then)."""
-        return [(day, self.invoice.amount_minor - minor) for day, minor in self.offers]
+        return [(day, self.payable_minor - minor) for day, minor in self.offers if minor < self.payable_minor]
+
+    @property
+    def payable_minor(self) -> int:
+        """What was left to pay on the day of issue, after the member's credit."""
+        return self.invoice.amount_minor - self.invoice.prepaid_minor
+
+    @property
+    def parts_to_pay(self) -> list[tuple[date, int]]:
+        """The instalments that the credit did not pay in full, each with what is left of it."""
+        return [(day, minor) for day, minor in self.parts if minor]
 
     @property
     def title(self) -> str:
@@ -104,13 +119,14 @@ class InvoiceDocument:
             items=self.items,
             notes=[title_of(invoice.text), *(line.text for line in self.lines if not line.minor)],
             reference=self.reference,
-            parts=[] if original else self.parts,
+            parts=[] if original else self.parts_to_pay,
             period=(date(invoice.fiscal_year, 1, 1), date(invoice.fiscal_year, 12, 31)),
             answers=(original.number, original.issued_on) if original else None,
             debit=self.debit,
             early=self.early,
             kind=invoice.kind,
             tax_minor=abs(invoice.tax_minor),
+            prepaid_minor=invoice.prepaid_minor,
         )
 
 
@@ -133,22 +149,31 @@ def papers_of(invoices: Sequence[Invoice]) -> list[InvoiceDocument]:
     senders, parties, offers = list_billings(), parties_of(invoices), list_offers(ids)
     find_orders = signals.debit_orders.find()
     orders = find_orders(invoices) if find_orders else {}
+    named = list_named_orders(ids)
     papers = []
     for invoice in invoices:
         original = originals.get(invoice.cancels_id or invoice.corrects_id or 0)
         sender = _as_taxed(
             invoice, sender_of(senders, invoice.issued_on), sender_of(senders, (original or invoice).issued_on)
         )
-        debit = None if original is not None or not sender.creditor_id else orders.get(invoice.id)
+        debit = None
+        own_parts = parts[invoice.id]
+        if original is None:
+            own_parts = parts_left(own_parts, invoice.prepaid_minor)
+            if sender.creditor_id and invoice.prepaid_minor < invoice.amount_minor:
+                debit = orders.get(invoice.id)
+        party = parties[invoice.id]
+        if invoice.id in named:
+            party = replace(party, order=named[invoice.id][0].before)
         papers.append(
             InvoiceDocument(
                 invoice=invoice,
                 sender=sender,
-                party=parties[invoice.id],
+                party=party,
                 lines=lines_of(
                     (original if original and original.amount_minor == -invoice.amount_minor else invoice).computation
                 ),
-                parts=parts[invoice.id],
+                parts=own_parts,
                 original=original,
                 debit=debit,
                 offers=offers.get(invoice.id, ()),
