@@ -3,14 +3,16 @@
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
 from werkzeug.datastructures import MultiDict
-from wtforms import RadioField, SelectField, TextAreaField
+from wtforms import RadioField, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
-from wtforms.validators import InputRequired, Length
+from wtforms.validators import InputRequired, Length, Optional
 
 from govern.kernel.actor import Actor
+from govern.people.accounts.forms import LONGEST_NAME, WhoseForm, an_email
 from govern.reviews.queries import ReviewFilter, Show
 from govern.reviews.rules import Answer, Ground, ReviewState, acts_as_liaison
-from govern.web.forms import EditForm
+from govern.services.cluster.forms import DayToCome
+from govern.web.forms import EditForm, Required
 from govern.web.years import asked_year
 
 LONGEST = 4000
@@ -78,3 +80,11 @@ def review_filter(args: "MultiDict[str, str]", actor: Actor) -> ReviewFilter:
         q=args.get("q", "").strip(),
         year=asked_year(),
     )
+
+
+class DeputyForm(WhoseForm):
+    name = StringField(_l("Full name"), [Required(), Length(max=LONGEST_NAME)])
+    email = StringField(_l("E-mail address"), [Required(), an_email])
+    document = StringField(_l("Appointment document"), [Required(), Length(max=300)])
+    valid_from = DayToCome(_l("First day"), [Required()])
+    valid_to = DayToCome(_l("Last day"), [Optional()])

@@ -284,6 +284,16 @@ def may_answer(actor: Actor, review: Owned) -> bool:
     return acts_as_liaison(actor) and actor.department_id == review.department_id
 
 
+def may_name_liaison(actor: Actor) -> bool:
+    """Liaisons may name a deputy for their department, whom the secretariat confirms."""
+    return acts_as_liaison(actor)
+
+
+def may_end_liaison(actor: Actor, appointment: Any) -> bool:
+    """Liaisons may withdraw a deputy of their department."""
+    return acts_as_liaison(actor) and appointment.department_id == actor.department_id and appointment.rank > 0
+
+
 def may_reply(actor: Actor, *_: object) -> bool:
     """The secretariat may answer what a department asks."""
     return actor.is_staff

@@ -55,7 +55,7 @@ class Appointment(Model):
 
     ``kind`` says which of member, seat, department is filled. Days are the cluster's; ``valid_to`` is the last day.
     ``term_to``: the last day of a term of office after which the person stays until somebody follows.
-    ``awaits``: who has yet to agree; it gives no right before.
+    ``awaits``: who has yet to agree; it gives no right before. A liaison with a ``rank`` is a deputy.
     """
 
     __tablename__ = "appointment"

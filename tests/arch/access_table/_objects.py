@@ -18,6 +18,7 @@ from govern.insights.models import Engagement
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings.models import Proposal
+from govern.people.accounts.actions import liaisons
 from govern.people.accounts.actions.closing import request_erasure
 from govern.people.accounts.actions.people import add_user
 from govern.people.accounts.models import Appointment, Rescue, User
@@ -92,6 +93,13 @@ def _deputy(delegate, day):
     return name_deputy(who, db.session.get_one(Member, delegate.member_id), person, first=day, last=day)
 
 
+def _liaison_deputy(day):
+    """Somebody whom the first liaison has named."""
+    post = db.session.scalars(select(Appointment).filter_by(role=Role.LIAISON).order_by(Appointment.id)).first()
+    who = Actor(post.user_id, post.user.name, Capacity.LIAISON, department_id=post.department_id)
+    return liaisons.name_deputy(who, email="door@ministry.example.org", name="Ines Door", document="Order 7", first=day)
+
+
 def make_objects():
     """Name -> key of every object."""
     staff, day = _staff(), today_here()
@@ -121,6 +129,7 @@ def make_objects():
         "running_vote": running,
         "asked_appointment": _asked(staff, delegate.member_id, day),
         "deputy": _deputy(delegate, clock.now().date() + timedelta(days=9)),
+        "liaison_deputy": _liaison_deputy(day),
         "idle_person": add_user(staff, email="idle@example.org", name="Idle Door"),
         "own_member": db.session.get_one(Member, delegate.member_id),
         "waiting_erasure": request_erasure(staff, db.session.get_one(User, delegate.user_id), reason="A letter"),

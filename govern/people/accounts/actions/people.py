@@ -24,6 +24,11 @@ from govern.people.accounts.actions.appointments import (
     tell_refused,
 )
 from govern.people.accounts.actions.identity import rename
+from govern.people.accounts.actions.liaison_mails import (
+    ask_to_confirm_deputy,
+    tell_deputy_confirmed,
+    tell_deputy_refused,
+)
 from govern.people.accounts.actions.login import INVITATION, end_invitations, make_link, use_link
 from govern.people.accounts.actions.mailboxes import tell_apart
 from govern.people.accounts.models import Appointment, SignInLink, SignInSession, User
@@ -214,6 +219,8 @@ def ask_or_tell(actor: Actor, user: User, held: Appointment) -> None:
         label = ", ".join(dict.fromkeys([label, db.session.get_one(Seat, held.seat_id).body.name]))
     if held.awaits is Awaits.MEMBER:
         ask_member(actor, held)
+    elif held.awaits is Awaits.SECRETARIAT and held.department_id:
+        ask_to_confirm_deputy(actor, held)
     elif held.awaits is Awaits.SECRETARIAT:
         ask_secretariat(actor, held)
     elif held.awaits is None:
@@ -325,6 +332,8 @@ def agree(actor: Actor, appointment: Appointment) -> None:
     by_others = was in AGREED_FIRST
     record(actor, "appointment.confirmed" if by_others else "appointment.accepted", "appointment", appointment.id)
     ask_or_tell(actor, user, appointment)
+    if seen and appointment.department_id:
+        tell_deputy_confirmed(appointment)
     if by_others:  # what somebody accepts was told when it was appointed
         tell_others(actor, began=[appointment])
 
@@ -344,6 +353,8 @@ def refuse(actor: Actor, appointment: Appointment, reason: str = "") -> None:
         tell_refused(appointment, reason.strip())
     else:
         dismiss(actor, appointment, document=in_cluster_language(_("Refused")))
+    if appointment.department_id and appointment.rank:
+        tell_deputy_refused(appointment, reason.strip() if appointment.awaits is Awaits.SECRETARIAT else "")
 
 
 def _check_asked(appointment: Appointment) -> None:

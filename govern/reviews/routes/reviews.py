@@ -1,10 +1,10 @@
-"""URLs of reviews."""
+"""The register of reviews, and one review with its answer, reply and certificate."""
 
 from fractions import Fraction
 from json import loads
 from typing import Any
 
-from flask import Blueprint, redirect, request, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_login import current_user
 from flask_wtf import FlaskForm
@@ -17,6 +17,7 @@ from govern.reviews import actions, queries, rules, signals
 from govern.reviews.forms import ASK, GROUNDS, AnswerForm, ReplyForm, review_filter
 from govern.reviews.models import Review
 from govern.reviews.queries import ReviewLine, find_earlier, list_liaisons
+from govern.reviews.routes import bp
 from govern.reviews.rules import Answer, changed_since
 from govern.services.cluster.queries import list_departments
 from govern.voting.votes.models import Vote
@@ -27,8 +28,6 @@ from govern.web.access import actor, allow
 from govern.web.forms import attempt, flash_message
 from govern.web.pages import page
 from govern.web.paging import cut, keyset
-
-bp = Blueprint("reviews", __name__, url_prefix="/reviews")
 
 
 @bp.get("/")

@@ -1,0 +1,58 @@
+"""Who answers for a liaison's department; naming a deputy, and withdrawing one."""
+
+from flask import redirect, url_for
+from flask_babel import gettext as _
+from werkzeug.wrappers import Response
+
+from govern.people.accounts.actions import liaisons
+from govern.people.accounts.actions.appointments import AWAITED
+from govern.people.accounts.forms import knows_whose
+from govern.people.accounts.models import Appointment
+from govern.people.accounts.queries.liaisons import list_department_posts
+from govern.people.accounts.queries.people import get_appointment
+from govern.reviews import rules
+from govern.reviews.forms import DeputyForm
+from govern.reviews.routes import bp
+from govern.services.cluster.queries import today_here
+from govern.web.access import actor, allow
+from govern.web.forms import PlainForm, accepted, attempt, date_value, flash_message, prefilled, text_value
+from govern.web.pages import page
+
+NO_MEMBER = 0
+
+
+@bp.route("/deputies", methods=["GET", "POST"])
+@allow(rules.may_name_liaison)
+def deputies() -> Response:
+    today = today_here()
+    form = prefilled(DeputyForm, valid_from=today)
+
+    def act() -> Appointment:
+        return liaisons.name_deputy(
+            actor(),
+            email=text_value(form.email),
+            name=text_value(form.name),
+            document=text_value(form.document),
+            first=date_value(form.valid_from),
+            last=form.valid_to.data,
+        )
+
+    is_valid = form.validate_on_submit() and knows_whose(form, actor(), NO_MEMBER)
+    if is_valid and (post := attempt(form, act)):
+        flash_message(_("The secretariat is asked to confirm %(name)s. You get an e-mail then.", name=post.user.name))
+        return redirect(url_for("reviews.deputies"), code=303)
+    posts = list_department_posts(actor().department_id or 0, today)
+    return page("reviews/deputies.html", form=form, posts=posts, awaited=AWAITED)
+
+
+@bp.post("/deputies/<int:appointment_id>/end")
+@allow(rules.may_end_liaison, appointment=get_appointment)
+def end_deputy(appointment: Appointment) -> Response:
+    form = PlainForm()
+    name = appointment.user.name
+    steps_down = appointment.user_id == actor().user_id
+    if form.validate_on_submit() and accepted(form, lambda: liaisons.end_deputy(actor(), appointment)):
+        flash_message(_("%(name)s is no longer a deputy. Answers already given stay valid.", name=name))
+    elif form.form_errors:
+        flash_message(str(form.form_errors[0]), kind="warn")
+    return redirect(url_for("overview.home" if steps_down else "reviews.deputies"), code=303)
