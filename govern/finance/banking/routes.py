@@ -72,6 +72,8 @@ from govern.finance.banking.queries.lines import (
 )
 from govern.finance.banking.rules.matching import ProposedBooking
 from govern.finance.banking.rules.past import HEADINGS, PastPlan, understood
+from govern.finance.dues.models import Payment
+from govern.finance.dues.queries.forecast import Effect, Forecast
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.dues.routes.recoveries import flash_recovery
 from govern.finance.invoices.queries.papers import sender_on
@@ -477,6 +479,7 @@ def line(line: LineRow) -> Response:
 def _line_page(row: LineRow, form: FlaskForm | None = None) -> Response:
     proposal, names = proposals([row]).get(row.line.id), _members_by_id()
     mine = form if isinstance(form, LineForm) else _filled(row, proposal, names)
+    returns = returnable(row) if row.line.amount_minor < 0 else []
     return page(
         "banking/line.html",
         form=form if form is not None else mine,
@@ -486,10 +489,19 @@ def _line_page(row: LineRow, form: FlaskForm | None = None) -> Response:
         proposal=proposal,
         names=names,
         bookings=list_bookings(row.line),
-        returns=returnable(row) if row.line.amount_minor < 0 else [],
+        returns=returns,
+        effects=_effects([found.Payment for found in returns if found.Payment.reversed_on is None]),
         refunds=list_refunds(row),
         batch=collector().waiting(received_of(row).text),
     )
+
+
+def _effects(payments: list[Payment]) -> dict[int, Effect]:
+    """Return by payment what it would do to book it as returned."""
+    if not payments:
+        return {}
+    forecast = Forecast({payment.member_id for payment in payments}, today_here())
+    return {payment.id: forecast.of_money(payment.member_id, -payment.amount_minor) for payment in payments}
 
 
 def _filled(row: LineRow, proposal: ProposedBooking | None, names: Mapping[int, Any]) -> LineForm:

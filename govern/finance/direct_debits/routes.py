@@ -12,6 +12,7 @@ from govern.finance.direct_debits import actions, queries
 from govern.finance.direct_debits.forms import BatchForm, DayForm, MandateForm, RefusalForm, ReturnForm
 from govern.finance.direct_debits.models import Debit, DebitBatch, Mandate
 from govern.finance.direct_debits.rules import MANDATE, NOTICE, Scheme, hand_in_days
+from govern.finance.dues.queries.forecast import Forecast
 from govern.finance.dues.rules import may_manage_dues, may_read_ledger
 from govern.finance.invoices.queries.payers import get_payer
 from govern.finance.ledger.forms import ReasonForm
@@ -221,7 +222,8 @@ def return_debit(debit: Debit) -> Response:
     if submitted(form, act, _("The payment is taken back; what it paid is owed again.")):
         return redirect(url_for("direct_debits.batch", batch_id=debit.batch_id), code=303)
     invoice, card = debit.invoice, get_card(debit.mandate.member_id)
-    return page("direct_debits/return_debit.html", form=form, debit=debit, invoice=invoice, card=card)
+    effect = Forecast([card.member.id], today_here()).of_money(card.member.id, -debit.amount_minor)
+    return page("direct_debits/return_debit.html", form=form, debit=debit, invoice=invoice, card=card, effect=effect)
 
 
 @bp.route("/debits/refused/<int:debit_id>", methods=["GET", "POST"])
@@ -234,7 +236,9 @@ def refuse_debit(debit: Debit) -> Response:
 
     if submitted(form, act, _("The debit is marked as refused. The member has to pay the amount.")):
         return redirect(url_for("direct_debits.batch", batch_id=debit.batch_id), code=303)
-    return page("direct_debits/refuse_debit.html", form=form, debit=debit)
+    member_id = debit.mandate.member_id
+    effect = Forecast([member_id], today_here()).of_refused_debit(member_id, debit.amount_minor)
+    return page("direct_debits/refuse_debit.html", form=form, debit=debit, effect=effect)
 
 
 @bp.post("/debits/refused/<int:debit_id>/undo")

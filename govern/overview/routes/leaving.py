@@ -8,7 +8,7 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 from werkzeug.wrappers import Response
 
-from govern.finance.dues.queries.accounts import standing_of
+from govern.finance.dues.queries.accounts import last_voting_day, standing_of
 from govern.overview import actions
 from govern.overview.forms import MERGED, LeavingForm
 from govern.overview.queries.pending import list_held
@@ -96,13 +96,16 @@ def leaving(member: Card) -> Response:
 def _page(card: Card, form: LeavingForm) -> Response:
     today, member = today_here(), card.member
     held = list_held(member.id, today)
+    standing = standing_of(member.id, today)
     return page(
         "overview/leaving.html",
         form=form,
         card=card,
         status_names=STATUS_NAMES,
         groups=[(group, _lines(group, held[kind])) for kind, group in GROUPS.items() if held[kind]],
-        standing=standing_of(member.id, today),
+        standing=standing,
+        today=today,
+        last_voting_day=last_voting_day(standing, today),
         currency=get_cluster().currency,
     )
 

@@ -88,6 +88,13 @@ def suspension_on(day: date) -> ColumnElement[int]:
     return func.coalesce(terms.limit(1).scalar_subquery(), Policy("").suspend_after_days)
 
 
+def last_voting_day(found: Standing, on: date) -> date | None:
+    """Return the day after which what is to pay suspends the vote of whoever owes it; None when nothing is to pay."""
+    if found.next_on is None:
+        return None
+    return found.next_on + timedelta(days=db.session.scalars(select(suspension_on(on))).one())
+
+
 def _list_dues(on: date, member_id: int | None) -> dict[int, list[Due]]:
     other = aliased(Instalment)
     parts = select(func.count()).where(other.invoice_id == Instalment.invoice_id, other.plan == Instalment.plan)

@@ -1,7 +1,7 @@
 """Invoices with what is paid and open of each, and payments."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from typing import Any, NamedTuple
 
@@ -19,6 +19,7 @@ from govern.finance.invoices.models import Instalment, Invoice, InvoiceSending
 from govern.finance.invoices.queries import agreed_on, live_on
 from govern.finance.invoices.rules import NOTES, OPENING
 from govern.kernel.actor import Actor
+from govern.people.members.models import Succession
 from govern.people.members.queries.membership import absorbed_by
 from govern.people.members.queries.register import member_card
 from govern.services.cluster.queries import today_here
@@ -45,6 +46,7 @@ class InvoiceRow:
     """An invoice as lists show it on a day, with the member that owes it.
 
     ``due_on`` is the oldest unpaid due day, or the last one. ``items``: its open instalments, the oldest first.
+    ``moved``: the reader's member has merged and this invoice went to its successor, whose payments it may not see.
     """
 
     id: int
@@ -66,6 +68,7 @@ class InvoiceRow:
     suspend_after_days: int
     items: Sequence[Any]
     on: date
+    moved: bool = False
 
     @property
     def open_minor(self) -> int:
@@ -88,6 +91,8 @@ class InvoiceRow:
     def state(self) -> InvoiceState:
         if not self.live:
             return InvoiceState(self.kind) if self.kind in NOTES else InvoiceState.CANCELLED
+        if self.moved:
+            return InvoiceState.MOVED
         if self.written_off_minor and not self.items:
             return InvoiceState.WRITTEN_OFF
         return state_of(self.paid_minor + self.open_minor, self.paid_minor, self.days_late)
@@ -189,7 +194,29 @@ def list_invoices(  # noqa: PLR0913 - a list, its filter and its page
     found = select(OpenItem.__table__).where(open_on(day), OpenItem.invoice_id.in_(items))
     for item in db.session.execute(found.order_by(OpenItem.due_on, OpenItem.instalment_id)):
         items[item.invoice_id].append(item)
-    return [InvoiceRow(**row._mapping, items=items[row.id], on=day) for row in rows]
+    listed = [InvoiceRow(**row._mapping, items=items[row.id], on=day) for row in rows]
+    if actor.left_id is not None and not may_read_ledger(actor):
+        return _without_successor(listed, actor.left_id, day)
+    return listed
+
+
+def _without_successor(rows: list[InvoiceRow], member_id: int, day: date) -> list[InvoiceRow]:
+    """Return the rows as a member that has merged reads them: of what moved, nothing but that it moved."""
+    merged_on = select(Succession.on).where(Succession.from_id == member_id, Succession.on <= day).scalar_subquery()
+    open_since = select(OpenItem.invoice_id).where(
+        OpenItem.invoice_id.in_([row.id for row in rows]), OpenItem.until_on >= merged_on
+    )
+    moved = set(db.session.scalars(open_since))
+    if not moved:
+        return rows
+    shown = []
+    # Not what is open first, which would tell what the successor has paid.
+    for row in sorted(rows, key=lambda row: row.id, reverse=True):
+        if row.id in moved and row.live:
+            shown.append(replace(row, moved=True, items=[], member_id=member_id, written_off_minor=0))
+        else:
+            shown.append(row)
+    return shown
 
 
 def _select_rows(day: date, due_on: Any) -> Select[Any]:

@@ -1,6 +1,8 @@
 """Declared figures and their approval; reliefs and instalments, from the request to the second person."""
 
+from collections.abc import Sequence
 from functools import partial
+from typing import Any
 
 from flask import redirect, url_for
 from flask_babel import gettext as _
@@ -27,9 +29,11 @@ from govern.finance.dues.queries import declarations as queries
 from govern.finance.dues.queries.accounts import list_granted, standing_of
 from govern.finance.dues.queries.asking import ask_account
 from govern.finance.dues.queries.declarations import find_last, find_waiting, get_request, list_requests
+from govern.finance.dues.queries.forecast import Effect, Forecast
 from govern.finance.dues.queries.pending import first_unbilled
 from govern.finance.dues.routes import bp
 from govern.finance.dues.rules.declarations import (
+    AT_ASSESSMENT,
     WAITING,
     ReliefKind,
     may_approve_relief,
@@ -152,10 +156,12 @@ def reliefs() -> Response:
 def _reliefs_page(form: ReliefForm) -> Response:
     who, cluster, year = actor(), get_cluster(), asked_year()
     movements = list_granted()
+    rows = queries.list_reliefs(year)
     return page(
         "dues/reliefs.html",
         form=form,
-        rows=queries.list_reliefs(year),
+        rows=rows,
+        effects=_effects(rows) if may_approve_relief(who) else {},
         year=year,
         members=list_names(),
         asked=list_requests(),
@@ -168,6 +174,18 @@ def _reliefs_page(form: ReliefForm) -> Response:
         approves=may_approve_relief(who),
         user_id=who.user_id,
     )
+
+
+def _effects(rows: Sequence[Any]) -> dict[int, Effect]:
+    """Return by waiting relief what its approval would do; none for one that only lowers a later invoice."""
+    waiting = []
+    for relief, plan, *_rest in rows:
+        if relief.approved_at is None and relief.refused_at is None and relief.kind not in AT_ASSESSMENT:
+            waiting.append((relief, plan))
+    if not waiting:
+        return {}
+    forecast = Forecast({relief.member_id for relief, _plan in waiting}, today_here())
+    return {relief.id: forecast.of_relief(relief, plan) for relief, plan in waiting}
 
 
 @bp.post("/reliefs")

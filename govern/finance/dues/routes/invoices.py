@@ -13,6 +13,7 @@ from govern.finance.dues.actions.sending import send_invoices
 from govern.finance.dues.forms import CreditNoteForm, IssueForm, PlanForm
 from govern.finance.dues.queries.accounts import has_waiting_plan
 from govern.finance.dues.queries.asking import ask_invoice
+from govern.finance.dues.queries.forecast import Forecast
 from govern.finance.dues.queries.invoices import InvoiceFilter, list_instalments, list_invoices, sum_movements
 from govern.finance.dues.routes import bp
 from govern.finance.dues.rules.account import MovementKind
@@ -125,7 +126,10 @@ def cancel(invoice: Invoice) -> Response:
         issued = _("%(name)s is issued.", name=name_of(note.kind, note.number))
         flash_message(_("The invoice is cancelled by credit note %(number)s.", number=note.number) if whole else issued)
         return _to(note.corrects_id or invoice.id)
-    return page("dues/cancel.html", form=form, invoice=invoice, left=remainder_of(invoice).amount_minor)
+    left = remainder_of(invoice).amount_minor
+    forecast = Forecast([invoice.member_id], today_here())
+    effect = forecast.of_debit_note(invoice) if invoice.kind in NOTES else forecast.of_credit_note(invoice, left)
+    return page("dues/cancel.html", form=form, invoice=invoice, left=left, effect=effect)
 
 
 @bp.route("/invoices/<int:invoice_id>/reissue", methods=["GET", "POST"])

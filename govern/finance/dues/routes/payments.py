@@ -15,19 +15,22 @@ from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.forms import MovementForm, PaymentForm, ReversalForm, UndoForm, WriteOffForm
 from govern.finance.dues.models import AccountMovement, Payment
 from govern.finance.dues.queries.accounts import get_movement, is_discount, standing_of, was_refunded
-from govern.finance.dues.queries.invoices import InvoiceFilter, InvoiceRow, get_payment, list_invoices
+from govern.finance.dues.queries.forecast import Effect, Forecast
+from govern.finance.dues.queries.invoices import InvoiceFilter, InvoiceRow, get_payment, list_invoices, sum_movements
 from govern.finance.dues.queries.recoveries import find_debtor, list_recoverable, list_recoveries_of
 from govern.finance.dues.queries.statements import NAMES, Statement, find_proof, get_statement
 from govern.finance.dues.routes import bp
 from govern.finance.dues.routes.recoveries import flash_recovery
 from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.declarations import ReliefKind
+from govern.finance.invoices.queries import get_invoice
 from govern.finance.invoices.queries.papers import party_of, sender_on
 from govern.finance.invoices.queries.payers import get_payer
 from govern.finance.invoices.rules import may_read_invoice
 from govern.finance.ledger.routes import day_of
 from govern.kernel.currency import major_text
 from govern.people.members.models import Member
+from govern.people.members.queries.membership import list_heirs
 from govern.people.members.queries.register import Card, get_card, get_member, list_names
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.routes import send_pdf, why_no_pdf
@@ -90,13 +93,16 @@ def reverse_payment(payment: Payment) -> Response:
 
     if submitted(form, act, _("The payment is taken back; what it paid is owed again.")):
         return redirect(url_for("members.show", member_id=payment.member_id) + "#dues", code=303)
+    recovered = sum(one.amount_minor for one in list_recoveries_of(payment))
+    forecast = Forecast([payment.member_id], today_here())
     return page(
         "dues/reverse_payment.html",
         form=form,
         payment=payment,
         card=get_card(payment.member_id),
         refunded=was_refunded(payment.member_id),
-        recovered=sum(one.amount_minor for one in list_recoveries_of(payment)),
+        recovered=recovered,
+        effect=forecast.of_money(payment.member_id, recovered - payment.amount_minor),
     )
 
 
@@ -154,7 +160,8 @@ def write_off(member: Member) -> Response:
     if submitted(form, act, _("A second person has to approve the write-off.")):
         return redirect(url_for("dues.reliefs"), code=303)
     lead = _("For a debt that will never be paid. The oldest part goes first, and is booked as a loss.")
-    return _movement_page(form, member, title=_("Write off a debt"), lead=lead, submit=_("Propose it"))
+    effect = Forecast([member.id], today).of_write_off(member.id)
+    return _movement_page(form, member, title=_("Write off a debt"), lead=lead, submit=_("Propose it"), effect=effect)
 
 
 @bp.route("/movements/<int:movement_id>/reverse", methods=["GET", "POST"])
@@ -172,7 +179,17 @@ def reverse_movement(movement: AccountMovement) -> Response:
     lead = _("The movement stays on the statement, and its opposite is added.")
     if movement.kind is MovementKind.RECOVERY:
         lead = _("The money then pays open invoices or is credit, and the debt is a loss again.")
-    return _movement_page(form, member, title=title, lead=lead, submit=_("Take back"))
+    return _movement_page(form, member, title=title, lead=lead, submit=_("Take back"), effect=_undoing(movement))
+
+
+def _undoing(movement: AccountMovement) -> Effect | None:
+    if not movement.can_be_reversed:
+        return None
+    recovered = 0
+    if movement.kind is MovementKind.WRITE_OFF and movement.invoice_id is not None:
+        of_invoice = sum_movements(get_invoice(movement.invoice_id), MovementKind.RECOVERY)
+        recovered = min(of_invoice, -movement.amount_minor)
+    return Forecast([movement.member_id], today_here()).of_undoing(movement, recovered)
 
 
 def _statement(card: Card) -> Statement:
@@ -193,6 +210,7 @@ def statement(member: Card) -> Response:
         card=member,
         found=_statement(member),
         own=own,
+        absorbed=list_heirs(today_here()),
         recoverable=list_recoverable(member.member.id, debtor),
         standing=standing_of(member.member.id, today_here()),
         manages=rules.may_manage_dues(actor()),

@@ -48,10 +48,13 @@ def may_restore_vote(actor: Actor) -> bool:
 
 
 def may_read_dues_of(actor: Actor, card: object) -> bool:
-    """Representatives of a member, the secretariat, the treasurer and auditors may read the statement of its
-    account."""
+    """Representatives of a member or of its successor, the secretariat, the treasurer and auditors may read the
+    statement of its account."""
+    if may_read_ledger(actor):
+        return True
     member_id = getattr(getattr(card, "member", None), "id", None)
-    return (may_read_own_dues(actor) and actor.pays_for == member_id) or may_read_ledger(actor)
+    successor_id, _name = getattr(card, "successor", None) or (None, "")
+    return may_read_own_dues(actor) and actor.pays_for in (member_id, successor_id)
 
 
 FEWEST = 3

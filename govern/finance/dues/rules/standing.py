@@ -44,6 +44,7 @@ class InvoiceState(StrEnum):
     PAID = "paid"
     CANCELLED = "cancelled"
     WRITTEN_OFF = "written_off"
+    MOVED = "moved"
     CREDIT_NOTE = "credit_note"
     DEBIT_NOTE = "debit_note"
 

@@ -348,11 +348,18 @@ def relieve(actor: Actor, successor: Appointment) -> None:
 # --- What people hold of a member that leaves the cluster, and of one that comes back.
 
 
-def tell_leaving(actor: Actor, change_id: int, member_id: int, name: str, on: date) -> None:
+def tell_leaving(  # noqa: PLR0913 - the facts of the change
+    actor: Actor, change_id: int, member_id: int, name: str, on: date, *, successor: str = ""
+) -> None:
     """Tell the people of a member what ends on ``on``, its first day outside the cluster, each in one mail.
 
-    ``change_id``: key of the recorded change of status.
+    ``change_id``: key of the recorded change of status. ``successor``: the name of the member it merges into.
     """
+    dues = ""
+    if successor:
+        dues = messages.gettext(
+            "It merges into %(successor)s, which takes over its debt or credit.", successor=successor
+        )
     for user, posts in _concerned(actor, list_lost(member_id, on)):
         with written_for(user) as cluster:
             said = _(
@@ -365,7 +372,7 @@ def tell_leaving(actor: Actor, change_id: int, member_id: int, name: str, on: da
                 key=f"leaving:{change_id}:{user.id}",
                 to=user.email,
                 subject=_("%(member)s leaves the cluster on %(day)s", member=name, day=day_text(on)),
-                text=[said, Listing([Item(post_text(post)) for post in posts])],
+                text=[said, Listing([Item(post_text(post)) for post in posts]), dues],
                 button=(_("See what is owed"), link("/dues/mine", capacity_key(Capacity.MEMBER, member_id))),
                 small=_("Votes you have cast stay valid."),
                 user_id=user.id,

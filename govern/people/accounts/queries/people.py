@@ -33,7 +33,7 @@ from govern.people.accounts.models import Appointment, RecoveryCode, Rescue, Sig
 from govern.people.accounts.queries.signed_in import has_left, stands_on, valid_on
 from govern.people.accounts.rules import CONFIRMS, Awaits, same_name
 from govern.people.bodies.models import Seat
-from govern.people.members.models import Member
+from govern.people.members.models import Member, Succession
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.notifications.models import Mail
@@ -295,7 +295,15 @@ def get_session(actor: Actor, session_id: int) -> SignInSession:
 
 
 def find_link(token: str, purpose: str) -> SignInLink | None:
-    """Return the link while it can be used; reading it does not use it up."""
+    """Return the link while it can be used; reading it does not use it up.
+
+    An invitation to act for a member ends when that member merges. One that only left still has dues to see to.
+    """
+    for_merged = (
+        select(Appointment.id)
+        .join(Succession, Succession.from_id == Appointment.member_id)
+        .where(Appointment.id == SignInLink.appointment_id, Succession.on <= today_here())
+    )
     statement = (
         select(SignInLink)
         .join(SignInLink.user)
@@ -306,6 +314,7 @@ def find_link(token: str, purpose: str) -> SignInLink | None:
             SignInLink.used_at.is_(None),
             SignInLink.expires_at > clock.now(),
             User.active.is_(True),
+            ~for_merged.exists(),
         )
     )
     return db.session.scalar(statement)

@@ -62,14 +62,14 @@ def move_member(  # noqa: PLR0913 - the facts of a change of status
     reason: str,
     document: str = "",
     notice_on: date | None = None,
-    merged: bool = False,
+    successor: str = "",
 ) -> None:
     """Another status from ``on`` (day of the cluster), for ``reason``, by ``document``; the history stays.
 
     A day to come is recorded now and holds from then on. When a member leaves, its people, seats, proxies and tasks
     follow from the day alone; when it comes back, none of them does. RuleBrokenError when there is no such way, when
-    a later change stands already, when a resignation keeps no notice (none is asked of who is ``merged``), or when an
-    exclusion, or its end, names no decision.
+    a later change stands already, when a resignation keeps no notice (none is asked of who merges into
+    ``successor``, a name), or when an exclusion, or its end, names no decision.
     """
     _check_reason(reason)
     check_order(on, [change.valid_from for change in list_changes(member.id)])
@@ -77,7 +77,7 @@ def move_member(  # noqa: PLR0913 - the facts of a change of status
     check_move(now, to)
     if MemberStatus.EXCLUDED in (to, now):
         check_document(document)
-    if to is MemberStatus.RESIGNED and now in ON_THE_ROLL and not merged:
+    if to is MemberStatus.RESIGNED and now in ON_THE_ROLL and not successor:
         check_notice(notice_on, on, get_by_laws().notice_months)
     if now in GONE:
         _take_back_merger(actor, member, on)
@@ -99,7 +99,7 @@ def move_member(  # noqa: PLR0913 - the facts of a change of status
     record(actor, f"member.{to}", "member", member.id, before={"status": now}, after=after)
     _carry(member, to, on)
     if to in GONE and now in ON_THE_ROLL:
-        tell_leaving(actor, change.id, member.id, member.name, on)
+        tell_leaving(actor, change.id, member.id, member.name, on, successor=successor)
     elif now in GONE and left_on == on:  # it never left: the change of that day is taken back
         tell_staying(actor, change.id, member.name, lost)
     elif now in GONE:
@@ -251,7 +251,7 @@ def merge_member(  # noqa: PLR0913 - the facts of a merger
         gone=into.status in GONE or into.id in list_heirs(on) or list_heirs(date.max).get(into.id) == member.id,
     )
     why = in_cluster_language(_("Merged into %(name)s: %(reason)s", name=into.name, reason=reason))
-    move_member(actor, member, MemberStatus.RESIGNED, on=on, reason=why, document=document, merged=True)
+    move_member(actor, member, MemberStatus.RESIGNED, on=on, reason=why, document=document, successor=into.name)
     made = Succession(from_id=member.id, to_id=into.id, on=on, reason=reason.strip(), document=document.strip())
     db.session.add(made)
     moved = _move_places(member.id, into.id, on, why)

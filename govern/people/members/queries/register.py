@@ -1,7 +1,7 @@
 """Reads of the register of members."""
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -288,8 +288,9 @@ def get_card(member_id: int) -> Card:
     return Card(member, category, college, _rights(*rights), successor)
 
 
-def list_roll(on: date) -> Sequence[RollMember]:
-    """Members that belong to the cluster on ``on`` with their status and rights of that day, by code."""
+def list_roll(on: date, among: Collection[int] | None = None) -> Sequence[RollMember]:
+    """Members that belong to the cluster on ``on``, all or ``among`` these, with that day's rights; by code."""
+    chosen = [] if among is None else [Member.id.in_(among)]
     rows = db.session.execute(
         select(
             Member.id,
@@ -310,7 +311,7 @@ def list_roll(on: date) -> Sequence[RollMember]:
         .join(Member.category)
         .outerjoin(Category.college)
         .outerjoin(MembershipClass, MembershipClass.id == class_on(on))
-        .where(on_the_roll(on))
+        .where(on_the_roll(on), *chosen)
         .order_by(Member.code)
     )
     return [_roll_member(*row) for row in map(tuple[Any, ...], rows)]

@@ -1,0 +1,178 @@
+"""What a change of an account would do to the member's vote, for the form that asks to confirm it. Nothing is stored.
+
+Each forecast changes a copy of the account's facts and has ``rules.account.reckon`` decide, as the action will.
+"""
+
+from collections.abc import Callable, Collection
+from copy import deepcopy
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.finance.dues.models import AccountMovement, InvoicePlan, Relief
+from govern.finance.dues.queries.accounts import load_facts, suspension_on
+from govern.finance.dues.queries.declarations import first_day_of
+from govern.finance.dues.rules.account import Facts, LiveInstalment, MovementKind, Span, reckon
+from govern.finance.dues.rules.declarations import ReliefKind, sum_to_defer
+from govern.finance.dues.rules.standing import Due, Policy, Standing, standing
+from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.queries.payers import contacts_of
+from govern.kernel.currency import Money
+from govern.kernel.messages import gettext as _
+from govern.people.members.queries.membership import list_heirs
+from govern.people.members.queries.register import list_roll
+from govern.people.members.rules import why_no_vote
+from govern.services.cluster.queries import get_cluster
+
+Edit = Callable[[Facts], object]
+"""Changes the facts of the member whose invoice or payment it is, which after a merger is not the one that pays."""
+
+
+@dataclass(frozen=True, slots=True)
+class Effect:
+    """Who is told, and what becomes of the vote. ``may_vote``: membership gives a vote at all.
+
+    ``needed``: where the form asks for an amount, the least that gives the vote back.
+    """
+
+    is_reached: bool
+    may_vote: bool
+    had_vote: bool
+    has_vote: bool
+    is_successor: bool
+    needed: Money | None = None
+
+    @property
+    def changes_vote(self) -> bool:
+        return self.may_vote and self.had_vote != self.has_vote
+
+    @property
+    def sentences(self) -> list[str]:
+        said: list[str] = []
+        if self.is_successor:
+            said.append(_("This member has merged, so the change concerns its successor."))
+        if self.is_reached:
+            said.append(_("The member is told by e-mail."))
+        else:
+            said.append(_("The member has no e-mail address, so tell it yourself."))
+        if self.may_vote:
+            said.append(self._vote_sentence())
+        return said
+
+    def _vote_sentence(self) -> str:
+        if self.had_vote and self.has_vote:
+            return _("It keeps its vote.")
+        if self.had_vote:
+            return _("Its vote is then suspended, because its dues are too late.")
+        if not self.has_vote:
+            return _("Its vote stays suspended.")
+        if self.needed is not None:
+            return _("Its vote is suspended. With %(amount)s or more it gets the vote back.", amount=self.needed)
+        return _("It gets its vote back.")
+
+
+class Forecast:
+    """The accounts of some members as they are today, read in a fixed number of statements."""
+
+    def __init__(self, members: Collection[int], today: date) -> None:
+        self.today = today
+        self.heirs = list_heirs(today)
+        payers = {self.heirs.get(member_id, member_id) for member_id in members}
+        self.facts = load_facts(members)
+        self.contacts = contacts_of(payers, today)
+        self.voters = {member.id for member in list_roll(today, payers) if not why_no_vote(member)}
+        self.policy = Policy(get_cluster().currency, db.session.scalars(select(suspension_on(today))).one())
+
+    def of_money(self, member_id: int, minor: int) -> Effect:
+        """Forecast that so much is paid or written off; below 0, that it is owed again."""
+        return self._effect(member_id, lambda own: own.money.append(Span(minor, self.today)))
+
+    def of_write_off(self, member_id: int) -> Effect:
+        """Forecast a write-off whose amount is yet to be typed."""
+        needed = self._standing(member_id, self.today).suspending_minor
+        return replace(self.of_money(member_id, needed), needed=Money(needed, self.policy.currency))
+
+    def of_credit_note(self, invoice: Invoice, most_minor: int) -> Effect:
+        """Forecast a credit note over ``most_minor`` at most, whose amount is yet to be typed."""
+        needed = min(most_minor, self._standing(invoice.member_id, self.today).suspending_minor)
+        effect = self._of_forgiving(invoice.member_id, invoice.id, needed)
+        return replace(effect, needed=Money(needed, self.policy.currency))
+
+    def of_debit_note(self, credit_note: Invoice) -> Effect:
+        return self._of_forgiving(credit_note.member_id, credit_note.corrects_id or 0, credit_note.amount_minor)
+
+    def _of_forgiving(self, member_id: int, invoice_id: int, minor: int) -> Effect:
+        span = Span(minor, self.today)
+        return self._effect(member_id, lambda own: own.forgiven.setdefault(invoice_id, []).append(span))
+
+    def of_refused_debit(self, member_id: int, minor: int) -> Effect:
+        def refuse(own: Facts) -> None:
+            running = [span for span in own.debits if span.minor == minor and span.until > self.today]
+            if running:  # one that is overdue at the bank is asked for again already
+                own.debits.remove(running[0])
+
+        return self._effect(member_id, refuse)
+
+    def of_undoing(self, movement: AccountMovement, recovered_minor: int = 0) -> Effect:
+        """Forecast that a movement is taken back. ``recovered_minor``: of a write-off, what was paid after all."""
+
+        def undo(own: Facts) -> None:
+            if movement.kind is MovementKind.DEFERRAL:
+                same = (-movement.amount_minor, movement.on, movement.last_on)
+                found = [span for span in own.deferrals if (span.minor, span.first, span.day) == same]
+                own.deferrals.remove(max(found, key=lambda span: span.until))
+            elif movement.kind is MovementKind.WRITE_OFF and movement.invoice_id is not None:
+                own.forgiven[movement.invoice_id].append(Span(movement.amount_minor, self.today))
+                own.money.append(Span(recovered_minor, self.today))
+            else:
+                own.money.append(Span(movement.amount_minor, self.today))
+
+        return self._effect(movement.member_id, undo, max(self.today, movement.on))
+
+    def of_relief(self, relief: Relief, plan: InvoicePlan | None) -> Effect:
+        """Forecast that a deferral, a pause, a plan or a write-off is approved today."""
+        member_id = relief.member_id
+        first = first_day_of(relief, self.today)
+        until = relief.valid_to + timedelta(days=1)
+        if relief.kind is ReliefKind.WRITE_OFF:
+            return self.of_money(member_id, relief.amount_minor)
+        if relief.kind is ReliefKind.HOLD:
+            return self._effect(member_id, lambda own: own.holds.append(Span(0, first, until)), first)
+        if relief.kind is ReliefKind.WAIVER:
+            before = self._standing(member_id, first)
+            minor = sum_to_defer(before.owed_minor - before.deferred_minor, relief.percent, relief.amount_minor)
+            return self._effect(member_id, lambda own: own.deferrals.append(Span(minor, first, until)), first)
+        if plan is not None:
+            return self._effect(member_id, lambda own: _replace_parts(own, plan, first))
+        # Monthly parts take the place of all that is late.
+        return replace(self.of_money(member_id, 0), has_vote=True)
+
+    def _effect(self, member_id: int, edit: Edit, on: date | None = None) -> Effect:
+        day = on or self.today
+        payer_id = self.heirs.get(member_id, member_id)
+        return Effect(
+            is_reached=bool(self.contacts.get(payer_id)),
+            may_vote=payer_id in self.voters,
+            had_vote=self._standing(member_id, day).good,
+            has_vote=self._standing(member_id, day, edit).good,
+            is_successor=payer_id != member_id,
+        )
+
+    def _standing(self, member_id: int, on: date, edit: Edit | None = None) -> Standing:
+        payer_id = self.heirs.get(member_id, member_id)
+        # Copied together, so that the member's facts are still among those of its successor.
+        payer, own = deepcopy((self.facts[payer_id], self.facts[member_id]))
+        if edit is not None:
+            edit(own)
+        account = reckon(payer, on)
+        dues = [Due("", item.open_minor, item) for item in account.items]
+        return standing(dues, max(0, account.credit_minor), self.policy, on)
+
+
+def _replace_parts(own: Facts, plan: InvoicePlan, on: date) -> None:
+    earlier = [part for part in own.parts if part.invoice_id == plan.invoice_id]
+    own.parts = [part for part in own.parts if part.invoice_id != plan.invoice_id]
+    for position, (due_on, minor) in enumerate(plan.instalments):
+        own.parts.append(LiveInstalment(due_on, position, plan.invoice_id, earlier[0].issued_on, Span(minor, on)))
