@@ -10,8 +10,14 @@ depends_on = None
 
 
 def upgrade() -> None:
-    op.add_column("invoice", sa.Column("prepaid_minor", sa.BigInteger(), server_default="0", nullable=False))
+    op.create_table(
+        "applied_credit",
+        sa.Column("invoice_id", sa.Integer(), nullable=False),
+        sa.Column("minor", sa.BigInteger(), nullable=False),
+        sa.ForeignKeyConstraint(["invoice_id"], ["invoice.id"], name=op.f("fk_applied_credit_invoice_id_invoice")),
+        sa.PrimaryKeyConstraint("invoice_id", name=op.f("pk_applied_credit")),
+    )
 
 
 def downgrade() -> None:
-    op.drop_column("invoice", "prepaid_minor")
+    op.drop_table("applied_credit")

@@ -85,7 +85,7 @@ def notice_words(notice: AccountNotice, today: date) -> Words:
     text: list[Part] = [notice.text]
     if day > today:
         text.append(_("This is how your account will stand on %(day)s, unless you pay before then.", day=day))
-    text += _vote_parts(notice, standing)
+    text += _vote_parts(notice, standing, is_ahead=day > today)
     text += account_parts(notice.member_id, standing, day)
     return {"subject": notice.subject, "text": text, "button": dues_button(notice.member_id)}
 
@@ -94,19 +94,25 @@ def dues_button(member_id: int) -> tuple[str, str]:
     return _("Open your dues"), link("/dues/mine", capacity_key(Capacity.MEMBER, member_id))
 
 
-def _vote_parts(notice: AccountNotice, standing: Standing) -> list[Part]:
+def _vote_parts(notice: AccountNotice, standing: Standing, *, is_ahead: bool) -> list[Part]:
     card = get_card(notice.member_id)
     if card.no_vote:  # whatever it pays
         return []
     name = card.member.name
-    if not standing.good:
-        detail = _("%(reason)s %(way_out)s", reason=standing.reason, way_out=standing.way_out)
-        if notice.had_vote:
-            return [Outcome(_("The vote of %(member)s is suspended", member=name), detail, good=False)]
-        return [Outcome(_("The vote of %(member)s stays suspended", member=name), detail, good=False)]
+    if standing.good and notice.had_vote:
+        return [standing.way_out]
+    if standing.good:
+        result = _("%(member)s can vote again", member=name)
+        if is_ahead:
+            result = _("%(member)s can vote again from %(day)s", member=name, day=notice.on)
+        return [Outcome(result, standing.way_out, good=True)]
     if not notice.had_vote:
-        return [Outcome(_("%(member)s can vote again", member=name), standing.way_out, good=True)]
-    return [standing.way_out]
+        result = _("The vote of %(member)s stays suspended", member=name)
+    elif is_ahead:
+        result = _("The vote of %(member)s will be suspended on %(day)s", member=name, day=notice.on)
+    else:
+        result = _("The vote of %(member)s is suspended", member=name)
+    return [Outcome(result, f"{standing.reason} {standing.way_out}", good=False)]
 
 
 def account_parts(member_id: int, standing: Standing, on: date) -> list[Part]:
@@ -171,7 +177,7 @@ def next_payment_parts(payment: NextPayment) -> list[Part]:
     ]
     parts: list[Part] = [Facts(facts)]
     if payment.link:
-        parts.append(_("Or pay online: %(address)s", address=payment.link))
+        parts.append(Listing([Item(_("Pay online"), link=payment.link)]))
     return parts
 
 

@@ -51,6 +51,7 @@ from govern.finance.invoices.queries.papers import party_of
 from govern.finance.invoices.queries.payers import Contact, contacts_of
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor, Capacity
+from govern.kernel.countries import country_names
 from govern.kernel.currency import Money
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
@@ -179,6 +180,7 @@ def _send(actor: Actor, run: DunningRun, one: DunningStep, people: list[Contact]
         text = f"Fee for reminder {one.level}"
         fee = charge_costs(actor, get_member(case.member_id), amount_minor=one.fee_minor, text=text, issued_on=on)
     party = party_of(case.member_id)
+    country = country_names(language).get(party.country, party.country)
     with force_locale(language):
         reminder = ReminderText(case, level=one.level, fee_minor=one.fee_minor, language=language, on=on)
         body = reminder.as_letter()
@@ -188,7 +190,7 @@ def _send(actor: Actor, run: DunningRun, one: DunningStep, people: list[Contact]
         level=one.level,
         language=language,
         sent_to=", ".join(person.email for person in people),
-        address="\n".join(line for line in (party.name, *party.address.splitlines(), party.country) if line),
+        address="\n".join(line for line in (party.name, *party.address.splitlines(), country) if line),
         subject=reminder.subject,
         body=body,
         total_minor=case.total,

@@ -7,7 +7,15 @@ from datetime import date
 from sqlalchemy import func, insert, literal, select, update
 
 from govern.extensions import db
-from govern.finance.invoices.models import Billing, EarlyOffer, Instalment, Invoice, InvoiceParty, InvoiceSending
+from govern.finance.invoices.models import (
+    AppliedCredit,
+    Billing,
+    EarlyOffer,
+    Instalment,
+    Invoice,
+    InvoiceParty,
+    InvoiceSending,
+)
 from govern.finance.invoices.queries import agreed_on, find_order, is_cancelled, remainder_of
 from govern.finance.invoices.queries.orders import ORDER_NAMED
 from govern.finance.invoices.queries.payers import Contact
@@ -190,10 +198,10 @@ def fix_papers(invoices: Sequence[Invoice], prepaid: Mapping[int, int] | None = 
 
     ``prepaid``: by invoice, what the member's credit paid of it on the day of issue.
     """
-    if prepaid is not None:
-        for invoice in invoices:
-            invoice.prepaid_minor = prepaid[invoice.id]
-        db.session.flush()
+    for invoice_id, minor in (prepaid or {}).items():
+        if minor:
+            db.session.add(AppliedCredit(invoice_id=invoice_id, minor=minor))
+    db.session.flush()
     fix_documents(DOCUMENT, [invoice.id for invoice in invoices])
 
 

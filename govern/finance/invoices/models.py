@@ -16,7 +16,7 @@ class Invoice(Model):
 
     A note ``cancels`` all that is left of an invoice or of another note, and ``corrects`` an invoice that goes on.
     ``amount_minor`` includes ``tax_minor``; ``tax_rate`` is in hundredths of a per cent. ``computation`` keeps the
-    lines as they stood when it was issued, ``prepaid_minor`` what the member's credit paid of it on that day.
+    lines as they stood when it was issued.
     """
 
     __tablename__ = "invoice"
@@ -39,7 +39,6 @@ class Invoice(Model):
     corrects_id: Mapped[int | None] = mapped_column(ForeignKey("invoice.id"), index=True)
     tax_minor: Mapped[int] = mapped_column(BigInteger, default=0, server_default="0")
     tax_rate: Mapped[int] = mapped_column(default=0, server_default="0")
-    prepaid_minor: Mapped[int] = mapped_column(BigInteger, default=0, server_default="0")
 
     corrects: Mapped["Invoice | None"] = relationship(foreign_keys=corrects_id, remote_side=id, viewonly=True)
 
@@ -75,6 +74,16 @@ class EarlyOffer(Model):
     id: Mapped[int] = mapped_column(primary_key=True)
     invoice_id: Mapped[int] = mapped_column(ForeignKey("invoice.id"))
     until_on: Mapped[date]
+    minor: Mapped[int] = mapped_column(BigInteger)
+
+
+@certified()
+class AppliedCredit(Model):
+    """What the member's credit paid of an invoice on its day of issue, as its paper states it; no row for nothing."""
+
+    __tablename__ = "applied_credit"
+
+    invoice_id: Mapped[int] = mapped_column(ForeignKey("invoice.id"), primary_key=True)
     minor: Mapped[int] = mapped_column(BigInteger)
 
 

@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.finance.invoices import signals
-from govern.finance.invoices.models import Billing, Instalment, Invoice, InvoiceParty
+from govern.finance.invoices.models import AppliedCredit, Billing, Instalment, Invoice, InvoiceParty
 from govern.finance.invoices.queries import list_offers
 from govern.finance.invoices.queries.orders import list_named_orders
 from govern.finance.invoices.rules import (
@@ -67,6 +67,7 @@ class InvoiceDocument:
     original: Invoice | None
     debit: DirectDebit | None
     offers: Sequence[tuple[date, int]] = ()
+    prepaid_minor: int = 0
 
     @property
     def subject(self) -> Invoice:
@@ -81,7 +82,7 @@ class InvoiceDocument:
     @property
     def payable_minor(self) -> int:
         """What was left to pay on the day of issue, after the member's credit."""
-        return self.invoice.amount_minor - self.invoice.prepaid_minor
+        return self.invoice.amount_minor - self.prepaid_minor
 
     @property
     def parts_to_pay(self) -> list[tuple[date, int]]:
@@ -126,7 +127,7 @@ class InvoiceDocument:
             early=self.early,
             kind=invoice.kind,
             tax_minor=abs(invoice.tax_minor),
-            prepaid_minor=invoice.prepaid_minor,
+            prepaid_minor=self.prepaid_minor,
         )
 
 
@@ -150,17 +151,20 @@ def papers_of(invoices: Sequence[Invoice]) -> list[InvoiceDocument]:
     find_orders = signals.debit_orders.find()
     orders = find_orders(invoices) if find_orders else {}
     named = list_named_orders(ids)
+    applied = db.session.scalars(select(AppliedCredit).where(AppliedCredit.invoice_id.in_(ids)))
+    prepaid = {one.invoice_id: one.minor for one in applied}
     papers = []
     for invoice in invoices:
         original = originals.get(invoice.cancels_id or invoice.corrects_id or 0)
         sender = _as_taxed(
             invoice, sender_of(senders, invoice.issued_on), sender_of(senders, (original or invoice).issued_on)
         )
+        prepaid_minor = prepaid.get(invoice.id, 0)
         debit = None
         own_parts = parts[invoice.id]
         if original is None:
-            own_parts = parts_left(own_parts, invoice.prepaid_minor)
-            if sender.creditor_id and invoice.prepaid_minor < invoice.amount_minor:
+            own_parts = parts_left(own_parts, prepaid_minor)
+            if sender.creditor_id and prepaid_minor < invoice.amount_minor:
                 debit = orders.get(invoice.id)
         party = parties[invoice.id]
         if invoice.id in named:
@@ -177,6 +181,7 @@ def papers_of(invoices: Sequence[Invoice]) -> list[InvoiceDocument]:
                 original=original,
                 debit=debit,
                 offers=offers.get(invoice.id, ()),
+                prepaid_minor=prepaid_minor,
             )
         )
     return papers

@@ -1,0 +1,210 @@
+"""A bookkeeper pays from the email, so it asks for what the account asks for on the day it leaves."""
+
+from datetime import date
+
+import pytest
+
+from govern.finance.direct_debits import actions as debits
+from govern.finance.direct_debits.queries import list_debits
+from govern.finance.direct_debits.rules import Scheme
+from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs
+from govern.finance.dues.actions.sending import send_invoice, send_invoices
+from govern.finance.dues.queries.accounts import standing_of
+from govern.finance.dues.queries.invoices import list_unsent
+from govern.finance.dues.queries.years import get_year
+from govern.finance.dues.rules.declarations import ReliefKind
+from govern.finance.dunning.actions import ask_sending, send_in_worker, set_terms, set_text
+from govern.finance.dunning.rules import Level, Terms
+from govern.finance.invoices import handlers
+from govern.kernel.actor import SYSTEM
+from govern.people.members.actions.status import merge_member
+from govern.services.cluster.queries import today_here
+from tests.support.mailbox import Mailbox
+from tests.support.pages import figures_in, has, leads_to, text_in
+from tests.support.payers import ACCOUNT, ISSUED, again, bill, two_hotels, without_printing
+
+REFERENCE = "RF31 2026 0001"
+
+
+@pytest.fixture(autouse=True)
+def _on_the_day_of_issue(lite_app, go_to, monkeypatch):
+    without_printing(monkeypatch)
+    go_to(ISSUED)
+
+
+def sent(invoice, payer):
+    send_invoice(SYSTEM, again(invoice), on=today_here())
+    return Mailbox().one("invoice-sending", to=payer.email)
+
+
+def asks(invoice, payer, amount):
+    """Send the invoice; its email, its page, their links and the code all ask for ``amount``, or nothing."""
+    mail = sent(invoice, payer)
+    drawn = []
+    transfer_text = handlers.transfer_text
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(handlers, "transfer_text", lambda *given: drawn.append(given[2]) or transfer_text(*given))
+        page = payer.browser().get(f"/dues/invoices/{again(invoice).id}")
+    if amount is None:
+        assert ("Account" in mail.facts, "pay.example.org" in mail.text + page.text, drawn) == (False, False, [])
+        return mail
+    plain = amount.replace(",", "")
+    link = f"https://pay.example.org/?sum={plain}&ref={REFERENCE.replace(' ', '')}"
+    facts = mail.facts
+    assert (facts["Amount"], facts["Account"], facts["Reference"]) == (f"EUR {amount}", ACCOUNT, REFERENCE)
+    assert link in mail.text.split()
+    assert mail.page.xpath("//a[@href=$link]", link=link)
+    assert figures_in(page, "pay")[0] == amount
+    assert leads_to(page, link, "pay")
+    assert drawn == [int(plain.replace(".", ""))]
+    return mail
+
+
+@pytest.mark.reads_back("mail:invoice-sending")
+def test_the_invoice_asks_for_what_is_open_whatever_has_happened(go_to):
+    aurora, _borealis = two_hotels()
+    aurora.pays(180_00)
+    invoice, _other = bill()
+    mail = asks(invoice, aurora, "820.00")
+    assert mail.subject == "Invoice 2026-0001: EUR 820.00 to pay"
+    assert mail.facts["Pay by"] == "Sat 28 Feb 2026"
+    assert list(mail.files) == ["invoice-2026-0001.pdf"]
+    mail.says("Hotel Aurora: Dues 2026", "The invoice is for EUR 1,000.00. Of that, EUR 820.00 is open.")
+
+    go_to(date(2026, 3, 10))
+    aurora.pays(20_00)
+    assert asks(invoice, aurora, "800.00").facts["Due since"] == "Sat 28 Feb 2026"
+    cancel_invoice(SYSTEM, again(invoice), reason="Fewer rooms", on=today_here(), amount_minor=100_00)
+    asks(invoice, aurora, "700.00")
+    aurora.is_granted(ReliefKind.WRITE_OFF, amount_minor=100_00)
+    asks(invoice, aurora, "600.00")
+    aurora.is_granted(ReliefKind.PLAN, date(2026, 6, 1), parts=3)
+    mail = asks(invoice, aurora, "200.00")
+    assert mail.facts["Pay by"] == "Tue 10 Mar 2026"
+    assert mail.items == ["- Pay online", "- EUR 200.00 by Fri 10 Apr 2026", "- EUR 200.00 by Sun 10 May 2026"]
+    aurora.is_granted(ReliefKind.WAIVER, date(2026, 9, 30), amount_minor=50_00)
+    asks(invoice, aurora, "150.00").says("EUR 50.00 is deferred until Wed 30 Sep 2026.")
+    aurora.is_granted(ReliefKind.WRITE_OFF, amount_minor=600_00)
+    assert asks(invoice, aurora, None).subject == "Invoice 2026-0001: nothing to pay"
+
+
+def test_a_discount_is_taken_off_only_where_paying_that_amount_earns_it(go_to):
+    aurora, borealis = two_hotels(early_payment={"until": "01-31", "percent": 5})
+    aurora.pays(100_00)
+    invoice, other = bill()
+    mail = asks(invoice, aurora, "850.00")
+    assert (mail.facts["Pay by"], mail.items) == (
+        "Sat 31 Jan 2026",
+        ["- Pay online", "- EUR 900.00 by Sat 28 Feb 2026"],
+    )
+    aurora.pays(850_00)
+    assert standing_of(aurora.id, ISSUED).balance_minor == 0
+
+    assert sent(other, borealis).facts["Amount"] == "EUR 950.00"
+    charge_costs(SYSTEM, borealis.member, amount_minor=30_00, text="Costs", issued_on=date(2026, 1, 5))
+    mail = sent(other, borealis)
+    assert mail.facts["Amount"] == "EUR 1,000.00", "950.00 would pay the older invoice first, and earn nothing"
+    mail.says("Other invoices ask for EUR 30.00.")
+
+
+def test_an_email_that_waited_asks_for_what_is_open_when_it_leaves(go_to):
+    aurora, borealis = two_hotels(early_payment={"until": "01-31", "percent": 5})
+    invoice, other = bill()
+    send_invoices(SYSTEM, [invoice, other], on=ISSUED)
+    go_to(date(2026, 2, 2))
+    aurora.pays(300_00)
+    cancel_invoice(SYSTEM, other, reason="Not a member", on=today_here())
+    mailbox = Mailbox()
+    mail = mailbox.one("invoice-sending", to=aurora.email)
+    assert (mail.subject, mail.facts["Amount"]) == ("Invoice 2026-0001: EUR 700.00 to pay", "EUR 700.00")
+    mail = mailbox.one("invoice-sending", to=borealis.email)
+    mail.says("Invoice 2026-0002 is cancelled. You need not pay.")
+    assert mail.facts == {}
+
+
+def test_after_a_merger_the_successor_is_asked(go_to):
+    aurora, borealis = two_hotels()
+    invoice, _other = bill()
+    borealis.pays(1000_00)
+    send_invoice(SYSTEM, again(invoice), on=ISSUED)
+    go_to(date(2026, 2, 2))
+    merge_member(SYSTEM, aurora.member, borealis.member, on=today_here(), reason="One owner", document="Deed")
+    waited = Mailbox().one("invoice-sending", to=aurora.email)
+    waited.says("Another member now owes what is open of invoice 2026-0001.")
+    assert waited.facts == {}
+    mail = asks(invoice, borealis, "1,000.00")
+    assert mail.button.endswith(f"/dues/invoices/{again(invoice).id}?as=member:{borealis.id}")
+    borealis.pays(1000_00)
+    asks(invoice, borealis, None)
+
+
+def test_an_invoice_that_credit_pays_in_full_is_sent_too():
+    aurora, _borealis = two_hotels()
+    aurora.pays(1200_00)
+    bill()
+    assert len(get_year(2026).unsent) == 2
+    send_invoices(SYSTEM, list_unsent(2026, ISSUED), on=ISSUED)
+    mail = Mailbox().one("invoice-sending", to=aurora.email)
+    mail.says("The invoice is for EUR 1,000.00. None of it is open, so you need not pay.")
+    assert (list(mail.files), get_year(2026).unsent) == (["invoice-2026-0001.pdf"], [])
+
+
+@pytest.mark.reads_back("mail:debit", "mail:debit-withdrawn")
+def test_nobody_is_asked_for_what_is_collected_until_the_debit_fails(go_to):
+    aurora, _borealis = two_hotels()
+    aurora.signs_mandate()
+    invoice, _other = bill()
+    asks(invoice, aurora, None).says("We collect the amount from your account. You need not pay.")
+    assert "You need not pay" in text_in(aurora.browser().get("/dues/mine"), "pay")
+
+    aurora.pays(250_00)
+    batch = debits.prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=date(2026, 3, 2))
+    debits.withdraw_batch(SYSTEM, batch, on=ISSUED)
+    (mail,) = Mailbox().take()  # the announcement had not left yet
+    assert mail.kind == "debit-withdrawn"
+    mail.says("The direct debit that we announced for Mon 2 Mar 2026 is withdrawn.", "You owe EUR 750.00 in all.")
+
+    batch = debits.prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=date(2026, 3, 3))
+    mail = Mailbox().one("debit", to=aurora.email)
+    mail.says("invoice 2026-0001", "ending in 3000")
+    assert mail.facts == {
+        "Amount": "EUR 750.00",
+        "Collected on": "Tue 3 Mar 2026",
+        "Mandate": "M001-1",
+        "Creditor identifier": "PT45ZZZ100001",
+        "Reference": "RF3120260001",
+    }
+    asks(invoice, aurora, None).says("We collect EUR 750.00 by direct debit on Tue 3 Mar 2026. Do not pay it.")
+    assert not has(aurora.browser().get("/dues/mine"), "pay")
+
+    debits.send_batch(SYSTEM, again(batch), on=ISSUED)
+    debits.refuse_debit(SYSTEM, list_debits(again(batch))[0], on=ISSUED, reason="AC04 account closed")
+    asks(invoice, aurora, "750.00").never_says("You need not pay")
+
+
+def remind():
+    send_in_worker({"run": ask_sending(SYSTEM).id})
+
+
+@pytest.mark.reads_back("mail:dunning")
+def test_a_reminder_asks_for_what_is_late_when_it_leaves(go_to):
+    aurora, borealis = two_hotels()
+    bill()
+    set_terms(SYSTEM, Terms((Level(15, 5_00), Level(45), Level(75)), bank_days=None))
+    go_to(date(2026, 3, 20))
+    aurora.pays(100_00)
+    remind()
+    borealis.pays(1005_00)
+    (mail,) = Mailbox().take("dunning")  # Borealis paid while its reminder waited
+    assert (mail.to, mail.subject) == (aurora.email, "Reminder: EUR 900.00 of your dues is late")
+    assert mail.items == ["- Dues 2026, invoice 2026-0001, due on Sat 28 Feb 2026: EUR 900.00", "- Pay online"]
+    assert (mail.facts["Amount"], mail.facts["Account"], mail.facts["Reference"]) == ("EUR 900.00", ACCOUNT, REFERENCE)
+    mail.says("To Hotel Aurora", "The fee for this reminder is EUR 5.00.")
+
+    go_to(date(2026, 4, 15))
+    set_text(SYSTEM, level=2, language="en", subject="Still {amount}", body="Pay {amount} to {iban} by {suspended_on}.")
+    remind()
+    aurora.pays(400_00)
+    mail = Mailbox().one("dunning")
+    assert (mail.subject, mail.facts["Amount"]) == ("Still EUR 500.00", "EUR 500.00")
+    mail.says(f"Pay EUR 500.00 to {ACCOUNT} by Fri 29 May 2026.", "written on Wed 15 Apr 2026 for EUR 900.00")
