@@ -98,7 +98,7 @@ def kinds(day: date) -> Sequence[Item]:
         .join(Member, Member.category_id == Category.id)
         .where(on_the_roll(day))
         .group_by(Category.code, Category.name)
-        .order_by(func.count().desc(), Category.name)
+        .order_by(func.count().desc(), Folded(Category.name))
     )
     return [Item(name, count, count, "category", code) for code, name, count in db.session.execute(statement)]
 
@@ -138,7 +138,7 @@ def secretariat_kept(day: date) -> Sequence[Item]:
 def _staff(day: date, counts: ColumnElement[bool]) -> Sequence[Item]:
     here = select(Appointment.user_id).where(Appointment.role.in_(STAFF_ROLES), counts)
     then = select(Appointment.user_id).where(Appointment.role.in_(STAFF_ROLES), valid_on(day))
-    statement = select(User.name, User.id.in_(here)).where(User.id.in_(then)).order_by(User.name, User.id)
+    statement = select(User.name, User.id.in_(here)).where(User.id.in_(then)).order_by(Folded(User.name), User.id)
     return [Item(name, int(part)) for name, part in db.session.execute(statement)]
 
 
@@ -238,7 +238,7 @@ def groups(day: date) -> Sequence[Item]:
     """Committees; those that met count."""
     met = exists().where(Meeting.body_id == Body.id, held(day))
     statement = select(Body.id, Body.name, met).where(Body.kind == BodyKind.COMMITTEE)
-    rows = db.session.execute(statement.order_by(Body.name))
+    rows = db.session.execute(statement.order_by(Folded(Body.name)))
     return [Item(name, int(part), 1, "body", key) for key, name, part in rows]
 
 
@@ -394,7 +394,9 @@ def _to_talk_with(day: date) -> ColumnElement[bool]:
 def list_falling(day: date) -> Sequence[Row[Engagement, str]]:
     """(what was measured, name) of the members that somebody should speak with, fewest points first."""
     statement = select(Engagement, Member.name).join(Member, Member.id == Engagement.member_id)
-    return db.session.execute(statement.where(_to_talk_with(day)).order_by(Engagement.points, Member.name)).all()
+    return db.session.execute(
+        statement.where(_to_talk_with(day)).order_by(Engagement.points, Folded(Member.name))
+    ).all()
 
 
 def pending_items(actor: Actor) -> Select[Any] | None:

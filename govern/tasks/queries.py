@@ -191,9 +191,8 @@ def list_other_owners() -> list[tuple[str, str]]:
     bodies = select(literal("body:").label("kind"), Body.id, Body.name)
     offices = select(literal("department:"), Department.id, Department.name)
     offices = offices.where(Department.ended_on.is_(None), Department.reviews)
-    return [
-        (f"{kind}{key}", name) for kind, key, name in db.session.execute(bodies.union_all(offices).order_by("name"))
-    ]
+    found = [(f"{kind}{key}", name) for kind, key, name in db.session.execute(bodies.union_all(offices))]
+    return sorted(found, key=lambda owner: fold(owner[1]))
 
 
 def reach(actor: Actor, task: Task) -> tuple[bool, bool]:

@@ -4,24 +4,26 @@ House style: "EUR 12,000.00", "Tue 24 Nov 2026", "Tue 24 Nov 2026, 16:00", "in 3
 installed here; other code takes ``current()``. Nothing here computes with floats.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from datetime import date, datetime, timedelta, tzinfo
 from functools import lru_cache
-from typing import Literal
+from typing import Any, Literal
 
 from babel import Locale
 from babel.dates import format_timedelta
 from flask import Flask, has_app_context
 from flask_babel import get_locale, get_timezone, get_translations
 from flask_babel import gettext as _
+from jinja2 import Environment, pass_environment
+from jinja2.filters import sync_do_groupby
 from markupsafe import Markup
 
 from govern.kernel import clock
 from govern.kernel.countries import country_names
 from govern.kernel.messages import Message, shown_by, written
-from govern.kernel.texts import in_fours
+from govern.kernel.texts import fold, in_fours
 from govern.kernel.writing import Writer, day_text
 
 MINUTES_PER_HOUR = 60
@@ -146,6 +148,14 @@ def init_app(app: Flask) -> None:
         install(name)
     app.add_template_filter(lambda value: "" if value is None else current().until(value, clock.now()), "until")
     app.add_template_filter(in_fours)
+    app.add_template_filter(groups_by_name)
+
+
+@pass_environment
+def groups_by_name(environment: Environment, rows: Iterable[Any], attribute: str) -> list[tuple[str, list[Any]]]:
+    """Group rows as Jinja's ``groupby`` does, in the order in which people look for names: Özel before Zeytin."""
+    groups = sync_do_groupby(environment, rows, attribute, case_sensitive=True)
+    return sorted(groups, key=lambda group: fold(group[0]))
 
 
 def _translate(message: Message) -> str:

@@ -17,6 +17,7 @@ from govern.extensions import db
 from govern.kernel.clock import local_day
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.kernel.texts import fold
 from govern.overview.rules.costs import cost_key
 from govern.reviews.queries import ReviewLine, states_of
 from govern.reviews.rules import TICK, Effect, EffectState, SubjectEffect
@@ -259,7 +260,7 @@ def list_limits(year: int, payers: Sequence[Department] | None = None) -> list[A
         found[row.department_id, cost_key(kind_of(row.cost)), row.on_total] = AgreedLimit(
             row.id, row.department_id, name, row.cost, row.on_total, share, row.ceiling_minor, row.document, private
         )
-    return sorted(found.values(), key=lambda each: (each.on_total, each.payer is None, each.name, each.cost))
+    return sorted(found.values(), key=lambda each: (each.on_total, each.payer is None, fold(each.name), each.cost))
 
 
 def overlaid(*layers: Iterable[Costed]) -> list[Costed]:

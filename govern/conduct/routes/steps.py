@@ -12,6 +12,7 @@ from govern.conduct.forms import StepForm, offer
 from govern.conduct.queries import Opened, list_bench, list_clauses, list_seat_holders
 from govern.conduct.routes import labels
 from govern.conduct.rules import BENCH, BENCHES, Position, Side, Source, State, Step, Terms, own_circle, propose_bench
+from govern.kernel.texts import fold
 from govern.services.cluster.queries import today_here
 from govern.standards.queries.commitments import list_parties
 from govern.web.forms import prefilled
@@ -55,7 +56,7 @@ def _correct(form: StepForm, opened: Opened, _at: Position) -> Notes:
 
 
 def members_today() -> dict[int, str]:
-    return {each.id: each.name for each in sorted(list_parties(today_here()), key=lambda each: each.name.casefold())}
+    return {each.id: each.name for each in sorted(list_parties(today_here()), key=lambda each: fold(each.name))}
 
 
 def _seat(form: StepForm, opened: Opened, _at: Position) -> Notes:

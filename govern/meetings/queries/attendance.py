@@ -7,11 +7,13 @@ from typing import NamedTuple
 
 from sqlalchemy import ColumnElement, and_, select
 
+from govern.database import Folded
 from govern.extensions import db
 from govern.finance.dues.queries.tariffs import weights
 from govern.finance.invoices.queries.payers import addresses_in, contacts_of
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
+from govern.kernel.texts import fold
 from govern.meetings.models import Attendance, Meeting
 from govern.meetings.queries.meetings import list_attendance
 from govern.meetings.queries.votes import day_of_meeting, list_prepared
@@ -104,7 +106,7 @@ def list_without_delegate(body: Body, day: date, invited: Collection[int | None]
     for key, email in db.session.execute(awaited.where(Appointment.role == Role.DELEGATE, _asked(day))):
         known.setdefault(key, []).append(email)
     billed, found = contacts_of(keys, day), []
-    for member in db.session.scalars(select(Member).where(Member.id.in_(keys)).order_by(Member.name)):
+    for member in db.session.scalars(select(Member).where(Member.id.in_(keys)).order_by(Folded(Member.name))):
         own = [*known.get(member.id, ()), *addresses_in(member.email)]
         addresses = own or [contact.email for contact in billed.get(member.id, ())]
         found.append(Addressee(member.id, member.name, list(dict.fromkeys(map(str.lower, addresses)))))
@@ -175,7 +177,7 @@ def list_alternates(meeting: Meeting) -> list[Participant]:
         for user in instead[line.id].values()
         if user.id not in listed
     }
-    return sorted(found.values(), key=lambda one: (one.organisation, one.name))
+    return sorted(found.values(), key=lambda one: (fold(one.organisation), fold(one.name)))
 
 
 def list_coming_meetings() -> Sequence[Meeting]:

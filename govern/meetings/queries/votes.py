@@ -10,6 +10,7 @@ from govern.compiled import Compiled
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import NotFoundError
+from govern.kernel.texts import fold
 from govern.meetings.models import AgendaItem, ItemVote, Meeting
 from govern.meetings.rules.competition import check_released
 from govern.meetings.rules.lifecycle import MeetingState, MinutesState, state_of
@@ -136,7 +137,7 @@ def rules_of(body_id: int) -> Sequence[RuleProfile]:
     today = today_here()
     usual = find_profile_for(ORDINARY, today, body_id=body_id)
     first = usual.id if usual else None
-    return sorted(list_motion_rules(body_id, today), key=lambda each: (each.id != first, each.name))
+    return sorted(list_motion_rules(body_id, today), key=lambda each: (each.id != first, fold(each.name)))
 
 
 def list_rules(meeting: Meeting, day: date | None = None) -> list[RuleProfile]:

@@ -23,6 +23,7 @@ from sqlalchemy import (
     union_all,
 )
 
+from govern.database import Folded
 from govern.extensions import db
 from govern.finance.banking.queries.lines import pending_items as bank_items
 from govern.finance.dues.models import Tariff
@@ -372,7 +373,7 @@ def list_held(member_id: int, day: date) -> dict[str, Sequence[Any]]:
     ]
     rows = union_all(*(select(part.subquery()) for part in parts)).subquery()
     ordered = select(rows).order_by(
-        nulls_last(rows.c.due_at), nulls_last(rows.c.due_on), rows.c.title, rows.c.object_id
+        nulls_last(rows.c.due_at), nulls_last(rows.c.due_on), Folded(rows.c.title), rows.c.object_id
     )
     found: dict[str, list[Any]] = {kind: [] for kind in KINDS}
     for row in db.session.execute(ordered):

@@ -11,6 +11,7 @@ from markupsafe import Markup
 
 from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import NotFoundError
+from govern.kernel.texts import fold
 from govern.overview.routes import bp
 from govern.web.access import find_actor, public
 from govern.web.pages import page
@@ -63,7 +64,7 @@ def _names(me: Actor | None) -> list[str]:
     if me is None:
         return []
     if me.is_staff:
-        return sorted(_titles(), key=lambda name: _(_titles()[name]))
+        return sorted(_titles(), key=lambda name: fold(_(_titles()[name])))
     return [f"how-to/{name}.md" for role, names in TASKS.items() if me.has(role) for name in names]
 
 

@@ -15,7 +15,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import aliased, contains_eager
 
-from govern.database import at_this_instant, fetch, holds_text
+from govern.database import Folded, at_this_instant, fetch, holds_text
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -74,7 +74,9 @@ def list_own(actor: Actor) -> Sequence[Interest]:
 def list_offices(day: date) -> Sequence[Interest]:
     """Return the offices held on ``day``, by holder: what the public reads."""
     offices = _with_holders().where(Interest.kind == InterestKind.OFFICE, holds_on(day))
-    return db.session.scalars(offices.order_by(func.coalesce(Member.name, User.name), Interest.id).limit(500)).all()
+    return db.session.scalars(
+        offices.order_by(Folded(func.coalesce(Member.name, User.name)), Interest.id).limit(500)
+    ).all()
 
 
 def tied_to(user_id: Any, code: Any, day: date) -> ColumnElement[bool]:

@@ -7,7 +7,7 @@ from urllib.parse import urlsplit
 from sqlalchemy import select
 
 from govern import config
-from govern.database import fetch
+from govern.database import Folded, fetch
 from govern.extensions import db
 from govern.people.accounts.models import User
 from govern.people.providers.models import Provider, ProviderAccount
@@ -26,7 +26,7 @@ def find_provider(issuer: str) -> Provider | None:
 
 
 def list_providers() -> Sequence[Provider]:
-    return db.session.scalars(select(Provider).order_by(Provider.name)).all()
+    return db.session.scalars(select(Provider).order_by(Folded(Provider.name))).all()
 
 
 def list_connected(user_id: int) -> Sequence[int]:

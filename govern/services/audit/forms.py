@@ -5,6 +5,7 @@ from collections.abc import Mapping
 
 from flask_babel import gettext as _
 
+from govern.kernel.texts import fold
 from govern.services.audit.queries import Filters
 from govern.services.audit.rules.names import ACTIONS
 
@@ -32,7 +33,7 @@ def read_filters(given: Mapping[str, str], year: int | None = None, zone: str = 
 def offered_actions(chosen: str) -> list[tuple[str, str]]:
     """What the log can be narrowed to, by name; also what was typed into an address by hand."""
     offered = [("", _("All actions but sign-ins and fingerprints")), (EVERYTHING, _("All actions"))]
-    offered += sorted(((key, str(name)) for key, name in ACTIONS.items()), key=lambda one: one[1].casefold())
+    offered += sorted(((key, str(name)) for key, name in ACTIONS.items()), key=lambda one: fold(one[1]))
     return offered if chosen in dict(offered) else [*offered, (chosen, chosen)]
 
 

@@ -10,7 +10,7 @@ from sqlalchemy import Row, nulls_first, select
 from sqlalchemy.orm import make_transient_to_detached
 
 from govern import database
-from govern.database import fetch
+from govern.database import Folded, fetch
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.countries import country_of_zone
@@ -161,7 +161,7 @@ def list_departments(*, ended: bool = False) -> Sequence[Department]:
 
 def list_payers(*, ended: bool = False) -> Sequence[Department]:
     """The same with those that only pay."""
-    statement = select(Department).order_by(Department.name, Department.id)
+    statement = select(Department).order_by(Folded(Department.name), Department.id)
     return db.session.scalars(statement if ended else statement.where(Department.ended_on.is_(None))).all()
 
 

@@ -10,6 +10,7 @@ from flask_babel import gettext as _
 from flask_babel import ngettext
 from sqlalchemy import delete, func, select
 
+from govern.database import Folded
 from govern.extensions import db
 from govern.kernel import clock
 from govern.people.bodies.queries import list_bodies
@@ -119,7 +120,7 @@ def tell_board(_arguments: object = None) -> None:
     due = func.min(Waiting.due_on)
     late = select(Member.name, due).join(Waiting).group_by(Member.id).having(due <= today_here() - NAMED)
     named: defaultdict[date, list[str]] = defaultdict(list)
-    for name, due_on in db.session.execute(late.order_by(Member.name)).all():
+    for name, due_on in db.session.execute(late.order_by(Folded(Member.name))).all():
         named[due_on].append(name)
     boards = [Owner(body_id=body.id) for body in list_bodies() if body.kind is BodyKind.BOARD]
     for due_on, members in named.items():

@@ -11,6 +11,7 @@ from sqlalchemy import ColumnElement, Row, func, select
 
 from govern.extensions import db
 from govern.kernel.errors import NotFoundError
+from govern.kernel.texts import fold
 from govern.people.members.models import Member
 from govern.people.members.queries.register import member_card, on_the_roll
 from govern.standards.models import Answer, Evidence, Waiting
@@ -236,7 +237,7 @@ def list_network(day: date) -> list[tuple[Clause, list[tuple[str, list[str]]]]]:
                     own = book.proofs.get((member.id, standard_id), ())
                     agreed = [each for each in own if question.key in each.serves[standard_id] and each.counts_on(day)]
                     others = {each.partner if each.member_id == member.id else each.owner for each in agreed}
-                    rows.append((member.name, sorted(others)))
+                    rows.append((member.name, sorted(others, key=fold)))
             found.append((question.clause, sorted(rows, key=lambda row: bool(row[1]))))
     return found
 

@@ -9,6 +9,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, Select, and_, case, exists, false, func, or_, select
 from sqlalchemy.orm import aliased, joinedload
 
+from govern.database import Folded
 from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity
 from govern.kernel.errors import NotFoundError
@@ -183,7 +184,7 @@ def list_unchecked(actor: Actor, day: date, most: int) -> tuple[Sequence[Evidenc
 
 def list_possible_checkers(day: date) -> Sequence[User]:
     seated = select(Appointment.user_id).where(Appointment.seat_id.is_not(None), valid_on(day))
-    return db.session.scalars(select(User).where(User.id.in_(seated)).order_by(User.name, User.id)).all()
+    return db.session.scalars(select(User).where(User.id.in_(seated)).order_by(Folded(User.name), User.id)).all()
 
 
 def _found(statement: Select[Any]) -> bool:

@@ -13,7 +13,7 @@ from sqlalchemy.orm import joinedload
 
 from govern.counting.errors import CountingError
 from govern.counting.rule import Rule, parse_rule
-from govern.database import fetch
+from govern.database import Folded, fetch
 from govern.extensions import db
 from govern.finance.dues.queries.accounts import list_standing
 from govern.finance.dues.queries.tariffs import category_cap, weights
@@ -105,7 +105,9 @@ def rule_data(profile: RuleProfile) -> dict[str, Any]:
 def list_profiles() -> Sequence[RuleProfile]:
     """Return every version of every rule with its body: by name, newest version first."""
     statement = select(RuleProfile).options(joinedload(RuleProfile.body))
-    return db.session.scalars(statement.order_by(RuleProfile.name, RuleProfile.code, RuleProfile.version.desc())).all()
+    return db.session.scalars(
+        statement.order_by(Folded(RuleProfile.name), RuleProfile.code, RuleProfile.version.desc())
+    ).all()
 
 
 def list_in_force(day: date) -> list[RuleProfile]:

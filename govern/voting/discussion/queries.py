@@ -8,7 +8,7 @@ from typing import Any
 
 from sqlalchemy import Select, and_, cast, exists, func, null, or_, select, union_all
 
-from govern.database import Instant, at_this_instant
+from govern.database import Folded, Instant, at_this_instant
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity
@@ -182,7 +182,7 @@ def list_concerned(motion_id: int) -> list[tuple[int, str, list[str]]]:
         .join(SubjectShare, SubjectShare.department_id == Department.id)
         .join(Subject, Subject.id == SubjectShare.subject_id)
         .where(Subject.motion_id == motion_id, Department.reviews)
-        .order_by(Department.name, Subject.id)
+        .order_by(Folded(Department.name), Subject.id)
     )
     found: dict[tuple[int, str], list[str]] = {}
     for department_id, name, code in db.session.execute(statement):

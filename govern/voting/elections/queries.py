@@ -14,7 +14,7 @@ from sqlalchemy import Row, Select, String, cast, exists, func, or_, select
 from govern.counting.ballots import Ballots, parse_ballots
 from govern.counting.rankings import marks_of
 from govern.counting.versions import FIRST, NOW
-from govern.database import at_this_instant, fetch
+from govern.database import Folded, at_this_instant, fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_bytes, canonical_text, sha256_hex
@@ -322,7 +322,7 @@ def get_nomination(option_id: int) -> ContestOption:
 
 def list_nominable() -> dict[int, str]:
     """The names of everybody who can be nominated by their keys, in the order of the names."""
-    return dict(db.session.execute(select(User.id, User.name).order_by(User.name, User.id)).all())
+    return dict(db.session.execute(select(User.id, User.name).order_by(Folded(User.name), User.id)).all())
 
 
 def content_of(ballot: OptionBallot) -> Content:

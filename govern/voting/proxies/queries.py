@@ -19,7 +19,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import aliased
 
-from govern.database import at_this_instant, fetch
+from govern.database import Folded, at_this_instant, fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor, Role
 from govern.meetings.models import AgendaItem, ItemVote, Meeting
@@ -247,7 +247,7 @@ def list_possible_holders(member_id: int | None) -> Sequence[Row[int, str, str]]
         .join(Appointment, Appointment.user_id == User.id)
         .join(Member, Member.id == Appointment.member_id)
         .where(Appointment.role.in_((Role.DELEGATE, Role.ALTERNATE)), valid_on(day), User.active.is_(True))
-        .order_by(User.name, User.id)
+        .order_by(Folded(User.name), User.id)
     )
     if member_id is not None:
         statement = statement.where(Appointment.member_id != member_id)

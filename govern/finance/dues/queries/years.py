@@ -24,6 +24,7 @@ from govern.finance.dues.rules.declarations import DeclarationState, Granted
 from govern.finance.invoices.models import Invoice, InvoiceSending
 from govern.finance.invoices.queries import never_cancelled
 from govern.finance.invoices.rules import DUES
+from govern.kernel.texts import fold
 from govern.people.members.queries.membership import select_units
 from govern.people.members.queries.register import member_card
 from govern.services.cluster.queries import today_here
@@ -282,7 +283,7 @@ def try_draft(draft: TariffDraft) -> Trial:
 
 
 def _groups(rows: Sequence[Projected]) -> list[Group]:
-    names = sorted({row.member.category[-1] for row in rows})
+    names = sorted({row.member.category[-1] for row in rows}, key=fold)
     by_name = {name: [row for row in rows if row.member.category[-1] == name] for name in names}
     return [
         Group(

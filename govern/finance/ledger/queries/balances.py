@@ -7,7 +7,7 @@ from typing import Any
 
 from sqlalchemy import ColumnElement, FromClause, Row, Select, and_, case, func, literal, select, union_all
 
-from govern.database import fetch
+from govern.database import Folded, fetch
 from govern.extensions import db
 from govern.finance.ledger import signals
 from govern.finance.ledger.models import Account, Entry, Fund, Leg, Promise, Voucher
@@ -159,7 +159,7 @@ def list_accounts(*, usable: bool = False) -> Sequence[Account]:
 
 def list_funds(*, usable: bool = False) -> Sequence[Fund]:
     """All funds, dues first and the others by name, or only those that still take entries."""
-    statement = select(Fund).order_by(Fund.code != DUES_FUND, Fund.name)
+    statement = select(Fund).order_by(Fund.code != DUES_FUND, Folded(Fund.name))
     return db.session.scalars(statement.where(Fund.closed_on.is_(None)) if usable else statement).all()
 
 
@@ -291,7 +291,7 @@ def list_promises(actor: Actor, on: date) -> Sequence[Promised]:
         select(Promise, Department.name, Fund)
         .join(Department, Department.id == Promise.department_id)
         .join(Fund, Fund.code == Promise.fund_code)
-        .order_by(Department.name, Promise.promised_on, Promise.id)
+        .order_by(Folded(Department.name), Promise.promised_on, Promise.id)
     )
     if actor.has(Role.LIAISON):
         statement = statement.where(Promise.department_id == actor.department_id)

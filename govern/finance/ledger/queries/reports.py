@@ -8,7 +8,7 @@ from typing import Any
 
 from sqlalchemy import ColumnElement, Row, Select, case, extract, func, select
 
-from govern.database import fetch
+from govern.database import Folded, fetch
 from govern.extensions import db
 from govern.finance.ledger import signals
 from govern.finance.ledger.models import Account, Closing, Entry, Fund, Leg
@@ -118,7 +118,7 @@ def _by_fund(total: ColumnElement[int]) -> Select[*tuple[Any, ...]]:
         .join(Entry, posted())
         .join(Fund, Fund.code == Leg.fund_code)
         .group_by(Fund.code, Fund.name, Account.code, Account.name, Account.kind, Leg.currency)
-        .order_by(Fund.name, Account.code, Leg.currency)
+        .order_by(Folded(Fund.name), Account.code, Leg.currency)
     )
 
 
@@ -213,7 +213,7 @@ def owed_by_member(on: date) -> Sequence[Row[str, int]]:
         .where(Leg.account_code.in_([RECEIVABLES, PREPAYMENTS]))
         .group_by(Member.id, Member.name)
         .having(owed != 0)
-        .order_by(Member.name)
+        .order_by(Folded(Member.name))
     )
     return db.session.execute(statement).all()
 

@@ -21,12 +21,12 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import aliased, contains_eager
 
-from govern.database import fetch, holds_text
+from govern.database import Folded, fetch, holds_text
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import STAFF_ROLES, Actor, Capacity, Role
 from govern.kernel.errors import NotFoundError
-from govern.kernel.texts import plain_words
+from govern.kernel.texts import fold, plain_words
 from govern.pending import select_item
 from govern.people.accounts.keys import token_hash
 from govern.people.accounts.models import Appointment, RecoveryCode, Rescue, SignInLink, SignInSession, User
@@ -196,8 +196,9 @@ def list_targets(actor: Actor) -> Sequence[tuple[Capacity, int, str]]:
         departments = select(literal(Capacity.LIAISON.value), Department.id, Department.name, literal(3)).where(
             Department.ended_on.is_(None), Department.reviews
         )
-        found = db.session.execute(members.union_all(seats, departments).order_by("place", "name"))
-    return [(Capacity(row[0]), row[1], row[2]) for row in found]
+        found = db.session.execute(members.union_all(seats, departments))
+    ordered = sorted(found, key=lambda row: (row[3], fold(row[2])))
+    return [(Capacity(row[0]), row[1], row[2]) for row in ordered]
 
 
 def list_invited(member_ids: Collection[int], day: date) -> set[int | None]:
@@ -247,7 +248,9 @@ def find_person(email: str, name: str) -> User | None:
 
 def list_sharing(user: User) -> list[User]:
     """Everybody who signs in with this person's mailbox, itself among them, by name."""
-    return list(db.session.scalars(select(User).where(or_(User.id == user.id, _others(user))).order_by(User.name)))
+    return list(
+        db.session.scalars(select(User).where(or_(User.id == user.id, _others(user))).order_by(Folded(User.name)))
+    )
 
 
 def shares_mailbox(user: User) -> bool:

@@ -18,6 +18,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import aliased, contains_eager, joinedload
 
+from govern.database import Folded
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import VOTING_ROLES, Actor, Capacity, Role
@@ -322,7 +323,7 @@ def list_idle() -> Sequence[User]:
     """Who can sign in and acts for nobody, by name; the first hundred."""
     acts = exists().where(Appointment.user_id == User.id, stands_on(today_here()))
     return db.session.scalars(
-        select(User).where(User.active.is_(True), ~acts).order_by(User.name).limit(MOST_IDLE)
+        select(User).where(User.active.is_(True), ~acts).order_by(Folded(User.name)).limit(MOST_IDLE)
     ).all()
 
 
@@ -330,4 +331,4 @@ def list_liaison_posts(day: date) -> Sequence[Appointment]:
     """Return the appointments of those who answer for a department on ``day``, by name."""
     statement = select(Appointment).join(Appointment.user).options(contains_eager(Appointment.user))
     held = statement.where(Appointment.department_id.is_not(None), Appointment.valid_from <= day, stands_on(day))
-    return db.session.scalars(held.order_by(User.name, Appointment.id)).all()
+    return db.session.scalars(held.order_by(Folded(User.name), Appointment.id)).all()

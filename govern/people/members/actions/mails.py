@@ -10,6 +10,7 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
+from govern.kernel.texts import fold
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.people import list_representatives, list_staff
 from govern.people.accounts.rules import CASTS_VOTES, capacity_key
@@ -147,7 +148,7 @@ def tell_of_staff_votes(_arguments: Mapping[str, Any]) -> None:
     staff, today = list_staff(), today_here()
     for member in db.session.scalars(select(Member).order_by(Member.id)):
         people = list_representatives(member.id, today)
-        voting = sorted({user.name for post, user in people if user.id in staff and post.role in CASTS_VOTES})
+        voting = sorted({user.name for post, user in people if user.id in staff and post.role in CASTS_VOTES}, key=fold)
         if voting:
             _tell(member, voting, {user.id: user for _post, user in people if user.id not in staff})
 

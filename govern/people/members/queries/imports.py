@@ -8,7 +8,7 @@ from typing import Any
 
 from sqlalchemy import select
 
-from govern.database import fetch
+from govern.database import Folded, fetch
 from govern.extensions import db
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
@@ -84,7 +84,7 @@ def list_runs() -> Sequence[ImportRun]:
 
 def list_mappings(kind: str) -> dict[str, dict[str, Any]]:
     """Saved maps of columns for files of this kind, by name."""
-    statement = select(SavedMapping).where(SavedMapping.kind == kind).order_by(SavedMapping.name)
+    statement = select(SavedMapping).where(SavedMapping.kind == kind).order_by(Folded(SavedMapping.name))
     return {saved.name: json.loads(saved.mapping) for saved in db.session.scalars(statement)}
 
 

@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, Row, Select, String, and_, cast, exists, func, not_, or_, select, type_coerce
 from sqlalchemy.orm import joinedload
 
-from govern.database import fetch
+from govern.database import Folded, fetch
 from govern.extensions import db
 from govern.kernel.errors import NotFoundError
 from govern.people.accounts.queries import signed_in
@@ -96,7 +96,9 @@ def list_classes() -> Sequence[Row[MembershipClass, int]]:
         .correlate(MembershipClass)
         .scalar_subquery()
     )
-    return db.session.execute(select(MembershipClass, given).order_by(MembershipClass.name, MembershipClass.id)).all()
+    return db.session.execute(
+        select(MembershipClass, given).order_by(Folded(MembershipClass.name), MembershipClass.id)
+    ).all()
 
 
 def get_class(class_id: int) -> MembershipClass:

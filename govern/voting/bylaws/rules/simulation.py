@@ -18,6 +18,7 @@ from govern.counting.phrases import held, many
 from govern.counting.rule import Criterion, Majority, Rule
 from govern.counting.rule_text import needed_today
 from govern.kernel.messages import gettext as _
+from govern.kernel.texts import fold
 
 MOST_COLLEGES = 12
 """More colleges than any cluster has; the colleges that must agree are tried in every combination."""
@@ -123,7 +124,7 @@ def category_shares(voices: Sequence[Voice], *limits: Fraction | None) -> list[S
     """What each category holds of the votes, by name, beside the lowest of the limits there are."""
     limit = min((each for each in limits if each is not None), default=None)
     entitled = sum(voice.weight for voice in voices)
-    names = sorted({voice.category for voice in voices if voice.category is not None})
+    names = sorted({voice.category for voice in voices if voice.category is not None}, key=fold)
     return [Share(n, sum(v.weight for v in voices if v.category == n), entitled, limit) for n in names]
 
 

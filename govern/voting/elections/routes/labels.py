@@ -8,6 +8,7 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 from flask_babel import ngettext
 
+from govern.kernel.texts import fold
 from govern.people.bodies.queries import get_body_by_id
 from govern.voting.bylaws.rules.terms import ELECTIONS, reserved_words
 from govern.voting.elections.queries import ContestSheet
@@ -178,7 +179,7 @@ def stage_title(stage: dict[str, Any], at: int) -> str:
 
 def by_total(totals: dict[str, str]) -> list[tuple[str, str]]:
     """The totals, highest first."""
-    return sorted(totals.items(), key=lambda item: (-Fraction(item[1]), item[0]))
+    return sorted(totals.items(), key=lambda item: (-Fraction(item[1]), fold(item[0])))
 
 
 def victories(pairwise: Mapping[str, Mapping[str, Any]]) -> list[tuple[str, str, Any, Any]]:

@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 from sqlalchemy import Row, exists, func, or_, select, true
 
 from govern.counting.electors import Group
+from govern.database import Folded
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -86,7 +87,7 @@ def list_voices(vote: Vote, *, with_people: bool = True) -> list[Voice]:
         select(Elector, TOOK_PART, BallotMandate.number)
         .outerjoin(BallotMandate, BallotMandate.elector_id == Elector.id)
         .where(Elector.vote_id == vote.id, Elector.entitled.is_(True), Elector.recused.is_(False))
-        .order_by(Elector.label, Elector.id)
+        .order_by(Folded(Elector.label), Elector.id)
     )
     roll = db.session.execute(statement).all()
     by_seats = any(elector.kind is ElectorKind.SEAT for elector, _voted, _mandate in roll)
