@@ -373,7 +373,11 @@ def send_statement(actor: Actor, department_id: int, *, until: date, chosen: Col
     db.session.flush()
     after = {"department": account.department_id, "content": digest(statement.content), "shares": shares}
     record(actor, "statement.sent", "use_statement", statement.id, after=after)
-    send(f"use:{statement.id}", liaisons_of(statement.department_id), partial(_letter, statement.id))
+    send(
+        f"use:{statement.id}",
+        liaisons_of(statement.department_id),
+        partial(_letter, statement, account.department.name),
+    )
     return statement
 
 
@@ -394,9 +398,10 @@ def _statement_values(claim: Claim) -> dict[str, Any]:
     }
 
 
-def _letter(statement_id: int, role: str) -> Words:
+def _letter(statement: Statement, department: str, role: str) -> Words:
+    facts = [Fact(_("Department"), department, wraps=True), Fact(_("Costs until"), statement.to_on)]
     return Words(
         subject=_("How your department's money was used"),
-        text=_("A new statement lists each cost with your share and its proofs."),
-        button=(_("See the statement"), link(f"/budgets/statements/{statement_id}", role)),
+        text=[_("A new statement lists each cost with your share and its proofs."), Facts(facts)],
+        button=(_("See the statement"), link(f"/budgets/statements/{statement.id}", role)),
     )

@@ -18,6 +18,9 @@ from govern.services.notifications.actions.queue import link, queue_mail
 from govern.services.notifications.models import Mail
 from govern.services.notifications.rules.shape import Fact, Facts
 
+BY_LINK = "link"
+"""Stands in a key for the complainant who has no account, as a number does for other readers."""
+
 
 @dataclass(frozen=True, slots=True)
 class News:
@@ -40,7 +43,7 @@ def tell(  # noqa: PLR0913 - who hears what
         if side is Side.COMPLAINANT and case.email:
             with translated_for(case):
                 news = _arrived(case) if is_new else _news(case, waits=side in turn)
-                _queue(case, f"{key}:link", case.email, link(f"/complaint/{case.token}", ""), news)
+                _queue(case, f"{key}:{BY_LINK}", case.email, link(f"/complaint/{case.token}", ""), news)
         for reader in list_readers(case, side):
             if reader.id != but:
                 address = link(f"/cases/{case.id}", _role(case, side))

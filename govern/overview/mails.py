@@ -45,7 +45,7 @@ from govern.voting.votes.rules.decisions import winners_of
 LONGEST_WAIT = timedelta(hours=12)
 """For a meeting that nobody ends."""
 LONGEST_WORDS = 3000
-"""So many characters of a decision's text stand in the mail."""
+"""So many characters of the decisions' texts stand in one mail, shared out among them."""
 GOOD = {"ok": True, "bad": False}
 """Whether an outcome with a tag of this kind is drawn as good news."""
 FOLLOWS = {
@@ -115,7 +115,7 @@ def _is_kept_from(user: User, result: Result) -> bool:
     return vote.confidential or (result.guarded and find_ground(seat_holder(user.id, vote.body_id), vote) is not None)
 
 
-def _say(user: User, result: Result) -> tuple[Outcome, list[Part]]:
+def _say(user: User, result: Result, room: int) -> tuple[Outcome, list[Part]]:
     """The outcome of one decision, whose text is fit for a subject, and what stands below it."""
     decision = result.decision
     if _is_kept_from(user, result):
@@ -126,15 +126,15 @@ def _say(user: User, result: Result) -> tuple[Outcome, list[Part]]:
     tag, word, _icon = OUTCOMES[decision.outcome]
     detail = "\n".join(filter(None, [*figures, winners]))
     outcome = Outcome(f"{word}: {decision.title} ({decision.number})", detail, GOOD.get(tag))
-    return outcome, [*_words(result), *result.follows]
+    return outcome, [*_words(result, room), *result.follows]
 
 
-def _words(result: Result) -> list[Part]:
-    """What was voted on. A long text ends after a whole line, never within a number or a clause, and says so."""
+def _words(result: Result, room: int) -> list[Part]:
+    """What was voted on. A text longer than ``room`` ends after a whole line, never within a number, and says so."""
     heading = _("What was decided") if result.decision.outcome == ADOPTED else _("What was put to the vote")
-    if len(result.words) <= LONGEST_WORDS:
+    if len(result.words) <= room:
         return [Quote(result.words, heading)]
-    beginning, _break, _rest = result.words[:LONGEST_WORDS].rpartition("\n")
+    beginning, _break, _rest = result.words[:room].rpartition("\n")
     if not beginning.strip():
         return [_("The whole text is on the page of the decision.")]
     return [Quote(f"{beginning.rstrip()}\n…", heading), _("The whole text is on the page of the decision.")]
@@ -147,7 +147,7 @@ def _figures(criterion: Mapping[str, str]) -> str:
 
 def _write(user: User, results: Sequence[Result], checkpoint: str) -> None:
     first = results[0].decision
-    said = [_say(user, result) for result in results]
+    said = [_say(user, result, LONGEST_WORDS // len(results)) for result in results]
     text: list[Part] = []
     if len(results) == 1:
         subject = said[0][0].text

@@ -148,7 +148,11 @@ def _words(pattern):
 
 def kinds():
     """Every kind, with the module that queues it."""
-    return {_words(pattern): module for pattern, module in key_patterns().items()}
+    found = {_words(pattern): module for pattern, module in key_patterns().items()}
+    # What is sent while somebody waits has no key: it is called after the function that sends it.
+    for module, function, _call in callers("govern.services.notifications.actions.sending", "send_now"):
+        found[function.name] = module.name
+    return found
 
 
 @cache

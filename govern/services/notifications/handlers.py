@@ -15,8 +15,8 @@ LONGEST_SHOWN = 60
 """So much of an address is shown; the link has it whole."""
 BOX_WIDTH = 310
 """The pixels that a line in the box of facts has on a phone of 390."""
-LETTER_WIDTH = 0.64
-"""What a bold figure or capital takes of its size, on average with spaces, in the widest of the usual fonts."""
+CAPITAL, SPACE, OTHER = 0.85, 0.35, 0.7
+"""How wide a bold character is for its size, in the widest of the usual fonts."""
 USUAL_SIZE = 16
 SMALLEST_SIZE = 11
 
@@ -38,7 +38,10 @@ def _size_to_fit(value: str) -> int | None:
 
     The longest IBAN fits. It is kept whole by its style, with ordinary spaces: banks' forms refuse any others.
     """
-    size = int(BOX_WIDTH / (LETTER_WIDTH * max(len(value), 1)))
+    capitals = sum(character.isupper() for character in value)
+    spaces = sum(character.isspace() for character in value)
+    width = capitals * CAPITAL + spaces * SPACE + (len(value) - capitals - spaces) * OTHER
+    size = int(BOX_WIDTH / max(width, 1))
     if size < SMALLEST_SIZE:
         return None
     return min(size, USUAL_SIZE)

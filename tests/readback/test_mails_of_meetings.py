@@ -1,0 +1,193 @@
+"""The mails about meetings, tasks and messages, read as they leave, say what the record says."""
+
+from datetime import date, timedelta
+
+import pytest
+
+from govern.circulars.actions import send_circular
+from govern.extensions import db
+from govern.kernel import clock
+from govern.meetings.actions import minutes
+from govern.meetings.actions.agenda import add_item, join_demand, propose_item, take_over, turn_down
+from govern.meetings.actions.attendance import follow_appointments, reply, warn_of_quorum
+from govern.meetings.actions.calling import call_meeting, cancel_meeting, move_meeting
+from govern.meetings.actions.item_votes import attach_vote
+from govern.meetings.models import Proposal
+from govern.meetings.queries.meetings import list_items
+from govern.meetings.rules.lifecycle import Answer, ItemKind
+from govern.overview.routes.home import send_summaries
+from govern.people.accounts.actions.people import end_appointment
+from govern.people.accounts.models import Appointment, User
+from govern.people.members.models import Category
+from govern.services.notifications.actions.queue import choose_summary
+from govern.tasks import actions as tasks
+from govern.tasks.rules import Owner
+from govern.voting.bylaws.actions import ProfileDraft, store_version
+from govern.voting.votes.actions.casting import cast_ballot
+from govern.voting.votes.actions.declaring import declare
+from tests.conftest import D
+from tests.support import factories
+from tests.support.mailbox import Mailbox
+from tests.support.meetings import START, found, hold, minute, plan, vote_on
+from tests.support.votes import YES, simple
+
+WHEN = "Mon 30 Nov 2026, 14:00 (Lisbon)"
+MEETING = {"Meeting": "Board meeting", "When": WHEN, "Place": "Rua do Cais 4"}
+
+
+@pytest.fixture
+def house(lite_app, at_d):
+    house = found()
+    house.to = {name: db.session.get(User, key).email for name, key in house.people.items()}
+    return house
+
+
+@pytest.mark.reads_back("mail:meeting-called", "mail:meeting-moved", "mail:meeting-cancelled")
+def test_a_notice_and_what_follows_it(house):
+    box = Mailbox()
+    meeting = plan(house)
+    vote = vote_on(house, opened=False)
+    add_item(house["staff"], meeting, title="Admission", kind=ItemKind.DECISION, vote_id=vote.id)
+    add_item(house["staff"], meeting, title="Staff", kind=ItemKind.DECISION, purpose="Dismiss.", confidential=True)
+    call_meeting(house["staff"], meeting)
+    mail = box.one("meeting-called", to=house.to["hana"])
+    assert mail.facts == MEETING
+    assert mail.items == ["1. Room for the secretariat", "2. Calendar", "3. Admission", "4. Staff"]
+    mail.says("Choose between two offers.", "Vote: Admit X", meeting.statement)
+    mail.never_says("Dismiss.")
+    (calendar,) = mail.files.values()
+    assert b"DTSTART:20261130T140000Z" in calendar
+
+    later = START + timedelta(days=2, hours=1)
+    given = {"ends_at": later + timedelta(hours=2), "place": "Town hall", "mode": meeting.mode}
+    move_meeting(house["staff"], meeting, starts_at=later, **given)
+    now = MEETING | {"When": "Wed 2 Dec 2026, 15:00 (Lisbon)", "Place": "Town hall"}
+    assert box.one("meeting-moved", to=house.to["hana"]).facts == now | {"Was planned for": WHEN}
+
+    cancel_meeting(house["staff"], meeting, reason="The hall is flooded")
+    mail = box.one("meeting-cancelled", to=house.to["hana"])
+    assert mail.facts == now
+    mail.says("The hall is flooded")
+
+
+@pytest.mark.reads_back("mail:quorum-danger", "mail:meeting-left")
+def test_who_comes(house):
+    box = Mailbox()
+    rule = simple(quorum=[{"count": "heads", "share": "1/2"}])
+    given = {"counting": "heads", "opening_days": 0, "review_days": 0, "in_force_from": date(2020, 1, 1)}
+    store_version(
+        house["staff"], ProfileDraft(code="b", name="Board", body=house.board, rule=rule, source="9", **given)
+    )
+    meeting = hold(house)
+    with clock.frozen_at(START - timedelta(days=6)):
+        reply(house["hana_seat"], meeting, house.people["hana"], Answer.YES)
+        warn_of_quorum()
+        mail = box.one("quorum-danger")
+        assert mail.subject == f"Quorum at risk: Board meeting, {WHEN}"
+        mail.says("1 of 3 said yes, 2 are needed")
+
+        seat = db.session.scalars(db.select(Appointment).filter_by(seat_id=house.seats["owen_seat"])).one()
+        end_appointment(house["staff"], seat)
+        follow_appointments()
+        assert box.one("meeting-left", to=house.to["owen"]).facts == MEETING
+
+
+@pytest.mark.reads_back(
+    "mail:minutes-circulated", "mail:correction-asked", "mail:correction-answered", "mail:minutes-to-sign"
+)
+def test_minutes(house):
+    box = Mailbox()
+    meeting = hold(house)
+    item = list_items(meeting.id)[0]
+    with clock.frozen_at(START + timedelta(minutes=5)):
+        vote = vote_on(house)
+        attach_vote(house["staff"], item, vote.id)
+        cast_ballot(house["chair"], vote, YES)
+    with clock.frozen_at(START + timedelta(hours=3)):
+        declare(house["staff"], vote)
+        minute(house, meeting)
+        given = {"title": "Sign the lease", "due_on": date(2026, 12, 18), "member_id": house.members["M01"]}
+        minutes.assign_task(house["staff"], item, **given)
+        minutes.circulate(house["staff"], meeting)
+        mail = box.one("minutes-circulated", to=house.to["hana"])
+        assert meeting.corrections_until == date(2026, 12, 10)
+        assert mail.facts == {"Meeting": "Board meeting", "Corrections until": "Thu 10 Dec 2026"}
+        assert mail.items == ["- 2026-001 Admit X: adopted", "- Sign the lease, until Fri 18 Dec 2026"]
+
+        correction = minutes.ask_correction(house["hana_seat"], meeting, text="It was 1,200, not 2,100.", item=item)
+        box.one("correction-asked", to=house.to["petra"]).says("Hana", "It was 1,200, not 2,100.")
+        minutes.answer_correction(house["staff"], correction, accepted=True, answer="True.", new_text="Rent: 1,200.")
+        mail = box.one("correction-answered", to=house.to["hana"])
+        mail.says("was accepted", "It was 1,200, not 2,100.", "Petra Lund", "True.", "New text Rent: 1,200.")
+    with clock.frozen_at(START + timedelta(days=12)):
+        minutes.approve(house["staff"], meeting)
+        mail = box.one("minutes-to-sign", to=house.to["irene"])
+    assert mail.facts == {"Meeting": "Board meeting", "Day": "Mon 30 Nov 2026"}
+
+
+@pytest.mark.reads_back("mail:proposal", "mail:assembly-demanded", "mail:circular", "mail:circular-other")
+def test_proposals_and_messages(house):
+    def propose(by, body, title, *, demands=False):
+        propose_item(house[by], body, title=title, purpose="Decide.", demands=demands)
+        return db.session.scalars(db.select(Proposal).filter_by(title=title)).one()
+
+    box = Mailbox()
+    plan(house)
+    take_over(house["staff"], propose("chair", house.board, "Shared ambulance"))
+    box.one("proposal", to=house.to["irene"]).says("Shared ambulance", "on the agenda of: Board meeting")
+    turn_down(house["staff"], propose("chair", house.board, "A yacht"), reason="No.")
+    box.one("proposal", to=house.to["irene"]).says("A yacht", "No.")
+
+    demand = propose("grace", house.assembly, "New board", demands=True)
+    join_demand(house["grace"], demand)
+    mail = box.one("assembly-demanded", to=house.to["petra"])
+    assert mail.items == ["- Clinic M03"]
+    mail.says("New board")
+
+    factories.member(db.session.scalars(db.select(Category)).one(), email="desk@lake.example.org")
+    words = "We move on 3 May.\n\n1. Not a list\n<b>Not bold</b>"
+    send_circular(house["staff"], house.assembly, subject="The office moves", text=words)
+    for mail in (box.one("circular", to=house.to["hana"]), box.one("circular-other", to="desk@lake.example.org")):
+        assert (mail.subject, mail.items) == ("The office moves", [])
+        mail.says(words, "Petra Lund")
+
+
+@pytest.mark.reads_back(
+    "mail:task-assigned", "mail:task-event", "mail:task-reminder", "mail:goal-to-judge", "mail:summary"
+)
+def test_tasks(house):
+    box = Mailbox()
+    hana, member_id = house.to["hana"], house.members["M01"]
+    given = {"title": "Send report 17", "detail": "All 12 pages.", "due_on": date(2026, 11, 27)}
+    task = tasks.assign_task(house["staff"], member_id=member_id, source_label="Audit 2026", **given)
+    mail = box.one("task-assigned", to=hana)
+    due = {"Last day": "Fri 27 Nov 2026"}
+    assert mail.facts == due | {"Given by": "Petra Lund, Secretariat", "Comes from": "Audit 2026"}
+    mail.says("Send report 17", "All 12 pages.")
+
+    tasks.ask_longer(house["hana"], task, until=date(2026, 12, 2), reason="The lab is closed.")
+    mail = box.one("task-event", to=house.to["petra"])
+    assert mail.facts == due | {"By": "Hana, Clinic M01", "Requested day": "Wed 2 Dec 2026"}
+    mail.says("More time requested: Send report 17", "The lab is closed.")
+    tasks.answer_longer(house["staff"], task, granted=True)
+    assert box.one("task-event", to=hana).facts == {"By": "Petra Lund, Secretariat", "Last day": "Wed 2 Dec 2026"}
+
+    goal = {"title": "Halve the waiting", "measure": "Under 14 days", "due_on": date(2026, 12, 1)}
+    tasks.set_goal(
+        house["staff"], owner=Owner(member_id=house.members["M03"]), judge=Owner(member_id=house.members["M02"]), **goal
+    )
+    with clock.frozen_at(D + timedelta(days=17)):  # a Monday
+        tasks.remind_of_tasks()
+        mail = box.one("task-reminder", to=hana)
+        assert (mail.subject, mail.items) == ("1 task is late", ["- Send report 17"])
+        mail.says("Wed 2 Dec 2026")
+        mail = box.one("goal-to-judge", to=house.to["owen"])
+        assert mail.facts == {"Measured by": "Under 14 days", "Last day": "Tue 1 Dec 2026"}
+        mail.says("Halve the waiting")
+
+        choose_summary(house.people["hana"], wanted=True)
+        send_summaries()
+        mail = box.one("summary", to=hana)
+    assert mail.subject == "This week: 1 thing waits for you"
+    assert len(mail.items) == 1
+    mail.says("Send report 17", "Wed 2 Dec 2026")
