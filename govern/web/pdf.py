@@ -62,12 +62,14 @@ class Document:
     """What becomes one PDF. ``xmp``: further RDF descriptions for the file's metadata.
 
     ``seconds``: how long it may take, more than usual for a long one made in the background.
+    ``signable``: people may sign it, and Govern must then be able to tell what they added.
     """
 
     html: str
     attachments: Sequence[Attachment] = ()
     xmp: Sequence[str] = ()
     seconds: int | None = None
+    signable: bool = False
 
 
 class Printer:

@@ -43,15 +43,17 @@ class Printer:
         gc.set_threshold(100_000, 20, 20)
 
     def print(self, wanted: dict[str, Any]) -> bytes:
-        """The PDF of a request: ``html``, ``attachments`` as govern.web.pdf has them, and ``xmp``."""
+        """The PDF of a request: ``html``, ``attachments`` as govern.web.pdf has them, ``xmp`` and ``signable``."""
         text = wanted["html"]
+        # Without the hints WeasyPrint ignores <ol start> and <li value>, and prints point 17 as point 1.
         document = self.weasyprint.HTML(string=text, url_fetcher=self.fetcher).render(
-            stylesheets=[self.css], font_config=self.fonts
+            stylesheets=[self.css], font_config=self.fonts, presentational_hints=True
         )
         document.metadata.attachments = [self.attachment(one) for one in wanted["attachments"]]
         into_metadata(document.metadata, "".join(wanted["xmp"]).encode())
         mark = hashlib.sha256(text.encode()).digest()[:16]
-        made: bytes = document.write_pdf(pdf_variant=VARIANT, pdf_identifier=mark)
+        finisher = add_empty_form if wanted["signable"] else None
+        made: bytes = document.write_pdf(pdf_variant=VARIANT, pdf_identifier=mark, finisher=finisher)
         return made
 
     def attachment(self, given: dict[str, Any]) -> Any:
@@ -75,6 +77,15 @@ def into_metadata(metadata: Any, more: bytes) -> None:
         return made.replace(end, more + end)
 
     metadata.generate_rdf_metadata = with_more
+
+
+def add_empty_form(_document: Any, pdf: Any) -> None:
+    """Signatures are fields of a form, and pyHanko can judge added ones only against a form that was there before."""
+    import pydyf  # noqa: PLC0415 - comes with WeasyPrint
+
+    form = pydyf.Dictionary({"Fields": pydyf.Array()})
+    pdf.add_object(form)
+    pdf.catalog["AcroForm"] = form.reference
 
 
 def answer(printer: Printer, wanted: dict[str, Any]) -> bytes:

@@ -22,7 +22,7 @@ from govern.voting.votes.rules.access import may_see
 
 MOST_BYTES = 150 * MEGABYTE
 """Of the papers in one pack; what comes behind them is named with its address, as what cannot be joined is."""
-DRAWING = 3
+DRAWING = 4
 """Raised when papers are drawn in another way, so that no pack of the earlier way is handed out."""
 
 
