@@ -9,6 +9,7 @@
     python3 run.py bench [ARGS]     the benchmarks
     python3 run.py pictures [ARGS]  pictures of every page, as every role; --manual renews those of the manual
     python3 run.py oidc             adds the packages for signing in by OpenID Connect, and keeps them up to date
+    python3 run.py pades            the same for sealed and signed PDF files
     python3 run.py govern ARGS      any command of Govern, for example: govern count FILE --method irv
 
 The first start makes .venv beside this file and installs the locked packages into it; later starts only
@@ -47,8 +48,8 @@ STAMP = VENV / "govern-stamp"
 UNFINISHED = "unfinished"
 RUNTIME = "requirements.txt"
 DEVELOPMENT = "requirements-dev.txt"
-OIDC = "requirements-oidc.txt"
-WANTS_OIDC = ".oidc"
+# The lock of each extra, by the file that says that it is wanted.
+EXTRAS = {".oidc": "requirements-oidc.txt", ".pades": "requirements-pades.txt"}
 DEFAULT_PORT = 8000
 USAGE_ERROR = 2
 # What the interpreter of the environment is called with.
@@ -122,15 +123,26 @@ def govern(arguments: list[str]) -> int:
 
 def oidc(_arguments: list[str]) -> int:
     """Install the extra, now and with every later change of the locks."""
-    (HERE / WANTS_OIDC).touch()
+    (HERE / ".oidc").touch()
     provide(RUNTIME)
     say("OpenID Connect is installed. Restart the server, then open Settings > Sign-in providers.")
     return 0
 
 
+def pades(_arguments: list[str]) -> int:
+    """Install the extra, now and with every later change of the locks."""
+    (HERE / ".pades").touch()
+    provide(RUNTIME)
+    say("PDF files can be signed now. Restart the server and the worker. To add a seal, open Settings > Seal.")
+    return 0
+
+
 def with_extras(lock: str) -> list[str]:
-    """``lock``, and the lock of the extra where that was asked for; the development lock contains it."""
-    return [lock, OIDC] if lock == RUNTIME and (HERE / WANTS_OIDC).exists() else [lock]
+    """``lock``, and the locks of the extras that were asked for; the development lock contains them."""
+    if lock != RUNTIME:
+        return [lock]
+    wanted = [extra for mark, extra in EXTRAS.items() if (HERE / mark).exists()]
+    return [lock, *wanted]
 
 
 def bench(arguments: list[str]) -> int:
@@ -173,6 +185,7 @@ COMMANDS = {
     "pictures": pictures,
     "govern": govern,
     "oidc": oidc,
+    "pades": pades,
 }
 
 

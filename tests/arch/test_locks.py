@@ -11,7 +11,7 @@ import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
 LOCKS = ("requirements.txt", "requirements-dev.txt")
-EXTRA = "requirements-oidc.txt"
+EXTRAS = ("requirements-oidc.txt", "requirements-pades.txt")
 # Needed by the installation itself, never imported.
 INSTALLERS = {"setuptools", "uv", "wheel"}
 # Used where it is there: an SQLite newer than the system's.
@@ -30,7 +30,7 @@ def locked(name):
     return {entry.split("==")[0]: entry for entry in entries}
 
 
-@pytest.mark.parametrize("name", [*LOCKS, EXTRA])
+@pytest.mark.parametrize("name", [*LOCKS, *EXTRAS])
 def test_every_package_is_pinned_with_hashes(name):
     for package, entry in locked(name).items():
         assert re.match(r"[a-z0-9-]+==[0-9][\w.]*( ; [^\\]+)? \\\n", entry), package
@@ -40,13 +40,13 @@ def test_every_package_is_pinned_with_hashes(name):
         assert rest == [], package
 
 
-@pytest.mark.parametrize("name", [*LOCKS, EXTRA, "requirements.in", "requirements-dev.in"])
+@pytest.mark.parametrize("name", [*LOCKS, *EXTRAS, "requirements.in", "requirements-dev.in"])
 def test_no_lock_names_an_address(name):
     text = (ROOT / name).read_text()
     assert not re.search(r"://|--(extra-)?index-url|--find-links|--trusted-host| @ |^-[if] ", text, re.M)
 
 
-@pytest.mark.parametrize("lock", ["requirements.txt", EXTRA])
+@pytest.mark.parametrize("lock", ["requirements.txt", *EXTRAS])
 def test_the_development_lock_contains_the_others(lock):
     runtime, development = locked(lock), locked("requirements-dev.txt")
     assert {name: entry.split("    #")[0] for name, entry in runtime.items()} == {
@@ -57,7 +57,8 @@ def test_the_development_lock_contains_the_others(lock):
 def test_the_metadata_and_the_list_of_wishes_agree():
     project = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
     assert set(project["dependencies"]) | INSTALLERS == wanted("requirements.in")
-    assert set(project["optional-dependencies"]["oidc"]) == wanted("requirements-oidc.in")
+    for extra in ("oidc", "pades"):
+        assert set(project["optional-dependencies"][extra]) == wanted(f"requirements-{extra}.in")
 
 
 @pytest.mark.parametrize(("lock", "wishes"), list(zip(LOCKS, ("requirements.in", "requirements-dev.in"), strict=True)))
@@ -94,5 +95,5 @@ def test_what_the_code_imports_is_locked(lock, folders):
     normal = {
         name: {re.sub(r"[-_.]+", "-", of).lower() for of in ofs} for name, ofs in packages_distributions().items()
     }
-    packages = {*locked(lock), *locked(EXTRA)}
+    packages = {package for name in (lock, *EXTRAS) for package in locked(name)}
     assert [name for name in sorted(imported(*folders)) if not normal.get(name, set()) & packages] == []
