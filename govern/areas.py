@@ -106,6 +106,7 @@ UNDER = {
     "dunning": "dues",
     "direct_debits": "dues",
     "installation": "cluster",
+    "documents": "cluster",
     "witnesses": "audit",
     "providers": "cluster",
 }

@@ -139,9 +139,14 @@ def store(instance: Path, values: Mapping[str, str]) -> None:
     before = path.read_text().splitlines() if path.exists() else []
     lines = [line for line in before if line.partition("=")[0] not in values]
     lines += [f"{name}={value}" for name, value in values.items() if value]
-    unfinished = path.with_name(f".{FILE}.{token_hex(4)}")
+    write_private(path, "\n".join([*lines, ""]))
+
+
+def write_private(path: Path, text: str) -> None:
+    """Replace the file in one step by one that only its owner can read."""
+    unfinished = path.with_name(f".{path.name}.{token_hex(4)}")
     with os.fdopen(os.open(unfinished, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "w") as file:
-        file.write("\n".join([*lines, ""]))
+        file.write(text)
         file.flush()
         os.fsync(file.fileno())
     unfinished.replace(path)

@@ -13,9 +13,11 @@ from govern.meetings.queries.votes import check_unheld
 from govern.meetings.routes import bp
 from govern.meetings.routes.agenda import PAPERS
 from govern.meetings.routes.ballots import tell_sensitive
+from govern.meetings.routes.documents import KINDS
 from govern.people.accounts.actions.appointments import CHANGED_JOB
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
+from govern.services.documents.signals import kinds
 from govern.services.jobs.signals import daily_jobs, jobs
 from govern.services.notifications.signals import enclosures
 from govern.tasks.signals import given_by_mistake, missed_goals_changed
@@ -40,6 +42,7 @@ def register(app: Flask) -> None:
         app, {invitations.INVITED: invitations.invitation, invitations.NOT_AWAITED: invitations.not_awaited}
     )
     holders.fill(app, {"agenda_item": PAPERS})
+    kinds.fill(app, KINDS)
     people_here.fill(app, PEOPLE_HERE)
     followed.connect(app, follow_matter)
     withdrawn.connect(app, note_withdrawal)

@@ -10,7 +10,7 @@ from govern.overview.queries.names import list_names
 from govern.overview.queries.register import check_register
 from govern.overview.queries.search import open_objects, open_with_tasks
 from govern.overview.queries.year import holds_amounts
-from govern.overview.routes import attachments, bp, year
+from govern.overview.routes import attachments, bp, certificates, year
 from govern.overview.routes.attachments import HOLDERS, SHELF
 from govern.overview.routes.dossiers import decision_href
 from govern.overview.routes.home import send_summaries
@@ -19,9 +19,11 @@ from govern.people.members.signals import admission_proposer, shortfall
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks, object_names, readable_objects
 from govern.services.cluster.signals import has_amounts
+from govern.services.documents.signals import kinds
 from govern.services.files.signals import makers
 from govern.services.jobs.signals import daily_jobs
 from govern.tasks.signals import readable_sources, source_links
+from govern.voting.votes.rules.decisions import CERTIFICATE_DOCUMENT
 from govern.voting.votes.signals import annulled, declared
 
 
@@ -39,7 +41,8 @@ def register(app: Flask) -> None:
     exclusions_proposed.connect(app, propose_exclusions)
     # Dues and members stand below votes, and cannot connect to its signals themselves.
     declared.connect(app, adopt_tariffs, decide_application)
-    declared.connect(app, note_result)
+    declared.connect(app, note_result, certificates.fix_certificate)
+    kinds.fill(app, {CERTIFICATE_DOCUMENT: certificates.KIND})
     annulled.connect(app, withdraw_tariffs, end_tasks)
     has_amounts.fill(app, holds_amounts)
     checks.connect(app, check_register)

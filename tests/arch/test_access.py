@@ -92,6 +92,9 @@ WHY_OBJECTLESS = {
     "nobody in the story is administrator; test_witnesses and test_providers open these": {
         *("witnesses.add", "witnesses.remove", "providers.index", "providers.edit", "providers.remove"),
     },
+    "the story has no administrator and no signed file; test_signed_pdfs opens these": {
+        *("documents.seal", "documents.remove_seal", "meetings.earlier_signed"),
+    },
     "the story has no provider; test_providers opens these": {"providers.connect", "providers.disconnect"},
     "the picture is there only while a second step is being set up": {"accounts.second_step_qr"},
     "the category stands in the query": {"members.new_application"},

@@ -1,9 +1,9 @@
 """What the released versions made, and where their pages were, still works.
 
 The sample of 376f59b is the demo's cluster on 19 November 2026: a standard, a budget, held meetings with sealed
-minutes, papers, a secret election, an approved relief and a merger. That of 5bb051b is nine clinics on 12 December 2026:
-a complaint, a deferral, a write-off, two mandates, an assembly with an election, and an extract of its minutes.
-The keys of each were made for it alone.
+minutes, papers, a secret election, an approved relief and a merger. That of 5bb051b is nine clinics on
+12 December 2026: a complaint, a deferral, a write-off, two mandates, an assembly with an election, and an extract of
+its minutes. The keys of each were made for it alone.
 """
 
 import re

@@ -297,7 +297,7 @@ def test_recusals_and_closed_items_hold_on_the_wall_and_in_the_extract(hall):
     told = json.loads(unpack(hall.get("~/minutes/extract?item=3&form=file").data)["extract.json"])
     assert told["parts"]["item 3"]["votes"][0]["recused"] == ["Clinic M02"]
     printed = hall.get("~/minutes/extract?item=3&form=print").text
-    assert ("owns the house" in printed, part(printed, "held").endswith("item 3.")) == (False, True)
+    assert ("owns the house" in printed, part(printed, "held").endswith(": 3.")) == (False, True)
 
 
 def test_the_wall_shows_the_candidates_of_an_election_without_a_text(hall):

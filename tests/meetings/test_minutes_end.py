@@ -187,7 +187,7 @@ def test_the_minutes_are_a_tagged_pdf_at_every_stage(house, petra):
         approve(house["chair"], get_meeting(first))
         paper = petra.get(f"/meetings/{first}/minutes/print").text
         assert "Draft" not in paper
-        assert re.search("Fri 11 Dec 2026 .* Irene, chair", text_in(paper, "signature"))
+        assert re.search("Fri 11 Dec 2026: Irene, chair", text_in(paper, "remark-1"))
 
 
 def test_the_document_tells_who_left_and_came_back(house, petra):

@@ -16,6 +16,8 @@ from govern.overview.routes.dossiers import Press
 from govern.overview.rules.verification import verify
 from govern.services.audit.actions import seal
 from govern.services.cluster.models import Cluster, Department
+from govern.services.documents.actions import fix_earlier_documents
+from govern.services.documents.models import IssuedDocument
 from govern.tasks.actions import assign_task
 from govern.voting.discussion.actions.comments import dispose_comment, write_comment
 from govern.voting.discussion.queries import get_forum
@@ -184,6 +186,8 @@ def test_the_paper_is_in_the_language_of_the_cluster_whoever_prints_it(app, hous
 
 def test_a_portuguese_cluster_reads_how_it_was_counted_in_its_language(app, house, number):
     db.session.execute(db.update(Cluster).values(locale="pt_PT"))
+    db.session.execute(db.delete(IssuedDocument))  # as if the certificate were issued only now
+    fix_earlier_documents()
     db.session.commit()
     client = app.test_client().as_user(house.staff_user.id, "staff")
     for paper in ("dossier", "certificate"):

@@ -2,9 +2,11 @@
 
 import ast
 from contextlib import closing
+from io import BytesIO
 from pathlib import Path
 
 import pypdfium2
+from pypdf import PdfReader
 
 TESTS = Path(__file__).parents[1]
 
@@ -33,3 +35,9 @@ def pdf_text(content):
     # PDFium puts this mark in the place of a hyphen at the end of a line.
     text = " ".join(pages).replace("\ufffe", "-")
     return " ".join(text.split())
+
+
+def pdf_as_seen(content):
+    """The words of a PDF line by line as the eye meets them, so that the number of a point stands before its words."""
+    pages = [page.extract_text(extraction_mode="layout") for page in PdfReader(BytesIO(content)).pages]
+    return " ".join(" ".join(pages).split())

@@ -66,6 +66,7 @@ from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here, translated_for
+from govern.services.documents.actions import fix_documents
 from govern.tasks import actions as tasks
 from govern.tasks.actions import correct_task, drop
 from govern.tasks.models import Task, TaskDraft
@@ -402,6 +403,8 @@ def approve(actor: Actor, meeting: Meeting, *, decided_in: Meeting | None = None
         _minute_approval(actor, meeting, decided_in)
     after = {"minutes_hash": meeting.minutes_hash, "content": parts_of(whole)}
     record(actor, "minutes.approved", "meeting", meeting.id, after=after)
+    fix_documents(minutes.MINUTES_DOCUMENT, [meeting.id])
+    fix_documents(minutes.EXTRACT_DOCUMENT, [meeting.id])
     case = get_signing(meeting.id)
     if minutes.may_sign(actor, case):
         sign(actor, meeting)

@@ -10,7 +10,9 @@ from govern.meetings.routes import (  # noqa: E402 - they hang their views on bp
     labels,
     meetings,
     minutes,
+    papers,
     planning,
+    signatures,
     voting,
     writing,
 )

@@ -9,8 +9,6 @@ from typing import Any, NamedTuple
 from flask import url_for
 from flask_babel import gettext as _
 
-from govern.counting.motion import CriterionResult
-from govern.counting.numbers import readable
 from govern.kernel import clock
 from govern.meetings.models import Meeting
 from govern.meetings.queries.meetings import ItemLine, VoteLine
@@ -24,6 +22,7 @@ from govern.voting.votes import signals
 from govern.voting.votes.queries.room import WaitingAmendment
 from govern.voting.votes.queries.votes import VoteDetail, terms_of_vote
 from govern.voting.votes.routes import labels as vote_words
+from govern.voting.votes.routes.figures import count_in_words, figures_in_words, turnout_in_words
 from govern.voting.votes.rules.access import may_see
 from govern.voting.votes.rules.decisions import read_motion_result
 from govern.voting.votes.rules.lifecycle import VoteKind, VoteState
@@ -45,7 +44,7 @@ class Ballot:
     headline: str
     text: str
     options: Sequence[tuple[str, str]]
-    href: str | None
+    href: str | None = None
     figures: Sequence[str] = ()
     turnout: str = ""
     bar: vote_words.Bar | None = None
@@ -60,12 +59,24 @@ class Ballot:
 
 
 def ballot_of(line: VoteLine) -> Ballot:
-    """The vote in the words of its own pages; nothing of its figures before it is declared."""
-    sheet, decision = line.sheet, line.sheet.decision
-    href = url_for("votes.show", vote_id=sheet.vote.id) if may_see(actor(), sheet) else None
-    tag, text = vote_words.tag_of(sheet.vote, decision.outcome if decision else None), "" if line.hidden else sheet.text
+    """The vote in the words of its own pages, with the links that the reader may follow."""
+    ballot = ballot_in_words(line)
+    if may_see(actor(), line.sheet):
+        ballot = replace(ballot, href=url_for("votes.show", vote_id=line.vote.id))
+    if ballot.number is None:
+        return ballot
+    counted = url_for("votes.count", vote_id=line.vote.id) if ballot.href else None
+    return replace(ballot, counted=counted, decision_href=url_for("overview.decision", decision_id=ballot.number))
+
+
+def ballot_in_words(line: VoteLine) -> Ballot:
+    """The vote without any link, as paper shows it; nothing of its figures before it is declared."""
+    sheet = line.sheet
+    decision = sheet.decision
+    tag = vote_words.tag_of(sheet.vote, decision.outcome if decision else None)
+    text = "" if line.hidden else sheet.text
     if decision is None:
-        return Ballot(line, tag, _coming(sheet), text, [(name, "") for name in line.options if not line.hidden], href)
+        return Ballot(line, tag, _coming(sheet), text, [(name, "") for name in line.options if not line.hidden])
     stored = loads(decision.result)
     ballot = Ballot(
         line,
@@ -73,22 +84,18 @@ def ballot_of(line: VoteLine) -> Ballot:
         vote_words.result_words(stored),
         text,
         [(name, _figures_of(name, stored["count"])) for name in line.options if decision.outcome != NO_QUORUM],
-        href,
-        turnout=" ".join(map(_turnout, stored["quorum"])),
-        counted=url_for("votes.count", vote_id=sheet.vote.id) if href else None,
+        turnout=turnout_in_words(stored),
         number=decision.number,
-        decision_href=url_for("overview.decision", decision_id=decision.number),
     )
     if sheet.vote.kind is VoteKind.OPTIONS:
         return replace(ballot, remarks=remarks(stored["count"]) if decision.outcome != NO_QUORUM else ())
     result = read_motion_result(sheet.rule, stored)
     first = result.criteria[0]
     absent = max(first.base - first.yes - first.no - first.abstain, Fraction(0))
-    named = zip(sheet.rule.criteria, result.criteria, strict=True)
     return replace(
         ballot,
         headline=vote_words.headline(sheet.rule, result),
-        figures=[_sentence(found, criterion.name if len(result.criteria) > 1 else "") for criterion, found in named],
+        figures=figures_in_words(sheet.rule, result),
         bar=vote_words.bar_of(sheet.rule.criteria[0], first, absent),
     )
 
@@ -98,22 +105,7 @@ def first_sentence(ballot: Ballot) -> str:
     decision, sheet = ballot.line.sheet.decision, ballot.line.sheet
     if decision is None or sheet.vote.kind is VoteKind.OPTIONS:
         return ""
-    return _sentence(read_motion_result(sheet.rule, loads(decision.result)).criteria[0], "")
-
-
-def _sentence(found: CriterionResult, name: str) -> str:
-    figures = {answer: readable(getattr(found, answer)) for answer in ("yes", "no", "abstain")}
-    said = str(_("%(yes)s for, %(no)s against, %(abstain)s abstained", **figures))
-    return f"{name}: {said}" if name else said
-
-
-def _turnout(quorum: Mapping[str, Any]) -> str:
-    took, of = (readable(Fraction(quorum[name])) for name in ("took_part", "entitled"))
-    if quorum["count"] == "heads":
-        said = _("Quorum: %(took)s of %(all)s took part.", took=took, all=of)
-    else:
-        said = _("Quorum: %(took)s of %(all)s votes took part.", took=took, all=of)
-    return f"{quorum['within'].partition(':')[2]}: {said}" if quorum.get("within") else str(said)
+    return count_in_words(read_motion_result(sheet.rule, loads(decision.result)).criteria[0])
 
 
 def _figures_of(name: str, count: Mapping[str, Any]) -> str:

@@ -1,22 +1,16 @@
-"""Read, circulate, correct, approve and sign minutes, and make extracts of them."""
+"""Read, circulate, correct, approve and sign minutes."""
 
-from collections.abc import Collection, Sequence
-from dataclasses import replace
+from collections.abc import Sequence
 from datetime import date, timedelta
 from typing import Any
 
-from flask import make_response, redirect, request, url_for
-from flask_babel import force_locale
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_wtf import FlaskForm
 from sqlalchemy import Row
 from werkzeug.wrappers import Response
 
-from govern.finance.invoices.queries.papers import sender_on
-from govern.kernel import clock
-from govern.kernel.canonical import canonical_bytes
-from govern.kernel.errors import NotAllowedError, RuleBrokenError
-from govern.kernel.zips import pack
+from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions import minutes as minutes_actions
 from govern.meetings.forms import YES, AddendumForm, AnswerForm, CorrectionForm, ListAnswerForm
 from govern.meetings.models import Attendance, Correction, Meeting
@@ -34,48 +28,39 @@ from govern.meetings.queries.meetings import (
 from govern.meetings.queries.minutes import (
     SigningCase,
     count_unanswered,
-    facts_of,
     find_signatory,
     get_signing,
-    is_altered,
-    is_minuted,
     list_deciding,
     list_set_aside,
-    parts_of,
 )
-from govern.meetings.queries.votes import day_of_meeting
 from govern.meetings.routes import bp, labels
-from govern.meetings.routes.ballots import Ballot, ballot_of, first_sentence
+from govern.meetings.routes.ballots import ballot_of
+from govern.meetings.routes.minutes_text import describe_minutes
 from govern.meetings.rules import minutes as minutes_rules
 from govern.meetings.rules.access import may_approve, may_ask_correction, may_manage, may_read_minutes
 from govern.meetings.rules.competition import sensitive_words
-from govern.meetings.rules.lifecycle import CAME, MinutesState, Outcome
+from govern.meetings.rules.lifecycle import CAME, MinutesState
 from govern.meetings.rules.minutes import (
     CHANGED_SINCE,
-    EXTRACT_FILE,
     Doubt,
     Hint,
     Listed,
     Told,
-    extract_of,
     find_hints,
     last_day_for_corrections,
     may_sign,
     text_mark,
     who_presided,
 )
-from govern.meetings.rules.presence import Needed
-from govern.services.audit.keys import signing_key
-from govern.services.audit.rules.heads import public_bytes
-from govern.services.cluster.queries import get_cluster, today_here
-from govern.services.files.routes import send_pdf, why_no_pdf
+from govern.services.cluster.queries import today_here
+from govern.services.documents.queries.signatures import list_signed_files
+from govern.services.documents.rules.signatures import is_installed
 from govern.tasks import rules as task_rules
 from govern.voting.votes.queries.room import list_voters
 from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, accepted, attempt, flash_message, prefilled, submitted
 from govern.web.pages import page
-from govern.web.pdf import Document, render_document, render_print
 
 # --- Contradictions in minutes, in words: shown to the secretariat before they are circulated.
 
@@ -173,46 +158,28 @@ def show_minutes(meeting: Meeting, form: FlaskForm | None = None) -> Response:
         may_manage=may_manage(actor()),
         may_approve=may_approve(actor(), meeting),
         may_sign=told["signing"] and _may_sign(found),
+        has_signatures=_offers_signatures(found),
         **told,
     )
 
 
 def document_of(meeting: Meeting) -> dict[str, Any]:
-    """What the minutes say, on their page and on paper."""
-    found = get_minutes(actor(), meeting)
-    presided, closed = who_presided(found.attendance), {line.item.id for line in found.lines if line.closed}
-    waits = meeting.minutes_state is MinutesState.APPROVED and meeting.signed_at is None
-    facts = facts_of(meeting, found.attendance)
-    called_on = clock.local_day(meeting.called_at, get_cluster().zone) if meeting.called_at else None
-    return {
-        "meeting": meeting,
-        "facts": facts,
-        "quorums": [labels.took_part_words(Needed(*each)) for each in facts["quorum"]],
-        "notice_given": (day_of_meeting(meeting) - called_on).days if called_on else None,
-        "first_sentence": first_sentence,
-        "minutes": found,
-        "ballots": {line.item.id: _ballots_of(meeting, line) for line in found.lines},
-        "groups": labels.by_presence(meeting, found.attendance, {key for key, *_names in facts["represented"]}),
-        "moves": labels.moves(found),
-        "presided": presided,
-        "signing": waits,
-        "altered": is_altered(found),
-        "addenda": [row for row in found.corrections if row.addendum],
-        "asked": [row for row in found.corrections if not row.addendum and row.item_id not in closed],
+    """What the minutes say on their page, to the person who is signed in."""
+    told = describe_minutes(get_minutes(actor(), meeting), ballot_of)
+    return told | {
+        "signing": meeting.minutes_state is MinutesState.APPROVED and meeting.signed_at is None,
         "may_read_tasks": task_rules.reads_of_others(actor()),
     }
 
 
-def _ballots_of(meeting: Meeting, line: ItemLine) -> list[Ballot]:
-    """What was decided or failed for lack of quorum; until the approval also votes whose result is still to come."""
-    if meeting.minutes_version == 1:  # an item that was not reached took its vote along
-        ended = meeting.ended_at or meeting.ends_at
-        reached = line.item.outcome is not Outcome.NOT_REACHED
-        return [
-            ballot_of(each) for each in line.votes if reached or (each.vote.opens_at and each.vote.opens_at <= ended)
-        ]
-    awaited = meeting.approved_at is None and line.item.outcome is not Outcome.NOT_REACHED
-    return [ballot_of(each) for each in line.held if awaited or is_minuted(meeting, line, each)]
+def _offers_signatures(found: Minutes) -> bool:
+    """Whether the reader has a use for the page of signatures: to add one, or to see those that are there."""
+    meeting = found.meeting
+    if meeting.approved_at is None or any(line.hidden for line in found.lines):
+        return False
+    if may_approve(actor(), meeting) and is_installed():
+        return True
+    return bool(list_signed_files(minutes_rules.MINUTES_DOCUMENT, meeting.id))
 
 
 def _may_sign(found: Minutes) -> bool:
@@ -315,9 +282,7 @@ def _show_answer(correction: Correction, form: AnswerForm) -> Response:
     return page("meetings/answer.html", form=form, correction=correction, meeting=correction.meeting)
 
 
-# --- The end of minutes: approved, signed, on paper, added to.
-
-TEMPLATE = "meetings/paper.html"
+# --- The end of minutes: approved, signed, added to.
 
 
 @bp.route("/<int:meeting_id>/approve", methods=["GET", "POST"])
@@ -364,63 +329,3 @@ def add_to_minutes(meeting: Meeting) -> Response:
     if submitted(form, lambda: minutes_actions.add_to_minutes(actor(), meeting, form.text.data or ""), done):
         return redirect(url_for(".minutes", meeting_id=meeting.id, _anchor="addenda"), code=303)
     return show_minutes(meeting, form)
-
-
-@bp.get("/<int:meeting_id>/minutes/print")
-@allow(may_read_minutes, meeting=get_meeting)
-def print_minutes(meeting: Meeting) -> Response:
-    return make_response(render_print(TEMPLATE, notice=why_no_pdf(), **on_paper(meeting)))
-
-
-@bp.get("/<int:meeting_id>/minutes.pdf")
-@allow(may_read_minutes, meeting=get_meeting)
-def minutes_pdf(meeting: Meeting) -> Response:
-    instead = url_for(".print_minutes", meeting_id=meeting.id)
-    return send_pdf(Document(render_document(TEMPLATE, **on_paper(meeting))), f"minutes-{meeting.id}", instead)
-
-
-def on_paper(meeting: Meeting) -> dict[str, Any]:
-    """What a document of the minutes needs, in the cluster's language."""
-    language = get_cluster().locale
-    with force_locale(language):
-        return document_of(meeting) | {
-            "sender": replace(sender_on(today_here()), iban=""),
-            "language": language,
-            "on_paper": True,
-        }
-
-
-EXTRACT_TEMPLATE = "meetings/extract_paper.html"
-
-
-@bp.get("/<int:meeting_id>/minutes/extract")
-@allow(may_read_minutes, meeting=get_meeting)
-def extract(meeting: Meeting) -> Response:
-    """Choose among the items one may read in full (``item``, by number), and get the ``form``: pdf, print or file."""
-    wanted, chosen = request.args.get("form"), sorted(set(request.args.getlist("item", type=int)))
-    if not wanted or not chosen or meeting.sealed_facts is None:
-        lines = [line for line in get_minutes(actor(), meeting).lines if not line.hidden]
-        return page("meetings/extract.html", meeting=meeting, lines=lines, lacks_items=bool(wanted))
-    told = on_paper(meeting) | {"extract": chosen}
-    _check(told["minutes"], chosen)
-    if wanted == "file":
-        return _file(told["minutes"], chosen)
-    if wanted == "print":
-        return make_response(render_print(EXTRACT_TEMPLATE, notice=why_no_pdf(), **told))
-    instead = url_for(".extract", meeting_id=meeting.id, item=chosen, form="print")
-    return send_pdf(Document(render_document(EXTRACT_TEMPLATE, **told)), f"extract-{meeting.id}", instead)
-
-
-def _check(found: Minutes, chosen: Collection[int]) -> None:
-    if not set(chosen) <= {line.item.position for line in found.lines if not line.hidden}:
-        raise NotAllowedError(_("An extract holds only items that you may read in full."))
-    if is_altered(found):
-        raise RuleBrokenError(_("This text was changed after its approval. Do not rely on it."))
-
-
-def _file(found: Minutes, chosen: Collection[int]) -> Response:
-    told, key = canonical_bytes(extract_of(parts_of(found), chosen)), signing_key()
-    signature = canonical_bytes({"public_key": public_bytes(key).hex(), "signature": key.sign(told).hex()})
-    response = Response(pack({EXTRACT_FILE: told, "signature.json": signature}), mimetype="application/zip")
-    response.headers["Content-Disposition"] = f"attachment; filename=extract-{found.meeting.id}.zip"
-    return response

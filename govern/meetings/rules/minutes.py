@@ -432,6 +432,9 @@ MONTHS = _months()
 
 FIRST, FORMAT, EXTRACT = "govern-minutes/1", "govern-minutes/2", "govern-extract/1"
 EXTRACT_FILE = "extract.json"
+MINUTES_DOCUMENT = "minutes"
+EXTRACT_DOCUMENT = "extract"
+"""The kinds of issued documents that approved minutes are stored as."""
 HEAD = "head"
 Parts = Mapping[str, Mapping[str, Any]]
 

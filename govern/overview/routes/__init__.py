@@ -4,4 +4,16 @@ from flask import Blueprint
 
 bp = Blueprint("overview", __name__)
 
-from govern.overview.routes import attachments, calendar, dossiers, home, leaving, manual, register, search, setup, year  # noqa: E402 - they need bp
+from govern.overview.routes import (  # noqa: E402 - they need bp
+    attachments,
+    calendar,
+    certificates,
+    dossiers,
+    home,
+    leaving,
+    manual,
+    register,
+    search,
+    setup,
+    year,
+)

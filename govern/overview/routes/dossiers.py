@@ -1,6 +1,5 @@
 """One decision with everything around it: as a page, on paper, and as the PDF that exports hold."""
 
-import json
 from collections.abc import Callable, Sequence
 from json import loads
 from typing import Any, NamedTuple
@@ -14,7 +13,6 @@ from govern.extensions import db
 from govern.finance.invoices.queries.papers import sender_on
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
-from govern.kernel.errors import NotFoundError
 from govern.overview import rules, signals
 from govern.overview.queries.dossier import (
     Declared,
@@ -30,7 +28,6 @@ from govern.overview.routes.register import ACTS, EFFECTS, OUTCOMES, effect_tag
 from govern.overview.rules import BY_REVIEW, DecisionState
 from govern.reviews.rules import ReviewState
 from govern.reviews.rules import may_read as may_read_reviews
-from govern.services.audit.queries.checkpoints import list_cosignatures, prove_witnessed
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.services.files.routes import send, send_pdf, why_no_pdf
 from govern.tasks.rules import is_overdue
@@ -41,7 +38,7 @@ from govern.voting.elections.routes import labels as contest_words
 from govern.voting.elections.rules import contest_to_dict, labels_of, question_of
 from govern.voting.votes.models import RegisterAct
 from govern.voting.votes.queries.decisions import ActLine, DossierContents, RollEntry, get_decision, in_words
-from govern.voting.votes.queries.votes import VoteDetail, find_annulment, find_certificate
+from govern.voting.votes.queries.votes import VoteDetail
 from govern.voting.votes.routes.labels import VOTED, why_no_vote
 from govern.voting.votes.routes.results import glance_at, own_vote
 from govern.voting.votes.rules.access import is_closed_to, sees_reasons
@@ -50,7 +47,7 @@ from govern.voting.votes.rules.lifecycle import VoteKind
 from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.pages import page
-from govern.web.pdf import Attachment, Document, PdfMissingError, render, render_document, render_print
+from govern.web.pdf import Document, PdfMissingError, render, render_document, render_print
 
 PAPER = "overview/dossier.html"
 ON_PAPER = 1000
@@ -239,49 +236,3 @@ def bundle_file(decision: VoteDetail) -> Response:
     found = decision_of(decision)
     data = bundle([found], in_folders=False, paper=Press().dossier)
     return send(f"decision-{found.number}.zip", "application/zip", data)
-
-
-# --- The certificate of a decision on paper and as PDF, with the signed document inside, so that anybody can check it.
-
-TEMPLATE = "overview/certificate.html"
-
-
-def _context(sheet: VoteDetail) -> dict[str, Any]:
-    """What the template wants; NotFoundError for a decision that was never certified."""
-    decision = decision_of(sheet)
-    if (found := find_certificate(decision.id)) is None:
-        raise NotFoundError
-    document, cluster = json.loads(found.document), get_cluster()
-    with translated_for():
-        document |= {part: in_words(sheet, document[part]) for part in ("sentences", "steps") if part in document}
-    return {
-        "found": found,
-        "cosignatures": list_cosignatures(decision.id),
-        "document": document,
-        "sheet": sheet,
-        "outcome": OUTCOMES[decision.outcome][1],
-        "annulment": find_annulment(decision.id) if sheet.vote.annulled_at else None,
-        "sender": sender_on(today_here()),
-        "language": cluster.locale,
-        "say": contest_words,
-        "currency": cluster.currency,
-    }
-
-
-@bp.get("/decisions/<string:decision_id>/certificate")
-@allow(rules.may_read_dossier, decision=get_declared)
-def certificate(decision: Declared) -> Response:
-    return make_response(render_print(TEMPLATE, notice=why_no_pdf(), **_context(decision.sheet)))
-
-
-@bp.get("/decisions/<string:decision_id>/certificate.pdf")
-@allow(rules.may_read_dossier, decision=get_declared)
-def certificate_pdf(decision: Declared) -> Response:
-    """The same as PDF; the signed document, its signature and key are attached, and the proofs of witnesses."""
-    context = _context(decision.sheet)
-    found, number = context["found"], context["document"]["number"]
-    kept = {name: getattr(found, name) for name in ("document", "document_hash", "public_key", "signature")}
-    signed = Attachment("certificate.json", json.dumps(kept).encode(), "The signed certificate", "Source")
-    proofs = [Attachment(*file) for file in prove_witnessed(found.decision_id).items()]
-    instead = url_for("overview.certificate", decision_id=number)
-    return send_pdf(Document(render_document(TEMPLATE, **context), [signed, *proofs]), f"certificate-{number}", instead)

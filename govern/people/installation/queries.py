@@ -20,6 +20,7 @@ from govern.people.installation import rules
 from govern.people.installation.models import ServerEvent
 from govern.people.installation.rules import Event, Sign
 from govern.services.audit.queries import find_last_entry
+from govern.services.documents.queries.signatures import find_last_failure
 from govern.services.notifications.actions.sending import read_server
 from govern.services.notifications.queries import find_pause, list_undelivered
 from govern.services.notifications.rules import Server
@@ -33,6 +34,7 @@ def list_signs(settings: Settings) -> list[Sign]:
         rules.address_sign(settings.origin, https=settings.https, proxies=settings.proxies),
         *list_watched_signs(settings),
         rules.paper_sign(able=all(map(find_library, LIBRARIES))),
+        *_unsealed(),
         rules.zone_sign(clock.ZONES_HERE, clock.ZONES_PACKAGED, clock.now().date()),
     ]
 
@@ -93,6 +95,12 @@ def _undelivered() -> Iterator[Sign]:
         yield rules.waiting_sign(min(one.since for one in waiting), waiting[-1].reason)
     if refused := [one.to for one in addresses if one.refused]:
         yield rules.refused_sign(refused)
+
+
+def _unsealed() -> Iterator[Sign]:
+    """Not among the watched signs: a time-stamp service that is down delays the seal and wakes nobody."""
+    if failure := find_last_failure():
+        yield rules.unsealed_sign(failure.reason)
 
 
 def find_server() -> Server | None:

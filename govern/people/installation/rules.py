@@ -145,6 +145,10 @@ def paper_sign(*, able: bool) -> Sign:
     return Sign(OK, "PDF", _("PDF files can be made."))
 
 
+def unsealed_sign(reason: str) -> Sign:
+    return Sign(WARN, "seal", _("Documents are waiting for the seal. %(reason)s", reason=reason))
+
+
 def backup_sign(last: datetime | None, now: datetime) -> Sign:
     if last is None:
         return Sign(WARN, "backup", _("There is no backup. On the server, run: govern backup FOLDER"))

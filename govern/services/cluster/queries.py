@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
-from datetime import date
+from datetime import date, datetime
 from typing import Any, NamedTuple, Protocol
 
 from flask_babel import force_locale
@@ -80,6 +80,11 @@ def get_cluster() -> Cluster:
 
 def today_here() -> date:
     return clock.today(get_cluster().zone)
+
+
+def day_here(instant: datetime) -> date:
+    """The day of an instant in the cluster's time zone."""
+    return clock.local_day(instant, get_cluster().zone)
 
 
 def country_here() -> str:

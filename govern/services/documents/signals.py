@@ -6,7 +6,7 @@ from typing import NamedTuple
 from sqlalchemy import Select
 
 from govern.hooks import KeyedSlot
-from govern.services.documents.rules import Wording
+from govern.services.documents.rules import Copy, Wording
 
 
 class DocumentKind(NamedTuple):
@@ -14,10 +14,12 @@ class DocumentKind(NamedTuple):
 
     It also runs outside a request, and must not depend on who is signed in.
     ``issued``: selects the key of every subject that has such a document.
+    ``to_seal(key)``: the whole copy of today, for a kind that gets the cluster's seal.
     """
 
     draft: Callable[[Sequence[int]], Mapping[int, Wording]]
     issued: Select[int]
+    to_seal: Callable[[int], Copy] | None = None
 
 
 kinds: KeyedSlot[str, DocumentKind] = KeyedSlot()

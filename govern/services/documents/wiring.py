@@ -3,8 +3,15 @@
 from flask import Flask
 
 from govern.services.audit.signals import checks
+from govern.services.documents.actions.signatures import SEAL_JOB, ask_for_seals
+from govern.services.documents.handlers.signatures import seal_next
 from govern.services.documents.queries import check_fixed
+from govern.services.documents.routes.seal import bp
+from govern.services.jobs.signals import daily_jobs, slow_jobs
 
 
 def register(app: Flask) -> None:
+    app.register_blueprint(bp)
+    slow_jobs.fill(app, {SEAL_JOB: seal_next})
+    daily_jobs.fill(app, {"documents.ask_for_seals": ask_for_seals})
     checks.connect(app, check_fixed)

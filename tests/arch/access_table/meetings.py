@@ -81,4 +81,8 @@ TABLE = {
     "meetings.add_to_minutes": ("may_approve", APPROVING),
     "meetings.print_minutes": ("may_read_minutes", EVERYBODY),
     "meetings.minutes_pdf": ("may_read_minutes", EVERYBODY),
+    "meetings.signatures": ("may_read_minutes", EVERYBODY),
+    "meetings.earlier_signed": ("may_read_minutes", EVERYBODY),
+    "meetings.upload_signed": ("may_approve", APPROVING),
+    "meetings.withdraw_signed": ("may_approve", APPROVING),
 }

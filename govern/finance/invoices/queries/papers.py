@@ -44,6 +44,11 @@ def sender_on(on: date) -> Sender:
     return sender_of(list_billings(), on)
 
 
+def letterhead_on(on: date) -> Sender:
+    """The same for a document that asks for no money, and so names no account."""
+    return replace(sender_on(on), iban="", account="")
+
+
 def sender_of(rows: Sequence[Billing], on: date) -> Sender:
     """The same from ``list_billings``: the newest row from before, else the first one that was written."""
     row = next((row for row in rows if row.valid_from <= on), rows[-1] if rows else None)

@@ -3,7 +3,6 @@
 from dataclasses import replace
 from datetime import date, datetime, timedelta
 from fractions import Fraction
-from json import loads
 from typing import Any, NamedTuple
 
 from flask import redirect, request, url_for
@@ -21,7 +20,6 @@ from govern.kernel import clock
 from govern.kernel.errors import NotFoundError
 from govern.people.accounts.queries.people import list_invited
 from govern.people.members.rules.admission import SUBJECT as ADMISSION
-from govern.services.audit.queries.checkpoints import list_cosignatures
 from govern.services.cluster.queries import list_departments, today_here
 from govern.voting.bylaws.queries import as_shown, bylaw_of, terms_of
 from govern.voting.bylaws.rules.roll import RollLine
@@ -35,7 +33,7 @@ from govern.voting.votes.actions.recusals import contest, rule_on
 from govern.voting.votes.actions.register import annul_decision
 from govern.voting.votes.forms import ContestForm, ExtensionForm, NoticeForm, OpeningForm, ReasonForm, RulingForm
 from govern.voting.votes.queries.counting import verdict_of
-from govern.voting.votes.queries.decisions import hash_of, in_words
+from govern.voting.votes.queries.decisions import hash_of
 from govern.voting.votes.queries.motions import faults_of, find_proposed, has_brought_into_force
 from govern.voting.votes.queries.roll import (
     Opening,
@@ -47,8 +45,6 @@ from govern.voting.votes.queries.roll import (
 )
 from govern.voting.votes.queries.votes import (
     VoteDetail,
-    find_annulment,
-    find_certificate,
     get_motion,
     get_vote,
     get_vote_detail,
@@ -66,8 +62,6 @@ from govern.voting.votes.rules.access import (
     may_extend,
     may_manage_prepared,
     may_propose_annulling,
-    may_read_certificate,
-    reads_grounds,
 )
 from govern.voting.votes.rules.decisions import steps_of
 from govern.voting.votes.rules.lifecycle import last_day
@@ -345,29 +339,6 @@ def certification(vote: VoteDetail) -> Response:
         outcome=labels.OUTCOMES[verdict.outcome],
         seen=hash_of(verdict),
         officer=actor().signature,
-    )
-
-
-@bp.get("/<int:vote_id>/certificate")
-@allow(may_read_certificate, vote=get_vote_detail)
-def certificate(vote: VoteDetail) -> Response:
-    """What was certified, to read and to print."""
-    found = find_certificate(vote.decision.id) if vote.decision else None
-    document, other = loads(found.document) if found else {}, signals.kind_pages.find(vote.vote.kind)
-    document |= {part: in_words(vote, document[part]) for part in ("sentences", "steps") if part in document}
-    return page(
-        "votes/certificate.html",
-        vote=vote,
-        found=found,
-        cosignatures=list_cosignatures(found.decision_id) if found else [],
-        document=document,
-        grounds=list_recused(vote.vote.id) if reads_grounds(actor()) else {},
-        paper_href=url_for("overview.certificate_pdf", decision_id=document["number"]) if document else None,
-        part=other.certificate if other else None,
-        **(other.certified(document) if other and document else {}),
-        outcome=labels.OUTCOMES.get(vote.decision.outcome if vote.decision else "", ("plain", "", "stamp")),
-        annulment=find_annulment(vote.decision.id) if vote.decision and vote.vote.annulled_at else None,
-        currency=current_user.cluster.currency,
     )
 
 

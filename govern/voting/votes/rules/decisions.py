@@ -31,6 +31,8 @@ class ActKind(StrEnum):
     ENDED = "ended"
 
 
+CERTIFICATE_DOCUMENT = "certificate"
+"""The kind of issued document that a certificate is stored as."""
 BY_DECISION = frozenset({ActKind.SUPERSEDED, ActKind.RESCINDED})
 """Acts that only another decision can do."""
 PRECEDENCE = (ActKind.RESCINDED, ActKind.SUPERSEDED, ActKind.STAYED)

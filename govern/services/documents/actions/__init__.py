@@ -9,6 +9,7 @@ from govern.kernel import clock
 from govern.kernel.canonical import sha256_hex
 from govern.services.cluster.queries import find_logo, get_cluster
 from govern.services.documents import signals
+from govern.services.documents.actions.signatures import ask_for_seals
 from govern.services.documents.models import IssuedDocument
 from govern.services.documents.queries import list_unfixed
 from govern.services.documents.rules import pack_wording
@@ -23,7 +24,10 @@ def fix_documents(kind: str, subject_ids: Sequence[int]) -> None:
     """Store what the documents of these subjects say now. Call it last in the action that issues them."""
     logo_id = _keep_logo()
     for start in range(0, len(subject_ids), AT_ONCE):
-        wordings = signals.kinds.get(kind).draft(subject_ids[start : start + AT_ONCE])
+        drafted = signals.kinds.get(kind).draft(subject_ids[start : start + AT_ONCE])
+        wordings = {subject_id: wording for subject_id, wording in drafted.items() if not wording.disproved}
+        if not wordings:
+            continue
         digests = keep_contents([pack_wording(wording) for wording in wordings.values()])
         for subject_id, digest in zip(wordings, digests, strict=True):
             document = IssuedDocument(
@@ -31,6 +35,8 @@ def fix_documents(kind: str, subject_ids: Sequence[int]) -> None:
             )
             db.session.add(document)
         db.session.flush()
+    if signals.kinds.get(kind).to_seal is not None:
+        ask_for_seals()
 
 
 def fix_earlier_documents() -> None:

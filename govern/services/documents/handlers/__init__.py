@@ -66,7 +66,7 @@ def pdf_document(copy: Copy) -> Document:
     with as_issued(wording.language):
         html = render_document(FRAME, **_frame_context(copy))
     attachments = [Attachment(*file) for file in (*wording.files, *copy.files)]
-    return Document(html, attachments, wording.xmp)
+    return Document(html, attachments, wording.xmp, signable=True)
 
 
 def print_html(copy: Copy, notice: str = "") -> str:
@@ -86,6 +86,7 @@ def _frame_context(copy: Copy) -> dict[str, Any]:
         "wording": wording,
         "sender": {"seller": wording.sender_name, "address": wording.sender_address},
         "issued_logo": logo,
+        "incomplete": copy.incomplete,
         "corrections": [addition for addition in additions if addition.corrects],
         "remarks": [addition for addition in additions if not addition.corrects],
     }

@@ -4,8 +4,10 @@ from flask import make_response
 from werkzeug.wrappers import Response
 
 from govern.services.documents.handlers import pdf_document, print_html
+from govern.services.documents.queries.signatures import find_current_file
 from govern.services.documents.rules import Copy
-from govern.services.files.routes import send_pdf, why_no_pdf
+from govern.services.files.queries import get_file
+from govern.services.files.routes import send_file, send_pdf, why_no_pdf
 from govern.web.headers import POLICY
 
 PRINT_POLICY = POLICY.replace("img-src 'self'", "img-src data:")
@@ -21,4 +23,7 @@ def send_print(copy: Copy) -> Response:
 
 def send_copy(copy: Copy, instead: str) -> Response:
     """Answer with the PDF of a copy or, where the server cannot make any, lead to the page to print at ``instead``."""
+    signed = find_current_file(copy)
+    if signed is not None:
+        return send_file(get_file(signed.file_id), inline=True)
     return send_pdf(pdf_document(copy), copy.issued.wording.file_name, instead)

@@ -4,7 +4,7 @@ import json
 import zlib
 from base64 import b64decode, b64encode
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from datetime import date
 from typing import NamedTuple
 
@@ -25,7 +25,8 @@ class Wording:
     """All that a document says. ``title``, ``to``, ``facts``, ``foot`` and ``parts`` are HTML from our templates.
 
     ``file_name`` has no ending. ``parts``: the text, by name and in order; most documents have only ``MAIN``.
-    ``xmp``: further RDF descriptions for the metadata of the PDF.
+    ``xmp``: further RDF descriptions for the metadata of the PDF. ``disproved``: the record that it was drafted from
+    fails its own check, so it is not fixed until that is restored.
     """
 
     file_name: str
@@ -39,6 +40,7 @@ class Wording:
     parts: Mapping[str, str]
     files: Sequence[EmbeddedFile] = ()
     xmp: Sequence[str] = ()
+    disproved: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,11 +66,27 @@ class Issued:
 
 @dataclass(frozen=True, slots=True)
 class Copy:
-    """A document as it is handed out today. ``files``: what goes into its PDF beside the files of the wording."""
+    """A document as it is handed out today. ``files``: what goes into its PDF beside the files of the wording.
+
+    ``selection``: which of its parts an extract holds, such as "3,4". ``incomplete``: parts are withheld from this
+    reader, so it is not the document itself and carries no seal or signature.
+    """
 
     issued: Issued
     additions: Sequence[Addition] = ()
     files: Sequence[EmbeddedFile] = ()
+    selection: str = ""
+    incomplete: bool = False
+
+    @property
+    def corrections(self) -> int:
+        """Return how many additions nobody may miss. A file that was signed when there were fewer is out of date."""
+        return sum(addition.corrects for addition in self.additions)
+
+
+def with_parts(issued: Issued, parts: Mapping[str, str]) -> Issued:
+    """Return the document with these parts in the place of its own."""
+    return replace(issued, wording=replace(issued.wording, parts=parts))
 
 
 def pack_wording(wording: Wording) -> bytes:

@@ -1,0 +1,152 @@
+"""Minutes and their extracts as documents: drafted at the approval, and put together for a reader afterwards."""
+
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+from typing import Any
+
+from markupsafe import Markup
+from sqlalchemy import select
+
+from govern.finance.invoices.queries.papers import letterhead_on
+from govern.kernel import clock
+from govern.kernel.actor import Actor, Capacity, Role
+from govern.kernel.messages import gettext as _
+from govern.meetings.models import Meeting
+from govern.meetings.queries.meetings import ItemLine, Minutes, get_meeting, get_minutes
+from govern.meetings.routes.ballots import ballot_in_words
+from govern.meetings.routes.minutes_text import describe_minutes, list_minuted
+from govern.meetings.rules.lifecycle import MinutesState
+from govern.meetings.rules.minutes import EXTRACT_DOCUMENT, MINUTES_DOCUMENT, item_part, who_presided
+from govern.services.cluster.queries import day_here, find_logo
+from govern.services.documents.handlers import as_issued, draft_block, draft_part, draft_wording
+from govern.services.documents.queries import get_issued
+from govern.services.documents.rules import Addition, Copy, Issued, Wording, with_parts
+from govern.services.documents.signals import DocumentKind
+
+MINUTES_TEMPLATE = "meetings/paper.html"
+EXTRACT_TEMPLATE = "meetings/extract_paper.html"
+ITEM_TEMPLATE = "meetings/text_item.html"
+OPENING = "opening"
+CLOSING = "closing"
+SIGNING = "signing"
+"""Blocks of both templates. The items stand between the first two."""
+CHOSEN_ITEMS = Markup("<!-- chosen items -->")
+"""Where the stored closing of an extract gets the numbers of its items. Typed text is escaped, so never holds this."""
+KEEPER = Actor(0, "Govern", Capacity.STAFF, "staff", "", frozenset({Role.SECRETARIAT}))
+"""Reads every item, so that the document is the same whoever approves it."""
+
+
+def draft_minutes(meeting_ids: Sequence[int]) -> dict[int, Wording]:
+    with as_issued():
+        return {key: _draft(MINUTES_TEMPLATE, f"minutes-{key}", _read_whole(key)) for key in meeting_ids}
+
+
+def draft_extracts(meeting_ids: Sequence[int]) -> dict[int, Wording]:
+    """Draft an extract of all items; ``get_extract_copy`` leaves out those that are not chosen."""
+    with as_issued():
+        return {key: _draft(EXTRACT_TEMPLATE, f"extract-{key}", _read_whole(key)) for key in meeting_ids}
+
+
+def _read_whole(meeting_id: int) -> Minutes:
+    return get_minutes(KEEPER, get_meeting(meeting_id))
+
+
+def _draft(template: str, file_name: str, found: Minutes) -> Wording:
+    context = _context(found)
+    parts = {OPENING: draft_block(template, OPENING, **context)}
+    for line in found.lines:
+        parts[item_part(line.item.position)] = draft_part(ITEM_TEMPLATE, line=line, **context)
+    for block in (CLOSING, SIGNING):
+        parts[block] = draft_block(template, block, **context)
+    wording = draft_wording(template, file_name=file_name, **context)
+    return replace(wording, parts=parts, disproved=context["altered"])
+
+
+def _context(found: Minutes) -> dict[str, Any]:
+    issued_on = day_here(found.meeting.approved_at or clock.now())
+    on_paper = {"on_paper": True, "sender": letterhead_on(issued_on), "chosen_items": CHOSEN_ITEMS}
+    return describe_minutes(found, ballot_in_words) | on_paper
+
+
+def get_minutes_copy(found: Minutes) -> Copy:
+    """Return the minutes on paper for the reader who ``found`` them, without the items that are hidden from them."""
+    meeting = found.meeting
+    hidden = [line for line in found.lines if line.hidden]
+    if meeting.minutes_state is not MinutesState.APPROVED:
+        with as_issued():
+            wording = _draft(MINUTES_TEMPLATE, f"minutes-{meeting.id}", found)
+        return Copy(Issued(None, wording, find_logo()), incomplete=bool(hidden))
+
+    issued = get_issued(MINUTES_DOCUMENT, meeting.id)
+    if hidden:
+        issued = _withhold(issued, found, hidden)
+    return Copy(issued, _list_additions(found, found.lines), incomplete=bool(hidden))
+
+
+def _withhold(issued: Issued, found: Minutes, hidden: Sequence[ItemLine]) -> Issued:
+    """Put what this reader may know of an item in the place of its words. Such a copy is not for signing."""
+    parts = dict(issued.wording.parts)
+    del parts[SIGNING]
+    with as_issued(issued.wording.language):
+        context = _context(found)
+        for line in hidden:
+            parts[item_part(line.item.position)] = draft_part(ITEM_TEMPLATE, line=line, **context)
+    return with_parts(issued, parts)
+
+
+def get_extract_copy(found: Minutes, positions: Collection[int]) -> Copy:
+    """Return the extract of these items of approved minutes; the caller has checked that the reader may read them."""
+    lines = [line for line in found.lines if line.item.position in positions]
+    numbers = [str(line.item.position) for line in lines]
+    issued = get_issued(EXTRACT_DOCUMENT, found.meeting.id)
+    names = [OPENING, *(item_part(line.item.position) for line in lines), CLOSING, SIGNING]
+    parts = {name: issued.wording.parts[name] for name in names}
+    parts[CLOSING] = parts[CLOSING].replace(CHOSEN_ITEMS, ", ".join(numbers))
+    return Copy(with_parts(issued, parts), _list_additions(found, lines), selection=",".join(numbers))
+
+
+def _list_additions(found: Minutes, lines: Sequence[ItemLine]) -> list[Addition]:
+    """Return what happened after the approval: addenda, annulments of decisions under ``lines``, the signature."""
+    meeting = found.meeting
+    additions = []
+    for row in found.corrections:
+        if row.addendum:
+            additions.append(Addition(day_here(row.at), f"{row.text} ({row.by})", corrects=True))
+    for line in lines:
+        additions += _list_annulments(meeting, line)
+    if meeting.signed_at is not None:
+        presided = who_presided(found.attendance)
+        if presided is not None and presided.name == meeting.signed_by:
+            text = _("%(name)s, chair of the meeting, signed the minutes in Govern.", name=meeting.signed_by)
+        else:
+            text = _("%(name)s signed the minutes in Govern.", name=meeting.signed_by)
+        additions.append(Addition(day_here(meeting.signed_at), text))
+    return additions
+
+
+def _list_annulments(meeting: Meeting, line: ItemLine) -> list[Addition]:
+    additions = []
+    for each in list_minuted(meeting, line):
+        decision = each.sheet.decision
+        annulled_at = each.vote.annulled_at
+        if decision is None or annulled_at is None or meeting.approved_at is None:
+            continue
+        # The text itself tells of an annulment before the approval, except in minutes of version 1.
+        if annulled_at > meeting.approved_at or meeting.minutes_version == 1:
+            text = _(
+                "Decision %(number)s (item %(item)s) was annulled.", number=decision.number, item=line.item.position
+            )
+            additions.append(Addition(day_here(annulled_at), text, corrects=True))
+    return additions
+
+
+def _copy_to_seal(meeting_id: int) -> Copy:
+    return get_minutes_copy(_read_whole(meeting_id))
+
+
+APPROVED = select(Meeting.id).where(Meeting.minutes_state == MinutesState.APPROVED)
+KINDS = {
+    MINUTES_DOCUMENT: DocumentKind(draft_minutes, APPROVED, to_seal=_copy_to_seal),
+    # Minutes that were approved without their sealed facts have no extract.
+    EXTRACT_DOCUMENT: DocumentKind(draft_extracts, APPROVED.where(Meeting.sealed_facts.is_not(None))),
+}

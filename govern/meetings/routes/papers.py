@@ -1,0 +1,99 @@
+"""Minutes and extracts to take away: as a page to print, as a PDF, and as a file to verify."""
+
+from collections.abc import Collection
+
+from flask import redirect, request, url_for
+from flask_babel import gettext as _
+from werkzeug.wrappers import Response
+
+from govern.kernel.canonical import canonical_bytes
+from govern.kernel.errors import NotAllowedError, RuleBrokenError
+from govern.kernel.zips import pack
+from govern.meetings.models import Meeting
+from govern.meetings.queries.meetings import Minutes, get_meeting, get_minutes
+from govern.meetings.queries.minutes import is_altered, parts_of
+from govern.meetings.routes import bp
+from govern.meetings.routes.documents import get_extract_copy, get_minutes_copy
+from govern.meetings.rules.access import may_approve, may_read_minutes
+from govern.meetings.rules.minutes import EXTRACT_DOCUMENT, EXTRACT_FILE, extract_of
+from govern.services.audit.keys import signing_key
+from govern.services.audit.rules.heads import public_bytes
+from govern.services.documents.queries.signatures import list_signed_files
+from govern.services.documents.routes import send_copy, send_print
+from govern.services.documents.rules.signatures import is_installed
+from govern.web.access import actor, allow
+from govern.web.pages import page
+
+
+@bp.get("/<int:meeting_id>/minutes/print")
+@allow(may_read_minutes, meeting=get_meeting)
+def print_minutes(meeting: Meeting) -> Response:
+    return send_print(get_minutes_copy(get_minutes(actor(), meeting)))
+
+
+@bp.get("/<int:meeting_id>/minutes.pdf")
+@allow(may_read_minutes, meeting=get_meeting)
+def minutes_pdf(meeting: Meeting) -> Response:
+    copy = get_minutes_copy(get_minutes(actor(), meeting))
+    return send_copy(copy, url_for(".print_minutes", meeting_id=meeting.id))
+
+
+@bp.get("/<int:meeting_id>/minutes/extract")
+@allow(may_read_minutes, meeting=get_meeting)
+def extract(meeting: Meeting) -> Response:
+    """Choose among the items one may read in full (``item``, by number), and a ``form``: pdf, print, file or sign."""
+    wanted = request.args.get("form")
+    chosen = chosen_items()
+    found = get_minutes(actor(), meeting)
+    if not wanted or not chosen or meeting.sealed_facts is None:
+        return _choose_items(found, lacks_items=bool(wanted))
+    check_extract(found, chosen)
+    if wanted == "file":
+        return _file_to_verify(found, chosen)
+    if wanted == "sign":
+        return redirect(url_for(".signatures", meeting_id=meeting.id, item=chosen), code=303)
+    copy = get_extract_copy(found, chosen)
+    if wanted == "print":
+        return send_print(copy)
+    return send_copy(copy, url_for(".extract", meeting_id=meeting.id, item=chosen, form="print"))
+
+
+def chosen_items() -> list[int]:
+    """Return the numbers of the items that the address asks for."""
+    return sorted(set(request.args.getlist("item", type=int)))
+
+
+def _choose_items(found: Minutes, *, lacks_items: bool) -> Response:
+    meeting = found.meeting
+    lines = [line for line in found.lines if not line.hidden]
+    readable = {str(line.item.position) for line in lines}
+    signed_extracts = []
+    for file in list_signed_files(EXTRACT_DOCUMENT, meeting.id):
+        items = file.selection.split(",")
+        if readable.issuperset(items) and items not in signed_extracts:
+            signed_extracts.append(items)
+    return page(
+        "meetings/extract.html",
+        meeting=meeting,
+        lines=lines,
+        lacks_items=lacks_items,
+        signed_extracts=signed_extracts,
+        may_upload=may_approve(actor(), meeting) and is_installed(),
+    )
+
+
+def check_extract(found: Minutes, chosen: Collection[int]) -> None:
+    """Refuse an extract of items that are hidden from the reader, and of minutes that fail their fingerprint."""
+    if not set(chosen) <= {line.item.position for line in found.lines if not line.hidden}:
+        raise NotAllowedError(_("An extract holds only items that you may read in full."))
+    if is_altered(found):
+        raise RuleBrokenError(_("This text was changed after its approval. Do not rely on it."))
+
+
+def _file_to_verify(found: Minutes, chosen: Collection[int]) -> Response:
+    told = canonical_bytes(extract_of(parts_of(found), chosen))
+    key = signing_key()
+    signature = canonical_bytes({"public_key": public_bytes(key).hex(), "signature": key.sign(told).hex()})
+    response = Response(pack({EXTRACT_FILE: told, "signature.json": signature}), mimetype="application/zip")
+    response.headers["Content-Disposition"] = f"attachment; filename=extract-{found.meeting.id}.zip"
+    return response

@@ -1,0 +1,17 @@
+"""The forms for the cluster's seal and for a signed file."""
+
+from flask_babel import lazy_gettext as _l
+from flask_wtf import FlaskForm
+from flask_wtf.file import FileField, FileRequired
+from wtforms import PasswordField, StringField
+from wtforms.validators import Length, Optional
+
+
+class SealForm(FlaskForm):
+    file = FileField(_l("Seal file"), [FileRequired(_l("Choose the file of the seal."))])
+    password = PasswordField(_l("Password of the file"), [Optional(), Length(max=500)])
+    stamp_address = StringField(_l("Time-stamp service"), [Optional(), Length(max=500)])
+
+
+class SignedFileForm(FlaskForm):
+    file = FileField(_l("Signed PDF"), [FileRequired(_l("Choose the PDF that you signed."))])

@@ -1,0 +1,101 @@
+"""Seal documents in the worker, and take the files that people have signed themselves."""
+
+from collections.abc import Callable, Iterator
+from dataclasses import replace
+from functools import partial
+from typing import Any
+
+from govern import database
+from govern.kernel import clock
+from govern.kernel.actor import Actor
+from govern.kernel.errors import GovernError, InputError
+from govern.kernel.messages import gettext as _
+from govern.services.cluster.queries import in_cluster_language
+from govern.services.documents import signals
+from govern.services.documents.actions import signatures as actions
+from govern.services.documents.handlers import pdf_document
+from govern.services.documents.queries.signatures import (
+    find_current_file,
+    find_next_to_seal,
+    find_seal,
+    list_versions,
+)
+from govern.services.documents.rules import Copy
+from govern.services.documents.rules.signatures import Seal, check_installed
+from govern.services.files.queries import content_of, get_file
+from govern.web import pdf
+
+
+def seal_next(_arguments: dict[str, Any]) -> Callable[[], None]:
+    """Seal one document, as a slow job: nobody waits for the write lock while the time stamp is fetched."""
+    seal = find_seal()
+    document = find_next_to_seal()
+    if seal is None or document is None:
+        return lambda: None
+    to_seal = signals.kinds.get(document.kind).to_seal
+    if to_seal is None:
+        raise AssertionError("only documents of sealed kinds wait for the seal")
+    try:
+        copy = to_seal(document.subject_id)
+        signed = _seal(copy, seal)
+    except GovernError as error:
+        return partial(actions.note_seal_failure, document.id, in_cluster_language(error))
+    return partial(actions.keep_seal, copy, signed)
+
+
+def _seal(copy: Copy, seal: Seal) -> actions.Signed:
+    check_installed()
+    from govern.services.documents.rules.sealing import add_seal  # noqa: PLC0415 - needs the extra
+
+    # Where somebody has signed first, the seal goes onto that file.
+    current = find_current_file(copy)
+    original = content_of(get_file(current.file_id)) if current else pdf.render(pdf_document(copy))
+    content, signature = add_seal(original, seal, clock.now())
+    return actions.Signed(content, [signature], current.id if current else None)
+
+
+def try_seal(pkcs12: bytes, password: str, stamp_address: str) -> Seal:
+    """Return the seal if it works, with its time-stamp service. Hold no write lock meanwhile."""
+    check_installed()
+    from govern.services.documents.rules.sealing import open_seal  # noqa: PLC0415 - needs the extra
+
+    return open_seal(pkcs12, password, stamp_address, clock.now())
+
+
+def accept_upload(actor: Actor, copy: Copy, content: bytes) -> None:
+    """Keep ``content`` if it is the PDF of this copy with nothing added but signatures; else InputError says why.
+
+    For a view with ``reads_first``: writing starts once the file is checked.
+    """
+    check_installed()
+    from govern.services.documents.rules.validation import read_new_signatures  # noqa: PLC0415 - needs the extra
+
+    current = find_current_file(copy)
+    originals = [content_of(get_file(current.file_id))] if current else _unsigned_files(copy)
+    original = next((each for each in originals if content.startswith(each)), None)
+    if original is None:
+        raise InputError(_why_not_this_file(copy, content))
+    signatures = read_new_signatures(original, content, clock.now())
+    signed = actions.Signed(content, signatures, current.id if current else None)
+    database.start_writing()
+    actions.keep_upload(actor, copy, signed)
+
+
+def _unsigned_files(copy: Copy) -> Iterator[bytes]:
+    """Yield the PDF of today, then the one from before the additions that correct nothing.
+
+    The same wording always gives the same bytes, so no PDF is stored until it has a signature.
+    """
+    yield pdf.render(pdf_document(copy))
+    corrections = [addition for addition in copy.additions if addition.corrects]
+    if len(corrections) < len(copy.additions):
+        yield pdf.render(pdf_document(replace(copy, additions=corrections)))
+
+
+def _why_not_this_file(copy: Copy, content: bytes) -> str:
+    if list_versions(copy) and any(content.startswith(each) for each in _unsigned_files(copy)):
+        return actions.SIGNED_SINCE
+    return _(
+        "This is not the current PDF with a signature added. It is another document, an older copy, or your program "
+        "rewrote the whole file. Download the PDF again and sign it without editing, optimising or printing it."
+    )

@@ -1,0 +1,199 @@
+"""Certificates, minutes, extracts and packs say what was voted, and what was issued stays as it was."""
+
+import json
+import shutil
+from contextlib import contextmanager
+from datetime import UTC, datetime
+from io import BytesIO
+from pathlib import Path
+
+import pytest
+from pypdf import PdfReader
+from sqlalchemy import select, text
+
+from govern.cli.running import migrate_database
+from govern.extensions import db
+from govern.finance.invoices.actions import set_billing
+from govern.kernel import clock
+from govern.kernel.texts import in_fours
+from govern.kernel.zips import unpack
+from govern.people.accounts.models import User
+from govern.people.bodies.models import Body
+from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.documents.queries import check_fixed
+from govern.services.jobs.actions import run_chains
+from govern.voting.votes.models import Certificate, Decision
+from tests.conftest import running_app
+from tests.support import pages
+from tests.support.approved import BUDGET, BUDGET_NUMBER, ELECTION_NUMBER, STATUTES_NUMBER, Approved
+from tests.support.dues import SENDER, needs_pdf  # noqa: F401 - a fixture
+from tests.support.readback import pdf_as_seen
+
+pytestmark = pytest.mark.usefixtures("needs_pdf")
+POINTS = "17. The board meets four times a year. 19. Guests sign the list."
+EXTRACT = "~/minutes/extract?item=4&form=pdf"
+SAMPLE = Path(__file__).parents[1] / "samples" / "5bb051b" / "instance"
+
+
+@pytest.fixture
+def hall(lite_app, at_d):
+    return Approved(lite_app)
+
+
+def read(hall, path, client=None):
+    answer = hall.get(path, client)
+    assert answer.mimetype == "application/pdf"
+    return pdf_as_seen(answer.data)
+
+
+def certificate(number):
+    return f"/decisions/{number}/certificate.pdf"
+
+
+def in_order(words, *parts):
+    for part in parts:
+        assert part in words
+        words = words.partition(part)[2]
+    return True
+
+
+@pytest.mark.reads_back("pdf:overview/certificate.html", "pdf:overview/dossier.html")
+def test_a_certificate_leads_with_what_was_decided(hall):
+    budget = read(hall, certificate(BUDGET_NUMBER))
+    decision = db.session.scalars(select(Decision).filter_by(number=BUDGET_NUMBER)).one()
+    signed = db.session.scalars(select(Certificate).filter_by(decision_id=decision.id)).one()
+    document = signed.document
+    amount = "Stand at the fair 164,000.00"
+    result = "6 for, 0 against, 0 abstained"
+    proof = (in_fours(decision.result_hash), in_fours(signed.signature))
+    assert in_order(
+        budget, "30 Nov 2026", BUDGET_NUMBER, "Budget for the fair", result, BUDGET, amount, "Annex", *proof
+    )
+    assert in_order(read(hall, certificate(STATUTES_NUMBER)), "7 for, 0 against", POINTS, "Annex")
+    assert in_order(read(hall, certificate(ELECTION_NUMBER)), "Elected: Ada Reis", "Ada Reis 4 Bo Lind 3", "Annex")
+
+    inside = PdfReader(BytesIO(hall.get(certificate(BUDGET_NUMBER)).data)).attachments["certificate.json"]
+    assert json.loads(inside[0])["document"] == document
+    shown = hall.get(f"/votes/{hall.budget_vote}/certificate")
+    assert "164,000.00" in pages.figures_in(shown, "words")
+
+    dossier = read(hall, f"/decisions/{STATUTES_NUMBER}/dossier.pdf")
+    assert in_order(dossier, "30 Nov 2026", STATUTES_NUMBER, POINTS, "M01 Clinic M01", "Said under item 4.")
+
+
+@pytest.mark.reads_back("pdf:meetings/paper.html", "pdf:meetings/extract_paper.html", "export:meetings.extract")
+def test_minutes_and_extracts_have_the_words_and_numbers_that_were_voted(hall):
+    minutes = read(hall, "~/minutes.pdf")
+    fingerprint = in_fours(hall.meeting.minutes_hash)
+    election = (ELECTION_NUMBER, "Ada Reis: 4", "Bo Lind: 3")
+    budget = (BUDGET_NUMBER, BUDGET, "164,000.00", "6 for, 0 against")
+    statutes = ("4. Change of the statutes", "Said under item 4.", STATUTES_NUMBER, POINTS, "7 for, 0 against")
+    assert in_order(
+        minutes, "30 Nov 2026", "11 Dec 2026", "Hana (Clinic M01)", *election, *budget, *statutes, fingerprint
+    )
+    # The secretariat may know why a member was recused; the paper that goes to a registry does not say it.
+    assert "Builds the stand" in hall.get("~/minutes").text
+    assert "Builds the stand" not in minutes
+    assert hall.get("~/minutes.pdf", hall.client("jon")).data == hall.get("~/minutes.pdf").data
+
+    extract = read(hall, EXTRACT)
+    assert in_order(extract, *statutes, "5 items", "here: 4.", fingerprint)
+    assert BUDGET not in extract
+    file = unpack(hall.get("~/minutes/extract?item=4&form=file").data)["extract.json"].decode()
+    assert all(words in file for words in (STATUTES_NUMBER, "17. The board meets", "Said under item 4."))
+    assert BUDGET not in file
+
+
+@pytest.mark.reads_back("pdf:overview/pack_paper.html")
+def test_the_pack_of_a_meeting_has_the_numbers_that_are_put_to_the_vote(hall):
+    hall.post("~/pack")
+    with hall.at():
+        run_chains()
+    pack = read(hall, "~/papers.pdf")
+    assert in_order(pack, "30 Nov 2026", "Annual assembly", "Ada Reis", BUDGET, "164,000.00", POINTS)
+
+
+def test_whoever_may_not_read_an_item_gets_a_copy_that_says_so(hall):
+    grace = hall.client("grace")
+    hall.annul(hall.budget_vote, "The offer was too dear.")
+    for path in ("~/minutes.pdf", certificate(BUDGET_NUMBER)):
+        whole, own = read(hall, path), read(hall, path, grace)
+        assert (BUDGET in whole, "164,000" in whole, "Incomplete" in whole) == (True, True, False)
+        assert (BUDGET in own, "164,000" in own, "Incomplete" in own) == (False, False, True)
+        assert ("6 for, 0 against" in own, "annulled" in own, "too dear" in own) == (True, True, False)
+    assert POINTS in read(hall, "~/minutes.pdf", grace)
+    shown = hall.get(f"/votes/{hall.budget_vote}/certificate", grace)
+    assert (pages.has(shown, "words"), pages.has(shown, "verdict"), "too dear" in shown.text) == (False, True, False)
+
+
+def test_nothing_that_happens_later_changes_an_issued_document(hall):
+    paths = ("~/minutes.pdf", EXTRACT, certificate(STATUTES_NUMBER))
+    issued = [hall.get(path).data for path in paths]
+
+    with hall.at(40 * 24 * 60):
+        set_billing(hall.house["staff"], SENDER, from_day=today_here())
+    get_cluster().locale = "pt_PT"
+    get_cluster().zone = "Asia/Bangkok"
+    get_cluster().name = "Another name"
+    db.session.get_one(Body, hall.meeting.body_id).name = "Another body"
+    db.session.get_one(User, hall.house.people["petra"]).locale = "pt_PT"
+    assert [hall.get(path).data for path in paths] == issued
+
+
+def test_what_happens_later_is_added_with_its_date(hall):
+    paths = ("~/minutes.pdf", EXTRACT, certificate(STATUTES_NUMBER))
+    hall.post("~/signature", hall.chair)
+    with hall.at(24 * 60):
+        hall.post("~/addenda", text="We met in room <b>2</b>.")
+    with hall.at(24 * 60):
+        hall.annul(hall.statutes_vote, "The notice lacked point 19.")
+    minutes, extract, certified = (read(hall, path) for path in paths)
+
+    annulled = f"13 Dec 2026: Decision {STATUTES_NUMBER} (item 4) was annulled."
+    for paper in (minutes, extract):
+        assert in_order(paper, "12 Dec 2026: We met in room <b>2</b>.", annulled, POINTS, "11 Dec 2026: Irene")
+    assert in_order(certified, "13 Dec 2026: This decision was annulled", "The notice lacked point 19.", POINTS)
+    assert "annulled" not in read(hall, "~/minutes/extract?item=1&form=pdf")
+    assert pages.has(hall.get(f"/decisions/{STATUTES_NUMBER}/certificate"), "correction-1")
+
+
+@contextmanager
+def upgraded_sample(folder, *statements):
+    """An application on the sample of the last release, after ``statements`` and the upgrade."""
+    shutil.copytree(SAMPLE, folder)
+    for key in folder.glob("*.key"):
+        key.chmod(0o600)
+    with running_app(folder, f"sqlite:///{folder / 'govern.db'}") as app:
+        for statement in statements:
+            db.session.execute(text(statement))
+        db.session.commit()
+        migrate_database(app)
+        yield app
+
+
+@pytest.fixture
+def next_year():
+    with clock.frozen_at(datetime(2027, 1, 4, 9, tzinfo=UTC)):
+        yield
+
+
+@pytest.mark.usefixtures("next_year")
+def test_the_upgrade_fixes_earlier_documents_with_the_numbers_that_were_voted(tmp_path):
+    with upgraded_sample(tmp_path / "old") as app:
+        assert check_fixed().notes == []
+        get_cluster().locale = "pt_PT"
+        staff = app.test_client().as_user(db.session.scalar(select(User.id).filter_by(name="Petra Lund")), "staff")
+        minutes = pdf_as_seen(staff.get("/meetings/1/minutes.pdf").data)
+        assert in_order(minutes, "12 Dec 2026: The meeting took place in room 2.", "Ada Reis: 4", POINTS, "7 for")
+        assert POINTS in pdf_as_seen(staff.get("/meetings/1/minutes/extract?item=4&form=pdf").data)
+        assert in_order(pdf_as_seen(staff.get(certificate("2026-002")).data), "7 for", POINTS)
+
+
+@pytest.mark.usefixtures("next_year")
+def test_the_upgrade_does_not_fix_minutes_that_were_altered(tmp_path):
+    with upgraded_sample(tmp_path / "old", "UPDATE agenda_item SET minute = 'Forged.' WHERE position = 2") as app:
+        assert len(check_fixed().notes) == 2, "the minutes and their extract"
+        db.session.execute(text("UPDATE agenda_item SET minute = 'Said under item 2.' WHERE position = 2"))
+        db.session.commit()
+        migrate_database(app)
+        assert check_fixed().notes == []
