@@ -1,8 +1,9 @@
 """Start, answer, remind of and withdraw reviews."""
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import timedelta
+from typing import Any
 
 from govern.extensions import db
 from govern.kernel import clock
@@ -27,7 +28,8 @@ from govern.reviews.rules import (
 )
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import find_cluster, get_cluster, list_departments, today_here
-from govern.services.jobs.actions import do_each
+from govern.services.documents.actions import fix_documents
+from govern.services.jobs.actions import do_each, enqueue
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.models import Decision
 from govern.voting.votes.rules.lifecycle import SubjectDraft
@@ -35,6 +37,8 @@ from govern.voting.votes.rules.lifecycle import SubjectDraft
 # --- What the clock brings: reviews start with a declared decision and end by themselves.
 
 ADOPTED = "adopted"
+
+CERTIFICATE_JOB = "reviews.fix_certificate"
 
 
 def start_reviews(
@@ -112,6 +116,7 @@ def _deem(review_id: int, deemed: list[int]) -> None:
     review.deeming_recorded_at = now
     db.session.flush()
     record(SYSTEM, "review.deemed", "review", review.id, after={"ended_at": review.ends_at})
+    fix_documents(rules.CERTIFICATE_DOCUMENT, [review.id])
     mails.deemed(queries.get_line(review.id))
     signals.ended.send(review)
     deemed.append(review.id)
@@ -152,8 +157,19 @@ def answer(  # noqa: PLR0913 - the parts of an answer
     record(actor, ANSWERED, "review", review.id, before={"state": state}, after=after)
     if objected or had_objected:
         _tell_objection(actor, review)
+    if not objected:
+        final_at = clock.now() + rules.CORRECTING
+        key = f"review-certificate:{review.id}:{final_at.isoformat()}"
+        enqueue(key, CERTIFICATE_JOB, {"review": review.id}, run_at=final_at)
     signals.ended.send(review)
     return None
+
+
+def fix_certificate(arguments: Mapping[str, Any]) -> None:
+    """Job: issue the certificate of an answer that can no longer be corrected, unless it was corrected in time."""
+    review = queries.lock_review(arguments["review"])
+    if _standing(review) in rules.CERTIFIED:
+        fix_documents(rules.CERTIFICATE_DOCUMENT, [review.id])
 
 
 def ask(actor: Actor, review: Review, question: str) -> ReviewPause:

@@ -61,6 +61,8 @@ class EffectState(StrEnum):
 OPEN = frozenset({ReviewState.RUNNING, ReviewState.PAUSED})
 CERTIFIED = frozenset({ReviewState.NO_OBJECTION, ReviewState.DEEMED})
 """Ended without objection: a reaction is kept but changes nothing."""
+CERTIFICATE_DOCUMENT = "review_certificate"
+"""The kind of issued document that a certificate of no objection is stored as."""
 TICK = timedelta(microseconds=1)
 CORRECTING = timedelta(minutes=15)
 """How long a department can put right what it answered by mistake."""

@@ -15,15 +15,21 @@ from govern.cli.running import migrate_database
 from govern.extensions import db
 from govern.finance.invoices.actions import set_billing
 from govern.kernel import clock
+from govern.kernel.actor import Capacity, Role
 from govern.kernel.texts import in_fours
 from govern.kernel.zips import unpack
 from govern.people.accounts.models import User
 from govern.people.bodies.models import Body
+from govern.reviews.actions import answer, record_deemings
+from govern.reviews.models import Review
+from govern.reviews.rules import Answer
+from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.documents.queries import check_fixed
 from govern.services.jobs.actions import run_chains
 from govern.voting.votes.models import Certificate, Decision
 from tests.conftest import running_app
+from tests.support import factories as make
 from tests.support import pages
 from tests.support.approved import BUDGET, BUDGET_NUMBER, ELECTION_NUMBER, STATUTES_NUMBER, Approved
 from tests.support.dues import SENDER, needs_pdf  # noqa: F401 - a fixture
@@ -41,9 +47,9 @@ def hall(lite_app, at_d):
 
 
 def read(hall, path, client=None):
-    answer = hall.get(path, client)
-    assert answer.mimetype == "application/pdf"
-    return pdf_as_seen(answer.data)
+    response = hall.get(path, client)
+    assert response.mimetype == "application/pdf"
+    return pdf_as_seen(response.data)
 
 
 def certificate(number):
@@ -155,6 +161,36 @@ def test_what_happens_later_is_added_with_its_date(hall):
     assert in_order(certified, "13 Dec 2026: This decision was annulled", "The notice lacked point 19.", POINTS)
     assert "annulled" not in read(hall, "~/minutes/extract?item=1&form=pdf")
     assert pages.has(hall.get(f"/decisions/{STATUTES_NUMBER}/certificate"), "correction-1")
+
+
+@pytest.mark.reads_back("pdf:reviews/certificate_paper.html")
+@pytest.mark.usefixtures("at_d")
+@pytest.mark.parametrize("answered", [True, False])
+def test_a_certificate_of_no_objection_is_fixed_and_tells_of_an_annulment(lite_app, answered):
+    hall = Approved(lite_app, public_minor=12_500_00)
+    review_id, department_id = db.session.execute(select(Review.id, Review.department_id)).one()
+    if answered:
+        helena = make.user("Helena Dias")
+        make.appointment(helena, Capacity.LIAISON, Role.LIAISON, department_id=department_id)
+        liaison = make.actor_of(helena, Capacity.LIAISON, Role.LIAISON, department_id=department_id)
+        with hall.at():
+            answer(liaison, db.session.get_one(Review, review_id), answer=Answer.NO_OBJECTION)
+            db.session.commit()
+    with hall.at(5 * 24 * 60):
+        run_chains()
+        record_deemings()
+    path = f"/reviews/{review_id}/certificate.pdf"
+    issued = read(hall, path)
+    effective = ("11 Dec 2026", "Helena Dias") if answered else ("16 Dec 2026",)
+    assert in_order(
+        issued, BUDGET_NUMBER, "Tourism", "L1 Stand at the fair", *effective, "EUR 12,500.00", "15 Dec 2026"
+    )
+
+    db.session.get_one(Department, department_id).name = "Ministry of Leisure"
+    assert read(hall, path) == issued
+    hall.annul(hall.budget_vote, "The offer was too dear.")
+    assert in_order(read(hall, path), "16 Dec 2026: This decision was annulled", "too dear", "L1 Stand at the fair")
+    assert pages.has(hall.get(f"/reviews/{review_id}/certificate"), "annulled")
 
 
 @contextmanager

@@ -2,6 +2,7 @@
 
 from datetime import UTC, datetime
 from io import BytesIO
+from random import Random
 
 import pytest
 from pyhanko.pdf_utils import generic
@@ -272,3 +273,55 @@ def test_without_the_extra_the_pages_say_how_to_get_it(hall, monkeypatch):
     assert "run.py pades" in pages.text_in(hall.get("/settings/seal", hall.administrator()), "not-installed")
     assert not pages.leads_to(hall.get("~/minutes"), f"{hall.page}/minutes/signatures")
     assert "run.py pades" in pages.refusal(upload(hall, hall.get(MINUTES).data))
+
+
+class Life:
+    """The minutes as people seal, sign, withdraw and add to them, beside what their PDF must then be.
+
+    ``signers``: in the file that is handed out. ``earlier``: the signers of files that a correction has overtaken.
+    """
+
+    def __init__(self, hall):
+        self.hall = hall
+        self.signers, self.earlier, self.notes = [], [], []
+
+    def seal(self):
+        ask_for_seals()
+        work(self.hall)
+        if CLUSTER not in [*self.signers, *(name for names in self.earlier for name in names)]:
+            self.signers.append(CLUSTER)
+
+    def sign(self):
+        assert upload(self.hall, sign(self.hall.get(MINUTES).data, "Irene Sol")).status_code == 303
+        self.signers.append("Irene Sol")
+
+    def withdraw(self):
+        uploads = select(func.max(SignedFile.id)).where(~SignedFile.is_seal, SignedFile.withdrawn_at.is_(None))
+        answer = self.hall.post(f"{SIGNATURES}/withdrawal", self.hall.chair, file=db.session.scalar(uploads) or 0)
+        chains = [*self.earlier, self.signers]
+        signed = [at for at, names in enumerate(chains) if "Irene Sol" in names]
+        assert answer.status_code == (303 if signed else 409)
+        if signed:
+            # The last signature goes, and a seal that came after it.
+            names = chains[signed[-1]]
+            del names[len(names) - 1 - names[::-1].index("Irene Sol") :]
+            for later in chains[signed[-1] + 1 :]:
+                later.clear()
+
+    def add(self):
+        self.notes.append(f"Note number {len(self.notes) + 1}.")
+        self.hall.post("~/addenda", text=self.notes[-1])
+        self.earlier.append(self.signers)
+        self.signers = []
+
+
+@pytest.mark.parametrize("engine_name", ["sqlite"])
+@pytest.mark.parametrize("seed", [1, 2])
+def test_whatever_happens_the_pdf_has_every_addition_and_only_valid_signatures(hall, tmp_path, seed):
+    set_seal(hall, hall.administrator())
+    life, chance = Life(hall), Random(seed)  # noqa: S311 - a story, no secret
+    for _step in range(12):
+        chance.choice([life.seal, life.sign, life.sign, life.withdraw, life.add])()
+        pdf = hall.get(MINUTES).data
+        assert pdfsig(pdf, tmp_path) == [(name, VALID) for name in life.signers]
+        assert all(words in pdf_text(pdf) for words in (BUDGET, *life.notes))

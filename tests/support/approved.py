@@ -28,11 +28,13 @@ ELECTION_NUMBER, BUDGET_NUMBER, STATUTES_NUMBER = "2026-001", "2026-002", "2026-
 class Approved(Assembly):
     """Item 1 elects, item 3 is the budget, from which Grace's clinic is recused, and item 4 changes the statutes."""
 
-    def __init__(self, app):
+    def __init__(self, app, public_minor=0):
+        """``public_minor``: what a department pays on top, and so reviews."""
         super().__init__(app)
-        rule = self.adopt("annullable", Terms(annulling="chair"))
+        rule = self.adopt("annullable", Terms(annulling="chair"), review_days=15)
+        shares = {make.department("TOU", "Department of Tourism").id: public_minor} if public_minor else {}
         self.statutes_vote = self.prepare(4, "Points 17 and 19", STATUTES, rule)
-        lines = [SubjectDraft("budget_line", "L1", "Stand at the fair", 164_000_00, {})]
+        lines = [SubjectDraft("budget_line", "L1", "Stand at the fair", 164_000_00, shares)]
         self.budget_vote = self.prepare(3, "Budget for the fair", BUDGET, rule, subjects=lines)
         election = self._prepare_election()
         self.call()

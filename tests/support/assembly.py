@@ -64,8 +64,14 @@ class Assembly:
     def meeting(self):
         return get_meeting(self.key)
 
-    def adopt(self, code, terms):
-        given = {"counting": "heads", "opening_days": 14, "review_days": 0, "source": "Statutes", "terms": terms}
+    def adopt(self, code, terms, review_days=0):
+        given = {
+            "counting": "heads",
+            "opening_days": 14,
+            "review_days": review_days,
+            "source": "Statutes",
+            "terms": terms,
+        }
         draft = ProfileDraft(
             code=code, name=code.title(), body=self.house.assembly, rule=RULE, in_force_from=date(2020, 1, 1), **given
         )

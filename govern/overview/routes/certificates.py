@@ -28,8 +28,8 @@ from govern.voting.elections.routes import labels as contest_words
 from govern.voting.votes.models import Certificate, Decision
 from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.decisions import get_decision
-from govern.voting.votes.queries.votes import find_annulment, find_certificate, get_vote_detail
-from govern.voting.votes.routes.certificates import describe_certificate
+from govern.voting.votes.queries.votes import find_certificate, get_vote_detail
+from govern.voting.votes.routes.certificates import describe_certificate, tell_annulment
 from govern.voting.votes.rules.decisions import CERTIFICATE_DOCUMENT
 from govern.web.access import actor, allow
 
@@ -71,21 +71,9 @@ def get_copy(decision_id: int, *, hidden: bool = False) -> Copy:
     issued = get_issued(CERTIFICATE_DOCUMENT, decision_id)
     if hidden:
         issued = with_parts(issued, {**issued.wording.parts, WORDS: ""})
-    additions = _annulment(decision_id, with_reason=not hidden) + _witnesses(decision_id)
+    additions = tell_annulment(decision_id, with_reason=not hidden) + _witnesses(decision_id)
     proofs = [EmbeddedFile(name, content) for name, content in prove_witnessed(decision_id).items()]
     return Copy(issued, additions, proofs, incomplete=hidden)
-
-
-def _annulment(decision_id: int, *, with_reason: bool) -> list[Addition]:
-    annulment = find_annulment(decision_id)
-    if annulment is None:
-        return []
-    name = annulment.annulled_by
-    if with_reason:
-        text = _("This decision was annulled by %(name)s. Reason: %(reason)s", name=name, reason=annulment.reason)
-    else:
-        text = _("This decision was annulled by %(name)s.", name=name)
-    return [Addition(day_here(annulment.annulled_at), text, corrects=True)]
 
 
 def _witnesses(decision_id: int) -> list[Addition]:

@@ -4,4 +4,4 @@ from flask import Blueprint
 
 bp = Blueprint("reviews", __name__, url_prefix="/reviews")
 
-from govern.reviews.routes import deputies, reviews, years  # noqa: E402 - they hang on bp
+from govern.reviews.routes import certificates, deputies, reviews, years  # noqa: E402 - they hang on bp

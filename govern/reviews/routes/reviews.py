@@ -23,7 +23,7 @@ from govern.services.cluster.queries import list_departments
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.motions import read_motion, readable
-from govern.voting.votes.queries.votes import VoteDetail, get_vote, get_vote_detail
+from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, flash_message
 from govern.web.pages import page
@@ -81,16 +81,7 @@ def reply(review: Review) -> Response:
     return redirect(url_for(".show", review_id=review.id), code=303)
 
 
-@bp.get("/<int:review_id>/certificate")
-@allow(rules.may_read, review=queries.get_line)
-def certificate(review: ReviewLine) -> Response:
-    """That the department did not object, with the computation; made for printing."""
-    _check_papers(get_vote(review.vote_id))
-    found = queries.get_certificate(review, current_user.cluster.zone)
-    return page("reviews/certificate.html", certificate=found, line=found.line, reading=found.reading)
-
-
-def _check_papers(vote: Vote) -> None:
+def check_papers(vote: Vote) -> None:
     """What a department reviews is a paper of the item: nobody reads it who was recused."""
     if barred_for(actor(), vote).hides(vote.id):
         raise NotAllowedError(
@@ -176,7 +167,7 @@ def _answering(line: ReviewLine) -> dict[str, Any]:
 def _show(line: ReviewLine, tried: FlaskForm | None = None) -> Response:
     """The review's page; ``tried`` is the form that was refused, so that what was typed stays."""
     sheet = get_vote_detail(line.vote_id)
-    _check_papers(sheet.vote)
+    check_papers(sheet.vote)
     who, asked = _answering(line), request.args.get("say", "")
     form = (tried if isinstance(tried, AnswerForm) else _given(line).guard(_given(line))).offer(line.standing)
     offered = {str(value) for value, _label, *_rest in form.answer.iter_choices()}

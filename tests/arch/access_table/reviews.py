@@ -23,4 +23,6 @@ TABLE = {
     "reviews.answer": ("may_answer", {"liaison"}),
     "reviews.reply": ("may_reply", {"secretariat"}, {"review_id": "@asked_review"}),
     "reviews.certificate": ("may_read", READERS),
+    "reviews.certificate_pdf": ("may_read", READERS),
+    "reviews.print_certificate": ("may_read", READERS),
 }

@@ -11,7 +11,7 @@ from govern.services.cluster.queries import find_logo, get_cluster
 from govern.services.documents import signals
 from govern.services.documents.actions.signatures import ask_for_seals
 from govern.services.documents.models import IssuedDocument
-from govern.services.documents.queries import list_unfixed
+from govern.services.documents.queries import list_unfixed, without_fixed
 from govern.services.documents.rules import pack_wording
 from govern.services.files.actions import keep_contents, keep_made
 from govern.services.files.models import StoredFile
@@ -21,10 +21,14 @@ AT_ONCE = 200
 
 
 def fix_documents(kind: str, subject_ids: Sequence[int]) -> None:
-    """Store what the documents of these subjects say now. Call it last in the action that issues them."""
+    """Store what the documents of these subjects say now. Call it last in the action that issues them.
+
+    One that is fixed already stays as it is.
+    """
     logo_id = _keep_logo()
     for start in range(0, len(subject_ids), AT_ONCE):
-        drafted = signals.kinds.get(kind).draft(subject_ids[start : start + AT_ONCE])
+        unfixed = without_fixed(kind, subject_ids[start : start + AT_ONCE])
+        drafted = signals.kinds.get(kind).draft(unfixed)
         wordings = {subject_id: wording for subject_id, wording in drafted.items() if not wording.disproved}
         if not wordings:
             continue

@@ -38,6 +38,13 @@ def list_issued(kind: str, subject_ids: Sequence[int]) -> list[Issued]:
     return [found[subject_id] for subject_id in subject_ids]
 
 
+def without_fixed(kind: str, subject_ids: Sequence[int]) -> list[int]:
+    """Return those of these subjects whose document of this kind has no stored wording."""
+    which = (IssuedDocument.kind == kind, IssuedDocument.subject_id.in_(subject_ids))
+    fixed = set(db.session.scalars(select(IssuedDocument.subject_id).where(*which)))
+    return [subject_id for subject_id in subject_ids if subject_id not in fixed]
+
+
 def list_unfixed(kind: str) -> list[int]:
     """Return the subjects whose document of this kind was issued and has no stored wording."""
     issued = db.session.scalars(signals.kinds.get(kind).issued).all()

@@ -7,9 +7,11 @@ from flask import url_for
 from werkzeug.wrappers import Response
 
 from govern.kernel.errors import NotFoundError
+from govern.kernel.messages import gettext as _
 from govern.services.audit.queries.checkpoints import list_cosignatures
-from govern.services.cluster.queries import get_cluster
+from govern.services.cluster.queries import day_here, get_cluster
 from govern.services.documents.queries.signatures import list_signed_files
+from govern.services.documents.rules import Addition
 from govern.voting.votes import signals
 from govern.voting.votes.models import Certificate, Decision
 from govern.voting.votes.queries.access import barred_for
@@ -53,6 +55,19 @@ def describe_certificate(sheet: VoteDetail, decision: Decision, certificate: Cer
         "subjects": sheet.beside(list_subject_lines(sheet.motion.id)),
         "currency": get_cluster().currency,
     }
+
+
+def tell_annulment(decision_id: int, *, with_reason: bool) -> list[Addition]:
+    """Return what every certificate about an annulled decision must say; nothing for any other decision."""
+    annulment = find_annulment(decision_id)
+    if annulment is None:
+        return []
+    name = annulment.annulled_by
+    if with_reason:
+        text = _("This decision was annulled by %(name)s. Reason: %(reason)s", name=name, reason=annulment.reason)
+    else:
+        text = _("This decision was annulled by %(name)s.", name=name)
+    return [Addition(day_here(annulment.annulled_at), text, corrects=True)]
 
 
 @bp.get("/<int:vote_id>/certificate")

@@ -1,0 +1,109 @@
+"""The certificate that a department did not object: its page, and the issued document."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from flask import url_for
+from flask_babel import gettext as _
+from sqlalchemy import and_, bindparam, or_, select
+from werkzeug.wrappers import Response
+
+from govern.database import Instant
+from govern.finance.invoices.queries.papers import letterhead_on
+from govern.kernel import clock
+from govern.reviews import queries, rules
+from govern.reviews.models import Review
+from govern.reviews.queries import Certificate, ReviewLine
+from govern.reviews.routes import bp
+from govern.reviews.routes.reviews import check_papers
+from govern.reviews.rules import Answer, ReviewState
+from govern.services.cluster.queries import day_here, get_cluster
+from govern.services.documents.handlers import as_issued, draft_wording
+from govern.services.documents.queries import get_issued
+from govern.services.documents.routes import send_copy, send_print
+from govern.services.documents.rules import Copy, Wording
+from govern.services.documents.signals import DocumentKind
+from govern.voting.votes.queries.votes import get_vote
+from govern.voting.votes.routes.certificates import tell_annulment
+from govern.web import formats
+from govern.web.access import allow
+from govern.web.pages import page
+
+
+def _describe(line: ReviewLine) -> dict[str, Any]:
+    """NotFoundError unless the review has ended for good without an objection."""
+    cluster = get_cluster()
+    found = queries.get_certificate(line, cluster.zone)
+    return {"certificate": found, "line": line, "deadline": _deadline(found), "currency": cluster.currency}
+
+
+def _deadline(found: Certificate) -> list[tuple[str, str]]:
+    """Return how the deadline was worked out, as (label, value)."""
+    review = found.line.review
+    written = formats.current()
+    rows = [
+        (_("Department informed (day 0)"), written.moment_text(review.notified_at)),
+        (_("Calendar days to answer"), written.number(review.days)),
+    ]
+    for pause in found.line.pauses:
+        answered = written.moment_text(pause.answered_at) if pause.answered_at else _("none")
+        rows.append((_("Question asked, deadline paused"), written.moment_text(pause.asked_at)))
+        rows.append((_("Question answered, deadline continued"), answered))
+    rows.append((_("Days paused"), written.number(found.reading.moved)))
+    rows.append((_("Days used"), written.number(found.reading.used)))
+    rows.append((_("Last day to answer, until 24:00"), written.day(found.reading.last_day)))
+    if found.line.state is ReviewState.DEEMED or review.answered_at is None:
+        rows.append((_("Answers received by then"), _("none")))
+    else:
+        rows.append((_("No objection declared"), written.moment_text(review.answered_at)))
+    return rows
+
+
+def draft_certificates(review_ids: Sequence[int]) -> dict[int, Wording]:
+    with as_issued():
+        return {review_id: _draft(queries.get_line(review_id)) for review_id in review_ids}
+
+
+def _draft(line: ReviewLine) -> Wording:
+    ended_on = day_here(line.review.answered_at or line.review.ends_at)
+    return draft_wording(
+        "reviews/certificate_paper.html",
+        file_name=f"no-objection-{line.number}-{line.id}",
+        sender=letterhead_on(ended_on),
+        **_describe(line),
+    )
+
+
+def get_copy(review_id: int) -> Copy:
+    issued = get_issued(rules.CERTIFICATE_DOCUMENT, review_id)
+    decision_id = queries.get_review(review_id).decision_id
+    return Copy(issued, tell_annulment(decision_id, with_reason=True))
+
+
+_FINAL_SINCE = bindparam("final_since", callable_=lambda: clock.now() - rules.CORRECTING, type_=Instant)
+_ANSWER_IS_FINAL = and_(Review.answer == Answer.NO_OBJECTION, Review.answered_at <= _FINAL_SINCE)
+CERTIFIED = select(Review.id).where(or_(_ANSWER_IS_FINAL, Review.deeming_recorded_at.is_not(None)))
+KIND = DocumentKind(draft_certificates, CERTIFIED, to_seal=get_copy)
+
+
+@bp.get("/<int:review_id>/certificate")
+@allow(rules.may_read, review=queries.get_line)
+def certificate(review: ReviewLine) -> Response:
+    """That the department did not object, with the computation."""
+    check_papers(get_vote(review.vote_id))
+    annulment = tell_annulment(review.review.decision_id, with_reason=True)
+    return page("reviews/certificate.html", annulment=annulment, **_describe(review))
+
+
+@bp.get("/<int:review_id>/certificate/print")
+@allow(rules.may_read, review=queries.get_line)
+def print_certificate(review: ReviewLine) -> Response:
+    check_papers(get_vote(review.vote_id))
+    return send_print(get_copy(review.id))
+
+
+@bp.get("/<int:review_id>/certificate.pdf")
+@allow(rules.may_read, review=queries.get_line)
+def certificate_pdf(review: ReviewLine) -> Response:
+    check_papers(get_vote(review.vote_id))
+    return send_copy(get_copy(review.id), url_for("reviews.print_certificate", review_id=review.id))
