@@ -14,6 +14,7 @@ from govern.finance.dues.queries.totals import list_year_totals, open_figures
 from govern.finance.dues.rules.opening import OpeningPlan, OpenItem
 from govern.finance.invoices.models import Invoice
 from govern.kernel.actor import SYSTEM, Role
+from govern.overview.queries.year import get_contribution
 from govern.people.members.actions.status import merge_member
 from govern.people.members.models import Member
 from tests.support import factories
@@ -106,6 +107,7 @@ def test_totals_and_ledger_agree_after_a_merger_a_write_off_and_opening_balances
     assert (year.year, year.invoiced_minor, year.received_minor, year.open_minor) == (2026, 6240_00, 50_00, 6130_00)
     assert year.late_members == open_figures(TODAY).late_members == 3
     assert (opening.is_opening, opening.received_minor, opening.open_minor) == (True, 250_00, 100_00)
+    assert get_contribution(members[1], 2026).sums == {"opening": 100_00, "invoiced": 1560_00}
     staff = browse(app, factories.staff().id)
     ledger, totals = staff.get("/dues/?year=2026"), staff.get("/dues/totals")
     for shown in (text_in(ledger, "figures"), text_in(totals, "newest")):

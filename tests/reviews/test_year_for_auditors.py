@@ -13,7 +13,7 @@ from tests.support.dues import needs_pdf
 from tests.support.pages import leads_to
 from tests.support.readback import pdf_text
 from tests.support.reviews import _world, budget, decide, on_day, review
-from tests.support.sheets import read_sheet
+from tests.support.sheets import columns, read_sheet
 
 __all__ = ["needs_pdf"]
 
@@ -52,7 +52,7 @@ def test_the_sheet_has_each_decision_line_amount_answer_and_date(year):
     assert leads_to(listed, f"{address}/export")
     assert not leads_to(listed, f"/reviews/years/2026/departments/{world['health'].department_id}/export")
     rows = read_sheet(client, f"{address}/export")
-    columns = (
+    headings = (
         "Decision",
         "Code",
         "Amount",
@@ -61,7 +61,7 @@ def test_the_sheet_has_each_decision_line_amount_answer_and_date(year):
         "Day of the answer",
         "The decision today",
     )
-    assert [tuple(row[name] for name in columns) for row in rows] == [
+    assert columns(rows, *headings) == [
         ("2026-001", "L2", "18000.00", "2026-11-07", "No objection", "2026-10-25", ""),
         ("2026-001", "L3", "12000.00", "2026-11-07", "Objected", "2026-10-25", ""),
         ("2026-001", "L4", "5000.00", "2026-11-10", "No answer in time", "2026-11-10", ""),

@@ -40,3 +40,7 @@ def read_sheet(client, address, workbook=None):
     # An apostrophe keeps a spreadsheet from taking a text of a CSV file for a formula.
     assert [[cell.removeprefix("'") for cell in row] for row in read_csv(plain.data)] == [head, *rows]
     return [dict(zip(head, row, strict=True)) for row in rows]
+
+
+def columns(rows, *headings):
+    return [tuple(row[heading] for heading in headings) for row in rows]

@@ -112,6 +112,7 @@ def test_a_lost_passphrase_and_a_number_that_is_too_long_say_what_to_do(lite_app
         assert has(staff.get(f"{here}/ceremony"), "withdrawn")
 
 
+@pytest.mark.reads_back("export:secret_ballots.receipt_file")
 def test_a_receipt_proves_inclusion_and_nothing_else(lite_app, house, doors, staff):
     vote = secret.opened(house)
     commitment = secret.cast(house, vote, "M01", "yes")

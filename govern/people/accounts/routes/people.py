@@ -270,7 +270,7 @@ def _agreed(answered: Question) -> str:
 def export() -> Response:
     words = request.args.get("q", "").strip()
     found = people_statement(actor(), today_here(), words=words, awaited=True)
-    head = [_("Name"), _("E-mail"), _("Role"), _("Acts for"), _("Since"), _("Until"), _("Document")]
+    head = [_("Name"), _("E-mail"), _("Role"), _("Acts for"), _("Since"), _("Until"), _("Document"), _("Status")]
     rows: list[list[Cell]] = [
         [
             row.User.name,
@@ -280,6 +280,7 @@ def export() -> Response:
             row.Appointment.valid_from,
             row.Appointment.valid_to or "",
             row.Appointment.document,
+            str(AWAITED.get(row.Appointment.awaits, "")),
         ]
         for row in db.session.execute(found.order_by(Appointment.id.desc()))
     ]
