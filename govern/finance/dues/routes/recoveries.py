@@ -8,10 +8,12 @@ from govern.finance.dues import rules
 from govern.finance.dues.actions.payments import count_as_recovery
 from govern.finance.dues.forms import RecoveryForm
 from govern.finance.dues.models import Payment
+from govern.finance.dues.queries.forecast import Forecast
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.dues.queries.recoveries import find_debtor, list_recoverable, list_recoveries_of
 from govern.finance.dues.routes import bp
 from govern.kernel.currency import major_text
+from govern.services.cluster.queries import today_here
 from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.amounts import minor_typed
@@ -33,7 +35,8 @@ def recovery(payment: Payment) -> Response:
 
     if submitted(form, act, _("The recovery is booked against the loss.")):
         return redirect(url_for("dues.statement", member_id=payment.member_id), code=303)
-    return page("dues/recovery.html", form=form, payment=payment, debtor=debtor)
+    effect = Forecast([payment.member_id], today_here()).of_money(payment.member_id, -most)
+    return page("dues/recovery.html", form=form, payment=payment, debtor=debtor, effect=effect)
 
 
 def flash_recovery(payment: Payment, text: str) -> None:
