@@ -16,6 +16,7 @@ from govern.overview import rules
 from govern.overview.queries.dossier import Declared, decision_of, get_declared
 from govern.overview.routes import bp
 from govern.overview.routes.register import OUTCOMES
+from govern.reviews.queries import reviews_of
 from govern.services.audit.queries.checkpoints import list_cosignatures, prove_witnessed
 from govern.services.cluster.queries import day_here
 from govern.services.documents.actions import fix_documents
@@ -59,6 +60,7 @@ def _draft(decision: Decision) -> Wording:
         "outcome": OUTCOMES[decision.outcome][1],
         "sender": letterhead_on(day_here(certificate.certified_at)),
         "say": contest_words,
+        "awaits_review": bool(reviews_of(decision.id)),
     }
     kept = {name: getattr(certificate, name) for name in ("document", "document_hash", "public_key", "signature")}
     signed = EmbeddedFile("certificate.json", json.dumps(kept).encode(), "The signed certificate", "Source")
