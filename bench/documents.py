@@ -12,11 +12,13 @@ from bench.figures import Figure, Row
 from bench.filling import tell
 from bench.installation import SQLITE, installed
 from govern.extensions import db
-from govern.finance.invoices.handlers import INVOICES_ZIP, invoice_document
+from govern.finance.invoices.handlers import INVOICES_ZIP, list_copies
 from govern.finance.invoices.models import Instalment, Invoice
 from govern.finance.invoices.queries import count_issued, list_issued
-from govern.finance.invoices.queries.papers import papers_of
+from govern.finance.invoices.rules import DOCUMENT
 from govern.kernel.actor import SYSTEM
+from govern.services.documents.actions import fix_documents
+from govern.services.documents.handlers import pdf_document
 from govern.services.files.actions import start_export
 from govern.services.files.queries import get_export
 from govern.services.jobs.actions import run_chains
@@ -44,7 +46,7 @@ def document_rows(invoices: int) -> Iterator[Row]:
 
 def _printing_alone(invoices: int) -> float:
     """Seconds for the same pages when their HTML is ready and the processes that print are running."""
-    documents = [invoice_document(paper) for paper in papers_of(list_issued(YEAR, after=0, limit=invoices))]
+    documents = [pdf_document(copy) for copy in list_copies(list_issued(YEAR, after=0, limit=invoices))]
     pdf.render_all(documents[: 2 * (os.cpu_count() or 1)])
     began = time.monotonic()
     pdf.render_all(documents)
@@ -88,4 +90,5 @@ def _issue(count: int) -> None:
     part = {"position": 1, "plan": 1, "agreed_on": date(YEAR, 1, 10), "due_on": date(YEAR, 2, 28)}
     parts = [part | {"invoice_id": key, "amount_minor": like.amount_minor} for key in keys]
     db.session.execute(insert(Instalment), parts)
+    fix_documents(DOCUMENT, keys)
     db.session.commit()

@@ -20,8 +20,10 @@ from govern import __version__, database
 from govern.cli import govern
 from govern.extensions import db
 from govern.finance.dues.queries.invoices import list_unsent
+from govern.finance.invoices.rules import DOCUMENT
 from govern.people.members.models import Member
 from govern.people.members.queries.membership import list_heirs
+from govern.services.documents.queries import get_issued, list_unfixed
 from govern.services.jobs.actions import run_chains
 from govern.standards.models import Answer
 from govern.standards.queries.commitments import list_parties, open_book
@@ -115,3 +117,16 @@ def test_the_first_addresses_for_sending_a_year_and_for_a_merger_do_what_they_di
     typed = {"into": str(second), "on": str(TODAY), "reason": "One owner", "document": "Deed 7"}
     assert staff.post(f"/members/{first}/merge", data=typed).status_code == 303
     assert list_heirs(TODAY) == {first: second}
+
+
+def test_its_invoices_are_fixed_without_the_mandate_that_was_recorded_after_them(folder):
+    shutil.copytree(SAMPLES / "5bb051b" / "instance", folder)
+    for key in folder.glob("*.key"):
+        key.chmod(0o600)
+    run("upgrade")
+    with running_app(folder, f"sqlite:///{folder / 'govern.db'}"):
+        assert list_unfixed(DOCUMENT) == []
+        before, after = (get_issued(DOCUMENT, invoice_id).wording for invoice_id in (5, 6))
+        assert "with your mandate M05-1. You need not pay." in before.parts["main"]
+        assert ("Pay to" in after.parts["main"], "You need not pay" in after.parts["main"]) == (True, False)
+        assert b"M06-1" not in after.files[0].content

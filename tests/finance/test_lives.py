@@ -3,6 +3,7 @@
 import re
 from collections import Counter
 from contextlib import suppress
+from dataclasses import replace
 from datetime import date, timedelta
 from random import Random
 
@@ -21,8 +22,10 @@ from govern.finance.dues.actions.accounts import book_mergers
 from govern.finance.dues.actions.declarations import approve_relief, propose_relief
 from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs
 from govern.finance.dues.actions.payments import record_payment, take_back_by_hand
+from govern.finance.dues.actions.sending import send_invoice
 from govern.finance.dues.models import AccountMovement, Payment
 from govern.finance.dues.queries.accounts import list_standing, standing_of
+from govern.finance.dues.queries.forecast import Forecast
 from govern.finance.dues.queries.invoices import list_invoices
 from govern.finance.dues.queries.statements import get_statement
 from govern.finance.dues.queries.totals import list_year_totals, open_figures, year_figures
@@ -30,19 +33,27 @@ from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dunning.queries import list_cases
 from govern.finance.invoices.actions import set_billing
+from govern.finance.invoices.handlers import list_copies
 from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.queries import never_cancelled
+from govern.finance.invoices.rules import NOTES
 from govern.finance.ledger.actions import close_period
 from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.rules import PREPAYMENTS, RECEIVABLES, WRITTEN_OFF
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import RuleBrokenError
+from govern.people.accounts.models import Appointment, User
 from govern.people.members.actions.status import merge_member, move_member
 from govern.people.members.models import Member
 from govern.people.members.rules import MemberStatus
 from govern.services.audit.signals import checks
+from govern.services.cluster.queries import get_cluster
+from govern.services.documents.handlers import pdf_document
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
 from tests.support.dues import OTHER, SENDER, STAFF, on_day
+from tests.support.mailbox import Mailbox
+from tests.support.payers import without_printing
 
 STEPS = 60
 
@@ -68,6 +79,13 @@ class Life:
         self.chance, self.day = Random(seed), date(2026, 11, 20)  # noqa: S311 - the same life in every run
         billed(4)
         self.model = Model(self.members)
+        self.mailbox = Mailbox()
+        self.told = []
+        """The members that must get one notice of the present step."""
+        self.told_of = self.day
+        """The day of which those notices speak: that of a merger to come, or else today."""
+        self.papers = {}
+        """What each invoice said when it was first seen."""
         set_billing(SYSTEM, SENDER, from_day=date(2026, 1, 1))
         for one in self.members[:2]:
             debits.add_mandate(SYSTEM, one, scheme=Scheme.CORE, iban=SENDER.iban, holder="", signed_on=self.day)
@@ -87,7 +105,15 @@ class Life:
     def grant(self, member, kind, days=0, **size):
         last = self.day + timedelta(days=days)
         made = propose_relief(STAFF, member, kind=kind, valid_from=self.day, valid_to=last, reason="Flood", **size)
+        effect = Forecast([member.id], self.day).of_relief(made, None)
         approve_relief(OTHER, made)
+        self.tells(member.id, effect)
+
+    def tells(self, key, effect=None):
+        """The member or its successor must hear of this step, and its form was right about the vote."""
+        payer = self.model.payer(key, self.day)
+        assert effect is None or effect.has_vote == standing_of(payer, self.day).good
+        self.told.append(payer)
 
     def charge(self, member):
         minor = self.amount()
@@ -129,6 +155,9 @@ class Life:
         assert after.next_on is None or after.next_on > before.next_on
         return {member.id: -before.next_minor}
 
+    def send(self, _member):
+        send_invoice(SYSTEM, self.any(Invoice, never_cancelled(), Invoice.kind.not_in(NOTES)), on=self.day)
+
     def pay_by_bank(self, member):
         """Half of the time the secretariat has typed it before."""
         minor = self.chance.randint(1, 900_00)
@@ -141,16 +170,20 @@ class Life:
     def take_payment_back(self, _member):
         payment = self.any(Payment, Payment.reversed_on.is_(None))
         take_back_by_hand(SYSTEM, payment, on=self.day, reason="No", returned=bool(self.chance.randint(0, 1)))
+        self.tells(payment.member_id)
         return {payment.member_id: payment.amount_minor}
 
     def credit(self, _member):
         invoice, part = self.any(Invoice), self.chance.choice([None, self.chance.randint(1, 300_00)])
         note = cancel_invoice(SYSTEM, invoice, reason="Wrong", on=self.day, amount_minor=part)
+        self.tells(invoice.member_id)
         return {invoice.member_id: note.amount_minor}
 
     def take_credit_back(self, _member):
         note = self.any(Invoice, Invoice.corrects_id.is_not(None))
+        effect = Forecast([note.member_id], self.day).of_debit_note(note)
         cancel_invoice(SYSTEM, note, reason="Wrong", on=self.day)
+        self.tells(note.member_id, effect)
         return {note.member_id: -note.amount_minor}
 
     def defer(self, member):
@@ -179,7 +212,11 @@ class Life:
 
     def undo(self, _member):
         movement = self.any(AccountMovement)
+        effect = None
+        if movement.can_be_reversed and movement.kind is not MovementKind.WRITE_OFF:
+            effect = Forecast([movement.member_id], self.day).of_undoing(movement)
         payments.reverse_movement(SYSTEM, movement, on=self.day, reason="Wrong")
+        self.tells(movement.member_id, effect)
         if movement.kind in (MovementKind.DEFERRAL, MovementKind.RECOVERY):
             return {}
         return {movement.member_id: -movement.amount_minor}
@@ -209,24 +246,40 @@ class Life:
     def return_debit(self, _member):
         debit = self.any(Debit, Debit.payment_id.is_not(None))
         debits.return_debit(SYSTEM, debit, on=self.day, reason="AM04", charges_minor=3_00, pass_on=True)
+        self.tells(debit.mandate.member_id)
         return {debit.mandate.member_id: debit.amount_minor + 3_00}
 
     def refuse_debit(self, _member):
         debit = self.any(Debit, Debit.payment_id.is_(None), Debit.ended_on.is_(None))
+        key = debit.mandate.member_id
+        effect = Forecast([key], self.day).of_refused_debit(key, debit.amount_minor)
         debits.refuse_debit(SYSTEM, debit, on=self.day, reason="AC04")
+        self.tells(key, effect)
 
     def undo_refusal(self, _member):
-        debits.undo_refusal(SYSTEM, self.any(Debit, Debit.payment_id.is_(None), Debit.ended_on.is_not(None)))
+        debit = self.any(Debit, Debit.payment_id.is_(None), Debit.ended_on.is_not(None))
+        debits.undo_refusal(SYSTEM, debit)
+        self.tells(debit.mandate.member_id)
 
     def merge(self, member):
         heir, on = self.chance.choice(self.members), self.day + timedelta(days=self.chance.choice([-10, 0, 10]))
         merge_member(SYSTEM, member, heir, on=on, reason="One owner", document="Deed")
+        day = max(on, self.day)
+        if self.model.balance(member.id, day):
+            self.told.append(self.model.payer(heir.id, day))
+            self.told_of = day
         self.model.mergers[member.id] = (heir.id, on)
 
     def come_back(self, member):
-        _heir, on = self.model.mergers.get(member.id, (None, self.day))
+        heir, on = self.model.mergers.get(member.id, (None, self.day))
         move_member(SYSTEM, member, MemberStatus.ACTIVE, on=on, reason="It stays")
         self.model.mergers.pop(member.id, None)
+        for post in db.session.scalars(select(Appointment).filter_by(member_id=member.id)):
+            post.valid_to = None  # its dues contact is appointed again
+        day = max(on, self.day)
+        if heir is not None and self.model.balance(member.id, day):
+            self.told += [self.model.payer(heir, day), member.id]
+            self.told_of = day
 
     def leave(self, member):
         move_member(SYSTEM, member, MemberStatus.RESIGNED, on=self.day, reason="Letter", notice_on=self.day)
@@ -243,6 +296,8 @@ DEEDS = [
     "pay_what_is_asked",
     "pay_what_is_asked",
     "pay_by_bank",
+    "send",
+    "send",
     "take_payment_back",
     "credit",
     "take_credit_back",
@@ -309,6 +364,45 @@ def compare_totals(life):
     assert all(row.written_off_minor >= 0 for row in rows)
 
 
+def euros(minor):
+    return f"EUR {minor // 100:,}.{minor % 100:02}"
+
+
+def compare_mails(life, addresses):
+    """Whom the step concerns got one notice with the model's balance, and no email asks for more than is open."""
+    notices = life.mailbox.take("account-notice")
+    assert sorted(mail.to for mail in notices) == sorted(addresses[key] for key in life.told)
+    members = {address: key for key, address in addresses.items()}
+    for mail in notices:
+        balance = life.model.balance(members[mail.to], life.told_of)
+        if balance > 0:
+            mail.says(f"You owe {euros(balance)} in all.")
+        elif balance < 0:
+            mail.says(f"{euros(-balance)} was paid in advance")
+        else:
+            mail.says("Nothing is owed.")
+        asked = standing_of(members[mail.to], life.told_of).next_minor
+        assert mail.facts.get("Amount") == (euros(asked) if asked else None)
+    rows = {row.number: row for row in list_invoices(STAFF)}
+    for mail in life.mailbox.take("invoice-sending"):
+        row = rows[re.search(r"\d{4}-\d{4}", mail.subject)[0]]
+        assert mail.to == addresses[life.model.payer(row.member_id, life.day)]
+        assert row.to_pay_minor <= max(0, life.model.balance(members[mail.to], life.day))
+        assert (euros(row.to_pay_minor) if row.to_pay_minor else "nothing to pay") in mail.subject
+        assert ("Amount" in mail.facts) == bool(row.to_pay_minor)
+        assert list(mail.files.values()) == [life.papers[row.id][0].encode()]
+
+
+def read_papers(invoices):
+    """By invoice what its PDF is made of: the words, and the e-invoice."""
+    documents = map(pdf_document, list_copies(invoices))
+    return {one.id: (paper.html, paper.attachments) for one, paper in zip(invoices, documents, strict=True)}
+
+
+def note_new_papers(life):
+    life.papers |= read_papers(db.session.scalars(select(Invoice).where(Invoice.id.not_in(life.papers))).all())
+
+
 def compare_pages(app, life, contacts):
     key = life.chance.choice([one.id for one in life.members if one.left_on is None] or [None])
     if key is not None:
@@ -323,12 +417,17 @@ def compare_pages(app, life, contacts):
 @pytest.mark.parametrize(
     ("engine_name", "seed"), [("sqlite", 0), pytest.param("sqlite", 1, marks=pytest.mark.slow), ("postgresql", 2)]
 )
-def test_everything_names_the_same_sum_after_every_step(app, at_d, seed):
+def test_everything_names_the_same_sum_after_every_step(app, at_d, seed, monkeypatch):
+    without_printing(monkeypatch)
     life, done = Life(seed), Counter()
     contacts = {one.id: factories.delegate(one, role=Role.DUES_CONTACT).id for one in life.members}
+    addresses = {key: db.session.get(User, person).email for key, person in contacts.items()}
+    note_new_papers(life)
     for _step in range(STEPS):
         life.day += timedelta(days=life.chance.choice([0, 0, 1, 3, 12]))
         deed = life.chance.choice(DEEDS)
+        life.told = []
+        life.told_of = life.day
         with on_day(life.day):
             book_mergers()
             with suppress(RuleBrokenError), db.session.begin_nested():
@@ -340,8 +439,13 @@ def test_everything_names_the_same_sum_after_every_step(app, at_d, seed):
             db.session.commit()
             compare(life)
             compare_totals(life)
+            note_new_papers(life)
+            compare_mails(life, addresses)
             compare_pages(app, life, contacts)
     with on_day(life.day):
+        get_cluster().locale = "pt_PT"
+        set_billing(SYSTEM, replace(SENDER, seller="Renamed"), from_day=date(2026, 1, 1))
+        assert read_papers(db.session.scalars(select(Invoice)).all()) == life.papers
         assert [
             fault for check in checks.receivers() if "finance" in check.__module__ for fault in check().faults
         ] == []

@@ -80,10 +80,12 @@ def _code(sender: Sender, reference: str, minor: int, currency: str) -> "segno.Q
 def png(modules: Sequence[Sequence[int]]) -> bytes:
     """A PNG of rows of modules, 1 for dark: in greys, because WeasyPrint makes three colours of black and white."""
     light_dark = (b"\xff" * DOTS, b"\x00" * DOTS)
-    rows = b"".join((b"\x00" + b"".join([light_dark[one] for one in row])) * DOTS for row in modules)
     side = len(modules) * DOTS
+    # PNG's filter 2 with zeros says "as the line above". That packs well, and every invoice keeps its codes.
+    repeated = (b"\x02" + bytes(side)) * (DOTS - 1)
+    rows = b"".join(b"\x00" + b"".join([light_dark[one] for one in row]) + repeated for row in modules)
     head = struct.pack(">IIBBBBB", side, side, 8, 0, 0, 0, 0)
-    return b"\x89PNG\r\n\x1a\n" + _chunk(b"IHDR", head) + _chunk(b"IDAT", zlib.compress(rows, 1)) + _chunk(b"IEND", b"")
+    return b"\x89PNG\r\n\x1a\n" + _chunk(b"IHDR", head) + _chunk(b"IDAT", zlib.compress(rows)) + _chunk(b"IEND", b"")
 
 
 def _chunk(kind: bytes, body: bytes) -> bytes:
