@@ -38,7 +38,7 @@ from govern.voting.votes.actions.declaring import ADOPTED
 from govern.voting.votes.models import Decision, Elector, Vote
 from govern.voting.votes.queries.access import find_ground, guarded_votes, seat_holder
 from govern.voting.votes.queries.motions import readable as without_notation
-from govern.voting.votes.queries.votes import get_motion, get_vote
+from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.routes.labels import OUTCOMES
 from govern.voting.votes.rules.decisions import winners_of
 
@@ -83,7 +83,7 @@ def tell_results() -> None:
         for_all = list(filter(None, signals.consequences.send(decision)))
         follows = for_all or list(filter(None, [FOLLOWS.get(states[decision.id][0])]))
         vote = get_vote(decision.vote_id)
-        words = plain(without_notation(get_motion(vote.motion_id).text)).strip()
+        words = plain(without_notation(vote.text)).strip()
         for user in _readers(vote, all_members=bool(for_all) and not vote.confidential):
             told[user].append(Result(decision, vote, words, follows, vote.id in guarded))
     note, key = sign_checkpoint(find_latest_head())

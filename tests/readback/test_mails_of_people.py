@@ -47,9 +47,9 @@ def house(lite_app, at_d):
     return house
 
 
-def appoint(house, role, *, by=None, email=NIA, name="Nia Brook", day=TODAY, **given):
-    given |= {"target": house.member.id, "target_name": "", "document": "Letter 7/26"}
-    return invite(by or house.staff, email=email, name=name, role=role, day=day, **given)
+def appoint(house, role, *, by=None, **given):
+    usual = {"email": NIA, "name": "Nia Brook", "day": TODAY, "document": "Letter 7/26"}
+    return invite(by or house.staff, role=role, target=house.member.id, target_name="", **usual | given)
 
 
 def after(days):
