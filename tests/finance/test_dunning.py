@@ -323,7 +323,7 @@ def test_who_has_no_e_mail_address_is_written_a_letter_once(late, app):
     send()
     (row,) = list_letters()
     notice = row.id
-    assert row.address == "Clinic 001\nQuay 7\n4000 Aurel\nPT"
+    assert row.address == "Clinic 001\nQuay 7\n4000 Aurel\nPortugal"
     db.session.get_one(Member, key).address = "Elsewhere"
     staff = app.test_client().as_user(factories.staff(), "staff")
     assert "Letters to post" in staff.get("/reminders/sent").text
