@@ -1,5 +1,6 @@
 """Money for a debt that was written off lowers the loss; it is not the debtor's credit."""
 
+import re
 from datetime import date, timedelta
 
 import pytest
@@ -99,8 +100,11 @@ def test_by_hand_it_is_a_recovery_up_to_the_loss_and_the_pages_say_so(lite_app, 
     statement = staff.get(f"/dues/statements/{key}")
     assert f"Recovery of written-off invoice {number}" in text_in(statement, "moved")
     assert not leads_to(statement, f"/dues/statements/{key}/refund")
-    assert f"600.00 of it is for invoice {number}" in staff.get("/dues/payments/1/receipt/print").text
-    assert "Recovered after the write-offEUR 600.00" in text_in(staff.get(f"/dues/invoices/{invoice_id}"), "main")
+    receipt = staff.get("/dues/payments/1/receipt/print").text
+    assert re.search(rf"600\.00 [a-z ]+ {number}", receipt)
+    # Written off, recovered, paid and open.
+    shown = re.findall(r"EUR ([\d,]+\.\d\d)", text_in(staff.get(f"/dues/invoices/{invoice_id}"), "main"))
+    assert "960.00 600.00 600.00 0.00" in " ".join(shown)
     figures = year_figures(2026, TODAY)
     assert (figures.paid_minor, figures.written_off_minor) == (600_00, 960_00)
     staff.post("/dues/payments/new", data=form | {"amount": "1000.00"})

@@ -9,6 +9,7 @@ import inspect
 import re
 from types import CodeType, FunctionType, ModuleType
 
+from govern.services.documents.routes import send_copy
 from govern.services.files.actions import start_export
 from govern.services.files.routes import send_pdf
 from tests.support.readback import claimed
@@ -22,7 +23,7 @@ WHY_NO_EXPORT = {
         "conduct.linked_file",
         "ledger.document",
     ),
-    "a PDF": ("overview.make_accounts", "overview.make_pack", "overview.pack_pdf"),
+    "a PDF": ("meetings.earlier_signed", "overview.make_accounts", "overview.make_pack", "overview.pack_pdf"),
     "hands out what the worker made for another view": ("files.download",),
     "has the worker issue or send invoices, and makes no file": ("dues.bill", "dues.issue", "dues.send_year"),
     "says nothing of the record": (
@@ -60,7 +61,7 @@ def _called(function):
 def sends_a_file(function, seen):
     function = inspect.unwrap(function)
     # PDFs are found by their templates, in a test of their own.
-    if function in seen or function is send_pdf or not function.__module__.startswith("govern."):
+    if function in seen or function in {send_pdf, send_copy} or not function.__module__.startswith("govern."):
         return False
     seen.add(function)
     if function is start_export or SIGNS_OF_A_FILE.search(inspect.getsource(function)):

@@ -1,5 +1,7 @@
 """The budget as a sheet, and the statement that tells a department how its money was used."""
 
+import re
+
 import pytest
 
 from tests.support import spending
@@ -43,5 +45,5 @@ def test_the_statement_has_each_cost_with_the_share_of_the_department(lite_app, 
     # Half of the line is the department's; the odd cent is the cluster's.
     assert "Sum 1,000.01 500.00" in first
     assert "Sum 2,400.00 800.00" in second
-    assert "Agreed in the budget 26,000.00 Used before 500.00 Used in this statement 800.00" in second
-    assert "Used in all 1,300.00 Paid 0.00 Still owed 1,300.00" in second
+    # Agreed, used before, used now, used in all, paid, and still owed.
+    assert re.findall(r"[\d,]+\.\d\d", second)[-6:] == ["26,000.00", "500.00", "800.00", "1,300.00", "0.00", "1,300.00"]

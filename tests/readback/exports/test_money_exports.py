@@ -5,11 +5,14 @@ pays 1,000.00. Borealis is written off, and 600.00 come in after all. Dolomite m
 note over 60.00.
 """
 
+import io
+import zipfile
 from datetime import date
 from xml.etree import ElementTree as ET
 
 import pytest
 
+from govern import database
 from govern.finance.direct_debits.actions import add_mandate, prepare_batch
 from govern.finance.direct_debits.rules import Scheme
 from govern.finance.dues.actions.invoicing import cancel_invoice, import_opening_balances
@@ -21,8 +24,9 @@ from govern.finance.ledger.routes import REPORTS
 from govern.kernel.actor import SYSTEM
 from govern.people.members.actions.status import merge_member
 from govern.people.members.queries.register import get_member
+from govern.services.jobs.actions import run_chains
 from tests.support import factories
-from tests.support.banking import IBAN, billed
+from tests.support.banking import IBAN, WORDS, billed
 from tests.support.dues import SENDER, TODAY, browse, needs_pdf, write_off
 from tests.support.readback import pdf_text
 from tests.support.sheets import columns, read_sheet
@@ -106,16 +110,16 @@ def test_the_reports_of_the_books(staff):
     assert sheets == {}, "a new report needs its check"
 
 
+def texts(element, *paths):
+    return tuple(element.findtext(".//{*}" + path.replace("/", "/{*}")) for path in paths)
+
+
 @pytest.mark.reads_back("export:direct_debits.batch_file")
 def test_the_file_for_the_bank(staff):
     for key, holder in ((1, "Aurora & Söhne"), (3, "")):
         add_mandate(SYSTEM, get_member(key), scheme=Scheme.CORE, iban=IBAN, holder=holder, signed_on=date(2026, 5, 4))
     batch = prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=date(2026, 12, 10))
     file = ET.fromstring(staff.get(f"/dues/debits/{batch.id}/file").data)  # noqa: S314 - our own
-
-    def texts(element, *paths):
-        return tuple(element.findtext(".//{*}" + path.replace("/", "/{*}")) for path in paths)
-
     assert texts(file, "MsgId", "GrpHdr/NbOfTxs", "GrpHdr/CtrlSum") == ("DD2026-0001", "3", "3870.00")
     (block,) = file.iterfind(".//{*}PmtInf")
     assert texts(block, "SeqTp", "ReqdColltnDt", "CtrlSum") == ("RCUR", "2026-12-10", "3870.00")
@@ -130,6 +134,22 @@ def test_the_file_for_the_bank(staff):
             ("Clinic Cascadia", "1560.00", "M003-1", "2026-0004"),
         )
     ]
+
+
+@pytest.mark.reads_back("export:invoices.e_invoice", "export:dues.zip_invoices")
+def test_the_invoices_of_the_year_as_files(staff, needs_pdf):
+    get_member(3).country = "PT"  # an e-invoice needs it
+    invoice = ET.fromstring(staff.get("/dues/invoices/3/e-invoice").data)  # noqa: S314 - our own
+    terms = ("ExchangedDocument/ID", "IssueDateTime/DateTimeString", "BuyerTradeParty/Name", "GrandTotalAmount")
+    assert texts(invoice, *terms) == ("2026-0003", "20260110", "Clinic Cascadia", "1560.00")
+    making = staff.post("/dues/years/2026/zip").location
+    database.set_mode(database.WRITE)
+    run_chains()
+    with zipfile.ZipFile(io.BytesIO(staff.get(f"{making}/file").data)) as folder:
+        papers = [pdf_text(folder.read(name)) for name in folder.namelist()]
+    billed_to = [(f"2026-000{n}", f"Clinic {word}", "1,560.00") for n, word in enumerate(WORDS[:4], 1)]
+    for paper, said in zip(papers, [*billed_to, ("2026-0006", "Clinic Cascadia", "60.00")], strict=True):
+        assert all(words in paper for words in said), said
 
 
 @pytest.mark.reads_back("pdf:overview/accounts.html")

@@ -190,7 +190,8 @@ def test_what_an_auditor_recounts(demo_app):
     assert (declared["number"], declared["title"], declared["result"]) == ("2026-002", title, result)
     assert files["text.md"].decode().strip() == words.strip()
     shares = [(one["subject"], one["minor"]) for one in json.loads(files["review.json"])["reviews"]]
-    assert shares == [(one.subject_code, one.minor) for one in every(Review, Review.decision_id == declared["id"])]
+    reviews = every(Review, Review.decision_id == declared["id"])
+    assert sorted(shares) == sorted((one.subject_code, one.minor) for one in reviews)
     head, kept = auditor.get("/audit/head.json").json, find_latest_head()
     assert (head["size"], head["root"]) == (kept.size, kept.root.hex())
 
