@@ -135,7 +135,7 @@ class Life:
         """Somebody pays what is open of a written-off invoice, and a part of what was given up."""
         invoice_id = self.any(AccountMovement, AccountMovement.kind == MovementKind.WRITE_OFF).invoice_id
         row, loss = next(row for row in list_invoices(STAFF) if row.id == invoice_id), balance_of(WRITTEN_OFF)
-        member, more = db.session.get(Member, row.member_id), (row.written_off_minor + 1) // 2
+        member, more = db.session.get(Member, row.member_id), (int(row.written_off_minor) + 1) // 2
         record_payment(SYSTEM, member, received_on=self.day, amount_minor=row.open_minor + more, reference=row.number)
         assert loss - balance_of(WRITTEN_OFF) == more
         return {member.id: -row.open_minor - more}
