@@ -25,6 +25,7 @@ from govern.kernel.actor import AS, Actor, Capacity, Role
 from govern.meetings.queries.lists import MeetingFilter, View, list_meetings
 from govern.meetings.rules.access import may_manage as may_manage_meetings
 from govern.overview import rules
+from govern.overview.queries.payments import with_amounts_asked
 from govern.overview.queries.pending import Figures, PendingItem, badges_of, find_figures, home_cards, list_pending
 from govern.overview.routes import bp
 from govern.overview.routes.register import decision_rows
@@ -258,6 +259,16 @@ KINDS = {
         "wallet",
         lazy("See how to pay"),
     ),
+    "collected": Kind(
+        lambda minor: _(
+            "We will collect %(amount)s by direct debit",
+            amount=formats.current().money(int(minor), get_cluster().currency),
+        ),
+        "dues.mine",
+        "",
+        "wallet",
+        lazy("See the invoice"),
+    ),
     "bank": Kind(
         lambda number: ngettext("%(num)s bank transaction to match", "%(num)s bank transactions to match", int(number)),
         "banking.queue",
@@ -396,9 +407,11 @@ def home() -> Response:
     """What needs this person, by when: under every role, each line naming for whom."""
     today, current = today_here(), actor()
     others = [capacity for capacity in current_user.capacities if not capacity.current]
-    cards, items = home_cards(current, today), list_pending(current, *map(current_user.actor_as, others))
+    roles = [current, *map(current_user.actor_as, others)]
+    cards, items = home_cards(current, today), list_pending(*roles)
     items = sorted(items, key=lambda item: item.kind not in {"alarm", "witness"})  # it has no deadline, and cannot wait
     badges, figures = badges_of(item for item in items if item.role == 0), find_figures(current, today)
+    items = with_amounts_asked(items, roles, today)
     to_cast = {item.object_id: item for item in items if item.kind == "vote" and item.role == 0}
     votes = [_vote_line(vote, to_cast.get(vote.id), [current, *others]) for vote in cards.open_votes]
     told = [to_cast.get(vote.id) for vote in cards.open_votes]
@@ -450,7 +463,7 @@ def _line(item: PendingItem, roles: Sequence[Any]) -> TodoRow:
     if item.role:
         arguments[AS] = role.key
     whom = _("for %(name)s", name=role.label) if len(roles) > 1 else ""
-    detail = str(title_of(item.detail)) if item.kind == "invoice" else item.detail
+    detail = str(title_of(item.detail)) if item.kind in {"invoice", "collected"} else item.detail
     if whom and detail == role.label:
         detail = ""
     return TodoRow(
@@ -594,7 +607,7 @@ def send_summaries(_arguments: object = None) -> None:
     for user in db.session.scalars(select(User).join(SummaryReader).where(User.active.is_(True))).all():
         if today_here().weekday() == MONDAY and (roles := _roles_of(user)) and (items := list_pending(*roles)):
             with translated_for(user), formats.in_zone(get_cluster().zone):
-                _write(user, items)
+                _write(user, with_amounts_asked(items, roles, today_here()))
 
 
 def _roles_of(user: User) -> list[Actor]:

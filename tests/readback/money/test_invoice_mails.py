@@ -20,7 +20,7 @@ from govern.kernel.actor import SYSTEM
 from govern.people.members.actions.status import merge_member
 from govern.services.cluster.queries import today_here
 from tests.support.mailbox import Mailbox
-from tests.support.pages import figures_in, has, leads_to, text_in
+from tests.support.pages import figures_in, has, leads_to, text_in, to_do
 from tests.support.payers import ACCOUNT, ISSUED, again, bill, two_hotels, without_printing
 
 REFERENCE = "RF31 2026 0001"
@@ -105,6 +105,14 @@ def test_a_discount_is_taken_off_only_where_paying_that_amount_earns_it(go_to):
     mail = sent(other, borealis)
     assert mail.facts["Amount"] == "EUR 1,000.00", "950.00 would pay the older invoice first, and earn nothing"
     mail.says("Other invoices ask for EUR 30.00.")
+
+
+def test_home_asks_for_the_same_as_the_email():
+    aurora, borealis = two_hotels(early_payment={"until": "01-31", "percent": 5})
+    aurora.signs_mandate()
+    bill()
+    assert to_do(borealis.browser().get("/"))["/dues/mine"].split() == ["Pay", "EUR", "950.00"]
+    assert to_do(aurora.browser().get("/"))["/dues/mine"].startswith("We will collect")
 
 
 def test_an_email_that_waited_asks_for_what_is_open_when_it_leaves(go_to):
