@@ -39,7 +39,7 @@ DUES = 1560_00
 
 
 @pytest.fixture
-def lost(lite_app, at_d):
+def lost(app, at_d):
     """Two members, and the invoice of the first, which is written off in full."""
     members, invoices, _account = billed(2)
     write_off(members[0], DUES)
@@ -90,9 +90,9 @@ def test_a_recovery_does_not_cost_a_discount_that_was_earned_before():
     assert earned(claims, [(paid, 980), (later, 400), (later, -400)]) == {1: paid}
 
 
-def test_by_hand_it_is_a_recovery_up_to_the_loss_and_the_pages_say_so(lite_app, lost):
+def test_by_hand_it_is_a_recovery_up_to_the_loss_and_the_pages_say_so(app, lost):
     member, _other, invoice = lost
-    staff, key, number, invoice_id = browse(lite_app, factories.staff().id), member.id, invoice.number, invoice.id
+    staff, key, number, invoice_id = browse(app, factories.staff().id), member.id, invoice.number, invoice.id
     form = {"member": number, "amount": "600.00", "received_on": TODAY.isoformat()}
     answer = staff.post("/dues/payments/new", data=form, follow_redirects=True)
     assert "600.00 from Clinic Aurora pays a debt that was written off" in flashed(answer, "info")
@@ -117,11 +117,11 @@ def test_by_hand_it_is_a_recovery_up_to_the_loss_and_the_pages_say_so(lite_app, 
     assert books(member) == (560_00, 0, 0)
 
 
-def test_with_open_invoices_and_no_number_the_secretariat_is_asked_and_can_change_its_mind(lite_app, lost):
+def test_with_open_invoices_and_no_number_the_secretariat_is_asked_and_can_change_its_mind(app, lost):
     member, _other, _invoice = lost
     charge_costs(SYSTEM, member, amount_minor=500_00, text="Stand", issued_on=TODAY)
     factories.delegate(member)
-    staff, key = browse(lite_app, factories.staff().id), member.id
+    staff, key = browse(app, factories.staff().id), member.id
     form = {"member": "M001", "amount": "300.00", "received_on": TODAY.isoformat()}
     answer = staff.post("/dues/payments/new", data=form, follow_redirects=True)
     address = "/dues/payments/1/recovery"
@@ -174,7 +174,7 @@ def test_past_payments_recover_from_the_day_of_the_write_off_and_are_undone_toge
     assert books(member) == (500_00, 0, DUES)
 
 
-def test_a_debit_that_comes_in_after_the_write_off_recovers_it_in_the_open_year(lite_app, go_to):
+def test_a_debit_that_comes_in_after_the_write_off_recovers_it_in_the_open_year(app, go_to):
     (member,), _invoices, _account = billed(1)
     set_billing(SYSTEM, SENDER, from_day=date(2026, 1, 1))
     debits.add_mandate(SYSTEM, member, scheme=Scheme.CORE, iban=SENDER.iban, holder="", signed_on=TODAY)

@@ -25,7 +25,7 @@ COLLECT = TODAY + timedelta(days=14)
 
 
 @pytest.fixture
-def members(lite_app, at_d):
+def members(app, at_d):
     """Three members with a mandate that owe 1,560.00 each, and a fourth with a mandate for one collection."""
     found, _invoices, _account = billed(4)
     set_billing(SYSTEM, SENDER, from_day=date(2026, 1, 1))
@@ -56,21 +56,21 @@ def test_the_name_of_a_batch_is_no_number_of_an_invoice(text, numbers):
     assert list(numbers_in(text)) == numbers
 
 
-def test_a_file_has_one_block(lite_app, members):
-    assert "1 more debit" in notices(browse(lite_app, factories.staff().id).get("/dues/debits/new"), "info")
+def test_a_file_has_one_block(app, members):
+    assert "1 more debit" in notices(browse(app, factories.staff().id).get("/dues/debits/new"), "info")
     for sequence, count in (("RCUR", 3), ("OOFF", 1)):
         file = content_of(get_file(sent().file_id)).decode()
         assert (file.count("<PmtInf>"), file.count("<DrctDbtTxInf>")) == (1, count)
         assert f"<SeqTp>{sequence}</SeqTp>" in file
 
 
-def test_the_credit_over_the_rest_is_matched_once_the_debit_is_marked(lite_app, members, go_to):
+def test_the_credit_over_the_rest_is_matched_once_the_debit_is_marked(app, members, go_to):
     batch = sent()
     refused = list_debits(batch)[1]
     keys, batch_id = [one.id for one in members[:3]], batch.id
     page, mark = f"/dues/debits/{batch.id}", f"/dues/debits/refused/{refused.id}"
     go_to(COLLECT)
-    staff = browse(lite_app, factories.staff().id)
+    staff = browse(app, factories.staff().id)
     bring_in(camt(transaction("3120.00", f"{batch.message}-RCUR", name="", day=COLLECT.isoformat())))
     line_id = list_open()[0].line.id
     assert proposals(list_open()) == {}

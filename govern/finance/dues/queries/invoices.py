@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from typing import Any, NamedTuple
 
-from sqlalchemy import ColumnElement, Select, and_, case, exists, extract, false, func, or_, select, tuple_
+from sqlalchemy import BigInteger, ColumnElement, Select, and_, case, exists, extract, false, func, or_, select, tuple_
 from sqlalchemy.orm import aliased, lazyload
 
 from govern.database import fetch, holds_text
@@ -112,7 +112,7 @@ def credited_on(day: date) -> ColumnElement[int]:
     """What credit notes over a part had taken off the invoice by ``day``."""
     note = aliased(Invoice)
     total = select(-func.sum(note.amount_minor)).where(note.corrects_id == Invoice.id, note.issued_on <= day)
-    return func.coalesce(total.correlate(Invoice).scalar_subquery(), 0)
+    return _whole(total)
 
 
 def written_off_on(day: date) -> ColumnElement[int]:
@@ -120,7 +120,12 @@ def written_off_on(day: date) -> ColumnElement[int]:
     total = select(-func.sum(AccountMovement.amount_minor)).where(
         AccountMovement.invoice_id == Invoice.id, AccountMovement.on <= day
     )
-    return func.coalesce(total.correlate(Invoice).scalar_subquery(), 0)
+    return _whole(total)
+
+
+def _whole(total: Select[int]) -> ColumnElement[int]:
+    """The sum for each invoice as an integer; PostgreSQL would give a decimal."""
+    return func.coalesce(total.correlate(Invoice).scalar_subquery(), 0).cast(BigInteger)
 
 
 def sum_movements(invoice: Invoice, kind: MovementKind) -> int:
