@@ -24,6 +24,7 @@ from govern.finance.direct_debits.rules import (
     EURO,
     MANDATE,
     VERSIONS,
+    WITHDRAWN,
     BatchState,
     Collection,
     Scheme,
@@ -38,8 +39,10 @@ from govern.finance.dues.actions.accounts import book_alone, reckon_anew
 from govern.finance.dues.actions.invoicing import charge_costs
 from govern.finance.dues.actions.notices import has_vote, tell_member
 from govern.finance.dues.actions.payments import account_into, record_payment, reverse_payment
+from govern.finance.dues.actions.sending import send_invoices
 from govern.finance.dues.models import Payment
 from govern.finance.dues.queries.invoices import get_payment
+from govern.finance.invoices.actions import note_sendings
 from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.invoices.rules import Sender, checked_bic, checked_iban, reference_of
 from govern.finance.ledger.actions import post_entry, seed_chart
@@ -196,7 +199,7 @@ def _make_batch(actor: Actor, found: list[Collectable], scheme: Scheme, collect_
     db.session.add_all(_debit(batch, nth, one) for nth, one in enumerate(found, 1))
     db.session.flush()
     reckon_anew({one.member.id for one in found})
-    announce_debits(list_debits(batch), sender)
+    announce_debits(batch, sender)
     return batch
 
 
@@ -271,7 +274,7 @@ def _withdraw(actor: Actor, batch: DebitBatch, on: date) -> set[int]:
     """End every debit of the batch that still runs; return their members."""
     members = {debit.mandate.member_id for debit in list_debits(batch) if debit.ended_on is None}
     batch.withdrawn_on = on
-    ended = {"ended_on": on, "end_reason": "withdrawn"}
+    ended = {"ended_on": on, "end_reason": WITHDRAWN}
     db.session.execute(update(Debit).where(Debit.batch_id == batch.id, Debit.ended_on.is_(None)).values(**ended))
     db.session.flush()
     record(actor, "debits.withdrawn", "debit_batch", batch.id, after={"on": on})
@@ -367,9 +370,10 @@ def return_debit(  # noqa: PLR0913 - what came back, why, and at what cost
     text = f"Charges for the returned debit of invoice {invoice.number}"
     payment = get_payment(debit.payment_id)
     had_vote = has_vote(payment.member_id, on)
-    _take_back(actor, payment, on, reason)
+    # First of all, so that no invoice that follows from this promises another debit.
     debit.ended_on, debit.end_reason, debit.charges_minor = on, reason, charges_minor
     db.session.flush()
+    _take_back(actor, payment, on, reason)
     if charges_minor:
         seed_chart(actor)
         post_entry(
@@ -380,11 +384,18 @@ def return_debit(  # noqa: PLR0913 - what came back, why, and at what cost
             currency=invoice.currency,
             legs=[LegDraft(BANK_CHARGES, charges_minor), LegDraft(account_into(payment), -charges_minor)],
         )
+    charges = None
     if charges_minor and pass_on:
-        charge_costs(actor, debit.mandate.member, amount_minor=charges_minor, text=text, issued_on=on)
+        charges = charge_costs(actor, debit.mandate.member, amount_minor=charges_minor, text=text, issued_on=on)
     after = {"on": on, "reason": reason, "charges_minor": charges_minor, "invoice": invoice.number}
     record(actor, "debit.returned", "debit", debit.id, after=after)
-    tell_member(debit_not_paid(debit, on, charges_minor=charges_minor if pass_on else 0), had_vote=had_vote)
+    people = tell_member(debit_not_paid(debit, on, charges=charges), had_vote=had_vote)
+    if charges is None:
+        return
+    if people:
+        note_sendings(actor, {charges: people})
+    else:  # no notice carries it, such as when the member has been told before
+        send_invoices(actor, [charges], on=today_here())
 
 
 def refuse_debit(actor: Actor, debit: Debit, *, on: date, reason: str) -> None:

@@ -4,11 +4,13 @@ from collections.abc import Collection, Sequence
 from datetime import date
 
 from govern.finance.direct_debits.models import Debit, DebitBatch
-from govern.finance.direct_debits.queries import get_batch, get_debit
+from govern.finance.direct_debits.queries import get_batch, get_debit, list_debits, list_told_before
 from govern.finance.direct_debits.rules import EURO
 from govern.finance.dues.actions.notices import Change
 from govern.finance.dues.mails import account_parts
 from govern.finance.dues.queries.accounts import standing_of
+from govern.finance.invoices.actions import ENCLOSURE
+from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.invoices.queries.payers import contacts_of
 from govern.finance.invoices.rules import Sender, reference_of
@@ -20,8 +22,10 @@ from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Fact, Facts, Words
 
 
-def announce_debits(debits: Sequence[Debit], sender: Sender) -> None:
+def announce_debits(batch: DebitBatch, sender: Sender) -> None:
     """Give each member the notice that SEPA demands before a debit."""
+    debits = list_debits(batch)
+    told_before = list_told_before(batch)
     contacts = contacts_of({debit.mandate.member_id for debit in debits}, today_here())
     for debit in debits:
         for contact in contacts.get(debit.mandate.member_id, ()):
@@ -30,7 +34,7 @@ def announce_debits(debits: Sequence[Debit], sender: Sender) -> None:
                     key=f"debit:{debit.id}:{contact.id or contact.email}",
                     to=contact.email,
                     user_id=contact.id,
-                    **_announcement(debit, sender),
+                    **_announcement(debit, sender, told_before),
                 )
 
 
@@ -40,10 +44,10 @@ def rewrite_announcement(key: Sequence[str]) -> Words | None:
     if debit.ended_on is not None:
         return None
     prepared_on = clock.local_day(debit.batch.prepared_at, get_cluster().zone)
-    return _announcement(debit, sender_on(prepared_on))
+    return _announcement(debit, sender_on(prepared_on), list_told_before(debit.batch))
 
 
-def _announcement(debit: Debit, sender: Sender) -> Words:
+def _announcement(debit: Debit, sender: Sender, told_before: Collection[int]) -> Words:
     amount = Money(debit.amount_minor, EURO)
     day = debit.batch.collect_on
     sentence = _(
@@ -62,6 +66,10 @@ def _announcement(debit: Debit, sender: Sender) -> Words:
         Fact(_("Reference"), reference_of(debit.invoice.number)),
     ]
     subject = _("%(amount)s will be collected on %(day)s", amount=amount, day=day)
+    if debit.mandate.member_id in told_before:
+        instead = _("This replaces our earlier notice for %(day)s. It is not a second collection.", day=day)
+        subject = _("New notice: %(subject)s", subject=subject)
+        return {"subject": subject, "text": [instead, sentence, Facts(facts)]}
     return {"subject": subject, "text": [sentence, Facts(facts)]}
 
 
@@ -90,8 +98,8 @@ def _withdrawal(batch: DebitBatch, member_id: int) -> Words:
     }
 
 
-def debit_not_paid(debit: Debit, on: date, *, charges_minor: int = 0) -> Change:
-    """Say that the bank returned or refused a debit. ``charges_minor``: what the member is invoiced for that."""
+def debit_not_paid(debit: Debit, on: date, *, charges: Invoice | None = None) -> Change:
+    """Say that the bank returned or refused a debit. ``charges``: the invoice for that, which is enclosed."""
     amount = Money(debit.amount_minor, EURO)
     text = _(
         "The bank did not pay our direct debit of %(amount)s for invoice %(number)s, or took it back. "
@@ -100,14 +108,20 @@ def debit_not_paid(debit: Debit, on: date, *, charges_minor: int = 0) -> Change:
         number=debit.invoice.number,
         reason=debit.end_reason,
     )
-    if charges_minor:
-        charges = Money(charges_minor, EURO)
-        text = _("%(text)s\n\nWe invoice you %(amount)s for the bank's charges.", text=text, amount=charges)
+    enclosure = ""
+    if charges is not None:
+        enclosure = f"{ENCLOSURE}:{charges.id}"
+        text = _(
+            "%(text)s\n\nWe invoice you %(amount)s for the bank's charges. Invoice %(number)s is enclosed.",
+            text=text,
+            amount=Money(charges.amount_minor, EURO),
+            number=charges.number,
+        )
     # The payment of a returned debit can be taken back in the ledger too, which is the same event.
     # A refusal can be undone and marked again, so it is told each time.
     cause = f"payment:{debit.payment_id}" if debit.payment_id else ""
     subject = _("The direct debit of %(amount)s has failed", amount=amount)
-    return Change(cause, debit.mandate.member_id, on, subject, text)
+    return Change(cause, debit.mandate.member_id, on, subject, text, enclosure=enclosure)
 
 
 def refusal_taken_back(debit: Debit, on: date) -> Change:

@@ -8,7 +8,7 @@ from datetime import date, datetime, timedelta
 from typing import Any, NamedTuple
 
 from sqlalchemy import ColumnElement, Select, and_, exists, func, or_, select
-from sqlalchemy.orm import contains_eager, joinedload
+from sqlalchemy.orm import aliased, contains_eager, joinedload
 
 from govern.database import fetch
 from govern.extensions import db
@@ -18,6 +18,7 @@ from govern.finance.direct_debits.rules import (
     DAYS,
     EURO,
     MANDATE,
+    WITHDRAWN,
     BatchState,
     Collected,
     Scheme,
@@ -191,6 +192,17 @@ def for_one_file(due: Sequence[Collectable]) -> list[Collectable]:
     return recurring or taken
 
 
+def list_told_before(batch: DebitBatch) -> set[int]:
+    """Return the members that were in an earlier batch for the same day, which is withdrawn."""
+    statement = (
+        select(Mandate.member_id)
+        .join(Debit)
+        .join(DebitBatch)
+        .where(DebitBatch.id < batch.id, DebitBatch.collect_on == batch.collect_on, Debit.end_reason == WITHDRAWN)
+    )
+    return set(db.session.scalars(statement))
+
+
 def find_waiting_batch(text: str) -> tuple[int, str] | None:
     """Return key and name of the batch that a text of the bank names, while it waits for its money."""
     said = BATCH.search(text.upper())
@@ -218,20 +230,46 @@ def mandate_accounts() -> Select[str, int]:
     return select(Mandate.iban, Mandate.member_id)
 
 
+def _has_failed() -> ColumnElement[bool]:
+    """Condition on a debit and its batch: the bank refused it or took it back, even if the batch was withdrawn then."""
+    return and_(Debit.ended_on.is_not(None), or_(DebitBatch.withdrawn_on.is_(None), Debit.end_reason != WITHDRAWN))
+
+
+def _is_latest() -> ColumnElement[bool]:
+    """Condition on a debit: no later one of its mandate is under way or has worked."""
+    later = aliased(Debit)
+    since = exists().where(later.mandate_id == Debit.mandate_id, later.batch_id > Debit.batch_id)
+    return ~since.where(later.ended_on.is_(None)).correlate_except(later)
+
+
+def _must_transfer(day: Any, *known: ColumnElement[bool]) -> ColumnElement[bool]:
+    """Condition on a mandate: its member is asked for transfers, on paper, on pages and in emails alike.
+
+    That is so while the member is late, its latest debit has failed, or what a debit failed to collect is to pay.
+    ``known``: which of the failed debits count.
+    """
+    to_pay = exists().where(OpenItem.member_id == Mandate.member_id, open_on(day), OpenItem.to_pay_minor > 0)
+    is_late = to_pay.where(OpenItem.due_on < day).correlate_except(OpenItem)
+    is_unpaid = to_pay.where(OpenItem.instalment_id == Debit.instalment_id).correlate_except(OpenItem)
+    failed = exists().where(Debit.mandate_id == Mandate.id, DebitBatch.id == Debit.batch_id, _has_failed(), *known)
+    return or_(is_late, failed.where(or_(_is_latest(), is_unpaid)).correlate_except(Debit, DebitBatch))
+
+
+def find_failures() -> dict[int, Debit]:
+    """Return by mandate its latest debit, where that has failed."""
+    statement = select(Debit).join(DebitBatch).where(_has_failed(), _is_latest()).order_by(Debit.id)
+    return {debit.mandate_id: debit for debit in db.session.scalars(statement)}
+
+
 def find_collecting(members: Collection[int], on: date) -> dict[int, DirectDebit]:
     """Return by open invoice of these members the mandate with which the next batch would collect it.
 
-    None for an invoice whose debit the bank did not pay: for that the member is asked for a transfer.
+    Nothing for a member that is asked for transfers.
     """
-    failed = (
-        select(Debit.id)
-        .join(DebitBatch, DebitBatch.id == Debit.batch_id)
-        .where(Debit.invoice_id == OpenItem.invoice_id, Debit.ended_on.is_not(None), DebitBatch.withdrawn_on.is_(None))
-    )
     statement = (
         select(OpenItem.invoice_id, Mandate, _LAST_USED, _USED)
         .join(Mandate, and_(Mandate.member_id == OpenItem.member_id, live_mandate(on)))
-        .where(OpenItem.member_id.in_(members), open_on(on), ~failed.exists())
+        .where(OpenItem.member_id.in_(members), open_on(on), ~_must_transfer(on))
     )
     found = {}
     for invoice_id, mandate, last_used, used in db.session.execute(statement):
@@ -265,12 +303,19 @@ def find_orders(invoices: Sequence[Invoice]) -> dict[int, DirectDebit]:
     if not given:
         return {}
     # An invoice can be dated back or ahead. Its entry in the books says when it was really written.
-    entries = select(Entry.id, Entry.recorded_at).where(Entry.id.in_([invoice.entry_id for invoice in invoices]))
-    written_at = {row.id: row.recorded_at for row in db.session.execute(entries)}
+    earlier = (DebitBatch.prepared_at <= Entry.recorded_at, Debit.invoice_id != Invoice.id)
+    promising = (
+        select(Invoice.id, Mandate.id, Entry.recorded_at)
+        .join_from(Invoice, Entry, Entry.id == Invoice.entry_id)
+        .join(Mandate, Mandate.member_id == Invoice.member_id)
+        .where(Invoice.id.in_([invoice.id for invoice in invoices]), ~_must_transfer(Invoice.issued_on, *earlier))
+    )
+    written = {(invoice_id, mandate_id): at for invoice_id, mandate_id, at in db.session.execute(promising)}
     found: dict[int, DirectDebit] = {}
     for invoice in invoices:
         for mandate, uses in given[invoice.member_id].items():
-            if _serves(mandate, uses, invoice, written_at[invoice.entry_id]):
+            written_at = written.get((invoice.id, mandate.id))
+            if written_at is not None and _serves(mandate, uses, invoice, written_at):
                 found[invoice.id] = DirectDebit(mandate.reference, mandate.iban)
                 break
     return found

@@ -116,6 +116,7 @@ def new_batch() -> Response:
         "direct_debits/new_batch.html",
         form=form,
         found=found,
+        failures=queries.find_failures(),
         later=sum(not one.refused for one in due) - len(found),
         # One line a member, however many of its instalments are due.
         refused={one.member.id: one for one in due if one.refused}.values(),
@@ -201,7 +202,10 @@ def remake_batch(batch: DebitBatch) -> Response:
 @bp.post("/debits/<int:batch_id>/book")
 @allow(may_manage_dues, batch=queries.get_batch)
 def book_batch(batch: DebitBatch) -> Response:
-    return _moved(batch, actions.book_batch, _("Every debit is booked as a payment."))
+    told = _("Every debit is booked as a payment.")
+    if any(debit.ended_on for debit in queries.list_debits(batch)):
+        told = _("The debits are booked as payments, except those that the bank refused or returned.")
+    return _moved(batch, actions.book_batch, told)
 
 
 @bp.route("/debits/returned/<int:debit_id>", methods=["GET", "POST"])

@@ -236,6 +236,8 @@ def _proposal(line: Received, chosen: Sequence[Collected], reason: str, score: i
 #
 # Sources: EPC217-08 and the German banks' rules for the letters; Regulation (EU) 2015/847 for the debtor's address.
 
+WITHDRAWN = "withdrawn"
+"""The reason with which the debits of a withdrawn batch end."""
 EURO = "EUR"
 LONGEST_NAME, LONGEST_TEXT = 70, 140
 LONGEST_CODE, LONGEST_TOWN, MOST_LINES = 16, 35, 2

@@ -5,9 +5,10 @@ from datetime import date
 from govern.finance.dues.models import AccountNotice
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.asking import Asked, NextPayment, ask_account
+from govern.finance.dues.queries.invoices import asks_refund_back
 from govern.finance.dues.rules.standing import MOVED, Standing
 from govern.finance.invoices.models import Invoice
-from govern.finance.invoices.rules import DEBIT_NOTE, title_of
+from govern.finance.invoices.rules import CHARGE, DEBIT_NOTE, title_of
 from govern.kernel.actor import Capacity
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
@@ -19,11 +20,16 @@ from govern.services.notifications.actions.queue import link
 from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Outcome, Part, Words
 
 
-def invoice_words(invoice: Invoice, billed: str, asked: Asked) -> Words:
-    """Write the email of an invoice to the member that owes it; ``billed``: the name of the one it was issued to."""
+def invoice_words(invoice: Invoice, billed: str, asked: Asked, *, correction: str = "") -> Words:
+    """Write the email of an invoice to the member that owes it; ``billed``: the name of the one it was issued to.
+
+    ``correction``: what the enclosed paper says about paying that no longer holds.
+    """
     whole = _money(invoice.amount_minor)
     open_minor = asked.figures.owed_minor
     text: list[Part] = [_("%(member)s: %(text)s", member=billed, text=title_of(invoice.text))]
+    if invoice.kind == CHARGE and asks_refund_back(invoice):
+        text.append(_("We refunded this amount to you, but the credit behind the refund no longer exists."))
     if asked.member_id != invoice.member_id:
         text.append(_("You took this invoice over when %(member)s merged into you.", member=billed))
     if not open_minor:
@@ -32,6 +38,8 @@ def invoice_words(invoice: Invoice, billed: str, asked: Asked) -> Words:
         text.append(
             _("The invoice is for %(amount)s. Of that, %(rest)s is open.", amount=whole, rest=_money(open_minor))
         )
+    if correction:
+        text.append(correction)
     text += payment_parts(asked)
     if asked.others_minor:
         others = _money(asked.others_minor)

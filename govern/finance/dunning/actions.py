@@ -46,6 +46,7 @@ from govern.finance.dunning.rules import (
     find_language,
     levels_text,
 )
+from govern.finance.invoices.actions import ENCLOSURE, note_sendings
 from govern.finance.invoices.queries import get_invoice
 from govern.finance.invoices.queries.papers import party_of
 from govern.finance.invoices.queries.payers import Contact, contacts_of
@@ -176,13 +177,16 @@ def _send(actor: Actor, run: DunningRun, one: DunningStep, people: list[Contact]
     cluster, case = get_cluster(), one.case
     language = find_language(case.language) or cluster.locale
     fee = None
+    enclosure = ""
     if one.fee_minor:
         text = f"Fee for reminder {one.level}"
         fee = charge_costs(actor, get_member(case.member_id), amount_minor=one.fee_minor, text=text, issued_on=on)
+        enclosure = f"{ENCLOSURE}:{fee.id}"
+        note_sendings(actor, {fee: people})
     party = party_of(case.member_id)
     country = country_names(language).get(party.country, party.country)
     with force_locale(language):
-        reminder = ReminderText(case, level=one.level, fee_minor=one.fee_minor, language=language, on=on)
+        reminder = ReminderText(case, level=one.level, fee=fee, language=language, on=on)
         body = reminder.as_letter()
     notice = DunningNotice(
         run_id=run.id,
@@ -213,7 +217,7 @@ def _send(actor: Actor, run: DunningRun, one: DunningStep, people: list[Contact]
             if person.id is None:  # nobody at that address can sign in
                 words["button"] = None
             key = f"dunning:{notice.id}:{person.id or person.email}"
-            queue_mail(key=key, to=person.email, user_id=person.id, **words)
+            queue_mail(key=key, to=person.email, user_id=person.id, enclosure=enclosure, **words)
     after = {"member": case.code, "level": one.level, "total_minor": case.total}
     after["people"] = [person.id for person in people if person.id is not None]
     record(actor, "dunning.notice_sent", "dunning_notice", notice.id, after=after)
@@ -229,8 +233,8 @@ def rewrite_reminder(key: Sequence[str]) -> Words | None:
     # What fell late since was never reminded of, and must not get the words of a later level.
     if not any(part.sent for part in case.parts):
         return None
-    fee_minor = get_invoice(notice.fee_invoice_id).amount_minor if notice.fee_invoice_id else 0
-    words = ReminderText(case, level=notice.level, fee_minor=fee_minor, language=notice.language, on=today).as_mail()
+    fee = get_invoice(notice.fee_invoice_id) if notice.fee_invoice_id else None
+    words = ReminderText(case, level=notice.level, fee=fee, language=notice.language, on=today).as_mail()
     if case.total != notice.total_minor:
         words["small"] = _(
             "This reminder was written on %(day)s for %(amount)s. It now says what is late today.",

@@ -3,10 +3,11 @@
 from datetime import date, timedelta
 
 from govern.finance.dues.mails import next_payment_parts
-from govern.finance.dues.queries.asking import ask_account
+from govern.finance.dues.queries.asking import ask_account, ask_invoice
 from govern.finance.dues.queries.tariffs import find_tariff
 from govern.finance.dunning.queries import find_text
 from govern.finance.dunning.rules import Case, LateInstalment, default_text, text_of
+from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.invoices.rules import reference_of, title_of
 from govern.kernel.actor import Capacity
@@ -23,16 +24,23 @@ from govern.services.notifications.rules.shape import Item, Listing, Part, Words
 class ReminderText:
     """The reminder of a level for what is late on a day. Make and use it with ``language`` in force."""
 
-    def __init__(self, case: Case, *, level: int, fee_minor: int, language: str, on: date) -> None:
+    def __init__(self, case: Case, *, level: int, fee: Invoice | None, language: str, on: date) -> None:
         self.case = case
         self.on = on
-        self.values = _values(case, fee_minor, on)
+        self.values = _values(case, fee.amount_minor if fee else 0, on)
         subject, body = find_text(level, language)
         self.is_ours = (subject, body) == default_text(level)
         self.subject = text_of(str(subject), self.values)
         self.paragraphs = str(body).split("\n\n")
-        if fee_minor and self.is_ours:  # before the cluster's name
-            self.paragraphs.insert(-1, str(_("The fee for this reminder is {fee}. It has an invoice of its own.")))
+        payment = ask_invoice(fee, on).payment if fee else None
+        if payment is not None:
+            sentence = _(
+                "The fee for this reminder is {fee}. It has an invoice of its own, %(number)s. Pay that by %(day)s.",
+                number=payment.invoice.number,
+                day=payment.due_on,
+            )
+            # Before the cluster's name, or after the cluster's own words.
+            self.paragraphs.insert(-1 if self.is_ours else len(self.paragraphs), str(sentence))
 
     def as_letter(self) -> str:
         return text_of("\n\n".join(self.paragraphs), self.values)

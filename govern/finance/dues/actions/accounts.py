@@ -9,6 +9,7 @@ from sqlalchemy import delete, insert, or_, select, text
 
 from govern.extensions import db
 from govern.finance.dues.actions.notices import merger_recorded, merger_taken_back, tell_member
+from govern.finance.dues.actions.sending import send_invoices
 from govern.finance.dues.models import AccountMovement, Credit, OpenItem, Relief
 from govern.finance.dues.queries.accounts import (
     list_mergers,
@@ -24,6 +25,7 @@ from govern.finance.dues.rules.account import NEVER, Facts, MovementKind, histor
 from govern.finance.dues.rules.declarations import ReliefKind, sum_to_defer
 from govern.finance.dues.rules.standing import due_day
 from govern.finance.invoices.actions import fix_papers, issue_invoice
+from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.rules import CHARGE, InvoiceDraft, Line
 from govern.finance.ledger.actions import post_entries, post_entry, seed_chart
 from govern.finance.ledger.queries.balances import balances_by_member
@@ -63,14 +65,19 @@ def settle(actor: Actor, members: Collection[int], *, on: date) -> None:
     """Book what follows from a change of these accounts on ``on``, and reckon them anew."""
     book_alone()
     facts = load_facts(members)
+    reclaims = []
     for key, own in facts.items():
-        if _reclaim(actor, key, own, on):
+        if invoice := _reclaim(actor, key, own, on):
+            reclaims.append(invoice)
             facts = load_facts(members)
     mergers = [merger for merger in list_mergers() if merger.from_id in facts]
     for merger in mergers:
         _move(actor, merger.from_id, merger.to_id, merger.on)
     _split(actor, facts, on)
     _store(load_facts(members) if mergers else facts)
+    if reclaims:  # last, because paper and email read the account
+        fix_papers(reclaims)
+        send_invoices(actor, reclaims, on=today_here())
 
 
 def reckon_anew(members: Collection[int]) -> None:
@@ -119,15 +126,15 @@ def open_day(day: date) -> date:
     return max(day, closed + timedelta(days=1)) if closed else day
 
 
-def _reclaim(actor: Actor, member_id: int, own: Facts, on: date) -> bool:
-    """Invoice what was paid back although the payment behind it is gone; return whether there was any."""
+def _reclaim(actor: Actor, member_id: int, own: Facts, on: date) -> Invoice | None:
+    """Invoice what was paid back although the payment behind it is gone; return the invoice, if there is one."""
     paid_back = [span.first for one in own.family(NEVER) for span in one.money if span.minor < 0]
     if not paid_back:
-        return False
+        return None
     day = open_day(max(on, *paid_back))
     missing = -reckon(own, max(day, today_here())).credit_minor
     if missing <= 0:
-        return False
+        return None
     title, currency = TITLES[MovementKind.RECLAIMED], get_cluster().currency
     draft = InvoiceDraft(member_id, CHARGE, day.year, title, currency, missing, [Line(title, missing)])
     invoice = issue_invoice(actor, draft, [(due_day(day.year, 1, 1, day), missing)], issued_on=day)
@@ -135,8 +142,7 @@ def _reclaim(actor: Actor, member_id: int, own: Facts, on: date) -> bool:
         member_id=member_id, kind=MovementKind.RECLAIMED, on=day, amount_minor=-missing, text=invoice.number
     )
     add_movement(actor, made, against=CHARGES_PASSED_ON)
-    fix_papers([invoice])
-    return True
+    return invoice
 
 
 def _move(actor: Actor, member_id: int, successor_id: int, merged_on: date) -> None:

@@ -3,21 +3,24 @@
 from collections.abc import Sequence
 from datetime import date
 
+from markupsafe import escape
+
 from govern.extensions import db
 from govern.finance.dues.actions.notices import Change, has_vote, tell_member
 from govern.finance.dues.mails import cancelled_invoice_words, invoice_words, moved_invoice_words, note_subject
-from govern.finance.dues.queries.asking import ask_invoice, ask_invoices
+from govern.finance.dues.queries.asking import NextPayment, ask_invoice, ask_invoices
 from govern.finance.invoices.actions import ENCLOSURE, note_sendings
 from govern.finance.invoices.models import Invoice, InvoiceSending
 from govern.finance.invoices.queries import get_invoice, is_cancelled
-from govern.finance.invoices.queries.papers import parties_of
+from govern.finance.invoices.queries.papers import get_paper, parties_of
 from govern.finance.invoices.queries.payers import contacts_of
-from govern.finance.invoices.rules import DEBIT_NOTE, NOTES
+from govern.finance.invoices.rules import DEBIT_NOTE, DOCUMENT, NOTES
 from govern.kernel.actor import Actor
 from govern.kernel.currency import Money
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.cluster.queries import today_here, translated_for
+from govern.services.documents.queries import get_issued
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Words
 
@@ -86,7 +89,30 @@ def rewrite_invoice_mail(key: Sequence[str]) -> Words:
     member_id = int(written_to[-1]) if written_to else invoice.member_id
     if member_id != asked.member_id:
         return moved_invoice_words(invoice)
-    return invoice_words(invoice, parties_of([invoice])[invoice.id].name, asked)
+    billed = parties_of([invoice])[invoice.id].name
+    return invoice_words(invoice, billed, asked, correction=_correction(invoice, asked.payment))
+
+
+def _correction(invoice: Invoice, payment: NextPayment | None) -> str:
+    """Say so where the email asks for a transfer to an account that the enclosed paper does not name."""
+    if payment is None or payment.debit is not None or not payment.sender.pay_to:
+        return ""
+    # The paper itself is asked: who bills can be changed on the day of issue, or dated back.
+    try:
+        wording = get_issued(DOCUMENT, invoice.id).wording
+    except RuleBrokenError:  # it was altered, so the email leaves without it
+        return ""
+    if escape(payment.sender.pay_to) in wording.parts["main"]:
+        return ""
+    paper = get_paper(invoice)
+    if paper.debit is not None:
+        return _("The enclosed invoice says that we collect the amount. That no longer holds: please pay by transfer.")
+    if not paper.payable_minor:
+        return ""
+    return _(
+        "Our bank account has changed since the invoice was issued. "
+        "Pay to the account below. Do not use the account or the codes in the enclosed invoice."
+    )
 
 
 def send_note(actor: Actor, note: Invoice, *, had_vote: bool) -> InvoiceSending:

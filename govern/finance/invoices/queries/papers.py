@@ -81,7 +81,9 @@ class InvoiceDocument:
 
     @property
     def early(self) -> list[tuple[date, int]]:
-        """(last day, minor units that settle the whole invoice until then)."""
+        """(last day, minor units that settle the whole invoice until then). None where a debit collects the whole."""
+        if self.debit is not None:
+            return []
         return [(day, self.payable_minor - minor) for day, minor in self.offers if minor < self.payable_minor]
 
     @property
