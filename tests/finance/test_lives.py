@@ -409,7 +409,9 @@ def compare_pages(app, life, contacts):
         minor = standing_of(key, life.day).next_minor
         asked = [f"{minor // 100:,}.{minor % 100:02}"] if minor else []
         client = app.test_client().as_user(contacts[key], f"member:{key}")
-        assert re.findall(r"Pay EUR\s([\d,.]+\d)<", client.get("/").text) == asked
+        assert (
+            re.findall(r"(?:Pay|We will collect) EUR\s([\d,.]+\d)(?: by direct debit)?<", client.get("/").text) == asked
+        )
         card = client.get("/dues/mine").text.partition('id="pay"')[2]
         assert re.findall(r"EUR\s([\d,.]+\d)", card)[:1] == asked
 
