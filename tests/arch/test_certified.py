@@ -47,6 +47,7 @@ NOT_CERTIFIED = {
     "secrets and counters of signing in": "sign_in_session sign_in_link recovery_code rate_window rescue",
     "work under way": "job submission stuck_work making making_part import_progress mail vote_reminder untold_result",
     "what a waiting mail is worded from": "account_notice",
+    "whom a mail has told already": "told_vote",
     "why the worker has to try again": "seal_failure",
     "signed by others, and checked by govern verify": "cosignature",
     "what the servers know of each other": "server_event",

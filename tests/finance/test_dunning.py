@@ -220,7 +220,8 @@ def test_a_late_second_reminder_asks_for_nothing_before_a_day_that_has_passed(la
         db.session.execute(db.update(BankStatement).values(last_day=TODAY + timedelta(days=13)))
         send()
     notice = db.session.scalars(select(DunningNotice).order_by(DunningNotice.id.desc())).first()
-    assert (notice.level, "after Fri 29 May 2026 you cannot vote until" in notice.body) == (2, True)
+    assert (notice.level, "Your vote is suspended until you have paid" in notice.body) == (2, True)
+    assert "29 May" not in notice.body
 
 
 def test_nobody_is_asked_to_pay_what_is_being_collected(late):

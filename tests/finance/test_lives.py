@@ -208,6 +208,7 @@ class Life:
     def refund(self, member):
         minor = standing_of(member.id, self.day).credit_minor
         payments.refund(SYSTEM, member, on=self.day, amount_minor=minor, reason="Too much")
+        self.tells(member.id)
         return {member.id: minor}
 
     def undo(self, _member):

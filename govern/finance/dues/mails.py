@@ -3,7 +3,7 @@
 from datetime import date
 
 from govern.finance.dues.models import AccountNotice
-from govern.finance.dues.queries.accounts import standing_of
+from govern.finance.dues.queries.accounts import standing_of, warn_of_deferral
 from govern.finance.dues.queries.asking import Asked, NextPayment, ask_account
 from govern.finance.dues.queries.invoices import asks_refund_back
 from govern.finance.dues.rules.standing import MOVED, Standing
@@ -15,7 +15,7 @@ from govern.kernel.messages import gettext as _
 from govern.kernel.texts import in_fours
 from govern.people.accounts.rules import capacity_key
 from govern.people.members.queries.register import get_card
-from govern.services.cluster.queries import get_cluster
+from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.notifications.actions.queue import link
 from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Outcome, Part, Words
 
@@ -98,6 +98,21 @@ def notice_words(notice: AccountNotice, today: date) -> Words:
     return {"subject": notice.subject, "text": text, "button": dues_button(notice.member_id)}
 
 
+def invited_words(notice: AccountNotice, today: date) -> Words | None:
+    """Tell a delegate who has not accepted yet that the vote changes; None where it does not.
+
+    Nobody knows yet that the address is right, so the email names no amount.
+    """
+    day = max(today, notice.on)
+    standing = standing_of(notice.member_id, day)
+    outcomes = [part for part in _vote_parts(notice, standing, is_ahead=day > today) if isinstance(part, Outcome)]
+    if standing.good == notice.had_vote or not outcomes:
+        return None
+    result = outcomes[0].text
+    why = _("You are invited to be its delegate. Accept your invitation, and you can read why under Our dues.")
+    return {"subject": result, "text": [Outcome(result, good=standing.good), why]}
+
+
 def dues_button(member_id: int) -> tuple[str, str]:
     return _("Open your dues"), link("/dues/mine", capacity_key(Capacity.MEMBER, member_id))
 
@@ -138,6 +153,8 @@ def payment_parts(asked: Asked) -> list[Part]:
     if figures.deferred_minor:
         amount = _money(figures.deferred_minor)
         parts.append(_("%(amount)s is deferred until %(day)s.", amount=amount, day=figures.deferred_until))
+        if not get_card(asked.member_id).no_vote:
+            parts.append(warn_of_deferral(figures, today_here()))
     if figures.under_way_minor:
         amount = _money(figures.under_way_minor)
         parts.append(

@@ -242,6 +242,26 @@ class AccountNotice(Model):
         return text
 
 
+class ToldVote(Model):
+    """Whether dues let a member vote, as it was last told or first seen.
+
+    ``announced_vote``: what a notice that was dated ahead has said of ``announced_on``.
+    """
+
+    __tablename__ = "told_vote"
+
+    member_id: Mapped[int] = mapped_column(ForeignKey("member.id"), primary_key=True, autoincrement=False)
+    has_vote: Mapped[bool]
+    announced_on: Mapped[date | None]
+    announced_vote: Mapped[bool | None]
+
+    def known_on(self, day: date) -> bool:
+        """Whether the member has reason to think that it can vote on ``day``."""
+        if self.announced_on is not None and self.announced_on <= day:
+            return bool(self.announced_vote)
+        return self.has_vote
+
+
 @certified()
 class EarlyDiscount(Model):
     """The credit for paying early: kept as a payment that came from no bank, so that it settles like one."""

@@ -3,8 +3,9 @@
 from flask import Flask
 
 from govern.finance.dues.actions.accounts import book_mergers, follow_merger
-from govern.finance.dues.actions.notices import NOTICE, rewrite_notice
+from govern.finance.dues.actions.notices import INVITED, NOTICE, rewrite_invited, rewrite_notice
 from govern.finance.dues.actions.sending import SENDING, rewrite_invoice_mail
+from govern.finance.dues.actions.votes import tell_changed_votes
 from govern.finance.dues.handlers import MAKERS
 from govern.finance.dues.queries.accounts import list_late, standing_of
 from govern.finance.dues.queries.invariants import CHECKS
@@ -26,8 +27,8 @@ def register(app: Flask) -> None:
     makers.fill(app, MAKERS)
     dues_reader.fill(app, DuesReader(standing_of, list_late, list_invoices_of, list_payments))
     merger_changed.connect(app, follow_merger)
-    daily_jobs.fill(app, {"dues.book_mergers": book_mergers})
-    rewriters.fill(app, {SENDING: rewrite_invoice_mail, NOTICE: rewrite_notice})
+    daily_jobs.fill(app, {"dues.book_mergers": book_mergers, "dues.tell_changed_votes": tell_changed_votes})
+    rewriters.fill(app, {SENDING: rewrite_invoice_mail, NOTICE: rewrite_notice, INVITED: rewrite_invited})
     entry_proof.fill(app, proof_href)
     income_years.fill(app, years_of_entries)
     checks.connect(app, *CHECKS)

@@ -33,6 +33,7 @@ from govern.finance.dunning.queries import (
     get_notice,
     get_terms,
     list_cases,
+    list_lately_deferred,
     oldest_late,
     preview,
     why_stopped,
@@ -266,7 +267,9 @@ def propose_exclusions(_arguments: Mapping[str, Any] | None = None) -> None:
     if tariff is None or why_stopped(today):
         return
     known, now = set(db.session.scalars(select(ExclusionProposal.instalment_id))), clock.now()
-    found = [row for row in oldest_late(today, tariff.exclude_after_days) if row.instalment_id not in known]
+    # When a deferral ends its sum is very late at once, and the member has had no time to answer.
+    spared = known | list_lately_deferred(today)
+    found = [row for row in oldest_late(today, tariff.exclude_after_days) if row.instalment_id not in spared]
     late = [_exclusion(item, today) for item in found]
     for one in late:
         values = {"instalment_id": one.instalment_id, "member_id": one.member_id, "days_late": one.days_late}

@@ -3,10 +3,11 @@
 from datetime import date, timedelta
 
 from govern.finance.dues.mails import next_payment_parts
+from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.asking import ask_account, ask_invoice
 from govern.finance.dues.queries.tariffs import find_tariff
 from govern.finance.dunning.queries import find_text
-from govern.finance.dunning.rules import Case, LateInstalment, default_text, text_of
+from govern.finance.dunning.rules import SUSPENDED, Case, LateInstalment, default_text, text_of
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.invoices.rules import reference_of, title_of
@@ -30,8 +31,15 @@ class ReminderText:
         self.values = _values(case, fee.amount_minor if fee else 0, on)
         subject, body = find_text(level, language)
         self.is_ours = (subject, body) == default_text(level)
+        is_suspended = not standing_of(case.member_id, on).good
+        if self.is_ours:
+            subject, body = default_text(level, is_suspended=is_suspended)
         self.subject = text_of(str(subject), self.values)
         self.paragraphs = str(body).split("\n\n")
+        if is_suspended and self.is_ours:  # after greeting, request and items
+            self.paragraphs.insert(3, str(SUSPENDED))
+        elif is_suspended and "{suspended_on}" in f"{subject} {body}":  # the cluster's words warn of a past day
+            self.paragraphs = [*str(body).rstrip().split("\n\n"), str(SUSPENDED)]
         payment = ask_invoice(fee, on).payment if fee else None
         if payment is not None:
             sentence = _(

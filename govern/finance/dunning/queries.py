@@ -18,6 +18,7 @@ from govern.finance.dues.models import OpenItem
 from govern.finance.dues.queries.accounts import open_on
 from govern.finance.dues.queries.invoices import is_overdue
 from govern.finance.dues.queries.tariffs import find_tariff
+from govern.finance.dues.rules.standing import DAYS_TO_PAY
 from govern.finance.dunning.models import (
     DunningHold,
     DunningItem,
@@ -248,6 +249,16 @@ def oldest_late(on: date, days: int) -> list[OpenItem]:
     )
     items = db.session.scalars(late.order_by(Member.code, OpenItem.due_on, OpenItem.instalment_id))
     return [next(own) for _member_id, own in groupby(items, key=attrgetter("member_id"))]
+
+
+def list_lately_deferred(on: date) -> set[int]:
+    """Return the instalments of which something was deferred until less than ``DAYS_TO_PAY`` days ago."""
+    statement = select(OpenItem.instalment_id).where(
+        OpenItem.deferred_until.is_not(None),
+        OpenItem.until_on > on - timedelta(days=DAYS_TO_PAY),
+        OpenItem.until_on <= on,
+    )
+    return set(db.session.scalars(statement))
 
 
 def check_reminders() -> Finding:

@@ -46,6 +46,24 @@ TEXTS = (
     ),
 )
 """Subject and text of each level where the cluster has written none of its own."""
+SUSPENDED = _("Your vote is suspended until you have paid or agreed on instalments.")
+TEXTS_WHEN_SUSPENDED = (
+    (
+        _("Second reminder: {amount} of your dues is {days} days late"),
+        _(
+            "To {member}\n\nWe have reminded you before. Please pay:\n\n{items}\n\n"
+            "Account: {iban}\nReference: {references}\n\nIf you have paid in the meantime, thank you.\n\n{cluster}\n"
+        ),
+    ),
+    (
+        _("Last reminder: your vote is suspended until you have paid"),
+        _(
+            "To {member}\n\nWe have reminded you twice. Please pay:\n\n{items}\n\n"
+            "Account: {iban}\nReference: {references}\n\nIf you have paid in the meantime, thank you.\n\n{cluster}\n"
+        ),
+    ),
+)
+"""The later levels without their warning of a day that has passed. ``SUSPENDED`` is added to them."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -216,9 +234,10 @@ def check_text(subject: str, body: str) -> None:
         raise InputError(_("{%(value)s} is not a placeholder. Use %(known)s.", value=unknown[0], known=known))
 
 
-def default_text(level: int) -> tuple[str, str]:
+def default_text(level: int, *, is_suspended: bool = False) -> tuple[str, str]:
     """Subject and text of a level (from 1) where none was written."""
-    return TEXTS[min(level, len(TEXTS)) - 1]
+    texts = (TEXTS[0], *TEXTS_WHEN_SUSPENDED) if is_suspended else TEXTS
+    return texts[min(level, len(texts)) - 1]
 
 
 def check_terms(terms: Terms) -> None:

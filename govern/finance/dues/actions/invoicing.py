@@ -10,9 +10,9 @@ from sqlalchemy import func, select
 from govern import tariffs as engine
 from govern.extensions import db
 from govern.finance.dues.actions.accounts import book_alone, settle
-from govern.finance.dues.actions.notices import has_vote
+from govern.finance.dues.actions.notices import forget_told, has_vote
 from govern.finance.dues.actions.payments import begin_free, begin_members, review_discounts
-from govern.finance.dues.actions.sending import send_note
+from govern.finance.dues.actions.sending import send_invoices, send_note
 from govern.finance.dues.actions.tariffs import assess, reassess
 from govern.finance.dues.models import Assessment, Tariff
 from govern.finance.dues.queries.invoices import asks_refund_back, sum_movements, sum_prepaid
@@ -53,7 +53,7 @@ from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member
 from govern.people.members.queries.register import get_member
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import get_cluster
+from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.jobs.actions import find_made, note_made
 
 
@@ -153,7 +153,7 @@ def cancel_invoice(  # noqa: PLR0913 - the fields of a credit note
 
 
 def reissue_invoice(actor: Actor, invoice: Invoice, *, issued_on: date, key: str = "") -> Invoice:
-    """After ``cancel_invoice``: assess the member again from what is declared now, and issue the right invoice.
+    """After ``cancel_invoice``: assess the member again from what is declared now, and mail the right invoice.
 
     ``key``: of the form that asks for it; sent again, it returns the invoice it made first.
     """
@@ -172,6 +172,7 @@ def reissue_invoice(actor: Actor, invoice: Invoice, *, issued_on: date, key: str
     again = _issue_dues(actor, scale, assessment, issued_on, _parts_of(tariff, scale, assessment, issued_on))
     _fix([again])
     note_made(key, again.id)
+    send_invoices(actor, [again], on=today_here())
     return again
 
 
@@ -264,6 +265,7 @@ def import_opening_balances(actor: Actor, plan: OpeningPlan, *, on: date, conten
     currency = get_cluster().currency
     made = [take_over(actor, _draft(item, currency, mark), due_on=item.due_on, booked_on=on) for item in plan.items]
     settle(actor, {item.member_id for item in plan.items}, on=on)
+    forget_told({item.member_id for item in plan.items})
     fix_papers(made)  # items of earlier books, which no credit of these has paid
     after = {"items": len(made), "total_minor": plan.total_minor, "sha256": mark, "on": on}
     record(actor, "opening.imported", "invoice", made[0].id, after=after)

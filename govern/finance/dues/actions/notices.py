@@ -3,21 +3,24 @@
 An action asks ``has_vote`` before it changes the account, and calls ``tell_member`` as its last step.
 """
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from sqlalchemy import select
+from sqlalchemy import and_, delete, select
 
 from govern.extensions import db
-from govern.finance.dues.mails import notice_words
-from govern.finance.dues.models import AccountMovement, AccountNotice, Payment
+from govern.finance.dues.mails import invited_words, notice_words
+from govern.finance.dues.models import AccountMovement, AccountNotice, Payment, ToldVote
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.asking import payer_of
 from govern.finance.dues.rules.account import MovementKind
 from govern.finance.invoices.queries.payers import Contact, contacts_of
+from govern.kernel.actor import Role
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
+from govern.people.accounts.models import Appointment
+from govern.people.accounts.queries.invited import list_invited_to_act
 from govern.people.members.models import Member
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.services.notifications.actions.queue import queue_mail
@@ -25,6 +28,10 @@ from govern.services.notifications.rules.shape import Words
 
 NOTICE = "account-notice"
 """With what the key of a notice's email begins."""
+INVITED = "vote-notice"
+"""The same for a delegate who has not accepted yet."""
+VOTE = "vote:"
+"""With what the cause of a notice begins that tells of nothing but the vote."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,12 +67,16 @@ def tell_member(change: Change, *, had_vote: bool, also: Sequence[Contact] = ())
     told = select(AccountNotice.id).filter_by(cause=change.cause, member_id=payer_id)
     if change.cause and db.session.scalar(told) is not None:
         return []
+    can_vote = standing_of(payer_id, day).good
+    known = _note_told(payer_id, day, can_vote=can_vote)
+    if known is not None and known != can_vote:
+        had_vote = known  # it changed before this action, and the member has not heard of it yet
     notice = AccountNotice(cause=change.cause or None, member_id=payer_id, on=change.on, had_vote=had_vote)
     notice.say(change.subject, change.text)
     db.session.add(notice)
     db.session.flush()
 
-    vote_changes = standing_of(payer_id, day).good != had_vote
+    vote_changes = can_vote != had_vote
     contacts = contacts_of([payer_id], today, with_delegates=vote_changes).get(payer_id, [])
     people = {person.id or person.email: person for person in [*contacts, *also]}
     for who, person in people.items():
@@ -80,12 +91,55 @@ def tell_member(change: Change, *, had_vote: bool, also: Sequence[Contact] = ())
                 enclosure=change.enclosure,
                 **words,
             )
+    if vote_changes:
+        _tell_invited(notice, {person.email for person in people.values()}, today)
     return list(people.values())
 
 
-def rewrite_notice(key: Sequence[str]) -> Words:
-    """Word a notice anew as it leaves."""
-    return notice_words(db.session.get_one(AccountNotice, int(key[0])), today_here())
+def _note_told(member_id: int, day: date, *, can_vote: bool) -> bool | None:
+    """Keep what a notice says of the vote on ``day``; return what the member knew of it before, if anything."""
+    today = today_here()
+    told = db.session.get(ToldVote, member_id)
+    known = told.known_on(day) if told else None
+    if told is None:
+        told = ToldVote(member_id=member_id, has_vote=standing_of(member_id, today).good)
+        db.session.add(told)
+    if day > today:
+        told.has_vote = told.known_on(today)
+        told.announced_on = day
+        told.announced_vote = can_vote
+        return None
+    if known != can_vote or (told.announced_on is not None and told.announced_on <= today):
+        told.announced_on = None  # it is overtaken
+    told.has_vote = can_vote
+    return known
+
+
+def forget_told(members: Collection[int]) -> None:
+    """After an import of the past: what it does to the votes of these members is no news to them."""
+    db.session.execute(delete(ToldVote).where(ToldVote.member_id.in_(members)))
+
+
+def _tell_invited(notice: AccountNotice, reached: Collection[str], today: date) -> None:
+    delegates = and_(Appointment.member_id == notice.member_id, Appointment.role == Role.DELEGATE)
+    for _post, user in list_invited_to_act(delegates, today):
+        with translated_for(user):
+            words = invited_words(notice, today)
+            if words is not None and user.email not in reached:
+                queue_mail(key=f"vote-notice:{notice.id}:{user.id}", to=user.email, user_id=user.id, **words)
+
+
+def rewrite_notice(key: Sequence[str]) -> Words | None:
+    """Word a notice anew as it leaves; None for one about the vote alone, if that is again as it was."""
+    notice = db.session.get_one(AccountNotice, int(key[0]))
+    today = today_here()
+    if (notice.cause or "").startswith(VOTE) and standing_of(notice.member_id, today).good == notice.had_vote:
+        return None
+    return notice_words(notice, today)
+
+
+def rewrite_invited(key: Sequence[str]) -> Words | None:
+    return invited_words(db.session.get_one(AccountNotice, int(key[0])), today_here())
 
 
 def payment_taken_back(payment: Payment, on: date, *, returned: bool) -> Change:
@@ -112,6 +166,18 @@ def payment_recovered(payment: Payment, minor: int, on: date) -> Change:
         day=payment.received_on,
     )
     return Change("", payment.member_id, on, subject, text)
+
+
+def credit_refunded(refund: AccountMovement) -> Change:
+    amount = Money(refund.amount_minor, get_cluster().currency)
+    subject = _("We have paid %(amount)s back to you", amount=amount)
+    text = _(
+        "On %(day)s we paid %(amount)s of your credit back to you: %(reason)s",
+        day=refund.on,
+        amount=amount,
+        reason=refund.text,
+    )
+    return Change(f"refund:{refund.id}", refund.member_id, refund.on, subject, text)
 
 
 def movement_taken_back(movement: AccountMovement, on: date, reason: str) -> Change:

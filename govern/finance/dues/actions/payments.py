@@ -11,6 +11,8 @@ from govern.extensions import db
 from govern.finance.dues import signals
 from govern.finance.dues.actions.accounts import add_movement, book_alone, defer, open_day, settle
 from govern.finance.dues.actions.notices import (
+    credit_refunded,
+    forget_told,
     has_vote,
     movement_taken_back,
     payment_recovered,
@@ -208,10 +210,11 @@ class Received(NamedTuple):
 
 
 def record_payments(actor: Actor, received: Sequence[Received]) -> list[int]:
-    """Record many payments as ``record_payment`` does each, in this order, in a few statements; returns their keys."""
+    """Import past payments as ``record_payment`` does each, in this order, in a few statements; returns their keys."""
     for one in received:
         _check_payment(one.amount_minor, one.received_on)
     book_alone()
+    forget_told({one.member_id for one in received})
     # What a payment recovers depends on those before it, so the few of such members are recorded one by one.
     debtors = list_debtors()
     together = iter(_record_together(actor, [one for one in received if one.member_id not in debtors]))
@@ -367,6 +370,7 @@ def reverse_payments(actor: Actor, payments: Sequence[Payment], *, reason: str) 
     db.session.flush()
     undo_recoveries(actor, Recovery.payment_id.in_([one.id for one in payments]), on=date.min)
     if payments:
+        forget_told({one.member_id for one in payments})
         settle(actor, {one.member_id for one in payments}, on=max(one.received_on for one in payments))
         review_discounts(actor, None, on=min(one.received_on for one in payments))
 
@@ -394,7 +398,10 @@ def refund(  # noqa: PLR0913 - the fields of a movement
     movement = AccountMovement(
         member_id=member.id, kind=MovementKind.REFUND, on=on, amount_minor=amount_minor, text=reason
     )
-    return _record(actor, movement, out_of, key)
+    had_vote = has_vote(member.id, on)
+    _record(actor, movement, out_of, key)
+    tell_member(credit_refunded(movement), had_vote=had_vote)
+    return movement
 
 
 def record_withheld(  # noqa: PLR0913 - the fields of a movement

@@ -36,7 +36,7 @@ from govern.finance.dues.rules.account import (
     history,
 )
 from govern.finance.dues.rules.declarations import ReliefKind
-from govern.finance.dues.rules.standing import MOVED, Due, Policy, Standing, label_of, standing
+from govern.finance.dues.rules.standing import MOVED, Due, Policy, Standing, after_deferral, label_of, standing
 from govern.finance.invoices.models import EarlyOffer, Instalment, Invoice
 from govern.finance.invoices.rules import CREDIT_NOTE, NOTES
 from govern.kernel.errors import NotFoundError
@@ -93,6 +93,11 @@ def last_voting_day(found: Standing, on: date) -> date | None:
     if found.next_on is None:
         return None
     return found.next_on + timedelta(days=db.session.scalars(select(suspension_on(on))).one())
+
+
+def warn_of_deferral(found: Standing, on: date) -> str:
+    """Say what follows if the deferred part of these sums is not paid, by the tariff of the day."""
+    return after_deferral(found, db.session.scalars(select(suspension_on(on))).one())
 
 
 def _list_dues(on: date, member_id: int | None) -> dict[int, list[Due]]:

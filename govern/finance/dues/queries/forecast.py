@@ -34,7 +34,8 @@ Edit = Callable[[Facts], object]
 class Effect:
     """Who is told, and what becomes of the vote. ``may_vote``: membership gives a vote at all.
 
-    ``needed``: where the form asks for an amount, the least that gives the vote back.
+    ``needed``: where the form asks for an amount, the least that gives the vote back. ``afterwards``: what follows
+    when a deferral ends.
     """
 
     is_reached: bool
@@ -43,6 +44,7 @@ class Effect:
     has_vote: bool
     is_successor: bool
     needed: Money | None = None
+    afterwards: str = ""
 
     @property
     def changes_vote(self) -> bool:
@@ -59,6 +61,8 @@ class Effect:
             said.append(_("The member has no e-mail address, so tell it yourself."))
         if self.may_vote:
             said.append(self._vote_sentence())
+        if self.may_vote and self.afterwards:
+            said.append(self.afterwards)
         return said
 
     def _vote_sentence(self) -> str:
@@ -143,11 +147,18 @@ class Forecast:
         if relief.kind is ReliefKind.WAIVER:
             before = self._standing(member_id, first)
             minor = sum_to_defer(before.owed_minor - before.deferred_minor, relief.percent, relief.amount_minor)
-            return self._effect(member_id, lambda own: own.deferrals.append(Span(minor, first, until)), first)
+            return self._of_deferral(member_id, Span(minor, first, until, relief.valid_to))
         if plan is not None:
             return self._effect(member_id, lambda own: _replace_parts(own, plan, first))
         # Monthly parts take the place of all that is late.
         return replace(self.of_money(member_id, 0), has_vote=True)
+
+    def _of_deferral(self, member_id: int, span: Span) -> Effect:
+        def defer(own: Facts) -> None:
+            own.deferrals.append(span)
+
+        afterwards = self._standing(member_id, span.first, defer).after_deferral
+        return replace(self._effect(member_id, defer, span.first), afterwards=afterwards)
 
     def _effect(self, member_id: int, edit: Edit, on: date | None = None) -> Effect:
         day = on or self.today

@@ -13,6 +13,7 @@ from govern.finance.dues.actions.sending import send_invoices
 from govern.finance.dues.forms import CreditNoteForm, IssueForm, PlanForm
 from govern.finance.dues.queries.accounts import has_waiting_plan
 from govern.finance.dues.queries.asking import ask_invoice
+from govern.finance.dues.queries.discounts import find_earned_offer
 from govern.finance.dues.queries.forecast import Forecast
 from govern.finance.dues.queries.invoices import InvoiceFilter, list_instalments, list_invoices, sum_movements
 from govern.finance.dues.routes import bp
@@ -129,7 +130,8 @@ def cancel(invoice: Invoice) -> Response:
     left = remainder_of(invoice).amount_minor
     forecast = Forecast([invoice.member_id], today_here())
     effect = forecast.of_debit_note(invoice) if invoice.kind in NOTES else forecast.of_credit_note(invoice, left)
-    return page("dues/cancel.html", form=form, invoice=invoice, left=left, effect=effect)
+    earned = find_earned_offer(invoice)
+    return page("dues/cancel.html", form=form, invoice=invoice, left=left, effect=effect, earned=earned)
 
 
 @bp.route("/invoices/<int:invoice_id>/reissue", methods=["GET", "POST"])
@@ -145,7 +147,9 @@ def reissue(invoice: Invoice) -> Response:
     if form.validate_on_submit() and (again := attempt(form, act)):
         flash_message(_("Invoice %(number)s is issued.", number=again.number))
         return _to(again.id)
-    return page("dues/reissue.html", form=form, invoice=invoice)
+    is_reached = Forecast([invoice.member_id], today_here()).of_money(invoice.member_id, 0).is_reached
+    earned = find_earned_offer(invoice)
+    return page("dues/reissue.html", form=form, invoice=invoice, is_reached=is_reached, earned=earned)
 
 
 @bp.route("/invoices/<int:invoice_id>/plan", methods=["GET", "POST"])

@@ -123,8 +123,15 @@ def refund(member: Member) -> Response:
         return _to_statement(member.id)
     lead = _("For credit that the cluster has paid back. When the bank brings it, it is recognised.")
     debtor = find_debtor(member.id)
+    effect = Forecast([member.id], today).of_money(member.id, 0)  # only credit is paid back, so no debt comes of it
     return _movement_page(
-        form, member, title=_("Refund to a member"), lead=lead, submit=_("Record the refund"), debtor=debtor
+        form,
+        member,
+        title=_("Refund to a member"),
+        lead=lead,
+        submit=_("Record the refund"),
+        debtor=debtor,
+        effect=effect,
     )
 
 

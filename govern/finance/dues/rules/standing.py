@@ -73,7 +73,8 @@ class Standing:
     ``owed_minor``: everything invoiced and unpaid. Of that, the member is not asked to pay ``deferred_minor`` and
     ``under_way_minor``. Of the rest, ``overdue_minor`` is late and ``suspending_minor`` takes the vote away.
     ``next_minor``: what to pay next, all that is late or else what is due on ``next_on``, on ``next_invoice_id``.
-    ``credit_minor``: what was paid too much. ``reason`` and ``way_out`` are sentences to the member.
+    ``credit_minor``: what was paid too much. ``reason`` and ``way_out`` are sentences to the member, and so is
+    ``after_deferral``. ``deferred_due_on``: the due day of the oldest that is deferred.
     """
 
     good: bool = True
@@ -91,6 +92,8 @@ class Standing:
     deferred_until: date | None = None
     under_way_minor: int = 0
     collect_on: date | None = None
+    deferred_due_on: date | None = None
+    after_deferral: str = ""
 
     @property
     def balance_minor(self) -> int:
@@ -154,6 +157,7 @@ def sum_up(items: Sequence[OpenAmounts], on: date) -> Standing:
         deferred_until=min((item.deferred_until for item in items if item.deferred_until), default=None),
         under_way_minor=sum(item.asked_minor - item.to_pay_minor for item in items),
         collect_on=min((item.collect_on for item in items if item.collect_on), default=None),
+        deferred_due_on=min((item.due_on for item in items if item.deferred_until), default=None),
     )
     oldest = next((item for item in items if item.to_pay_minor), None)
     if oldest is None:
@@ -168,6 +172,8 @@ def standing(dues: Sequence[Due], credit_minor: int, policy: Policy, on: date) -
         return _in_credit(credit_minor, policy) if credit_minor else NOTHING_OWED
     items = [due.item for due in dues]
     found = sum_up(items, on)
+    if found.deferred_minor:
+        found = replace(found, after_deferral=after_deferral(found, policy.suspend_after_days))
     oldest = next((due for due in dues if due.item.to_pay_minor), None)
     if oldest is None:
         return replace(found, reason=_nothing_to_pay(found, policy))
@@ -184,6 +190,20 @@ def standing(dues: Sequence[Due], credit_minor: int, policy: Policy, on: date) -
         suspending_minor=0 if held else sum(item.to_pay_minor for item in items if item.due_on < limit),
         reason=HELD if held else reason,
         way_out="" if held else _way_out(due_on, found.overdue_minor, policy, on),
+    )
+
+
+def after_deferral(found: Standing, suspend_after_days: int) -> str:
+    """Say what follows if a deferred sum is not paid: a deferral does not move the due day. "" without one."""
+    if found.deferred_until is None or found.deferred_due_on is None:
+        return ""
+    last_day = max(found.deferred_until, found.deferred_due_on + timedelta(days=suspend_after_days))
+    return _(
+        "If the deferred sum is not paid by %(until)s, it counts as late from its due day, %(due)s. "
+        "The vote is then suspended after %(day)s.",
+        until=found.deferred_until,
+        due=found.deferred_due_on,
+        day=last_day,
     )
 
 

@@ -1,0 +1,50 @@
+"""Tell members whose vote has changed without an action that says so: through time, or through a payment."""
+
+from datetime import date
+
+from sqlalchemy import insert, select
+
+from govern.extensions import db
+from govern.finance.dues.actions.accounts import book_alone
+from govern.finance.dues.actions.notices import VOTE, Change, tell_member
+from govern.finance.dues.models import ToldVote
+from govern.finance.dues.queries.accounts import list_standing
+from govern.kernel.messages import gettext as _
+from govern.people.members.queries.register import list_roll
+from govern.people.members.rules import RollMember, why_no_vote
+from govern.services.cluster.queries import find_cluster, today_here
+
+
+def tell_changed_votes(_arguments: object = None) -> None:
+    """Daily job: compare each member's standing with what it was last told. Of a new one it is only noted."""
+    if find_cluster() is None:  # not founded yet
+        return
+    book_alone()
+    today = today_here()
+    told = {row.member_id: row for row in db.session.scalars(select(ToldVote))}
+    voters = {member.id: member for member in list_roll(today) if not why_no_vote(member)}
+    first_seen = []
+    for member_id, standing in list_standing(today).items():
+        row = told.get(member_id)
+        if row is None:
+            first_seen.append({"member_id": member_id, "has_vote": standing.good})
+        elif row.known_on(today) == standing.good:
+            continue
+        elif member_id in voters:
+            tell_member(_change(voters[member_id], today, can_vote=standing.good), had_vote=not standing.good)
+        else:  # it has left, or has no vote whatever it pays
+            row.has_vote = standing.good
+            row.announced_on = None
+    if first_seen:
+        db.session.execute(insert(ToldVote), first_seen)
+    db.session.flush()
+
+
+def _change(member: RollMember, today: date, *, can_vote: bool) -> Change:
+    if can_vote:
+        subject = _("%(member)s can vote again", member=member.name)
+        text = _("Late dues no longer suspend your vote.")
+    else:
+        subject = _("The vote of %(member)s is suspended", member=member.name)
+        text = _("Your dues are now too late for you to keep your vote.")
+    return Change(f"{VOTE}{today}", member.id, today, subject, text)
