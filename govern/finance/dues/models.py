@@ -117,6 +117,9 @@ class Payment(Model):
 
     member: Mapped[Member] = relationship(viewonly=True)
 
+    # Set where this is no money, but the credit of a discount for paying early.
+    discount: Mapped["EarlyDiscount | None"] = relationship(viewonly=True)
+
 
 @certified()
 class AccountMovement(Model):

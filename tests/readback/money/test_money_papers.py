@@ -6,11 +6,13 @@ from xml.etree import ElementTree as ET
 
 import pytest
 from facturx import get_xml_from_pdf, xml_check_xsd
-from sqlalchemy import delete
+from sqlalchemy import delete, select
 
 from govern.extensions import db
 from govern.finance.dues.actions.invoicing import cancel_invoice
 from govern.finance.dues.actions.sending import send_invoice
+from govern.finance.dues.models import EarlyDiscount
+from govern.finance.dues.queries.statements import get_statement
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dunning.actions import ask_sending, send_in_worker, set_terms
 from govern.finance.dunning.rules import Level, Terms
@@ -24,6 +26,7 @@ from govern.services.documents.models import IssuedDocument
 from govern.services.files.actions import ExportProgress
 from tests.support.dues import SENDER, missing
 from tests.support.mailbox import Mailbox
+from tests.support.pages import leads_to
 from tests.support.payers import ACCOUNT, ISSUED, again, bill, scanned, secretariat, two_hotels
 from tests.support.readback import pdf_text
 
@@ -167,8 +170,8 @@ def test_reminder_statement_and_receipt(go_to):
         "Hotel Aurora",
         "Thu 1 Jan 2026 Fri 20 Mar 2026 EUR 700.00",
         "Sat 10 Jan 2026 Invoice 2026-0001 Dues 2026 1,000.00 1,000.00",
-        "Fri 20 Mar 2026 Credit note 2026-0003 -100.00 900.00",
-        "Fri 20 Mar 2026 Payment Transfer 77 -123.45 776.55",
+        "Fri 20 Mar 2026 Payment Transfer 77 -123.45 876.55",
+        "Fri 20 Mar 2026 Credit note 2026-0003 -100.00 776.55",
         "Fri 20 Mar 2026 Write-off 2026-0001 -76.55 700.00",
         "Deferral EUR 200.00 until Wed 30 Sep 2026",
     )
@@ -179,3 +182,26 @@ def test_reminder_statement_and_receipt(go_to):
         "Transfer 77 123.45",
         "Received EUR 123.45",
     )
+
+
+def test_a_discount_is_never_called_money_that_was_received():
+    aurora, _borealis = two_hotels(early_payment={"until": "01-31", "percent": 5})
+    bill()
+    paid = aurora.pays(950_00).id
+    discount = db.session.scalar(select(EarlyDiscount.payment_id))
+    staff = secretariat()
+    paper = pdf_text(staff.get(f"/dues/payments/{discount}/receipt").data)
+    assert ("Credited EUR 50.00" in paper, "Received" in paper) == (True, False)
+    page = staff.get(f"/members/{aurora.id}")
+    assert [leads_to(page, f"/dues/payments/{key}/reverse") for key in (paid, discount)] == [True, False]
+
+
+def test_a_statement_keeps_the_order_in_which_things_happened_on_one_day(go_to):
+    aurora, _borealis = two_hotels()
+    bill()
+    go_to(date(2026, 6, 1))
+    aurora.is_granted(ReliefKind.WRITE_OFF, amount_minor=1000_00)
+    aurora.pays(400_00)
+    statement = get_statement(aurora.member, date(2026, 6, 1), date(2026, 6, 1))
+    assert statement.movements[0][0].minor == -1000_00
+    assert statement.closing_minor == 0

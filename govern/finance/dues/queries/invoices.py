@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from typing import Any, NamedTuple
 
 from sqlalchemy import BigInteger, ColumnElement, Select, and_, case, exists, extract, false, func, or_, select, tuple_
-from sqlalchemy.orm import aliased, lazyload
+from sqlalchemy.orm import aliased, joinedload, lazyload
 
 from govern.database import fetch, holds_text
 from govern.extensions import db
@@ -345,6 +345,7 @@ def list_payments(actor: Actor, member_id: int) -> Sequence[Payment]:
     """Return the payments of a member, newest first; none when ``actor`` may not see them."""
     allowed = may_read_ledger(actor) or (may_read_own_dues(actor) and actor.pays_for == member_id)
     statement = select(Payment).where(Payment.member_id == member_id if allowed else false())
+    statement = statement.options(joinedload(Payment.discount))
     return db.session.scalars(statement.order_by(Payment.received_on.desc(), Payment.id.desc())).all()
 
 

@@ -67,6 +67,7 @@ class StatementLine(NamedTuple):
     heading: Heading
     movement: AccountMovement | None = None
     payment_id: int | None = None
+    entry_id: int | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -96,9 +97,14 @@ def get_statement(member: Member, first: date, last: date) -> Statement:
 
 
 def list_lines(members: Collection[int]) -> list[StatementLine]:
-    """Return every movement of these members by day, invoices before payments."""
+    """Return every movement of these members by day; those of one day in the order in which they were booked."""
     lines = (*_invoices(members), *_payments(members), *_movements(members))
-    return sorted((line for line in lines if line.member_id in members), key=lambda line: line.on)
+    return sorted((line for line in lines if line.member_id in members), key=_place)
+
+
+def _place(line: StatementLine) -> tuple[date, bool, int]:
+    # What books nothing, such as a deferral, comes last in its day.
+    return line.on, line.entry_id is None, line.entry_id or 0
 
 
 def _invoices(members: Collection[int]) -> Iterator[StatementLine]:
@@ -113,7 +119,7 @@ def _invoices(members: Collection[int]) -> Iterator[StatementLine]:
             opening.add(one.id)
             heading = Heading.OPENING
         name = NOTES.get(one.kind, _("Invoice"))
-        yield StatementLine(one.member_id, one.issued_on, name, text, one.amount_minor, heading)
+        yield StatementLine(one.member_id, one.issued_on, name, text, one.amount_minor, heading, entry_id=one.entry_id)
 
 
 def _payments(members: Collection[int]) -> Iterator[StatementLine]:
@@ -122,10 +128,21 @@ def _payments(members: Collection[int]) -> Iterator[StatementLine]:
         name = _("Discount for paying early") if discount else _("Payment")
         heading = Heading.DISCOUNTED if discount else Heading.PAID
         text = title_of(one.reference)
-        yield StatementLine(one.member_id, one.received_on, name, text, -one.amount_minor, heading, payment_id=one.id)
+        yield StatementLine(
+            one.member_id,
+            one.received_on,
+            name,
+            text,
+            -one.amount_minor,
+            heading,
+            payment_id=one.id,
+            entry_id=one.entry_id,
+        )
         if one.reversed_on is not None:
-            name = _("Payment taken back")
-            yield StatementLine(one.member_id, one.reversed_on, name, text, one.amount_minor, heading)
+            name = _("Taken back: %(text)s", text=name) if discount else _("Payment taken back")
+            yield StatementLine(
+                one.member_id, one.reversed_on, name, text, one.amount_minor, heading, entry_id=one.reversal_entry_id
+            )
 
 
 def _movements(members: Collection[int]) -> Iterator[StatementLine]:
@@ -140,9 +157,13 @@ def _movements(members: Collection[int]) -> Iterator[StatementLine]:
             text = _("%(amount)s until %(day)s", amount=amount, day=one.last_on)
             yield StatementLine(one.member_id, one.on, name, text, 0, heading, one)
             continue
-        yield StatementLine(one.member_id, one.on, name, one.text, one.amount_minor, heading, one)
+        yield StatementLine(
+            one.member_id, one.on, name, one.text, one.amount_minor, heading, one, entry_id=one.entry_id
+        )
         if one.successor_id is not None:
-            yield StatementLine(one.successor_id, one.on, name, one.text, -one.amount_minor, heading, one)
+            yield StatementLine(
+                one.successor_id, one.on, name, one.text, -one.amount_minor, heading, one, entry_id=one.entry_id
+            )
 
 
 def find_proof(entry_id: int) -> Row[str, int] | None:
