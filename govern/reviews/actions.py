@@ -326,4 +326,15 @@ def withdraw_reviews(actor: Actor, decision: Decision, reason: str) -> list[str]
                 code=review.subject_code,
             )
         )
+    _tell_those_who_answered(decision, reason)
     return said
+
+
+def _tell_those_who_answered(decision: Decision, reason: str) -> None:
+    """A department whose reviews have all ended may be about to pay, so it hears of the annulment too."""
+    lines = queries.lines_of(decision.id)
+    told = {line.review.department_id for line in lines if line.review.withdrawn_at is not None}
+    for line in lines:
+        if line.review.department_id not in told:
+            told.add(line.review.department_id)
+            mails.annulled(line, reason)

@@ -200,6 +200,25 @@ def withdrawn(line: ReviewLine) -> None:
     )
 
 
+def annulled(line: ReviewLine, reason: str) -> None:
+    """To the liaisons of a department that had no answer left to give."""
+    send(
+        f"review-annulled:{line.id}",
+        liaisons_of(line.review.department_id),
+        lambda role: Words(
+            subject=_("Decision %(number)s was annulled", number=line.number),
+            text=_(
+                "%(title)s (decision %(number)s) was annulled. No part of it is in force, whatever your department "
+                "answered.\n\nReason: %(reason)s",
+                title=line.decision_title,
+                number=line.number,
+                reason=reason,
+            ),
+            button=(_("See the decision"), _link(line.id, role)),
+        ),
+    )
+
+
 def send(key: str, readers: Iterable[tuple[User, str]], letter: Letter) -> None:
     """A mail to each in its language; ``readers``: each with the role in which the mail concerns it."""
     for reader, role in readers:

@@ -66,7 +66,7 @@ def test_the_sheet_has_each_decision_line_amount_answer_and_date(year):
         ("2026-001", "L3", "12000.00", "2026-11-07", "Objected", "2026-10-25", ""),
         ("2026-001", "L4", "5000.00", "2026-11-10", "No answer in time", "2026-11-10", ""),
         ("2026-001", "L6", "8000.00", "2026-11-07", "No answer in time", "2026-11-07", ""),
-        ("2026-002", "L2", "18000.00", "2026-11-12", "No answer in time", "2026-11-12", "Annulled"),
+        ("2026-002", "L2", "18000.00", "2026-11-12", "No answer in time", "2026-11-12", "Annulled on Wed 2 Dec 2026"),
     ]
     objection = rows[1]
     assert (objection["Decided"], objection["Answered by"]) == ("2026-10-23", "Helena Voss, Department of Tourism")

@@ -17,7 +17,7 @@ from govern.reviews.queries import ReviewFilter, ReviewLine, reviews_statement
 from govern.reviews.rules import ReviewState
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, today_here
-from govern.voting.votes.models import Decision
+from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.queries.decisions import RegisterStatus, statuses_of
 
 
@@ -36,6 +36,7 @@ class YearRow:
     last_day: date | None
     ended_on: date | None
     status: RegisterStatus
+    annulled_on: date | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,16 +65,18 @@ def get_year(actor: Actor, department: Department, year: int) -> DepartmentYear:
     statement = statement.options(selectinload(Review.pauses), selectinload(Review.late))
     found = db.session.execute(statement.execution_options(populate_existing=True)).all()
     statuses = statuses_of({row.Review.decision_id for row in found}, today_here())
+    annulled = select(Vote.id, Vote.annulled_at).where(Vote.annulled_at.is_not(None))
+    annulled_at = dict(db.session.execute(annulled).all())
     rows = []
     for *columns, decided_at in found:
         line = ReviewLine(*columns)
-        rows.append(_row(line, decided_at, statuses[line.review.decision_id]))
+        rows.append(_row(line, decided_at, statuses[line.review.decision_id], annulled_at.get(line.vote_id)))
     every = select(func.count()).join_from(Review, Decision, Decision.id == Review.decision_id)
     total = db.session.scalar(every.where(Review.department_id == department.id, Decision.year == year))
     return DepartmentYear(department, year, rows, complete=total == len(rows))
 
 
-def _row(line: ReviewLine, decided_at: datetime, status: RegisterStatus) -> YearRow:
+def _row(line: ReviewLine, decided_at: datetime, status: RegisterStatus, annulled_at: datetime | None) -> YearRow:
     zone = get_cluster().zone
     state = line.state
     last_day = clock.local_day(line.last_moment, zone)
@@ -90,4 +93,5 @@ def _row(line: ReviewLine, decided_at: datetime, status: RegisterStatus) -> Year
         last_day=None if line.paused else last_day,
         ended_on=ended_on,
         status=status,
+        annulled_on=clock.local_day(annulled_at, zone) if annulled_at else None,
     )

@@ -126,8 +126,8 @@ def _notes(row: YearRow) -> list[str]:
 
 def _since(row: YearRow) -> str:
     """Say what stands against the decision today, whatever the department answered; "" for nothing."""
-    if row.status.annulled:
-        return str(_("Annulled"))
+    if row.annulled_on is not None:
+        return str(_("Annulled on %(day)s", day=formats.current().day(row.annulled_on)))
     return str(ACTS[row.status.kind]) if row.status.kind else ""
 
 
