@@ -20,7 +20,7 @@ from wtforms import (
     TimeField,
 )
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
-from wtforms.validators import InputRequired, Length, NumberRange, ValidationError
+from wtforms.validators import InputRequired, Length, NumberRange, Optional, ValidationError
 
 from govern.kernel import clock
 from govern.kernel.messages import gettext as _
@@ -111,10 +111,17 @@ class CorrectionForm(FlaskForm):
 
 
 class AddendumForm(FlaskForm):
+    """What is added, and to which item; 0 is the minutes as a whole."""
+
+    item = SelectField(_l("Which part"), [Optional()], coerce=int, default=0)
     text = TextAreaField(
         _l("What is to be added"),
         validators=[Required(), Length(max=LONGEST_NOTE)],
     )
+
+    def offer(self, items: Sequence[tuple[int, str]]) -> None:
+        whole = SelectChoice(0, _l("The minutes as a whole"))
+        self.item.choices = [whole, *(SelectChoice(key, title) for key, title in items)]
 
 
 MISSING = 0

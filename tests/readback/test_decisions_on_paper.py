@@ -33,6 +33,7 @@ from tests.support import factories as make
 from tests.support import pages
 from tests.support.approved import BUDGET, BUDGET_NUMBER, ELECTION_NUMBER, STATUTES_NUMBER, Approved
 from tests.support.dues import SENDER, needs_pdf  # noqa: F401 - a fixture
+from tests.support.mailbox import Mailbox
 from tests.support.readback import pdf_as_seen
 
 pytestmark = pytest.mark.usefixtures("needs_pdf")
@@ -191,6 +192,27 @@ def test_a_certificate_of_no_objection_is_fixed_and_tells_of_an_annulment(lite_a
     hall.annul(hall.budget_vote, "The offer was too dear.")
     assert in_order(read(hall, path), "16 Dec 2026: This decision was annulled", "too dear", "L1 Stand at the fair")
     assert pages.has(hall.get(f"/reviews/{review_id}/certificate"), "annulled")
+
+
+@pytest.mark.reads_back("mail:review-annulled")
+@pytest.mark.usefixtures("at_d")
+def test_a_department_that_has_nothing_left_to_answer_hears_of_an_annulment(lite_app):
+    hall = Approved(lite_app, public_minor=12_500_00)
+    address = make.liaison(db.session.scalars(select(Department)).one()).email
+    with hall.at(5 * 24 * 60):
+        hall.annul(hall.budget_vote, "The offer was too dear.")
+    with hall.at():
+        mail = Mailbox().one("review-annulled", to=address)
+    mail.says(f"Budget for the fair (decision {BUDGET_NUMBER})", "The offer was too dear.")
+
+
+def test_an_addendum_to_an_item_goes_only_where_that_item_goes(hall):
+    hall.post("~/addenda", item=hall.items[2], text="The stand costs 146,000.")
+    grace = hall.client("grace")
+    assert "On item 3: The stand costs 146,000." in read(hall, "~/minutes.pdf")
+    assert "146,000" in read(hall, "~/minutes/extract?item=3&form=pdf")
+    assert "146,000" in hall.get("~/minutes", hall.client("jon")).text
+    assert "146,000" not in read(hall, EXTRACT) + read(hall, "~/minutes.pdf", grace) + hall.get("~/minutes", grace).text
 
 
 @contextmanager

@@ -8,9 +8,11 @@ import pytest
 from pyhanko.pdf_utils import generic
 from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
 from pypdf import PdfReader, PdfWriter
-from sqlalchemy import func, select
+from sqlalchemy import func, select, update
 
 from govern.extensions import db
+from govern.meetings.models import Attendance
+from govern.meetings.rules.lifecycle import Duty
 from govern.services.audit.actions import seal as seal_log
 from govern.services.audit.signals import checks
 from govern.services.documents.actions.signatures import ask_for_seals
@@ -258,6 +260,16 @@ def test_a_signed_file_goes_only_to_who_may_read_all_of_it_and_never_hides_an_an
     assert pages.has(hall.get(SIGNATURES), "earlier-0")
     assert upload(hall, sign(sealed, "Irene Sol")).status_code == 422
     assert upload(hall, sign(hall.get(MINUTES).data, "Irene Sol")).status_code == 303
+
+
+@pytest.mark.parametrize("engine_name", ["sqlite"])
+def test_a_delegate_who_chaired_the_meeting_uploads_in_that_role(hall):
+    hana = hall.client("hana")
+    signed = sign(hall.get(MINUTES).data, "Hana")
+    assert upload(hall, signed, hana).status_code == 403
+    db.session.execute(update(Attendance).where(Attendance.name == "Hana").values(duty=Duty.CHAIR))
+    assert pages.leads_to(hall.get("~/minutes", hana), f"{hall.page}/minutes/signatures")
+    assert upload(hall, signed, hana).status_code == 303
 
 
 @pytest.mark.parametrize("engine_name", ["sqlite"])

@@ -433,13 +433,17 @@ def sign(actor: Actor, meeting: Meeting) -> None:
     record(actor, "minutes.signed", "meeting", meeting.id, after={"minutes_hash": meeting.minutes_hash})
 
 
-def add_to_minutes(actor: Actor, meeting: Meeting, text: str) -> None:
-    """Write down beside the sealed minutes what they lack; they stay as they were approved."""
+def add_to_minutes(actor: Actor, meeting: Meeting, text: str, *, item: AgendaItem | None = None) -> None:
+    """Write down beside the sealed minutes what they lack; they stay as they were approved.
+
+    ``item``: only those who may read that item read the addendum, and only extracts of that item hold it.
+    """
     db.session.refresh(meeting, with_for_update=True)
     minutes.check_addendum(meeting.minutes_state, text)
     now = clock.now()
     addendum = Correction(
         meeting_id=meeting.id,
+        item_id=item.id if item else None,
         by=actor.signature,
         user_id=actor.user_id,
         role=actor.capacity_key,
@@ -452,7 +456,7 @@ def add_to_minutes(actor: Actor, meeting: Meeting, text: str) -> None:
     )
     db.session.add(addendum)
     db.session.flush()
-    record(actor, "minutes.added_to", "meeting", meeting.id, after={"text": addendum.text})
+    record(actor, "minutes.added_to", "meeting", meeting.id, after={"text": addendum.text, "item": addendum.item_id})
 
 
 # --- Meetings that were held without Govern: recorded afterwards with their minutes, without notice or votes.

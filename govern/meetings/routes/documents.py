@@ -14,7 +14,7 @@ from govern.kernel.messages import gettext as _
 from govern.meetings.models import Meeting
 from govern.meetings.queries.meetings import ItemLine, Minutes, get_meeting, get_minutes
 from govern.meetings.routes.ballots import ballot_in_words
-from govern.meetings.routes.minutes_text import describe_minutes, list_minuted
+from govern.meetings.routes.minutes_text import describe_minutes, list_addenda, list_minuted
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.meetings.rules.minutes import EXTRACT_DOCUMENT, MINUTES_DOCUMENT, item_part, who_presided
 from govern.services.cluster.queries import day_here, find_logo
@@ -109,9 +109,11 @@ def _list_additions(found: Minutes, lines: Sequence[ItemLine]) -> list[Addition]
     """Return what happened after the approval: addenda, annulments of decisions under ``lines``, the signature."""
     meeting = found.meeting
     additions = []
-    for row in found.corrections:
-        if row.addendum:
-            additions.append(Addition(day_here(row.at), f"{row.text} ({row.by})", corrects=True))
+    for row in list_addenda(found, lines):
+        text = f"{row.text} ({row.by})"
+        if row.item is not None:
+            text = _("On item %(item)s: %(text)s", item=row.item.position, text=text)
+        additions.append(Addition(day_here(row.at), text, corrects=True))
     for line in lines:
         additions += _list_annulments(meeting, line)
     if meeting.signed_at is not None:

@@ -36,6 +36,7 @@ from govern.meetings.queries.minutes import (
 from govern.meetings.routes import bp, labels
 from govern.meetings.routes.ballots import ballot_of
 from govern.meetings.routes.minutes_text import describe_minutes
+from govern.meetings.routes.papers import may_upload
 from govern.meetings.rules import minutes as minutes_rules
 from govern.meetings.rules.access import may_approve, may_ask_correction, may_manage, may_read_minutes
 from govern.meetings.rules.competition import sensitive_words
@@ -145,7 +146,10 @@ def show_minutes(meeting: Meeting, form: FlaskForm | None = None) -> Response:
     found: Minutes = told["minutes"]
     running = meeting.minutes_state is MinutesState.CIRCULATED and window is not None and not window.over
     asking = form if isinstance(form, CorrectionForm) else CorrectionForm(formdata=None)
-    asking.offer([(line.item.id, f"{line.item.position}. {line.title}") for line in found.lines if not line.hidden])
+    adding = form if isinstance(form, AddendumForm) else AddendumForm(formdata=None)
+    readable = [(line.item.id, f"{line.item.position}. {line.title}") for line in found.lines if not line.hidden]
+    asking.offer(readable)
+    adding.offer(readable)
     return page(
         "meetings/minutes.html",
         form=form,
@@ -154,7 +158,7 @@ def show_minutes(meeting: Meeting, form: FlaskForm | None = None) -> Response:
         words=labels,
         window=window,
         asking=asking if running and may_ask_correction(actor(), meeting) else None,
-        adding=form if isinstance(form, AddendumForm) else AddendumForm(formdata=None),
+        adding=adding,
         may_manage=may_manage(actor()),
         may_approve=may_approve(actor(), meeting),
         may_sign=told["signing"] and _may_sign(found),
@@ -177,7 +181,7 @@ def _offers_signatures(found: Minutes) -> bool:
     meeting = found.meeting
     if meeting.approved_at is None or any(line.hidden for line in found.lines):
         return False
-    if may_approve(actor(), meeting) and is_installed():
+    if is_installed() and may_upload(found):
         return True
     return bool(list_signed_files(minutes_rules.MINUTES_DOCUMENT, meeting.id))
 
@@ -324,8 +328,13 @@ def sign(meeting: SigningCase) -> Response:
 @allow(may_approve, meeting=get_meeting)
 def add_to_minutes(meeting: Meeting) -> Response:
     """Write down beside the sealed minutes what they lack."""
+    items = {line.item.id: line.item for line in list_item_lines(actor(), meeting.id) if not line.hidden}
     form = AddendumForm()
-    done = _("Your addition is saved below the minutes.")
-    if submitted(form, lambda: minutes_actions.add_to_minutes(actor(), meeting, form.text.data or ""), done):
+    form.offer([(item.id, item.title) for item in items.values()])
+
+    def act() -> None:
+        minutes_actions.add_to_minutes(actor(), meeting, form.text.data or "", item=items.get(form.item.data))
+
+    if submitted(form, act, _("Your addition is saved below the minutes.")):
         return redirect(url_for(".minutes", meeting_id=meeting.id, _anchor="addenda"), code=303)
     return show_minutes(meeting, form)

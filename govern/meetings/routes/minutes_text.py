@@ -1,9 +1,9 @@
 """What the templates of the minutes need, on their page and on paper."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any
 
-from govern.meetings.models import Meeting
+from govern.meetings.models import Correction, Meeting
 from govern.meetings.queries.meetings import ItemLine, Minutes, VoteLine
 from govern.meetings.queries.minutes import facts_of, is_altered, is_minuted
 from govern.meetings.queries.votes import day_of_meeting
@@ -39,9 +39,16 @@ def describe_minutes(found: Minutes, describe_vote: Callable[[VoteLine], Ballot]
         "moves": labels.moves(found),
         "presided": who_presided(found.attendance),
         "altered": is_altered(found),
-        "addenda": [row for row in found.corrections if row.addendum],
+        "addenda": list_addenda(found, found.lines),
         "asked": [row for row in found.corrections if not row.addendum and row.item_id not in closed],
     }
+
+
+def list_addenda(found: Minutes, lines: Sequence[ItemLine]) -> list[Correction]:
+    """Return the addenda to the minutes as a whole, and to those of these items that the reader may read."""
+    readable = {line.item.id for line in lines if not line.hidden}
+    addenda = [row for row in found.corrections if row.addendum]
+    return [row for row in addenda if row.item_id is None or row.item_id in readable]
 
 
 def list_minuted(meeting: Meeting, line: ItemLine) -> list[VoteLine]:

@@ -11,11 +11,11 @@ from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.zips import pack
 from govern.meetings.models import Meeting
 from govern.meetings.queries.meetings import Minutes, get_meeting, get_minutes
-from govern.meetings.queries.minutes import is_altered, parts_of
+from govern.meetings.queries.minutes import SigningCase, is_altered, parts_of
 from govern.meetings.routes import bp
 from govern.meetings.routes.documents import get_extract_copy, get_minutes_copy
-from govern.meetings.rules.access import may_approve, may_read_minutes
-from govern.meetings.rules.minutes import EXTRACT_DOCUMENT, EXTRACT_FILE, extract_of
+from govern.meetings.rules.access import may_read_minutes
+from govern.meetings.rules.minutes import EXTRACT_DOCUMENT, EXTRACT_FILE, extract_of, may_upload_signed, who_presided
 from govern.services.audit.keys import signing_key
 from govern.services.audit.rules.heads import public_bytes
 from govern.services.documents.queries.signatures import list_signed_files
@@ -78,8 +78,15 @@ def _choose_items(found: Minutes, *, lacks_items: bool) -> Response:
         lines=lines,
         lacks_items=lacks_items,
         signed_extracts=signed_extracts,
-        may_upload=may_approve(actor(), meeting) and is_installed(),
+        may_upload=is_installed() and may_upload(found),
     )
+
+
+def may_upload(found: Minutes) -> bool:
+    """Answer ``may_upload_signed`` for a page, without asking the database who signs."""
+    presided = who_presided(found.attendance)
+    case = SigningCase(found.meeting, presided.user_id if presided else None)
+    return may_upload_signed(actor(), case)
 
 
 def check_extract(found: Minutes, chosen: Collection[int]) -> None:

@@ -8,12 +8,12 @@ from govern.kernel.errors import NotAllowedError, NotFoundError, RuleBrokenError
 from govern.meetings.actions.minutes import sign
 from govern.meetings.models import Meeting
 from govern.meetings.queries.meetings import get_meeting, get_minutes
-from govern.meetings.queries.minutes import get_signing
+from govern.meetings.queries.minutes import SigningCase, get_signing
 from govern.meetings.routes import bp
 from govern.meetings.routes.documents import get_extract_copy, get_minutes_copy
 from govern.meetings.routes.papers import check_extract, chosen_items
-from govern.meetings.rules.access import may_approve, may_read_minutes
-from govern.meetings.rules.minutes import may_sign
+from govern.meetings.rules.access import may_read_minutes
+from govern.meetings.rules.minutes import may_sign, may_upload_signed
 from govern.services.documents.actions.signatures import withdraw_upload
 from govern.services.documents.forms import SignedFileForm
 from govern.services.documents.handlers.signatures import accept_upload
@@ -37,9 +37,13 @@ def signatures(meeting: Meeting) -> Response:
 
 
 @bp.post("/<int:meeting_id>/minutes/signatures")
-@allow(may_approve, meeting=get_meeting)
+@allow(may_upload_signed, meeting=get_signing)
 @reads_first
-def upload_signed(meeting: Meeting) -> Response:
+def upload_signed(meeting: SigningCase) -> Response:
+    return _upload(meeting.meeting)
+
+
+def _upload(meeting: Meeting) -> Response:
     copy = _get_whole_copy(meeting)
     form = SignedFileForm()
 
@@ -55,11 +59,11 @@ def upload_signed(meeting: Meeting) -> Response:
 
 
 @bp.post("/<int:meeting_id>/minutes/signatures/withdrawal")
-@allow(may_approve, meeting=get_meeting)
-def withdraw_signed(meeting: Meeting) -> Response:
-    withdraw_upload(actor(), _get_whole_copy(meeting), request.form.get("file", 0, type=int))
+@allow(may_upload_signed, meeting=get_signing)
+def withdraw_signed(meeting: SigningCase) -> Response:
+    withdraw_upload(actor(), _get_whole_copy(meeting.meeting), request.form.get("file", 0, type=int))
     flash_message(_("The signed PDF is withdrawn. Copies that people have downloaded keep the signature."))
-    return _back_to_signatures(meeting)
+    return _back_to_signatures(meeting.meeting)
 
 
 @bp.get("/<int:meeting_id>/minutes/signatures/earlier.pdf")
@@ -104,7 +108,7 @@ def _show(meeting: Meeting, copy: Copy, form: SignedFileForm) -> Response:
         pdf_href = url_for(".extract", meeting_id=meeting.id, item=items, form="pdf")
     versions = list_versions(copy)
     uploads = [version for version in versions if not version.is_seal]
-    may_upload = may_approve(actor(), meeting)
+    may_upload = may_upload_signed(actor(), get_signing(meeting.id))
     return page(
         "meetings/signatures.html",
         form=form,

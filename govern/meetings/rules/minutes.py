@@ -19,7 +19,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import digest, sha256_hex
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings.rules.access import chairs
+from govern.meetings.rules.access import chairs, may_approve, may_read_minutes
 from govern.meetings.rules.lifecycle import (
     CAME,
     Acts,
@@ -302,6 +302,13 @@ def may_sign(actor: Actor, signing: Signing) -> bool:
     if signing.signatory is not None:
         return actor.user_id == signing.signatory
     return chairs(actor, signing.meeting)
+
+
+def may_upload_signed(actor: Actor, signing: Signing) -> bool:
+    """The secretariat, chairs and whoever presided may upload and withdraw a signed PDF of minutes or an extract."""
+    if may_approve(actor, signing.meeting):
+        return True
+    return may_sign(actor, signing) and may_read_minutes(actor, signing.meeting)
 
 
 def check_signing(minutes: MinutesState, signed_at: datetime | None) -> None:

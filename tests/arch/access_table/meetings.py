@@ -83,6 +83,6 @@ TABLE = {
     "meetings.minutes_pdf": ("may_read_minutes", EVERYBODY),
     "meetings.signatures": ("may_read_minutes", EVERYBODY),
     "meetings.earlier_signed": ("may_read_minutes", EVERYBODY),
-    "meetings.upload_signed": ("may_approve", APPROVING),
-    "meetings.withdraw_signed": ("may_approve", APPROVING),
+    "meetings.upload_signed": ("may_upload_signed", APPROVING),
+    "meetings.withdraw_signed": ("may_upload_signed", APPROVING),
 }
