@@ -12,13 +12,14 @@ from govern.voting.bylaws.queries import find_newest_profile
 from govern.voting.bylaws.rules.terms import SecondCall, Terms
 from govern.voting.votes.actions import declaring
 from govern.voting.votes.actions.casting import cast_ballot
-from govern.voting.votes.actions.lifecycle import change_profile
+from govern.voting.votes.actions.lifecycle import change_profile, repeat_vote, withdraw_vote
 from govern.voting.votes.actions.motions import revise_motion
 from govern.voting.votes.actions.recusals import contest, rule_on
 from govern.voting.votes.models import Elector
+from govern.voting.votes.queries.access import barred_for, find_ground, guarded_votes
 from govern.voting.votes.queries.counting import turnout_of
 from govern.voting.votes.queries.roll import get_recusals
-from govern.voting.votes.queries.votes import get_motion
+from govern.voting.votes.queries.votes import get_motion, get_vote, get_vote_detail
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests.support import votes as story
 from tests.support.motions import tie
@@ -170,3 +171,51 @@ def test_the_page_shows_the_proposal_to_those_concerned_and_takes_objection_and_
     assert own.post(f"{address}/ruling", data=ruling).status_code == 403
     assert staff.post(f"{address}/ruling", data=ruling).status_code == 303
     assert "May vote" in own.get(address).text
+
+
+@pytest.mark.parametrize("lifted", [False, True])
+@pytest.mark.parametrize("in_board", [False, True])
+def test_a_conflict_that_was_typed_and_told_stays_with_the_vote(app, in_board, lifted):
+    house = story.found(members=["M01", "M17", "M22"], weights=False, board=True)
+    key = prepared(house, **({"body": house.board} if in_board else {})).id
+    code = f"S{house.seats['M17'].id}" if in_board else "M17"
+    member = house.seat("M17") if in_board else house.delegate("M17")
+    other, staff = house.delegate("M01"), house.staff
+    db.session.commit()
+    client = app.test_client().as_user(staff.user_id, "staff")
+    filled = {"closes_on": "2026-12-04", "closes_at": "", "recusals": f"{code}: landlord"}
+    for _twice in range(2):
+        assert client.post(f"/votes/{key}/tell-recused", data=filled).status_code == 200
+    assert f"{code}: landlord</textarea>" in client.get(f"/votes/{key}/opening").text
+    assert "landlord" in client.get(f"/votes/{key}/recusals").text
+    assert "/tell-recused" not in client.post(f"/votes/{key}/check", data=filled).text
+    assert barred_for(member).grounds == {key: "landlord"}
+    assert barred_for(other).grounds == {}
+    contest(member, get_vote(key), code, reason="We sold it")
+    rule_on(staff, get_vote(key), code, lifted=lifted, reason="As the deed says")
+    assert barred_for(member).hides(key) is not lifted
+    db.session.commit()
+    assert ("landlord</textarea>" in client.get(f"/votes/{key}/opening").text) is not lifted
+    client.post(f"/votes/{key}/open", data=filled | {"recusals": ""})
+    assert get_vote(key).opens_at is not None
+    assert recused(get_vote(key)) == ({} if lifted else {code: "landlord"})
+
+
+def test_a_conflict_hides_the_withdrawn_votes_that_the_new_one_repeats(app):
+    house = story.found(members=["M01", "M17", "M22"], weights=False)
+    vote, keys = prepared(house), []
+    words = get_motion(vote.motion_id).text.splitlines()[0]
+    for _twice in range(2):
+        withdraw_vote(house.staff, story.open_now(house, vote))
+        keys.append(vote.id)
+        vote = repeat_vote(house.staff, get_vote_detail(vote.id))
+    story.open_now(house, vote, recusals={"M17": "landlord"})
+    member, other = house.delegate("M17"), house.delegate("M01")
+    assert barred_for(member).votes == sorted(db.session.scalars(guarded_votes())) == [*keys, vote.id]
+    assert find_ground(member, get_vote(keys[0])) == "landlord"
+    db.session.commit()
+    for reader, reads in ((member, False), (other, True)):
+        client = app.test_client().as_user(reader.user_id, f"member:{reader.member_id}")
+        answer = client.get(f"/votes/{keys[0]}", follow_redirects=True)
+        assert answer.status_code == 200
+        assert (words in answer.text) is reads

@@ -170,8 +170,8 @@ def test_who_is_recused_by_hand_can_be_told_before_the_vote_opens(app, house):
     assert '/tell-recused"' in client.post(f"/votes/{vote}/check", data=filled).text
     assert has(client.post(f"/votes/{vote}/tell-recused", data=filled), "told")
     (mail,) = db.session.scalars(db.select(Mail).where(Mail.to == user))
-    assert "before the vote opens: help@example.org" in mail.text
-    assert ORIGIN not in mail.text, "before its notice nobody but the secretariat can see a vote"
+    assert "object before the vote opens" in mail.text
+    assert f"/votes/{vote}/recusals" in mail.text
     assert get_vote(vote).opens_at is None
     client.post(f"/votes/{vote}/open", data=filled)
     assert db.session.scalars(db.select(Mail.subject).where(Mail.to == user)).all() == [

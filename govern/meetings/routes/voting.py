@@ -32,10 +32,11 @@ from govern.voting.secret_ballots.forms import CeremonyForm
 from govern.voting.secret_ballots.queries import key_ring_of
 from govern.voting.secret_ballots.routes import give_passphrase
 from govern.voting.votes.models import Vote
-from govern.voting.votes.queries.roll import get_recusals
+from govern.voting.votes.queries.roll import get_recusals, list_told
 from govern.voting.votes.queries.room import Voice, has_conflicted_listener, list_voices, waits_for_key
 from govern.voting.votes.queries.votes import get_vote, terms_of_vote
 from govern.voting.votes.rules.lifecycle import Room, VoteKind, VoteState
+from govern.voting.votes.rules.recusals import ProposedRecusal
 from govern.voting.votes.rules.room import counts_heads
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, attempt, flash_message, text_value
@@ -222,15 +223,24 @@ def _opening_form(line: ItemLine, chosen: VoteLine | None) -> OpeningForm:
 
 
 def _recused_before(item: AgendaItem, chosen: VoteLine | None) -> str:
-    """Who was recused from the vote that was withdrawn, as lines of the form: one of them may be why."""
+    """The lines of the form: who was recused from the vote that was withdrawn, and who was told so for this one."""
+    recused = _recused_from_withdrawn(item, chosen)
+    if chosen is not None:
+        recused += list_told(chosen.vote)
+    grounds = {each.label: each.ground for each in recused}
+    return "\n".join(f"{label}: {ground}" for label, ground in grounds.items())
+
+
+def _recused_from_withdrawn(item: AgendaItem, chosen: VoteLine | None) -> list[ProposedRecusal]:
+    """One of them may be why it was withdrawn."""
     if chosen is None:
         earlier = find_undecided(item)
     else:
         follows_id = None if chosen.sheet.opened else chosen.vote.follows_id
         earlier = get_vote(follows_id) if follows_id else chosen.vote
     if earlier is None or earlier.opens_at is None or earlier.withdrawn_at is None or earlier.inquorate:
-        return ""
-    return "\n".join(f"{each.label}: {each.ground}" for each in get_recusals(earlier.id).proposals)
+        return []
+    return get_recusals(earlier.id).proposals
 
 
 def _doubts_rule(item: AgendaItem, form: OpeningForm) -> bool:

@@ -394,6 +394,19 @@ class Conflict(Model):
 
 
 @certified()
+class ToldRecusal(Model):
+    """A conflict of interest that was entered by hand and told to the elector before the vote opened."""
+
+    __tablename__ = "told_recusal"
+
+    vote_id: Mapped[int] = mapped_column(ForeignKey("vote.id"), primary_key=True, autoincrement=False)
+    code: Mapped[str] = mapped_column(primary_key=True)
+    member_id: Mapped[int | None] = mapped_column(ForeignKey("member.id"))
+    seat_id: Mapped[int | None] = mapped_column(ForeignKey("seat.id"))
+    ground: Mapped[str]
+
+
+@certified()
 class RecusalContest(Model):
     """An elector's objection to the recusal proposed for it, and the chair's ruling; ``lifted`` is None until then."""
 

@@ -288,6 +288,7 @@ ACTIONS = {
     "recovery_codes.renewed": _("Recovery codes renewed"),
     "recusal.contested": _("Conflict of interest contested"),
     "recusal.ruled": _("Conflict of interest decided"),
+    "recusal.told": _("Conflict of interest entered"),
     "relief.approved": _("Relief approved"),
     "relief.asked": _("Relief asked for"),
     "relief.declined": _("Relief declined"),

@@ -1,6 +1,6 @@
 """Objections to proposed recusals, and the chair's rulings."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from functools import partial
 
 from flask_babel import gettext as _
@@ -13,7 +13,7 @@ from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster
 from govern.voting.bylaws.rules.roll import RollLine
 from govern.voting.votes.actions import mails
-from govern.voting.votes.models import RecusalContest, Vote
+from govern.voting.votes.models import RecusalContest, ToldRecusal, Vote
 from govern.voting.votes.queries.roll import get_recusals
 from govern.voting.votes.queries.votes import lock_vote
 from govern.voting.votes.rules import recusals
@@ -94,25 +94,39 @@ def _proposed(vote: Vote, proposal: recusals.ProposedRecusal) -> mails.Letter:
     )
 
 
+def tell_before_opening(actor: Actor, vote: Vote, roll: Sequence[RollLine]) -> None:
+    """Tell those who are recused by hand on this roll. From now on each stands as a proposed recusal does."""
+    lock_vote(vote.id)
+    found = get_recusals(vote.id)
+    for line in roll:
+        if line.recused and found.of(line.code) is None:
+            row = ToldRecusal(vote_id=vote.id, code=line.code, member_id=line.member_id, seat_id=line.seat_id)
+            row.ground = line.recusal_ground
+            db.session.merge(row)
+            db.session.flush()
+            record(actor, "recusal.told", "vote", vote.id, after={"elector": line.code, "ground": row.ground})
+    tell_recused(vote, roll)
+
+
 def tell_recused(vote: Vote, roll: Iterable[RollLine]) -> None:
     """Write to those recused on this roll whom nobody has told yet: before the vote opens, or as it does."""
     for line in roll:
         if line.recused:
             key = f"recusal-{vote.id}-{line.code}"
-            write = partial(_recused, line, opened=vote.opens_at is not None)
+            write = partial(_recused, vote, line)
             mails.tell_elector(vote, line.member_id, line.seat_id, key, write)
 
 
-def _recused(line: RollLine, *, opened: bool) -> mails.Letter:
+def _recused(vote: Vote, line: RollLine) -> mails.Letter:
     said = _(
         "%(name)s cannot vote on this: conflict of interest. The reason: %(ground)s.\n\nYou will not see the "
         "papers of the item, only its result.",
         name=line.label,
         ground=line.recusal_ground,
     )
-    way = (
-        _("If the reason is wrong, write to the secretariat at once. It can withdraw the vote while it is open:")
-        if opened
-        else _("If the reason is wrong, write to the secretariat before the vote opens:")
-    )
-    return mails.Letter(_("You cannot vote (conflict of interest)"), f"{said}\n\n{way} {get_cluster().help_email}")
+    subject = _("You cannot vote (conflict of interest)")
+    if vote.opens_at is None:
+        way = _("If the reason is wrong, object before the vote opens.")
+        return mails.Letter(subject, f"{said}\n\n{way}", _("See the reason"), f"/votes/{vote.id}/recusals")
+    way = _("If the reason is wrong, write to the secretariat at once. It can withdraw the vote while it is open:")
+    return mails.Letter(subject, f"{said}\n\n{way} {get_cluster().help_email}")

@@ -2,7 +2,8 @@
 
 A conflict of interest: whoever acts for the member or the seat sees the title of the vote, the ground and the result,
 and nothing else of the matter, in any capacity, on the roll or not. Until the vote opens it goes for conflicts
-that follow from the interests of today, or from the vote that this one follows, unless the chair has lifted them.
+that follow from the interests of today or from the vote that this one follows, or that were entered by hand and told,
+unless the chair has lifted them. It also hides the withdrawn or annulled votes that this one repeats.
 
 A confidential vote: whoever does not belong to its body sees that a decision with this number exists.
 """
@@ -49,7 +50,7 @@ from govern.people.members.models import Member
 from govern.people.members.queries.applications import competitors
 from govern.people.members.rules.admission import SUBJECT
 from govern.services.cluster.queries import today_here, translated_for
-from govern.voting.votes.models import Conflict, Elector, RecusalContest, Subject, SubjectShare, Vote
+from govern.voting.votes.models import Conflict, Elector, RecusalContest, Subject, SubjectShare, ToldRecusal, Vote
 from govern.voting.votes.queries.lists import closed_to
 from govern.voting.votes.rules import recusals
 from govern.voting.votes.rules.access import keeps_record
@@ -78,28 +79,36 @@ class Barred:
 
 
 def barred_for(actor: Actor, about: Vote | None = None) -> Barred:
-    """Find the matters that the person may not read. At most three statements, none for whoever keeps the record.
+    """Find the matters that the person may not read. At most four statements, none for whoever keeps the record.
 
-    ``about``: the only vote that is asked about; one statement does where it has opened.
+    ``about``: the only vote that is asked about; one statement does where it has opened and stands.
     """
     if keeps_record(actor):
         return Barred({}, frozenset())
     mine = {"members": _keys(*actor.members, actor.member_id), "seats": _keys(*actor.seats, actor.seat_id)}
     rows = db.session.execute(_stored(actor.capacity, actor.body_id), mine).all()
     grounds = {key: ground for key, ground in rows if ground is not None}
-    if any(mine.values()) and (about is None or about.opens_at is None):
+    if any(mine.values()) and (about is None or about.opens_at is None or about.withdrawn_at or about.annulled_at):
         grounds |= _proposed(mine)
         _hand_on(mine, grounds)
+        _hand_back(grounds)
     return Barred(grounds, frozenset(key for key, ground in rows if ground is None))
 
 
 @lru_cache(maxsize=64)
 def _stored(capacity: Capacity, body_id: int | None) -> CompoundSelect[Any]:
-    """The conflicts that opened votes have frozen, and without a ground the votes that are closed to such a reader."""
+    """The conflicts that are frozen or were told, and without a ground the votes that are closed to such a reader."""
     own = or_(Elector.member_id.in_(MEMBERS), Elector.seat_id.in_(OWN_SEATS))
+    told = (
+        select(ToldRecusal.vote_id, ToldRecusal.ground)
+        .join(Vote, Vote.id == ToldRecusal.vote_id)
+        .where(or_(ToldRecusal.member_id.in_(MEMBERS), ToldRecusal.seat_id.in_(OWN_SEATS)))
+        .where(Vote.opens_at.is_(None), ~_lifted(ToldRecusal.vote_id, ToldRecusal.code))
+    )
     return union_all(
         select(Elector.vote_id, Elector.recusal_ground).where(Elector.recused.is_(True), own),
         select(Conflict.vote_id, Conflict.ground).where(Conflict.member_id.in_(MEMBERS)),
+        told,
         select(Vote.id, null()).where(closed_to(Actor(0, "", capacity, body_id=body_id))),
     )
 
@@ -112,7 +121,28 @@ def guarded_votes() -> Select[int]:
     """Keys of the votes that are or may yet be barred to somebody: a text for all readers leaves their words out."""
     recused = select(Elector.vote_id).where(Elector.recused.is_(True))
     conflicts = or_(Vote.id.in_(recused), Vote.id.in_(select(Conflict.vote_id)))
-    return select(Vote.id).where(or_(Vote.confidential, Vote.opens_at.is_(None), conflicts))
+    repeated = Vote.id.in_(_repeated_with_conflicts())
+    return select(Vote.id).where(or_(Vote.confidential, Vote.opens_at.is_(None), conflicts, repeated))
+
+
+@lru_cache(maxsize=1)
+def _repeats() -> Select[int, int]:
+    """Each vote that follows a withdrawn or annulled one, and that earlier vote."""
+    later, earlier = Vote.__table__.alias("later"), Vote.__table__.alias("earlier")
+    ended = or_(earlier.c.withdrawn_at.is_not(None), earlier.c.annulled_at.is_not(None))
+    statement = select(later.c.id.label("later_id"), earlier.c.id.label("earlier_id"))
+    return statement.join_from(later, earlier, earlier.c.id == later.c.follows_id).where(ended)
+
+
+@lru_cache(maxsize=1)
+def _repeated_with_conflicts() -> Select[int]:
+    """Keys of the votes that were repeated, at once or in the end, by one that opened with a conflict of interest."""
+    first, further = _repeats().subquery(), _repeats().subquery()
+    recused = select(Elector.vote_id).where(Elector.recused.is_(True))
+    conflicts = or_(first.c.later_id.in_(recused), first.c.later_id.in_(select(Conflict.vote_id)))
+    found = select(first.c.earlier_id).where(conflicts).cte("repeated", recursive=True)
+    found = found.union(select(further.c.earlier_id).join(found, found.c.earlier_id == further.c.later_id))
+    return select(found.c.earlier_id)
 
 
 def seat_holder(user_id: int, body_id: int) -> Actor:
@@ -155,6 +185,18 @@ def _hand_on(mine: Mapping[str, list[int]], grounds: dict[int, str]) -> None:
     waiting = dict(db.session.execute(_following(today_here()), mine).all())
     while found := {key: grounds[waiting[key]] for key in waiting if waiting[key] in grounds and key not in grounds}:
         grounds.update(found)
+
+
+def _hand_back(grounds: dict[int, str]) -> None:
+    """Add the withdrawn or annulled votes that one in ``grounds`` repeats: they hold the same words."""
+    if not grounds:
+        return
+    earlier_of = dict(db.session.execute(_repeats()).all())
+    for key, ground in list(grounds.items()):
+        earlier = earlier_of.get(key)
+        while earlier is not None and earlier not in grounds:
+            grounds[earlier] = ground
+            earlier = earlier_of.get(earlier)
 
 
 @lru_cache(maxsize=2)

@@ -16,6 +16,7 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.queries.people import list_seat_holders
 from govern.people.accounts.queries.terms import list_voting_posts, sitting
+from govern.people.bodies.models import Seat
 from govern.people.bodies.queries import get_body_by_id, list_seat_lines
 from govern.people.bodies.rules import BodyKind
 from govern.people.interests.queries import list_ties
@@ -32,7 +33,7 @@ from govern.voting.bylaws.rules import roll as roll_rules
 from govern.voting.bylaws.rules.roll import BY_WEIGHT, ElectorKind, RollLine, check_mandates, check_roll, recuse
 from govern.voting.bylaws.rules.terms import Terms, rule_of_call
 from govern.voting.votes import signals
-from govern.voting.votes.models import Conflict, Elector, Motion, RecusalContest, Vote
+from govern.voting.votes.models import Conflict, Elector, Motion, RecusalContest, ToldRecusal, Vote
 from govern.voting.votes.queries.access import read_grounds
 from govern.voting.votes.queries.motions import check_proposal, check_wording
 from govern.voting.votes.queries.votes import (
@@ -109,12 +110,34 @@ def _propose(
 
 
 def _grounds(vote: Vote, day: date) -> dict[Holder, str]:
-    """Who is tied to what an unopened vote touches, or was kept from the vote that it follows."""
+    """Who is tied to what an unopened vote touches, was kept from the vote that it follows, or was told so."""
     found = _handed_on(get_vote_detail(vote.follows_id), day) if vote.follows_id else {}
     if subjects := subjects_of(vote.motion_id):
         undeclared = [tie for ties in (_competing(subjects, day), *signals.tied.send(subjects)) for tie in ties]
         found |= read_grounds(subjects, [*(Tie(*row) for row in list_ties(day)), *undeclared])
+    return _told(vote) | found
+
+
+def _told(vote: Vote) -> dict[Holder, str]:
+    """The conflicts that were entered by hand and told. Where another body decides now, a seat's is its member's."""
+    statement = select(ToldRecusal, Seat.body_id).outerjoin(Seat, Seat.id == ToldRecusal.seat_id)
+    found: dict[Holder, str] = {}
+    for row, body_id in db.session.execute(statement.where(ToldRecusal.vote_id == vote.id)):
+        if row.seat_id is not None and body_id == vote.body_id:
+            found["seat", row.seat_id] = row.ground
+        elif row.member_id is not None:
+            found["member", row.member_id] = row.ground
     return found
+
+
+def list_told(vote: Vote) -> list[ProposedRecusal]:
+    """Who was told of a conflict that was entered by hand, unless the chair has lifted it; for the form that opens."""
+    told = _told(vote) if vote.opens_at is None else {}
+    if not told:
+        return []
+    day = today_here()
+    proposals = _propose(vote, _lines(get_vote_detail(vote.id), day), told, day)
+    return [each for each in proposals if not each.lifted]
 
 
 def _handed_on(sheet: VoteDetail, day: date) -> dict[Holder, str]:

@@ -40,6 +40,7 @@ from govern.voting.votes.queries.roll import (
     Recusals,
     days_proposed,
     get_recusals,
+    list_told,
     list_without_voter,
     plan_opening,
 )
@@ -110,6 +111,7 @@ def opening(vote: VoteDetail) -> Response:
     """
     earlier = get_vote(vote.vote.follows_id) if vote.vote.follows_id else None
     recused = list_recused(earlier.id) if earlier and earlier.withdrawn_at else {}
+    recused |= {each.code: each.ground for each in list_told(vote.vote)}
     recusals = "\n".join(f"{code}: {ground}" for code, ground in recused.items())
     chosen = request.args.get("closes_on", type=date.fromisoformat)
     closes_on = chosen or today_here() + timedelta(days=days_proposed(vote))
@@ -129,18 +131,20 @@ def _check_page(form: OpeningForm, vote: VoteDetail) -> Response:
     planned = attempt(form, lambda: _plan(form, vote))
     if planned is None:
         return _form_page(form, vote)
-    return page("votes/check.html", vote=vote, form=form, **_shown(planned, vote))
+    proposed = get_recusals(vote.vote.id)
+    untold = any(line.recused and proposed.of(line.code) is None for line in planned.roll)
+    return page("votes/check.html", vote=vote, form=form, untold=untold, **_shown(planned, vote))
 
 
 @bp.post("/<int:vote_id>/tell-recused")
 @allow(may_manage_prepared, vote=get_vote_detail)
 def tell_recused(vote: VoteDetail) -> Response:
-    """Write to those recused by hand, so that they can object, and show the check again: the vote stays as it is."""
+    """Write to those recused by hand, so that they can object, and show the check again: the vote does not open."""
     form = OpeningForm()
     planned = attempt(form, lambda: _plan(form, vote)) if form.validate_on_submit() else None
     if planned is None:
         return _form_page(form, vote)
-    recusals_actions.tell_recused(vote.vote, planned.roll)
+    recusals_actions.tell_before_opening(actor(), vote.vote, planned.roll)
     return page("votes/check.html", vote=vote, form=form, told=True, **_shown(planned, vote))
 
 
