@@ -1,6 +1,7 @@
 """The mail with results: one for each reader about all that is due, with a checkpoint that includes these decisions.
 
 It goes to the roll, the auditors and the liaisons; where something follows for every member, to all delegates too.
+Who is invited to vote and has not accepted yet gets it without the words of closed matters.
 """
 
 from collections import defaultdict
@@ -23,7 +24,8 @@ from govern.overview import signals
 from govern.overview.models import UntoldResult
 from govern.overview.queries.register import states_on
 from govern.overview.rules import DecisionState
-from govern.people.accounts.models import User
+from govern.people.accounts.actions.mails import link_accepts
+from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.people import list_holders
 from govern.people.accounts.queries.terms import list_voting_posts
 from govern.services.audit.queries import find_latest_head
@@ -35,6 +37,7 @@ from govern.services.notifications.rules.shape import Outcome, Part, Quote
 from govern.texts import plain
 from govern.voting.bylaws.rules.roll import NO_QUORUM
 from govern.voting.votes.actions.declaring import ADOPTED
+from govern.voting.votes.actions.mails import accepting_button, list_invited_for
 from govern.voting.votes.models import Decision, Elector, Vote
 from govern.voting.votes.queries.access import find_ground, guarded_votes, seat_holder
 from govern.voting.votes.queries.motions import readable as without_notation
@@ -58,13 +61,17 @@ FOLLOWS = {
 
 @dataclass(frozen=True, slots=True)
 class Result:
-    """``words``: those voted on; ``follows``: sentences; ``guarded``: somebody may have a conflict of interest."""
+    """``words``: those voted on; ``follows``: sentences; ``guarded``: somebody may have a conflict of interest.
+
+    ``invitation``: the reader gets it only as somebody who is invited to this appointment.
+    """
 
     decision: Decision
     vote: Vote
     words: str
     follows: Sequence[str]
     guarded: bool
+    invitation: Appointment | None = None
 
 
 def note_result(decision: Decision, *_rest: object) -> None:
@@ -84,8 +91,8 @@ def tell_results() -> None:
         follows = for_all or list(filter(None, [FOLLOWS.get(states[decision.id][0])]))
         vote = get_vote(decision.vote_id)
         words = plain(without_notation(vote.text)).strip()
-        for user in _readers(vote, all_members=bool(for_all) and not vote.confidential):
-            told[user].append(Result(decision, vote, words, follows, vote.id in guarded))
+        for user, invitation in _readers(vote, all_members=bool(for_all) and not vote.confidential).items():
+            told[user].append(Result(decision, vote, words, follows, vote.id in guarded, invitation))
     note, key = sign_checkpoint(find_latest_head())
     for user, results in told.items():
         with translated_for(user):
@@ -102,16 +109,20 @@ def _list_waiting() -> Sequence[Decision]:
     return db.session.scalars(statement.order_by(Decision.id).with_for_update(of=UntoldResult)).all()
 
 
-def _readers(vote: Vote, *, all_members: bool) -> set[User]:
+def _readers(vote: Vote, *, all_members: bool) -> dict[User, Appointment | None]:
+    """Each reader, with its invitation where it has not accepted yet."""
     roll = db.session.execute(select(Elector.member_id, Elector.seat_id).where(Elector.vote_id == vote.id)).all()
     members, seats = [member for member, seat in roll if member and not seat], [seat for _member, seat in roll if seat]
     roles = {Role.AUDITOR, Role.LIAISON, *([Role.DELEGATE] if all_members else [])}
     voters = (user for _post, user in list_voting_posts(members, seats, today_here()))
-    return {*voters, *list_holders(roles, today_here())}
+    invited: dict[User, Appointment | None] = {user: post for post, user in reversed(list_invited_for(roll))}
+    return invited | dict.fromkeys([*voters, *list_holders(roles, today_here())])
 
 
 def _is_kept_from(user: User, result: Result) -> bool:
     vote = result.vote
+    if result.invitation is not None:
+        return result.guarded
     return vote.confidential or (result.guarded and find_ground(seat_holder(user.id, vote.body_id), vote) is not None)
 
 
@@ -151,13 +162,17 @@ def _write(user: User, results: Sequence[Result], checkpoint: str) -> None:
     text: list[Part] = []
     if len(results) == 1:
         subject = said[0][0].text
-        button = _("See the decision"), config.address(f"/decisions/{first.number}")
+        button: tuple[str, str] = _("See the decision"), config.address(f"/decisions/{first.number}")
     else:
         subject = _("Results of %(count)s votes", count=len(results))
         button = _("See the decisions"), config.address("/decisions")
         text.append(subject)
     for outcome, below in said:
         text += [outcome, *below]
+    invitation = next((result.invitation for result in results if result.invitation), None)
+    if invitation is not None:
+        text.append(link_accepts(invitation))
+        button = accepting_button(invitation, f"/decisions/{first.number}")
     keep = _(
         "Keep this mail. With the lines below you can check at any time that nobody has changed the record: %(link)s",
         link=config.address("/check"),
@@ -172,4 +187,5 @@ def _write(user: User, results: Sequence[Result], checkpoint: str) -> None:
         proof=checkpoint,
         user_id=user.id,
         kind=MailKind.RESULTS,
+        secret=invitation is not None,
     )

@@ -12,6 +12,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.meetings.actions.minutes import assign_task as assign_under_item
 from govern.meetings.queries.meetings import list_items
+from govern.overview.mails import tell_results
 from govern.people.accounts import keys
 from govern.people.accounts.actions.people import dismiss, end_appointment, invite
 from govern.people.accounts.models import Appointment, User
@@ -24,16 +25,19 @@ from govern.people.members.rules import MemberStatus
 from govern.services.jobs.actions import run_due
 from govern.services.notifications.models import Mail
 from govern.tasks.actions import assign_task, remind_of_tasks
-from govern.voting.votes.actions.lifecycle import extend_vote, set_confidential
+from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.actions.lifecycle import announce_vote, extend_vote, set_confidential
+from govern.voting.votes.actions.register import annul
 from govern.voting.votes.actions.reminders import remind_due
 from govern.voting.votes.models import Ballot
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests.conftest import D
 from tests.support import factories, meetings
 from tests.support import votes as story
+from tests.support.audit import seal_all
 from tests.support.mailbox import Mailbox
 from tests.support.motions import tie
-from tests.support.pages import flashed, leads_to, text_in, to_do
+from tests.support.pages import flashed, has, leads_to, text_in, to_do
 
 NIA = "nia@clinic.example"
 TITLE = "A bridge to the island"
@@ -137,6 +141,73 @@ def test_the_words_of_closed_matters_stay_out_until_the_person_has_accepted(hous
 
     invite_nia(house, email="omar@clinic.example", name="Omar Reed", role=Role.ALTERNATE)
     assert box.one("invitation", to="omar@clinic.example").items == [f"- Vote {closed.id}", f"- {TITLE}"]
+
+
+@pytest.mark.parametrize("closed", ["", "confidential", "conflict"])
+def test_notice_result_and_annulment_go_to_the_invited_without_closed_words(lite_app, house, closed):
+    post = invite_nia(house)
+    box = Mailbox()
+    vote = story.prepare(house, house.rule, title=TITLE, text=WORDS)
+    set_confidential(house.staff, vote, confidential=closed == "confidential")
+    announce_vote(house.staff, vote)
+    notice = box.one("vote-announced", to=NIA)
+    story.open_now(house, vote, days=5, recusals={"M17": "landlord"} if closed == "conflict" else {})
+    story.cast_all(house, vote, story.YES, M02=None, M17=None)
+    with story.after_closing(vote):
+        decision = declare(house.staff, vote)
+        db.session.commit()
+        seal_all()
+        tell_results()
+        result = box.one("results", to=NIA)
+        annul(house.staff, decision, reason="The notice was too short")
+        annulment = box.one("vote-annulled", to=NIA)
+        db.session.commit()
+        nia = lite_app.test_client()
+        assert nia.post(path_of(result.button), follow_redirects=True).request.path == "/decisions/2026-001"
+    assert not waits(post)
+    if closed:
+        result.never_says(WORDS)
+        annulment.never_says("too short")
+    else:
+        result.says(TITLE, WORDS)
+        annulment.says(TITLE, "too short")
+    if closed == "confidential":
+        for mail in (notice, result, annulment):
+            mail.never_says(TITLE)
+    else:
+        notice.says(TITLE)
+
+
+def test_opening_counts_the_invited_and_its_mail_keeps_the_lines(lite_app, house):
+    invite_nia(house)
+    points = "\n".join(f"{number}. It costs at most EUR 90,000." for number in range(3, 30))
+    key = story.prepare(house, house.rule, text=points).id
+    delegate = house.delegates["M01"].email
+    db.session.commit()
+    staff = lite_app.test_client().as_user(house.staff.user_id, "staff")
+    answer = staff.post(f"/votes/{key}/open", data={"closes_on": "2026-12-04"}, follow_redirects=True)
+    assert "3 members are being told" in answer.text
+    remind_due()
+    text = db.session.scalars(db.select(Mail.text).filter_by(to=delegate)).one()
+    assert re.search(r"3\. It costs at most EUR 90,000\.\n\W*4\. It", text)
+    assert "29. It" not in text
+
+
+def test_the_page_that_circulates_minutes_names_who_does_not_get_them(lite_app, at_d):
+    house = meetings.found()
+    key = meetings.hold(house).id
+    hana = db.session.scalars(db.select(Appointment.id).filter_by(user_id=house.people["hana"])).all()
+    staff = lite_app.test_client().as_user(house.people["petra"])
+    assert "Clinic M01" not in _left_out(staff, key)
+    for post in hana:
+        get_appointment(post).awaits = Awaits.PERSON
+    db.session.commit()
+    assert "Clinic M01" in _left_out(staff, key)
+
+
+def _left_out(client, meeting_id):
+    shown = client.get(f"/meetings/{meeting_id}/circulate")
+    return text_in(shown, "left-out") if has(shown, "left-out") else ""
 
 
 @pytest.mark.parametrize("end", ["withdrawn", "invited again", "replaced", "left", "merged"])

@@ -58,6 +58,12 @@ def test_all_tasks_of_a_reader_stand_in_one_mail(world):
     assert reminded(world, TODAY + timedelta(days=20)) == {"hana": "3 tasks are late"}
 
 
+def test_the_subject_counts_every_task_that_the_mail_lists(world):
+    for days in (10, 13):
+        assign(world, days=days, title=f"Due in {days}")
+    assert reminded(world, TODAY + timedelta(days=11)) == {"hana": "1 task is late, 1 task is due soon"}
+
+
 def test_a_day_on_which_the_worker_did_not_run_is_made_up_for(world):
     assign(world, days=10)
     assert reminded(world, TODAY + timedelta(days=9)) == {"hana": "1 task is due soon"}

@@ -20,6 +20,7 @@ from govern.meetings.queries.votes import day_of_meeting, list_prepared
 from govern.meetings.rules.lifecycle import Participant
 from govern.meetings.rules.planning import days_for_vote
 from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.invited import list_invited_to_act
 from govern.people.accounts.queries.people import people_statement
 from govern.people.accounts.queries.signed_in import capacity_of, stands_on
 from govern.people.accounts.queries.terms import list_voting_posts
@@ -111,6 +112,16 @@ def list_without_delegate(body: Body, day: date, invited: Collection[int | None]
         addresses = own or [contact.email for contact in billed.get(member.id, ())]
         found.append(Addressee(member.id, member.name, list(dict.fromkeys(map(str.lower, addresses)))))
     return found
+
+
+def list_left_out(actor: Actor, body: Body, day: date) -> list[str]:
+    """Names of those who get no minutes: members without a delegate, and seats whose holder has not accepted yet."""
+    if body.kind is BodyKind.ASSEMBLY:
+        reached = {person.member_id for person in list_participants(actor, body, day)}
+        return [member.name for member in list_roll(day) if member.id not in reached]
+    empty = {line.seat.id: line.label for line in list_seat_lines(body.id, day) if not line.people}
+    invited = {post.seat_id for post, _user in list_invited_to_act(Appointment.seat_id.in_(empty), day)}
+    return [label for key, label in empty.items() if key in invited]
 
 
 def _asked(day: date) -> ColumnElement[bool]:

@@ -14,7 +14,7 @@ from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions import minutes as minutes_actions
 from govern.meetings.forms import YES, AddendumForm, AnswerForm, CorrectionForm, ListAnswerForm
 from govern.meetings.models import Attendance, Correction, Meeting
-from govern.meetings.queries.attendance import vote_of
+from govern.meetings.queries.attendance import list_left_out, vote_of
 from govern.meetings.queries.meetings import (
     ItemLine,
     Minutes,
@@ -216,6 +216,7 @@ def circulate(meeting: Meeting) -> Response:
         form=form,
         until=last_day_for_corrections(today_here()),
         hints=hints_of(meeting, found.lines, found.attendance) if meeting.minutes_state == MinutesState.DRAFT else [],
+        left_out=list_left_out(actor(), meeting.body, today_here()),
         lacking=None if form.errors else _lacking(meeting),
         **told,
     )

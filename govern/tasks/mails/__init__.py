@@ -108,10 +108,13 @@ def remind(tasks: Sequence[tuple[Task, Reader]], today: date) -> None:
         return
     with translated_for(user):
         late = sum(1 for task, _reader in tasks if task.due_on < today)
+        soon = len(tasks) - late
+        counts = []
         if late:
-            subject = ngettext("%(num)s task is late", "%(num)s tasks are late", late)
-        else:
-            subject = ngettext("%(num)s task is due soon", "%(num)s tasks are due soon", len(tasks))
+            counts.append(ngettext("%(num)s task is late", "%(num)s tasks are late", late))
+        if soon:
+            counts.append(ngettext("%(num)s task is due soon", "%(num)s tasks are due soon", soon))
+        subject = ", ".join(counts)
         items = []
         for task, reader in tasks:
             due = _("Due at the end of %(day)s.", day=day_text(task.due_on))

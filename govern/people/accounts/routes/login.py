@@ -401,6 +401,7 @@ def _ballot_link_page(token: str, form: OwnForm) -> Response:
         form=form,
         accepts=post_text(post) if post and post.awaits else "",
         to_ballot=found.next_url.startswith("/votes/"),
+        to_task=found.next_url.startswith("/tasks/"),
     )
 
 

@@ -4,11 +4,11 @@ They also go to whoever is invited and has not accepted yet. Nobody knows yet th
 mails leave out the words of closed matters.
 """
 
+import re
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from textwrap import shorten
 
 from flask_babel import gettext as _
 from sqlalchemy import Row
@@ -29,9 +29,8 @@ from govern.services.notifications.actions.queue import closing_text, link, queu
 from govern.services.notifications.rules import MailKind
 from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Part, Quote
 from govern.texts import plain
-from govern.voting.votes.actions.mails import closing_of, may_read_words
+from govern.voting.votes.actions.mails import closing_of, is_guarded, may_read_words
 from govern.voting.votes.models import Elector, Motion, Vote, VoteReminder
-from govern.voting.votes.queries.access import guarded_votes
 from govern.voting.votes.queries.lists import list_open_votes, list_reminded, list_silent
 from govern.voting.votes.queries.motions import readable
 from govern.voting.votes.queries.votes import get_motion, lock_vote
@@ -80,8 +79,7 @@ def remind(vote: Vote, stage: ReminderStage) -> None:
     """Queue the mails of one stage and note that it was dealt with."""
     db.session.add(VoteReminder(vote_id=vote.id, stage=stage, about=_about(vote, stage), sent_at=clock.now()))
     db.session.flush()
-    guarded = db.session.scalar(guarded_votes().where(Vote.id == vote.id)) is not None
-    call = Call(vote, get_motion(vote.motion_id), stage, guarded)
+    call = Call(vote, get_motion(vote.motion_id), stage, is_guarded(vote))
     electors = list_silent(vote.id)
     members, seats = _keys(electors)
     acting = _by_elector(list_voting_posts(members, seats, today_here()))
@@ -180,7 +178,12 @@ def _title(vote: Vote, motion: Motion, post: Appointment) -> str:
 
 
 def _beginning(motion: Motion) -> str:
-    return shorten(plain(readable(motion.text)[: 4 * FIRST_WORDS]), FIRST_WORDS, placeholder=" …")
+    """The first words with their lines. They end at a space, so never within a number."""
+    words = plain(readable(motion.text)[: 4 * FIRST_WORDS]).strip()
+    if len(words) <= FIRST_WORDS:
+        return words
+    whole_words = re.sub(r"\S*\Z", "", words[:FIRST_WORDS])
+    return f"{whole_words.rstrip()} …"
 
 
 def _said(stage: ReminderStage, title: str, until: str) -> tuple[str, str]:

@@ -29,6 +29,7 @@ from govern.voting.votes import signals
 from govern.voting.votes.actions import lifecycle
 from govern.voting.votes.actions import recusals as recusals_actions
 from govern.voting.votes.actions.lifecycle import announce_vote, extend_vote, open_vote
+from govern.voting.votes.actions.mails import list_invited_for
 from govern.voting.votes.actions.recusals import contest, rule_on
 from govern.voting.votes.actions.register import annul_decision
 from govern.voting.votes.forms import ContestForm, ExtensionForm, NoticeForm, OpeningForm, ReasonForm, RulingForm
@@ -154,18 +155,26 @@ def open_now(vote: VoteDetail) -> Response:
     form = OpeningForm()
     opened = attempt(form, lambda: _open(form, vote)) if form.validate_on_submit() else None
     if opened:
-        told = len(_voting(opened)) - len(list_without_voter(_voting(opened), opened.day))
+        voting = _voting(opened)
+        without = list_without_voter(voting, opened.day)
+        told = len(voting) - len(without) + _count_invited(without)
         flash_message(
             ngettext(
                 "The vote is open. %(num)s member is being told by e-mail.",
                 "The vote is open. %(num)s members are being told by e-mail.",
                 told,
             )
-            if told
+            if len(without) < len(voting)
             else _("The vote is open. People can vote once they have accepted their invitation.")
         )
         return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
     return _form_page(form, vote)
+
+
+def _count_invited(lines: list[RollLine]) -> int:
+    """For how many of them somebody is invited to vote: those get the mail too."""
+    invitations = list_invited_for((line.member_id, line.seat_id) for line in lines)
+    return len({(None, post.seat_id) if post.seat_id else (post.member_id, None) for post, _user in invitations})
 
 
 def _form_page(form: OpeningForm, vote: VoteDetail) -> Response:
