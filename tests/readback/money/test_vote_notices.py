@@ -116,7 +116,7 @@ def test_the_end_of_a_deferral_is_no_surprise(go_to):
     go_to(TOO_LATE)
     warning = (
         "If the deferred sum is not paid by Wed 30 Sep 2026, it counts as late from its due day, Sat 28 Feb 2026. "
-        "The vote is then suspended after Wed 30 Sep 2026."
+        "The vote can then be suspended after Wed 30 Sep 2026."
     )
     factories.staff()  # who proposes
     staff = secretariat()

@@ -292,7 +292,14 @@ def _take_back_merger(actor: Actor, member: Member, on: date) -> None:
     if made is None:
         return
     if made.on != on:
-        raise RuleBrokenError(_("%(name)s was merged into another member. Add it as a new member.", name=member.name))
+        raise RuleBrokenError(
+            _(
+                "%(name)s was merged into another member. Add it as a new member or, if the merger was a mistake, "
+                "enter the day of the merger, %(day)s.",
+                name=member.name,
+                day=made.on,
+            )
+        )
     places: tuple[tuple[Any, Any], ...] = ((Site, Site.name), (Licence, Licence.number))
     for kind, name in places:
         ended = select(name).where(kind.member_id == member.id, kind.valid_to >= on - timedelta(days=1))
