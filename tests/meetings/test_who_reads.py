@@ -142,6 +142,34 @@ def test_a_vote_that_is_started_again_proposes_its_recusals_and_a_wrong_one_can_
     assert list_recused(room.vote().id) == {}
 
 
+def test_a_conflict_in_the_second_try_hides_the_words_of_the_first(app, house, reads):
+    room = Room(app, house)
+    room.post("", room.get().text, room="hands", **{"b1-text": "A zeppelin is rented."})
+    first = room.vote().id
+    with room.at():
+        withdraw_vote(house["staff"], room.vote(), reason="A conflict was forgotten.")
+    decide(room, **RECUSED)
+    with room.at():
+        assert "A zeppelin is" in reads("owen", f"/votes/{first}")
+        assert "is rented" in reads("owen", "/search?q=zeppelin")
+        for address in (f"/votes/{first}", f"/votes/{first}/discussion", "/search?q=zeppelin"):
+            assert "is rented" not in reads("hana", address)
+
+
+def test_a_conflict_that_was_told_stands_in_the_form_of_the_room(app, house):
+    room = Room(app, house)
+    with room.at():
+        motion = draft_motion(house["staff"], title="Fairs", text="A zeppelin is rented.", mover="", subjects=[])
+        vote = prepare_vote(house["staff"], motion, rules_of(house.board.id)[0])
+        attach_vote(house["staff"], list_items(room.meeting)[0], vote.id)
+        address = f"/votes/{vote.id}/tell-recused"
+        db.session.commit()
+        room.staff.post(address, data={"closes_on": "2026-12-20", "recusals": RECUSED["b1-recusals"]})
+    assert fields(room.get().text)["b1-recusals"].strip() == RECUSED["b1-recusals"]
+    decide(room)
+    assert list(list_recused(room.vote().id).values()) == ["rents out the room"]
+
+
 def test_a_supplier_without_a_seat_stays_out_of_the_decision_when_its_interest_has_ended(house, reads):
     supplies = InterestDraft(InterestKind.SUPPLIER, Counterparty.SUBJECT, name="", code="L3", since=date(2026, 1, 1))
     interest = declare_interest(house["staff"], supplies, member_id=house.members["M03"])
