@@ -9,7 +9,7 @@ from facturx import get_xml_from_pdf, xml_check_xsd
 from sqlalchemy import delete, select
 
 from govern.extensions import db
-from govern.finance.dues.actions.invoicing import cancel_invoice
+from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs
 from govern.finance.dues.actions.sending import send_invoice
 from govern.finance.dues.models import EarlyDiscount
 from govern.finance.dues.queries.statements import get_statement
@@ -205,3 +205,12 @@ def test_a_statement_keeps_the_order_in_which_things_happened_on_one_day(go_to):
     statement = get_statement(aurora.member, date(2026, 6, 1), date(2026, 6, 1))
     assert statement.movements[0][0].minor == -1000_00
     assert statement.closing_minor == 0
+
+
+@pytest.mark.parametrize(("paid", "to_pay"), [(1000_00, "30.00"), (1010_00, "20.00")])
+def test_a_charge_that_falls_due_before_paid_dues_claims_only_the_credit_that_there_was(paid, to_pay):
+    aurora, _borealis = two_hotels()
+    bill()
+    aurora.pays(paid)
+    charge = charge_costs(SYSTEM, aurora.member, amount_minor=30_00, text="Costs", issued_on=date(2026, 1, 10)).id
+    says(secretariat().get(f"/dues/invoices/{charge}/pdf").data, f"To pay EUR {to_pay}")

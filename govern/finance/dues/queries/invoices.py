@@ -1,5 +1,6 @@
 """Invoices with what is paid and open of each, and payments."""
 
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
@@ -135,13 +136,26 @@ def sum_movements(invoice: Invoice, kind: MovementKind) -> int:
 
 
 def sum_prepaid(invoices: Sequence[Invoice]) -> dict[int, int]:
-    """Return by new invoice what of it is not open on its day of issue: the credit of its member has paid that."""
+    """Return by new invoice what the credit of its member has paid of it; all were issued on one day."""
     prepaid = {invoice.id: invoice.amount_minor for invoice in invoices}
-    for start in range(0, len(invoices), AT_ONCE):
-        ids = [invoice.id for invoice in invoices[start : start + AT_ONCE]]
-        statement = select(OpenItem.invoice_id, OpenItem.open_minor).join(OpenItem.invoice)
-        for row in db.session.execute(statement.where(Invoice.id.in_(ids), open_on(Invoice.issued_on))):
-            prepaid[row.invoice_id] -= row.open_minor
+    credit = Counter[int]()
+    for invoice in invoices:
+        credit[invoice.member_id] += invoice.amount_minor
+    members = list(credit)
+    for start in range(0, len(members), AT_ONCE):
+        which = (OpenItem.member_id.in_(members[start : start + AT_ONCE]), open_on(invoices[0].issued_on))
+        for item in db.session.execute(
+            select(OpenItem.member_id, OpenItem.invoice_id, OpenItem.open_minor).where(*which)
+        ):
+            credit[item.member_id] -= item.open_minor
+            if item.invoice_id in prepaid:
+                prepaid[item.invoice_id] -= item.open_minor
+
+    # An invoice that falls due before one that was paid early takes that payment, and the other one reopens.
+    # That is no credit: the member had only as much as the new invoices exceed all that it owes now.
+    for invoice in invoices:
+        prepaid[invoice.id] = min(prepaid[invoice.id], max(credit[invoice.member_id], 0))
+        credit[invoice.member_id] -= prepaid[invoice.id]
     return prepaid
 
 
