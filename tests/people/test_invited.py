@@ -178,6 +178,15 @@ def test_notice_result_and_annulment_go_to_the_invited_without_closed_words(lite
         notice.says(TITLE)
 
 
+def test_an_invited_delegate_hears_that_its_member_is_recused(lite_app, house):
+    invite_nia(house)
+    vote = story.prepare(house, house.rule, title=TITLE, text=WORDS)
+    story.open_now(house, vote, days=5, recusals={"M02": "landlord"})
+    (mail,) = [each for each in Mailbox().take(to=NIA) if each.kind == "recusal"]
+    mail.says("conflict of interest", "landlord")
+    mail.never_says(WORDS)
+
+
 def test_opening_counts_the_invited_and_its_mail_keeps_the_lines(lite_app, house):
     invite_nia(house)
     points = "\n".join(f"{number}. It costs at most EUR 90,000." for number in range(3, 30))

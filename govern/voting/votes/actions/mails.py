@@ -142,8 +142,9 @@ def tell_expected(vote: Vote, what: str, write: Writer) -> None:
 
 
 def tell_elector(vote: Vote, member_id: int | None, seat_id: int | None, key: str, write: Writer) -> None:
-    """To those who vote for one member or one seat."""
-    tell(vote, _people([(member_id, seat_id)]), key, write)
+    """To those who vote for one member or one seat, or are invited to."""
+    electors = [(member_id, seat_id)]
+    tell(vote, _people(electors), key, write, list_invited_for(electors))
 
 
 def tell_delegate(arguments: Mapping[str, Any]) -> None:
