@@ -106,7 +106,7 @@ WHY_OBJECTLESS = {
     "the story collects no debits; test_debits opens these": {
         f"direct_debits.{name}"
         for name in (
-            *("end_mandate", "return_debit"),
+            *("end_mandate", "return_debit", "refuse_debit", "undo_refusal"),
             *("batch", "batch_file", "book_batch", "remake_batch", "send_batch", "withdraw_batch"),
         )
     },
