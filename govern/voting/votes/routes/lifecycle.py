@@ -112,9 +112,10 @@ def opening(vote: VoteDetail) -> Response:
     """
     earlier = get_vote(vote.vote.follows_id) if vote.vote.follows_id else None
     recused = list_recused(earlier.id) if earlier and earlier.withdrawn_at else {}
-    recused |= {each.code: each.ground for each in list_told(vote.vote)}
-    recusals = "\n".join(f"{code}: {ground}" for code, ground in recused.items())
     chosen = request.args.get("closes_on", type=date.fromisoformat)
+    if not chosen or recused:  # else the check is shown, whose roll has the told conflicts anyway
+        recused |= {each.code: each.ground for each in list_told(vote.vote)}
+    recusals = "\n".join(f"{code}: {ground}" for code, ground in recused.items())
     closes_on = chosen or today_here() + timedelta(days=days_proposed(vote))
     form = OpeningForm(data={"closes_on": closes_on, "recusals": recusals})
     return _check_page(form, vote) if chosen and not recusals else _form_page(form, vote)
@@ -132,9 +133,16 @@ def _check_page(form: OpeningForm, vote: VoteDetail) -> Response:
     planned = attempt(form, lambda: _plan(form, vote))
     if planned is None:
         return _form_page(form, vote)
+    return page("votes/check.html", vote=vote, form=form, untold=_has_untold(planned, vote), **_shown(planned, vote))
+
+
+def _has_untold(planned: Opening, vote: VoteDetail) -> bool:
+    """Whether somebody is recused by hand who has not heard of it yet."""
+    recused = [line.code for line in planned.roll if line.recused]
+    if not recused:
+        return False
     proposed = get_recusals(vote.vote.id)
-    untold = any(line.recused and proposed.of(line.code) is None for line in planned.roll)
-    return page("votes/check.html", vote=vote, form=form, untold=untold, **_shown(planned, vote))
+    return any(proposed.of(code) is None for code in recused)
 
 
 @bp.post("/<int:vote_id>/tell-recused")
@@ -289,10 +297,12 @@ def _reviewing(planned: Opening) -> list[str]:
     if not planned.profile.review_days:
         return []
     sharing = {key for subject in subjects_of(planned.motion.id) for key in subject.shares}
+    if not sharing:
+        return []
     return [each.name for each in list_departments(ended=True) if each.id in sharing]
 
 
-# --- What may happen to a vote beside opening: notice, extension, certification, annulment; and the certificate.
+# --- What may happen to a vote beside opening: notice, extension, certification, annulment.
 
 
 @bp.route("/<int:vote_id>/notice", methods=["GET", "POST"])
