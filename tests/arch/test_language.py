@@ -10,6 +10,8 @@ from sqlalchemy import String, select
 from govern.extensions import db
 from govern.kernel import catalogues
 from govern.kernel.countries import country_names
+from govern.services.documents.rules import Issued
+from govern.services.documents.signals import kinds
 from tests.support.access import TABLE, arguments_of
 from tests.translations import list_untranslated
 
@@ -63,8 +65,8 @@ GIVEN = {
 """What Babel translates."""
 NO_WORDS = re.compile(r"\b\d+\s[A-Z][a-z]{2}\b|\{\w+\}|\b[a-f0-9]{2,}\b|\b(?:minute|hour|day)s? ago\b")
 """Placeholders, fingerprints, distances and days, which Babel writes."""
-CODES = {"FRST", "RCUR", "Zone"}
-"""Of a file for the bank, and of a field in the log."""
+CODES = {"FRST", "RCUR", "XLSX", "Zone"}
+"""Of a file for the bank, of a kind of file, and of a field in the log."""
 WORDS = re.compile(r"[^\W\d_]{3,}(?:[ '-][^\W\d_]+)*")
 
 
@@ -88,10 +90,18 @@ def everything(house, objects, personas):
     return " ".join(" ".join(found).split()).casefold()
 
 
+def issued_now(kind, subject_ids):
+    """The documents as they would be issued in the marked language; the demo's are fixed in English."""
+    wordings = kinds.get(kind).draft(subject_ids)
+    return [Issued(None, wordings[subject_id], None) for subject_id in subject_ids]
+
+
 @pytest.mark.sweep
 def test_every_word_can_be_translated(house, objects, personas, everything, monkeypatch):
     marked = Marked()
     monkeypatch.setattr("govern.extensions.catalogue", lambda _language: marked)
+    monkeypatch.setattr("govern.services.documents.queries.list_issued", issued_now)
+    monkeypatch.setattr("tests.support.client.PAGE_STATEMENTS", 40)  # drafting a document costs more than fetching it
     adapter = house.url_map.bind("localhost")
     forgotten = {}
     for rule in house.url_map.iter_rules():

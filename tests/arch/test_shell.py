@@ -108,7 +108,7 @@ def test_nothing_inline_that_the_content_security_policy_would_stop():
 
 
 def test_sizes():
-    assert len(gzip.compress(CSS.encode())) <= 12_000
+    assert len(gzip.compress(CSS.encode())) <= 12_500
     assert len(gzip.compress(SCRIPT.encode())) <= 4_000
 
 

@@ -28,6 +28,7 @@ from govern.services.notifications.models import Mail
 from govern.voting.votes.models import Decision
 from tests.support import factories, peers
 from tests.support.audit import rewrite_log, seal_all, write
+from tests.support.pages import text_in
 
 NEW = "/audit/witnesses/new"
 STRANGER = Key("witness.example.org/w1", WITNESS, bytes(range(32)))
@@ -101,8 +102,8 @@ def test_a_witness_cosigns_and_a_verifier_accepts_checkpoint_and_proofs(admin, w
     assert (work(), told()) == ((Fault.AWAY, False), [])
     assert admin.post("/audit/witnesses/1/remove").status_code == 303
     assert (list_witnesses(), len(told()) > 2) == ([], True)
-    for page in (f"/decisions/{number}/certificate", f"/votes/{vote_id}/certificate"):
-        assert admin.get(page).text.count('class="witness"') == 1
+    assert admin.get(f"/votes/{vote_id}/certificate").text.count('class="witness"') == 1
+    assert key in text_in(admin.get(f"/decisions/{number}/certificate"), "remark-1")
     seal_all()
     assert (
         verify(bundle([db.session.get(Decision, 1)], in_folders=True), cosigners=[parse_witness_key(key)]).faults == []
