@@ -255,3 +255,11 @@ def test_the_upgrade_does_not_fix_minutes_that_were_altered(tmp_path):
         db.session.commit()
         migrate_database(app)
         assert check_fixed().notes == []
+
+
+@pytest.mark.usefixtures("next_year")
+def test_one_damaged_document_stops_neither_the_upgrade_nor_the_others(tmp_path):
+    with upgraded_sample(tmp_path / "old", "UPDATE certificate SET document = 'no JSON' WHERE decision_id = 1"):
+        assert check_fixed().notes == [
+            "Documents of the kind certificate that are not fixed yet: 1. Run: govern upgrade"
+        ]

@@ -1,11 +1,12 @@
 """The certificate that a department did not object: its page, and the issued document."""
 
 from collections.abc import Sequence
+from datetime import datetime, timedelta
 from typing import Any
 
 from flask import url_for
 from flask_babel import gettext as _
-from sqlalchemy import and_, bindparam, or_, select
+from sqlalchemy import BindParameter, and_, bindparam, or_, select
 from werkzeug.wrappers import Response
 
 from govern.database import Instant
@@ -80,9 +81,14 @@ def get_copy(review_id: int) -> Copy:
     return Copy(issued, tell_annulment(decision_id, with_reason=True))
 
 
-_FINAL_SINCE = bindparam("final_since", callable_=lambda: clock.now() - rules.CORRECTING, type_=Instant)
-_ANSWER_IS_FINAL = and_(Review.answer == Answer.NO_OBJECTION, Review.answered_at <= _FINAL_SINCE)
-CERTIFIED = select(Review.id).where(or_(_ANSWER_IS_FINAL, Review.deeming_recorded_at.is_not(None)))
+def _ago(span: timedelta) -> BindParameter[datetime]:
+    """Return the instant so long before the moment at which the statement runs."""
+    return bindparam(None, callable_=lambda: clock.now() - span, type_=Instant)
+
+
+_ANSWER_IS_FINAL = and_(Review.answer == Answer.NO_OBJECTION, Review.answered_at <= _ago(rules.CORRECTING))
+_IS_DEEMED = and_(Review.deeming_recorded_at.is_not(None), Review.ends_at <= _ago(timedelta()))
+CERTIFIED = select(Review.id).where(or_(_ANSWER_IS_FINAL, _IS_DEEMED))
 KIND = DocumentKind(draft_certificates, CERTIFIED, to_seal=get_copy)
 
 

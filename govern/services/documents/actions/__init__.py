@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+import structlog
 from sqlalchemy import select
 
 from govern.extensions import db
@@ -16,6 +17,7 @@ from govern.services.documents.rules import pack_wording
 from govern.services.files.actions import keep_contents, keep_made
 from govern.services.files.models import StoredFile
 
+log = structlog.get_logger()
 AT_ONCE = 200
 """So many wordings are held in memory."""
 
@@ -47,8 +49,22 @@ def fix_earlier_documents() -> None:
     """Fix the documents that an earlier version issued; for the end of every upgrade."""
     for kind in signals.kinds.all():
         unfixed = list_unfixed(kind)
-        if unfixed:
-            fix_documents(kind, unfixed)
+        for start in range(0, len(unfixed), AT_ONCE):
+            some = unfixed[start : start + AT_ONCE]
+            if not _try_to_fix(kind, some):
+                for subject_id in some:
+                    _try_to_fix(kind, [subject_id])
+
+
+def _try_to_fix(kind: str, subject_ids: Sequence[int]) -> bool:
+    """A damaged record must not stop the upgrade: its document stays unfixed, and ``govern check`` says so."""
+    try:
+        with db.session.begin_nested():
+            fix_documents(kind, subject_ids)
+    except Exception as error:  # a row that was altered by hand can raise anything
+        log.warning("documents not fixed", kind=kind, first=subject_ids[0], error=type(error).__name__)
+        return False
+    return True
 
 
 def _keep_logo() -> int | None:

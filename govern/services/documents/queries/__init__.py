@@ -58,6 +58,6 @@ def check_fixed() -> Finding:
     for kind in signals.kinds.all():
         unfixed = list_unfixed(kind)
         if unfixed:
-            notes.append(f"{len(unfixed)} issued documents of the kind {kind} are not fixed yet. Run: govern upgrade")
+            notes.append(f"Documents of the kind {kind} that are not fixed yet: {len(unfixed)}. Run: govern upgrade")
     fixed = db.session.scalars(select(func.count(IssuedDocument.id))).one()
     return Finding("issued documents: wording fixed", fixed, notes=notes)
