@@ -7,6 +7,7 @@ worker make one.
 import dis
 import inspect
 import re
+from functools import cache
 from types import CodeType, FunctionType, ModuleType
 
 from govern.services.documents.routes import send_copy
@@ -58,15 +59,22 @@ def _called(function):
             yield found
 
 
+@cache
+def _read(function):
+    """Whether it answers with a file itself, and what it calls. Hundreds of views share the same helpers."""
+    return bool(SIGNS_OF_A_FILE.search(inspect.getsource(function))), list(_called(function))
+
+
 def sends_a_file(function, seen):
     function = inspect.unwrap(function)
     # PDFs are found by their templates, in a test of their own.
     if function in seen or function in {send_pdf, send_copy} or not function.__module__.startswith("govern."):
         return False
     seen.add(function)
-    if function is start_export or SIGNS_OF_A_FILE.search(inspect.getsource(function)):
+    answers_with_a_file, called = _read(function)
+    if function is start_export or answers_with_a_file:
         return True
-    return any(sends_a_file(other, seen) for other in _called(function))
+    return any(sends_a_file(other, seen) for other in called)
 
 
 def test_every_export_is_read_back(lite_app):

@@ -13,6 +13,7 @@ from tests.support.mailbox import Mailbox
 from tests.support.readback import claimed
 
 
+@pytest.mark.slow
 def test_each_kind_is_claimed_by_a_test_and_no_other():
     unread = {kind: module for kind, module in kinds().items() if kind not in claimed("mail")}
     assert not unread, "read each back in a test marked reads_back('mail:KIND')"
