@@ -66,6 +66,8 @@ def pytest_collection_modifyitems(config, items):
 
 
 def _is_slow(item):
+    if item.get_closest_marker("reads_back") and "readback" in item.path.parts:
+        return True  # each plays a story, and prints or sends what comes of it
     return item.path.parent.name in SLOW or item.get_closest_marker("slow") is not None
 
 
