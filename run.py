@@ -51,7 +51,7 @@ RUNTIME = "requirements.txt"
 DEVELOPMENT = "requirements-dev.txt"
 # The lock of each extra, by the file that says that it is wanted.
 EXTRAS = {".oidc": "requirements-oidc.txt", ".pades": "requirements-pades.txt"}
-LARGE_LIBRARIES = "flask_sqlalchemy, flask_migrate, flask_babel, flask_wtf, markdown_it, structlog, icalendar"
+LARGE_LIBRARIES = "flask_sqlalchemy, flask_babel, flask_wtf, markdown_it, structlog, icalendar"
 DEFAULT_PORT = 8000
 USAGE_ERROR = 2
 # What the interpreter of the environment is called with.

@@ -10,6 +10,7 @@ from sqlalchemy.exc import DatabaseError
 
 from govern import config, database
 from govern.cli.application import COMMAND_LINE, opened
+from govern.cli.baseline import load_baseline
 from govern.cli.triggers import lacks_triggers, restore_triggers
 from govern.extensions import Model, db
 from govern.kernel.errors import RuleBrokenError
@@ -63,10 +64,15 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
         if there is not None and there > needed:
             # A newer Govern made this database, so this raises.
             require_version()
+        reached = there
+        if there is None and db.engine.dialect.name == "sqlite":
+            load_baseline()
+            reached, _needed = revisions()
         restored = []
-        if there != needed:  # finding nothing to do would take Alembic half a second and 12 MB at every start
-            restored = _run_migrations(there)
-        _check_columns()
+        if reached != needed:  # finding nothing to do would take Alembic half a second and 12 MB at every start
+            restored = _run_migrations(reached)
+        if there is not None:
+            _check_columns()
         # Wrong searchable texts are the only sign that one of their triggers is missing.
         renewed = renew_search_texts()
         if renewed or lacks_triggers():

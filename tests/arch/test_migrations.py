@@ -1,8 +1,10 @@
 """One history of migrations, up and down on both engines; afterwards the tables are the models and triggers stand."""
 
+import re
 import uuid
 from datetime import date
 from hashlib import sha256
+from itertools import takewhile
 from pathlib import Path
 
 import psycopg
@@ -14,6 +16,7 @@ from sqlalchemy import BigInteger, inspect, text
 
 from govern import config
 from govern.app import create_app
+from govern.cli.baseline import load_baseline
 from govern.extensions import Model, db
 from govern.finance.dues.models import Relief
 from govern.finance.dues.rules.declarations import ReliefKind
@@ -64,6 +67,33 @@ def empty(engine_name, request, tmp_path):
 
 def migrate(how, **to):
     how(directory=str(config.MIGRATIONS), **to)
+
+
+def dump_of_new_sqlite(folder, *, from_baseline):
+    app = create_app(config.load({"GOVERN_INSTANCE": str(folder), "GOVERN_SECRET_KEY": "t" * 40}, mode="test"))
+    with app.app_context():
+        if from_baseline:
+            load_baseline()
+        migrate(upgrade)
+        with db.engine.connect() as connection:
+            statements = list(connection.connection.driver_connection.iterdump())
+        db.engine.dispose()
+    dump = []
+    for statement in statements:
+        if not statement.startswith("CREATE TABLE"):
+            dump.append([statement])
+            continue
+        # Alembic writes the constraints of a table in no fixed order. That of the columns counts.
+        parts = [part.strip() for part in re.split(r",\s+|\n", statement) if part.strip()]
+        columns = takewhile(lambda part: not part.startswith(("CONSTRAINT", "CHECK", "FOREIGN KEY")), parts)
+        dump.append([*columns, *sorted(parts)])
+    return sorted(dump)
+
+
+def test_a_database_made_from_the_baseline_equals_one_made_by_all_migrations(tmp_path_factory):
+    quick = dump_of_new_sqlite(tmp_path_factory.mktemp("quick"), from_baseline=True)
+    slow = dump_of_new_sqlite(tmp_path_factory.mktemp("slow"), from_baseline=False)
+    assert quick == slow
 
 
 def modelled(name):
