@@ -59,7 +59,7 @@ class _Steps:
         self.total = Fraction(0)
 
     def minor(self, amount: Fraction) -> int:
-        return int(self.tariff.minor.apply(amount) / self.tariff.minor.step)
+        return self.tariff.minor.count_steps(amount)
 
     def add(self, text: str, amount: Fraction | None = None) -> None:
         """Add a sentence, and the amount in major units by which it changes the fee, if it does."""

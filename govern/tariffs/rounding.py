@@ -18,15 +18,16 @@ class Rounding:
 
     def apply(self, amount: Fraction) -> Fraction:
         """Return the amount rounded. A negative one is rounded as its absolute value is."""
+        return Fraction(self.count_steps(amount) * self.step.numerator, self.step.denominator)
+
+    def count_steps(self, amount: Fraction) -> int:
+        """Return the rounded amount as a number of steps, such as cents."""
         # In integers: a fee is rounded a dozen times, and most of those amounts are round already.
         divisor = amount.denominator * self.step.numerator
         whole, rest = divmod(abs(amount.numerator) * self.step.denominator, divisor)
-        if rest == 0:
-            return Fraction(amount)
-        if _rounds_up(self.mode, whole, Fraction(rest, divisor)):
+        if rest and _rounds_up(self.mode, whole, Fraction(rest, divisor)):
             whole += 1
-        rounded = self.step * whole
-        return -rounded if amount < 0 else rounded
+        return -whole if amount.numerator < 0 else whole
 
     def words(self) -> str:
         """Return the rounding in words, such as ``rounded half up to 5``."""

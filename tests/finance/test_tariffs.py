@@ -1,6 +1,7 @@
 """Tariffs as documents, declared figures, reliefs: what the database and the pages make of them."""
 
 import json
+import re
 from datetime import date
 from types import SimpleNamespace
 
@@ -75,6 +76,24 @@ def test_a_draft_is_tried_on_everybody_and_put_in_force_by_an_adopted_motion(at_
     adopt_tariffs(SimpleNamespace(number="2026-021", outcome="adopted"), None, None, [subject])
     with pytest.raises(RuleBrokenError, match="closed"):
         put_in_force(STAFF, draft, adopted_by="2026-022")
+
+
+def test_a_long_draft_names_each_member_on_one_page_and_sums_all_on_each(at_d, cluster, monkeypatch):
+    staff = current_app.test_client().as_user(factories.staff(), "staff")
+    monkeypatch.setattr("govern.finance.dues.routes.drafts.PAGE_SIZE", 10)
+    draft = save_draft(STAFF, changed(indexation={"from_year": 2028, "percent": 10}), from_year=2028)
+    everybody = [str(row.member.member_id) for row in try_draft(draft).rows]
+    db.session.commit()
+    named = []
+    following = [f"/dues/tariffs/drafts/{draft.id}"]
+    while following:
+        html = staff.get(following[0]).text
+        on_page = re.findall(r'href="/members/(\d+)"', html)
+        assert len(on_page) <= 10
+        assert "59,897.20" in html
+        named += on_page
+        following = re.findall(r'rel="next" href="([^"]+)"', html)
+    assert named == everybody
 
 
 def test_an_annulled_decision_leaves_its_tariff_a_draft_unless_dues_rest_on_it(at_d, cluster):

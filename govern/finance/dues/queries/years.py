@@ -332,21 +332,37 @@ def try_draft(draft: TariffDraft) -> Trial:
     year = draft.from_year
     document = read_document(draft.document)
     members = list_assessable(year)
-    assessed, faults = assess_all(document, members, year, granted={})
+    last_year = {member.member_id: member for member in list_assessable(year - 1)}
+    with_old_figures = [last_year.get(member.member_id, member) for member in members]
+
+    # A tariff is usually drafted before members have declared the figures of its first year.
     units_year = year
-    if faults:
-        # A tariff is usually drafted before members have declared the figures of its first year.
-        last_year = {member.member_id: member for member in list_assessable(year - 1)}
-        with_old_figures = [last_year.get(member.member_id, member) for member in members]
-        second_try, second_faults = assess_all(document, with_old_figures, year, granted={})
-        if len(second_faults) < len(faults):
+    if _lacks_new_figures(document, members, with_old_figures, year):
+        units_year = year - 1
+    payers = members if units_year == year else with_old_figures
+    assessed, faults = assess_all(document, payers, year, granted={})
+    if faults and units_year != year:
+        second_try, second_faults = assess_all(document, members, year, granted={})
+        if len(second_faults) <= len(faults):
             assessed = second_try
             faults = second_faults
-            units_year = year - 1
+            units_year = year
+
     last_assessed_year = select(func.max(Assessment.year)).where(Assessment.year < year).scalar_subquery()
     last_dues = select(Assessment.member_id, Assessment.amount_minor).where(Assessment.year == last_assessed_year)
     rows = _project(assessed, {row.member_id: row.amount_minor for row in db.session.execute(last_dues)})
     return Trial(rows=rows, faults=faults, groups=_groups(rows), units_year=units_year)
+
+
+def _lacks_new_figures(
+    document: engine.Tariff, members: Sequence[engine.Payer], year_before: Sequence[engine.Payer], year: int
+) -> bool:
+    """Return whether the tariff misses a figure of a member that had declared more the year before."""
+    for member, earlier in zip(members, year_before, strict=True):
+        had_more = any(value and not member.facts.get(name) for name, value in earlier.facts.items())
+        if had_more and engine.gaps_of(document, [member], year):
+            return True
+    return False
 
 
 def _groups(rows: Sequence[Projected]) -> list[Group]:

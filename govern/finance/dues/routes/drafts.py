@@ -39,6 +39,7 @@ from govern.tariffs.editing import changed
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, editing, flash_message, int_value, text_value
 from govern.web.pages import page
+from govern.web.paging import PAGE_SIZE
 
 ITS_OWN = ("name", "adopted_by", "valid_from", "valid_to")
 """What a new version of a tariff does not take over."""
@@ -188,11 +189,15 @@ def _draft_page(tariff_draft: TariffDraft, form: DecisionForm) -> Response:
     """Show a drafted tariff tried on every member, with the ``form`` that puts it in force by an outside decision."""
     manages = may_manage_dues(actor()) and tariff_draft.tariff_id is None and tariff_draft.discarded_at is None
     trial = try_draft(tariff_draft)
+    first = max(0, request.args.get("row", 0, type=int))
     return page(
         "dues/draft.html",
         draft=tariff_draft,
         form=form,
         trial=trial,
+        rows=trial.rows[first : first + PAGE_SIZE],
+        first=first,
+        page_size=PAGE_SIZE,
         terms=terms_of_draft(tariff_draft),
         manages=manages,
         # That form does not do for a draft that was put to a vote, or that replaces a tariff which a vote adopted.
