@@ -27,9 +27,10 @@ class MatrixRow(NamedTuple):
     states: Mapping[State, set[str]]
     totals: Counter[PublicState]
 
-    def state_of(self, question: Question) -> State | None:
-        """Return the member's state with this question, or None if its clause does not bind the member."""
-        return next((state for state, keys in self.states.items() if question.key in keys), None)
+    def states_with(self, questions: Sequence[Question]) -> list[State | None]:
+        """Return the member's state with each question; None where its clause does not bind the member."""
+        by_key = {key: state for state, keys in self.states.items() for key in keys}
+        return [by_key.get(question.key) for question in questions]
 
 
 class Matrix(NamedTuple):
