@@ -8,6 +8,7 @@ from functools import lru_cache
 from sqlalchemy import (
     ColumnElement,
     Select,
+    bindparam,
     case,
     func,
     or_,
@@ -29,6 +30,7 @@ from govern.people.accounts.queries.posts import list_voting_posts
 from govern.people.accounts.queries.validity import has_left
 from govern.people.accounts.rules.appointments import capacity_key
 from govern.people.bodies.rules import BodyKind
+from govern.statements import build_once
 
 
 def vote_of(kind: BodyKind, line: Attendance) -> int | None:
@@ -125,6 +127,22 @@ def list_attendance(meeting_id: int, *conditions: ColumnElement[bool]) -> Sequen
     """Return the attendance list in the order in which people were invited or added."""
     statement = select(Attendance).where(*_on_the_list(meeting_id), *conditions)
     return db.session.scalars(statement.order_by(Attendance.id)).all()
+
+
+def list_own_lines(meeting: Meeting, user_id: int) -> list[Attendance]:
+    """Return one person's lines of the attendance list. Every phone in a hall asks for these."""
+    statement = _select_own_lines(day_of_meeting(meeting))
+    return list(db.session.scalars(statement, {"meeting_id": meeting.id, "user_id": user_id}))
+
+
+@build_once
+def _select_own_lines(day: date) -> Select[Attendance]:
+    return (
+        select(Attendance)
+        .where(Attendance.meeting_id == bindparam("meeting_id"), Attendance.user_id == bindparam("user_id"))
+        .where(_is_expected_or_recorded(day))
+        .order_by(Attendance.id)
+    )
 
 
 def list_with_movements(meeting_id: int, *conditions: ColumnElement[bool]) -> Sequence[Attendance]:

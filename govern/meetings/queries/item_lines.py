@@ -113,14 +113,23 @@ def _read_lines(actor: Actor, which: ColumnElement[bool], key: int, *, with_task
 
 def votes_by_item(item_ids: Collection[int]) -> dict[int, list[VoteLine]]:
     """Return the votes under each item: those that have opened in the order of time, then the others as planned."""
-    statement = select(ItemVote).join(Vote, Vote.id == ItemVote.vote_id).where(ItemVote.item_id.in_(item_ids))
-    links = db.session.scalars(statement.order_by(Vote.opens_at.nulls_last(), ItemVote.position)).all()
+    links = db.session.scalars(_select_item_votes(), {"item_ids": list(item_ids)}).all()
     votes = list_embedded({link.vote_id for link in links})
     found: dict[int, list[VoteLine]] = {}
     for link in links:
         vote = votes[link.vote_id]
         found.setdefault(link.item_id, []).append(VoteLine(vote.detail, vote.notes, vote.options, link.moved))
     return found
+
+
+@build_once
+def _select_item_votes() -> Select[ItemVote]:
+    return (
+        select(ItemVote)
+        .join(Vote, Vote.id == ItemVote.vote_id)
+        .where(ItemVote.item_id.in_(bindparam("item_ids", expanding=True)))
+        .order_by(Vote.opens_at.nulls_last(), ItemVote.position)
+    )
 
 
 def _for_reader(actor: Actor, barred: Barred, line: VoteLine) -> VoteLine:

@@ -2,11 +2,12 @@
 
 from collections.abc import Collection
 
-from sqlalchemy import select
+from sqlalchemy import Select, bindparam, select
 
 from govern.database import fetch
 from govern.extensions import db
 from govern.meetings.models import Objection
+from govern.statements import build_once
 
 
 def get_objection(objection_id: int) -> Objection:
@@ -14,11 +15,15 @@ def get_objection(objection_id: int) -> Objection:
     return fetch(Objection, objection_id)
 
 
+@build_once
+def _select_objections() -> Select[Objection]:
+    return select(Objection).where(Objection.item_id.in_(bindparam("item_ids", expanding=True))).order_by(Objection.id)
+
+
 def objections_of(item_ids: Collection[int]) -> dict[int, list[Objection]]:
     """Return the objections under each item, the earliest first."""
     found: dict[int, list[Objection]] = {}
     if item_ids:
-        statement = select(Objection).where(Objection.item_id.in_(item_ids)).order_by(Objection.id)
-        for row in db.session.scalars(statement):
+        for row in db.session.scalars(_select_objections(), {"item_ids": list(item_ids)}):
             found.setdefault(row.item_id, []).append(row)
     return found

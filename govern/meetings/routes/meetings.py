@@ -12,7 +12,7 @@ from govern.meetings.actions.calendar import calendar_entry
 from govern.meetings.actions.competition import competition_statement
 from govern.meetings.forms.lists import meeting_filter
 from govern.meetings.models import AgendaItem, Attendance, Meeting
-from govern.meetings.queries.attendance import list_attendance, vote_of
+from govern.meetings.queries.attendance import list_attendance, list_own_lines, vote_of
 from govern.meetings.queries.floor import voter_key_of
 from govern.meetings.queries.glance import Glance, get_glance
 from govern.meetings.queries.item_lines import ItemLine, list_item_lines
@@ -84,7 +84,7 @@ def show(meeting: Meeting) -> Response:
     oversees = may_oversee_meeting(actor(), meeting)
     user_id = actor().user_id
     # A whole hall opens this page at once, so a delegate reads nobody else's line and counts no menu.
-    own_lines = list(list_attendance(meeting.id, Attendance.user_id == user_id))
+    own_lines = list_own_lines(meeting, user_id)
     attendance = list_attendance(meeting.id) if oversees else ()
     is_gathering = is_arrival_time(meeting, clock.now()) or lifecycle.is_running(meeting, clock.now())
     if is_gathering and not oversees:

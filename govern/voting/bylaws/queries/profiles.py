@@ -7,7 +7,7 @@ from functools import lru_cache
 from json import loads
 from typing import Any, Protocol
 
-from sqlalchemy import select
+from sqlalchemy import Select, select
 from sqlalchemy.orm import joinedload
 
 from govern.counting.rule import Rule, parse_rule
@@ -17,6 +17,7 @@ from govern.kernel.messages import gettext as _
 from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import in_cluster_language, uses
 from govern.services.cluster.rules.settings import Extra
+from govern.statements import build_once
 from govern.voting.bylaws.models import RuleDraft, RuleProfile
 from govern.voting.bylaws.rules.choices import ProfileStatus
 from govern.voting.bylaws.rules.sentences import Bylaw, sentences
@@ -92,10 +93,13 @@ def rule_data(profile: RuleProfile) -> dict[str, Any]:
 
 def list_profiles() -> Sequence[RuleProfile]:
     """Return every version of every rule with its body: by name, newest version first."""
+    return db.session.scalars(_select_profiles()).all()
+
+
+@build_once
+def _select_profiles() -> Select[RuleProfile]:
     statement = select(RuleProfile).options(joinedload(RuleProfile.body))
-    return db.session.scalars(
-        statement.order_by(Folded(RuleProfile.name), RuleProfile.code, RuleProfile.version.desc())
-    ).all()
+    return statement.order_by(Folded(RuleProfile.name), RuleProfile.code, RuleProfile.version.desc())
 
 
 def list_in_force(day: date) -> list[RuleProfile]:
