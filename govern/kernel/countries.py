@@ -1,11 +1,14 @@
 """Countries: the codes of ISO 3166-1, and what people write in their place. Pure."""
 
+import pickle
 import re
 from collections.abc import Mapping
 from functools import cache
+from pathlib import Path
 
 from babel import Locale
 from babel.core import get_global
+from babel.localedata import resolve_locale_filename
 
 from govern.kernel.texts import plain_words
 
@@ -14,7 +17,7 @@ _OTHERS = frozenset(["AC", "CP", "CQ", "DG", "EA", "EU", "EZ", "IC", "QO", "TA",
 """Regions that are no countries of the standard."""
 _LANGUAGES = (
     *("bg", "cs", "da", "de", "el", "es", "et", "fi", "fr", "ga", "hr", "hu", "is"),
-    *("it", "lt", "lv", "mt", "nb", "nl", "pl", "pt", "pt_PT", "ro", "sk", "sl", "sv"),
+    *("it", "lt", "lv", "mt", "nl", "no", "pl", "pt", "pt_PT", "ro", "sk", "sl", "sv"),
 )
 _ALSO = {"UK": "GB", "EL": "GR", "ENGLAND": "GB", "SCOTLAND": "GB", "WALES": "GB", "USA": "US", "HOLLAND": "NL"}
 
@@ -44,10 +47,17 @@ def country_code(written: str) -> str:
 def _by_name(*languages: str) -> Mapping[str, str]:
     found: dict[str, str] = {}
     for language in languages:
-        for code, name in country_names(language).items():
+        for code, name in _read_names(language).items():
             word = _folded(name)
             found[word] = code if found.get(word, code) == code else ""
     return found
+
+
+def _read_names(language: str) -> dict[str, str]:
+    """Read the names from Babel's file. A ``Locale`` would keep all of each language in memory, 23 MB together."""
+    content = Path(resolve_locale_filename(language)).read_bytes()
+    names = pickle.loads(content)["territories"]  # noqa: S301 - a file of the installed library
+    return {code: name for code, name in names.items() if code in country_names()}
 
 
 def _folded(text: str) -> str:

@@ -33,3 +33,9 @@ def test_portugal_reads_its_own_names_by_name():
     names = list(country_names("pt_PT").values())
     assert {"Polónia", "Irão", "Chéquia"} <= set(names)
     assert names.index("África do Sul") < names.index("Albânia") < names.index("Áustria") < names.index("Azerbaijão")
+
+
+@pytest.mark.parametrize("language", ["de", "el", "nb", "pl", "pt", "pt_PT"])
+def test_a_country_is_known_by_the_name_that_a_language_of_europe_shows(language):
+    codes = ["AT", "CH", "GB", "NO", "PL", "US"]
+    assert [country_code(country_names(language)[code]) for code in codes] == codes

@@ -39,7 +39,8 @@ from govern.services.audit.rules.heads import Head, fingerprint, is_signed, publ
 from govern.services.audit.rules.merkle import HASH_BYTES, Frontier, leaf_hash
 
 MOST_FAULTS = 100
-ROWS_AT_ONCE = 5_000
+ROWS_AT_ONCE = 500
+"""An entry takes several kilobytes, and the web server keeps the memory that a verification once needed."""
 
 # Below, starting another process takes longer than it saves.
 WORTH_A_HELPER = 50_000
@@ -84,7 +85,7 @@ class LogReport:
 def verify_log(witness: Head | None = None) -> LogReport:
     """Verify everything in a reading transaction of its own; ``witness`` is a head kept elsewhere.
 
-    At most ``MOST_FAULTS`` are listed. One pass over the rows, a few thousand in memory at a time.
+    At most ``MOST_FAULTS`` are listed. One pass over the rows, a few hundred in memory at a time.
     """
     with ThreadPoolExecutor(1) as beside, database.short_read() as connection:
         # The database compares columns while this thread hashes.
