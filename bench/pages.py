@@ -16,7 +16,7 @@ from bench import filling
 from bench.browser import Browsers, CookieJar
 from bench.figures import Figure, Row
 from bench.installation import SQLITE, Installation, installed
-from bench.serving import Server, serving
+from bench.serving import Server, private_of, serving
 from bench.statements import asked
 from bench.unit import both, in_units
 from govern.extensions import db
@@ -37,8 +37,9 @@ SLOWEST, TIMES = 8, 10
 LEFT_OUT = ("/static/", "/sign-in", "/invitations/", "/styleguide")
 HOME = "/"
 
+TO_DO_LISTS = (HOME, "/appointments/1/hand-over")
 MOST_STATEMENTS_OF_HOME = 60
-"""Home asks each package what waits, with a small query or two."""
+"""Home asks each package what waits, with a small query or two. A hand-over shows that list for another person."""
 
 EVERYDAY = (HOME, "/members/", "/votes/", "/tasks/", "/patients/", "/move-in/")
 """Pages whose processor time is reported whether or not they are among the slowest pages."""
@@ -119,15 +120,19 @@ def _paths(inst: Installation) -> list[str]:
 
 
 def _statement_row(sizes: Sequence[int], seen: Mapping[Page, Sequence[int]]) -> Row:
-    homes = [page for page in seen if page[1] == HOME]
-    others = [page for page in seen if page[1] != HOME]
+    homes = [page for page in seen if page[1] in TO_DO_LISTS]
+    others = [page for page in seen if page[1] not in TO_DO_LISTS]
     name, path = max(others, key=lambda page: max(seen[page]))
     uneven = [f"{page[1]} as {page[0]}: {counts}" for page, counts in seen.items() if len(set(counts)) > 1]
     return Row(
         f"SQL statements of any page, at {', '.join(f'{size:,}' for size in sizes)} further rows",
         [
             Figure("most", max(seen[name, path]), MOST_STATEMENTS),
-            Figure("Home", max(max(seen[page]) for page in homes), MOST_STATEMENTS_OF_HOME),
+            Figure(
+                "Home and the hand-over of its to-do list",
+                max(max(seen[page]) for page in homes),
+                MOST_STATEMENTS_OF_HOME,
+            ),
             Figure("pages where they differ", len(uneven), 0),
         ],
         "; ".join([f"{len({page[1] for page in seen})} pages; most: {path} as {name}", *uneven[:5]]),
@@ -180,6 +185,7 @@ def _served_rows(inst: Installation, cookies: Mapping[str, str], pages: Sequence
             files = set(re.findall(r'(?:href|src)="(/static/[^"#]+)', home.decode()))
             view = [home, *(reader.read(("secretariat", path)) for path in files)]
         memory = max(server.resident())
+        private = max(private_of(pid) for pid in server.workers)
     slowest = sorted(times, key=lambda page: -times[page])[:3]
     slowest_times = [f"{path} as {name} {both(times[name, path])}" for name, path in slowest]
     yield Row(
@@ -187,6 +193,10 @@ def _served_rows(inst: Installation, cookies: Mapping[str, str], pages: Sequence
         [in_units("", max(times.values()), MOST_UNITS)],
         "; ".join([*slowest_times, f"everyday pages of the secretariat: {', '.join(everyday)}"]),
     )
-    yield Row("memory of a worker after all pages", [Figure("", memory, MOST_MEGABYTES, "MB")])
+    yield Row(
+        "memory of a worker after all pages",
+        [Figure("", memory, MOST_MEGABYTES, "MB")],
+        f"resident; {private:.0f} MB of it is its own, and the rest is shared with the other workers",
+    )
     weight = sum(len(gzip.compress(body, 6)) for body in view) / KILO
     yield Row("first view", [Figure("gzip", weight, FIRST_VIEW, "KB"), Figure("requests", len(view), FIRST_REQUESTS)])
