@@ -35,7 +35,7 @@ _LONG = Length(max=LONGEST, message=_l("This text is too long. Write at most %(m
 _LINE = Length(max=LONGEST_LINE)
 _WRITTEN = InputRequired(_l("Write something here."))
 _CHOSEN = InputRequired(_l("Choose an answer."))
-_DAY = InputRequired(_l("Enter a day."))
+_DAY = InputRequired(_l("Enter a date."))
 _FILES = _l("Photos, PDF or Word, 8 MB in all. Send no medical records.")
 
 
@@ -95,7 +95,7 @@ class ComplaintForm(StepForm):
 
     member_id = SelectField(_l("Who is it about?"), [InputRequired(_l("Choose the organisation."))])
     happened_on = DateField(
-        _l("When did it happen?"), [_DAY], description=_l("If you are not sure, give a day near it.")
+        _l("When did it happen?"), [_DAY], description=_l("If you are not sure, give an approximate date.")
     )
     text = _text(
         _l("What happened?"),
@@ -256,7 +256,7 @@ class RulingForm(VerdictForm):
     stop = _text(
         _l("What must stop now because it is dangerous"),
         required=False,
-        hint=_l("Only this holds at once, also during an appeal."),
+        hint=_l("Only this applies at once, even during an appeal."),
     )
 
 

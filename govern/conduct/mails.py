@@ -91,9 +91,11 @@ def _news(case: Case, *, waits: bool) -> News:
     if not waits:
         return News(_("Case %(number)s: there is news", number=case.number), _("There is news in this case."))
     if case.due_on and case.due_on < today_here():
-        subject = _("Case %(number)s: your last day has passed", number=case.number)
-        return News(subject, _("Your last day has passed, and the case still waits for you."), case.due_on)
-    return News(_("Case %(title)s waits for you", title=case.number), _("This case waits for you."), case.due_on)
+        subject = _("Case %(number)s: your deadline has passed", number=case.number)
+        return News(subject, _("Your deadline has passed, and the case is still waiting for you."), case.due_on)
+    return News(
+        _("Case %(title)s is waiting for you", title=case.number), _("This case is waiting for you."), case.due_on
+    )
 
 
 def _queue(case: Case, key: str, to: str, address: str, news: News, *, user_id: int | None = None) -> None:  # noqa: PLR0913
@@ -106,7 +108,7 @@ def _queue(case: Case, key: str, to: str, address: str, news: News, *, user_id: 
         subject=news.subject,
         text=[news.lead, Facts(facts), confidential],
         button=(_("Open the case"), address),
-        small=_("To sign in, enter this email address: you get a link.") if user_id else "",
+        small=_("To sign in, enter this email address and we will send you a link.") if user_id else "",
         user_id=user_id,
         secret=user_id is None,
     )

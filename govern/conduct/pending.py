@@ -25,7 +25,7 @@ CASE = PendingKind(
     menu_entry="cases",
     icon="scale",
     action=_("Open the case"),
-    headline_for_many=lambda num: ngettext("%(num)s case waits for you", "%(num)s cases wait for you", num),
+    headline_for_many=lambda num: ngettext("%(num)s case is waiting for you", "%(num)s cases are waiting for you", num),
     personal=True,
     confidential=True,
 )
@@ -44,7 +44,7 @@ def list_pending_items(actor: Actor, today: date) -> Iterator[PendingItem]:
     for own_case in fetch_rows(_select_own_turn(actor, today)):
         yield PendingItem(
             CASE,
-            headline=_("Case %(title)s waits for you", title=own_case.number),
+            headline=_("Case %(title)s is waiting for you", title=own_case.number),
             link=link_to("conduct.show", case_id=own_case.id),
             due_on=own_case.due_on,
         )

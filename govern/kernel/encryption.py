@@ -32,7 +32,7 @@ def _read_key(text: str) -> Any:
     """Find the key in a key file, or in what was typed from paper: case, spaces and line breaks do not matter."""
     found = _KEY.search("".join(text.split()).upper())
     if found is None:
-        raise InputError(_("This is no recovery key. It starts with AGE-SECRET-KEY-1 and has 74 characters."))
+        raise InputError(_("This is not a recovery key. It starts with AGE-SECRET-KEY-1 and has 74 characters."))
     try:
         return pyrage.x25519.Identity.from_str(found.group())
     except pyrage.IdentityError:

@@ -92,7 +92,7 @@ def read_table(kind: TableKind[Any], content: bytes, given: Mapping[str, str]) -
         raise InputError(_("The file has no rows under its headings."))
     if len(sheet.rows) > MOST_ROWS:
         raise InputError(
-            _("The file has more than %(most_rows)s rows. Cut it into several files.", most_rows=MOST_ROWS)
+            _("The file has more than %(most_rows)s rows. Split it into several files.", most_rows=MOST_ROWS)
         )
     return sheet
 

@@ -58,7 +58,7 @@ FOLLOWS = {
     DecisionState.IN_FORCE: _("The decision is in force."),
     DecisionState.UNDER_REVIEW: _("The departments review it first. Until then it is not fully in force."),
     DecisionState.OBJECTED: _("A department has objected. It is not fully in force."),
-    DecisionState.ANNULLED: _("The decision was annulled since."),
+    DecisionState.ANNULLED: _("The decision has since been annulled."),
 }
 
 
@@ -202,7 +202,7 @@ def _quote_words(result: Result, most_characters: int) -> list[Part]:
     heading = _("What was decided") if result.decision.outcome == ADOPTED else _("What was put to the vote")
     if len(result.words) <= most_characters:
         return [Quote(result.words, heading)]
-    pointer = _("The whole text is on the page of the decision.")
+    pointer = _("The whole text is on the decision's page.")
     beginning, _break, _rest = result.words[:most_characters].rpartition("\n")
     if not beginning.strip():
         return [pointer]

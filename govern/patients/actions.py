@@ -111,7 +111,7 @@ def _check_may_answer(actor: Actor, patient_round: PatientRound, today: date) ->
     """Return the id of the member that the actor answers for."""
     member_id = find_own_member_id(actor, today)
     if member_id is None:
-        raise NotAllowedError(_("People of the secretariat cannot give or read a member's figures."))
+        raise NotAllowedError(_("Secretariat staff cannot give or read a member's figures."))
     _lock_without_result(patient_round)
     if not patient_round.takes_answers(today):
         raise RuleBrokenError(

@@ -90,7 +90,7 @@ def answer_form_for(duty: Duty, markets: Sequence[str]) -> type[AnswerForm]:
     fields: dict[str, Any] = {}
     if duty.patients:
         fields["markets"] = markets
-        fields["patients"] = StringField(_("Patients in all"), validators=[_whole_number])
+        fields["patients"] = StringField(_("Total number of patients"), validators=[_whole_number])
         for market in markets:
             fields[_field_name(market)] = StringField(market, validators=[_whole_number])
     if duty.nights:

@@ -195,8 +195,9 @@ def _switch(kind: Published, object_id: int, **words: Any) -> Response:
 @allow(may_publish)
 def switch_face() -> Response:
     lead = _(
-        "Anybody can read the standards in force, the members, and the decisions and reports that you publish. "
-        "Nothing about persons, ballots or dues is shown. The form for complaints works in any case."
+        "Anybody can read the standards in force, the members, and the decisions and reports that you"
+        " publish. Nothing about people, ballots or dues is shown. The form for complaints works in "
+        "any case."
     )
     back = url_for("conduct.index")
     seen = url_for("public.index")

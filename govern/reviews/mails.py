@@ -67,7 +67,7 @@ def _write_call(requests: Sequence[_Request], role: str, *, again: bool) -> Word
         subject = _("Answer by %(day)s: decision %(number)s", **values)
         lead = _("%(title)s (decision %(number)s) was adopted.", **values)
     facts = [Fact(_("Department"), first.department, wraps=True), Fact(_("Answer by"), day)]
-    rule = _("The department can answer until the end of that day. If it does not answer, it does not object.")
+    rule = _("The department can answer until the end of that day. No answer counts as no objection.")
     items = []
     for line, in_conflict in requests:
         note = ""
@@ -95,7 +95,7 @@ def mail_question(line: ReviewLine, pause: ReviewPause, *, again: bool = False) 
         if again:
             subject = _("Reminder: reply to the %(department)s, decision %(number)s", **names)
         else:
-            subject = _("Question of the %(department)s on decision %(number)s", **names)
+            subject = _("Question from the %(department)s on decision %(number)s", **names)
         return Words(
             subject=subject,
             text=[
@@ -139,7 +139,9 @@ def mail_objection(line: ReviewLine) -> None:
         secretariat(),
         lambda role: Words(
             subject=_(
-                "Objection of the %(department)s to %(code)s", department=line.department, code=line.review.subject_code
+                "Objection from the %(department)s to %(code)s",
+                department=line.department,
+                code=line.review.subject_code,
             ),
             text=[
                 _(
@@ -204,8 +206,8 @@ def mail_review_withdrawn(line: ReviewLine) -> None:
         lambda role: Words(
             subject=_("No answer needed: decision %(number)s was annulled", number=line.number),
             text=_(
-                "%(title)s (decision %(number)s) was annulled. You need not answer on %(subject)s any more.\n\n"
-                "Reason: %(reason)s",
+                "%(title)s (decision %(number)s) was annulled. You do not need to answer on %(subject)s any "
+                "more.\n\nReason: %(reason)s",
                 title=line.decision_title,
                 number=line.number,
                 subject=line.review.subject_title,

@@ -41,7 +41,8 @@ def say_in_force(decision: Decision) -> str:
     for adopted in list_adopted(list_courses(today_here())):
         if adopted.decision_id == decision.id and adopted.until is None and not adopted.ended:
             return _(
-                "The standard %(title)s is in force from %(day)s. Say under Standards which clauses you keep.",
+                "The standard %(title)s is in force from %(day)s. Go to Standards and say which clauses you "
+                "comply with.",
                 title=adopted.standard.title,
                 day=adopted.since,
             )

@@ -156,7 +156,7 @@ def order_of(days: Iterable[Day], given: str) -> str:
         return "dmy"
     if second_over:
         return "mdy"
-    raise UndecidedError(_("No date of the file tells whether day or month comes first. Say which."))
+    raise UndecidedError(_("No date in the file shows whether day or month comes first. Say which."))
 
 
 def resolve(day: Day, order: str, where: str) -> date:
@@ -176,7 +176,7 @@ def day_of(year: int, month: int, day: int, where: str) -> date:
     try:
         return date(year, month, day)
     except ValueError:
-        why = _("%(day)s is no day of the calendar", day=f"{year:04}-{month:02}-{day:02}")
+        why = _("%(day)s is not a real date", day=f"{year:04}-{month:02}-{day:02}")
         raise InputError(f"{where}: {why}" if where else why) from None
 
 
@@ -205,16 +205,16 @@ def read_day(text: str, order: str = "") -> date:
     """
     found = day_in(text)
     if found is None:
-        raise InputError(_("'%(text)s' is not a day. Write it as 2026-05-31.", text=text))
+        raise InputError(_("'%(text)s' is not a date. Write it as 2026-05-31.", text=text))
     first, second = found.parts[:2]
     if not found.order and not order:
         if first <= MONTHS and second <= MONTHS and first != second:
-            raise InputError(_("'%(text)s' can mean two days. Write it as 2026-05-31.", text=text))
+            raise InputError(_("'%(text)s' could be read as two different dates. Write it as 2026-05-31.", text=text))
         order = "mdy" if second > MONTHS else "dmy"
     try:
         return resolve(found, order, "")
     except InputError:
-        raise InputError(_("'%(text)s' is not a day. Write it as 2026-05-31.", text=text)) from None
+        raise InputError(_("'%(text)s' is not a date. Write it as 2026-05-31.", text=text)) from None
 
 
 def order_in(cells: Iterable[str | date]) -> str:

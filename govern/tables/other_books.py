@@ -32,7 +32,7 @@ def read_values(content: bytes, largest: int, most_rows: int, most_cells: int) -
     is_packed = content.startswith(b"PK")
     if is_packed:
         _measure(content, largest)
-    too_slow = InputError(_("Reading the spreadsheet took too long. Save it as CSV, or cut it in several files."))
+    too_slow = InputError(_("Reading the spreadsheet took too long. Save it as CSV, or split it into several files."))
     # Only of a file whose name tells its format does calamine say why it cannot be read.
     with NamedTemporaryFile(suffix=".ods" if is_packed else ".xls") as file:
         file.write(content)
@@ -48,7 +48,7 @@ def read_values(content: bytes, largest: int, most_rows: int, most_cells: int) -
     if done.returncode == LOCKED:
         raise InputError(_("The spreadsheet has a password. Save it without one."))
     if done.returncode and _NO_ROOM.search(done.stderr):
-        raise InputError(_("The spreadsheet has too many cells. Delete what stands far below or beside the table."))
+        raise InputError(_("The spreadsheet has too many cells. Delete anything far below or beside the table."))
     if done.returncode:
         raise _unreadable()
     sheets: dict[str, Values] = json.loads(done.stdout)

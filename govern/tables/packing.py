@@ -36,7 +36,7 @@ def unpack(archive: ZipFile, part: ZipInfo) -> bytes:
 
 
 def _too_large() -> InputError:
-    return InputError(_("The spreadsheet is too large when unpacked. Save it as CSV, or cut it in several files."))
+    return InputError(_("The spreadsheet is too large when unpacked. Save it as CSV, or split it into several files."))
 
 
 def check_unpacked_size(archive: ZipFile, largest: int) -> None:

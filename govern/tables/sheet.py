@@ -223,7 +223,7 @@ def _width(cells: Sequence[Cell]) -> int:
 
 def _too_wide(row: int) -> InputError:
     fault = _(
-        "Row %(row)s has more than %(most)s columns. Delete what stands beside the table.", row=row, most=MOST_COLUMNS
+        "Row %(row)s has more than %(most)s columns. Delete anything beside the table.", row=row, most=MOST_COLUMNS
     )
     return InputError(fault)
 
@@ -231,7 +231,7 @@ def _too_wide(row: int) -> InputError:
 def _check_size(rows: int, cells: int = 0) -> None:
     if rows > MOST_ROWS:
         raise InputError(
-            _("The file has more than %(most_rows)s rows. Cut it into several files.", most_rows=MOST_ROWS)
+            _("The file has more than %(most_rows)s rows. Split it into several files.", most_rows=MOST_ROWS)
         )
     if cells > MOST_CELLS:
         raise InputError(

@@ -56,7 +56,9 @@ def read_amounts(typed: Mapping[K, str], currency: str, decimal: str = "") -> tu
         _whole, _sign, decimals = figure.body.partition(sign)
         if len(decimals) == GROUP and exponent(currency) < GROUP:
             # 1,000 would be read as one euro by somebody who meant a thousand.
-            faults[key] = _("%(text)s can mean two amounts. Write thousands without a separator.", text=quoted)
+            faults[key] = _(
+                "%(text)s could be read as two different amounts. Write thousands without a separator.", text=quoted
+            )
             continue
         try:
             amounts[key] = minor_of(figure, sign, currency, "")
@@ -95,5 +97,5 @@ def minor_typed(text: str, currency: str) -> int:
     """One amount that has to be there, in minor units: "1 234,50" where the reader's language writes it so."""
     found = read_amount(text, currency)
     if found is None:
-        raise InputError(_("Type the amount."))
+        raise InputError(_("Enter the amount."))
     return found

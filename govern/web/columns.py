@@ -55,7 +55,7 @@ def columns_page(
         *shown.pop("choices", ()),
     ]
     if shown.get("keeps") or shown.get("has_file"):  # the file is here as it came
-        choices.append((_l("Encoding of letters"), "encoding", ENCODINGS, given.get("encoding", "")))
+        choices.append((_l("Character encoding"), "encoding", ENCODINGS, given.get("encoding", "")))
     return page(
         "layouts/columns.html",
         form=form,

@@ -129,7 +129,7 @@ def _busy(error: Exception) -> Response:
 def _no_pdf(error: Exception) -> Response:
     log.error("no PDF", path=request.path, error=str(error))
     response = _answer(
-        503, _("The PDF file is not ready"), _("Making it takes too long at the moment. Try again in a few minutes.")
+        503, _("The PDF file is not ready"), _("It is taking too long to create. Try again in a few minutes.")
     )
     response.headers["Retry-After"] = "60"
     return response
@@ -159,7 +159,7 @@ def _forged(_error: Exception) -> Response:
         return _session_over(400)
     return _answer(
         400,
-        _("This page is too old"),
+        _("This page has expired"),
         _("Go back, reload the page and send the form again. Your browser still has what you typed."),
     )
 

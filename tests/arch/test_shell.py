@@ -120,7 +120,7 @@ def test_layers_stand_in_their_order():
 
 
 def test_directions_are_logical():
-    """Right-to-left pages mirror by themselves only when no rule says left or right."""
+    """Right-to-left pages mirror automatically only when no rule says left or right."""
     physical = r"[{;\s](?:(?:margin|padding|border)-(?:left|right|top|bottom)|left|right|top|bottom|width|height)\s*:"
     assert not re.search(physical, re.sub(r"@media \([^)]*\)(?: and \([^)]*\)|, \([^)]*\))*", "", CSS))
 

@@ -201,7 +201,7 @@ def test_a_line_cut_below_what_is_spent_is_told_and_its_payer_owes_no_more_than_
     assert (figures("L2"), get_account(tourism).used) == ((4_000, 0, 6_400, -2_400), 2_000_00)
     booked(client, "300", "line:2026-L6", invoice="2")
     client.post(f"/budgets/departments/{tourism}/next", data={"cost": "3"})
-    assert re.search(r"Used in all\D*([\d,.]+)", client.get("/budgets/statements/2").text)[1] == "2,100.00"
+    assert re.search(r"Total used\D*([\d,.]+)", client.get("/budgets/statements/2").text)[1] == "2,100.00"
 
 
 @pytest.mark.usefixtures("free")

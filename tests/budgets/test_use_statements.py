@@ -238,9 +238,9 @@ def test_a_changed_line_is_corrected_in_a_row_of_its_own_and_once(app, house, al
     assert [cost["share"] for cost in json.loads(account.statements[-1][0].content)["costs"]] == [0]
     text = client.get("/budgets/statements/2").text
     assert 'id="corrections"' in text
-    assert re.findall(r"(Agreed|Promised|Used in all)\D*([\d,.]+)", text) == [
+    assert re.findall(r"(Agreed|Promised|Total used)\D*([\d,.]+)", text) == [
         ("Agreed", "10,000.00"),
-        ("Used in all", "2,000.00"),
+        ("Total used", "2,000.00"),
     ]
     assert check_spending().faults == []
     story.change(line("L2", 18_000, {tourism: 18_000}))

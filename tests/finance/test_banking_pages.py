@@ -309,7 +309,7 @@ def test_the_bank_page_says_whether_the_books_agree(app, keys):
     assert client.post(f"/bank/lines/{second}/aside", data={"reason": "not ours"}).status_code == 303
     assert "ok" in tags(client.get("/bank/"), "accounts")
     said = [point.text for point in closing_points(date(2026, 3, 31)) if point.holds]
-    assert "Books and bank agree, apart from EUR\N{NO-BREAK SPACE}3.00 that are marked as not ours." in said
+    assert "Books and bank agree, apart from EUR\N{NO-BREAK SPACE}3.00 that is marked as not ours." in said
     legs = [LegDraft("6900", 7_00), LegDraft(BANK, -7_00)]
     book_by_hand(SYSTEM, booked_on=date(2026, 3, 1), text="Stamps", document="Receipt 4", legs=legs)
     db.session.commit()

@@ -119,7 +119,7 @@ def test_an_entry_by_hand_is_reversed_once_and_others_where_they_were_made(books
     again = reverse_by_hand(SYSTEM, entry, booked_on=DAY, reason="Wrong account")
     assert again.reverses_id == entry.id
     assert balance_of(BANK) == 0
-    with pytest.raises(RuleBrokenError, match="This entry was already reversed"):
+    with pytest.raises(RuleBrokenError, match="This entry has already been reversed"):
         reverse_by_hand(SYSTEM, entry, booked_on=DAY, reason="Again")
     other = post_entry(SYSTEM, booked_on=DAY, text="x", source="2026-0001", currency="EUR", legs=GRANT)
     with pytest.raises(RuleBrokenError, match="not made by hand"):
@@ -168,7 +168,7 @@ def test_accounts_and_funds_are_closed_not_removed(books):
         ({"code": ""}, "capitals, digits"),
         ({"code": "1 2"}, "capitals, digits"),
         ({"name": " "}, "Type a name"),
-        ({"code": "1000"}, "exists already"),
+        ({"code": "1000"}, "already exists"),
         ({"cash": True}, "Only an asset"),
     ],
 )

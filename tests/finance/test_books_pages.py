@@ -158,7 +158,9 @@ def test_a_reversal_by_hand(app, keys):
     assert "opposite amounts" in client.get(where).text
     assert client.post(where, data={"on": "2026-11-19"}).status_code == 422
     assert client.post(where, data={"on": "2026-11-19", "reason": "Wrong fund"}).status_code == 303
-    assert "This entry was already reversed." in client.post(where, data={"on": "2026-11-19", "reason": "Again"}).text
+    assert (
+        "This entry has already been reversed." in client.post(where, data={"on": "2026-11-19", "reason": "Again"}).text
+    )
     assert db.session.scalar(select(Entry.reverses_id).order_by(Entry.id.desc()).limit(1)) == keys["entry"]
 
 
@@ -167,18 +169,18 @@ def test_accounts_and_funds_are_kept_on_their_pages(app, keys):
     assert "Chart of accounts" in client.get("/ledger/accounts").text
     own = {"code": "6210", "name": "Printing", "kind": "expense"}
     assert client.post("/ledger/accounts", data=own).status_code == 303
-    assert "exists already" in client.post("/ledger/accounts", data=own).text
+    assert "already exists" in client.post("/ledger/accounts", data=own).text
     assert "Printing" in client.get("/ledger/accounts/6210/edit").text
     assert client.post("/ledger/accounts/6210/edit", data={"name": "Printers"}).status_code == 303
     assert client.post("/ledger/accounts/6210/edit", data={"name": " "}).status_code == 422
     client.post("/ledger/accounts/6210/close")
     assert db.session.get(Account, "6210").closed_on
-    assert "closed already" in client.post("/ledger/accounts/6210/close", follow_redirects=True).text
+    assert "already been closed" in client.post("/ledger/accounts/6210/close", follow_redirects=True).text
     assert client.post("/ledger/funds", data={"code": "C1", "name": "Fair", "kind": "joint"}).status_code == 303
-    assert "exists already" in client.post("/ledger/funds", data={"code": "C1", "name": "F", "kind": "joint"}).text
+    assert "already exists" in client.post("/ledger/funds", data={"code": "C1", "name": "F", "kind": "joint"}).text
     client.post("/ledger/funds/c1/close")
     assert db.session.get(Fund, "c1").closed_on
-    assert "closed already" in client.post("/ledger/funds/c1/close", follow_redirects=True).text
+    assert "already been closed" in client.post("/ledger/funds/c1/close", follow_redirects=True).text
 
 
 def test_a_period_is_closed_by_one_and_reopened_by_two(app, keys):

@@ -114,7 +114,7 @@ def test_the_last_administrator_stays(app, house):
     client, post = app.test_client().as_user(boss), list_held(boss, today())[0][0].id
     for page, typed in ((f"/people/{boss}/leaving", {}), (f"/appointments/{post}/end", {"document": "Letter"})):
         refused = client.post(page, data=typed)
-        assert (refused.status_code, "Nobody else is administrator" in refused.text) == (422, True)
+        assert (refused.status_code, "There is no other administrator" in refused.text) == (422, True)
 
 
 def test_an_erased_person_keeps_no_name_it_asked_for(app, house):

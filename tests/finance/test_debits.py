@@ -191,7 +191,7 @@ def test_a_stored_reference_that_banks_refuse_stops_nobody_else_and_is_mended(ap
 
 def test_mandate_references_differ_in_more_than_their_case(keys):
     end_mandate(SYSTEM, mandate(keys, reference="abc-1"), on=TODAY, reason="Account closed")
-    with pytest.raises(InputError, match="exists already"):
+    with pytest.raises(InputError, match="already exists"):
         mandate(keys, reference="ABC-1")
 
 
@@ -258,10 +258,10 @@ def test_booked_paid_returned_owed_again_with_charges(keys, go_to):
     with pytest.raises(RuleBrokenError, match="Only a batch that was sent"):
         book_batch(SYSTEM, batch, on=COLLECT)
     send_batch(SYSTEM, batch, on=TODAY)
-    with pytest.raises(RuleBrokenError, match="already sent or withdrawn"):
+    with pytest.raises(RuleBrokenError, match="already been sent or withdrawn"):
         send_batch(SYSTEM, batch, on=TODAY)
     book_batch(SYSTEM, batch, on=COLLECT)
-    with pytest.raises(RuleBrokenError, match="already booked or withdrawn"):
+    with pytest.raises(RuleBrokenError, match="already been booked or withdrawn"):
         withdraw_batch(SYSTEM, batch, on=TODAY)
     assert standing_of(keys["late"], COLLECT).owed_minor == 0
     before = balance_of(BANK)
@@ -307,7 +307,7 @@ def test_only_what_is_open_and_due_is_collected_the_first_of_a_mandate_as_first(
 def test_mandates_are_checked_and_end(keys):
     with pytest.raises(InputError, match="not an IBAN"):
         mandate(keys, iban="DE89 3704 0044 0532 0130 01")
-    with pytest.raises(InputError, match="signed before"):
+    with pytest.raises(InputError, match="cannot be in the future"):
         mandate(keys, signed_on=TODAY + timedelta(days=1))
     one = mandate(keys)
     with pytest.raises(RuleBrokenError, match="already has a mandate"):

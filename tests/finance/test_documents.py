@@ -211,7 +211,7 @@ def test_without_a_country_there_is_no_e_invoice_and_the_member_is_named(keys, l
     party = db.session.get(InvoiceParty, keys["invoice"])
     member = db.session.get(factories.Member, keys["late"])
     party.country = member.country = "Calandria"
-    with pytest.raises(RuleBrokenError, match=r"Clinic 002\. 'Calandria' is no country"):
+    with pytest.raises(RuleBrokenError, match=r"Clinic 002\. 'Calandria' is not in the list of countries"):
         write_xml(paper(keys).e_invoice)
     db.session.commit()
     client, path = browse(lite_app, keys["staff"]), f"/members/{keys['late']}/edit"

@@ -181,7 +181,7 @@ def test_a_cancelled_invoice_is_answered_by_a_credit_note_and_reissued(billed):
     assert standing_of(member.id, date(2026, 11, 20)).overdue_minor == 8_000
     assert standing_of(member.id, date(2026, 3, 1)).owed_minor == 0
     assert sum(balances().values()) == 0
-    with pytest.raises(RuleBrokenError, match="cancelled already"):
+    with pytest.raises(RuleBrokenError, match="already cancelled"):
         cancel_invoice(STAFF, wrong, reason="again", on=date(2026, 3, 3))
     states = {row.number: row.state for row in list_invoices(STAFF) if row.member_id == member.id}
     assert states == {wrong.number: "cancelled", "2026-0025": "credit_note", "2026-0026": "overdue"}

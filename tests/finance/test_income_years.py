@@ -120,7 +120,7 @@ def test_what_an_earlier_version_booked_stays_and_is_named(app, member, monkeypa
     db.session.commit()
     client = app.test_client().as_user(factories.officer(Role.AUDITOR), "office")
     report = "/ledger/income?first=2026-01-01&last=2026-12-31"
-    said = "EUR 6,000.00 of the dues of 2027 stand in the income of 2026."
+    said = "EUR 6,000.00 of the dues for 2027 is included in the income for 2026."
     assert said in client.get(report).text.replace("\xa0", " ")
     assert income(2026, 2027) == [6000, 0]
     cancel_invoice(SYSTEM, get_invoice(key), reason="Left", on=date(2027, 1, 5))
@@ -156,7 +156,7 @@ def test_the_report_says_which_dues_stand_in_another_year(app, member):
     key = bill(2025, date(2026, 3, 2)).id
     db.session.commit()
     client = app.test_client().as_user(factories.officer(Role.AUDITOR), "office")
-    said = "EUR 6,000.00 of the dues of 2025 stand in the income of 2026."
+    said = "EUR 6,000.00 of the dues for 2025 is included in the income for 2026."
     for year in (2025, 2026):
         page = client.get(f"/ledger/income?first={year}-01-01&last={year}-12-31").text.replace("\xa0", " ")
         assert said in page

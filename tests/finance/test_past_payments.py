@@ -124,7 +124,7 @@ def test_any_refused_row_writes_nothing(app, at_d):
         "row 3, date: Fri 1 Jan 2027 has not come yet",
         "row 3, amount: the books are in EUR, the row is in USD",
         "row 4, member: neither a member nor an invoice is named",
-        "row 4, date: '03/04/2026' can mean two days. Write it as 2026-05-31.",
+        "row 4, date: '03/04/2026' could be read as two different dates. Write it as 2026-05-31.",
         "row 4, amount: 'x' is no amount",
     ]
     assert owed(member) == 1560_00

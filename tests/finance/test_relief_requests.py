@@ -135,7 +135,7 @@ def test_no_says_why_and_nothing_changes(late):
     third = ask_plan(late)
     relief = take_up(STAFF, third, member)
     withdraw_request(asker, third)
-    with pytest.raises(RuleBrokenError, match="answered already"):
+    with pytest.raises(RuleBrokenError, match="already been answered"):
         approve_relief(OTHER, relief)
     assert not standing_of(member.id, ON).good
 
@@ -143,8 +143,8 @@ def test_no_says_why_and_nothing_changes(late):
 @pytest.mark.parametrize(
     ("given", "why"),
     [
-        ({"parts": 1}, "2 to 12 monthly parts"),
-        ({"parts": 13}, "2 to 12 monthly parts"),
+        ({"parts": 1}, "2 to 12 monthly instalments"),
+        ({"parts": 13}, "2 to 12 monthly instalments"),
         ({"valid_from": date(2026, 11, 19)}, "due within 60 days"),
         ({"valid_from": date(2027, 2, 1)}, "due within 60 days"),
         ({"reason": " "}, "Say why"),
@@ -183,7 +183,7 @@ def test_one_button_leads_from_the_lock_to_the_answer(late):
     assert wrong_fields(wrong) == ["parts", "why"]
     plan = {"parts": "3", "first_on": "2026-12-01", "why": "Roof"}
     assert contact.post("/dues/restore/plan", data=plan).status_code == 303
-    assert "Your request waits" in contact.get("/dues/restore").text
+    assert "Your request is waiting" in contact.get("/dues/restore").text
     assert need in staff.get("/").text
     asked = db.session.scalar(select(DuesRequest.id))
     assert "Roof" in staff.get("/dues/reliefs").text

@@ -187,7 +187,7 @@ def test_only_approved_figures_bill(at_d, cluster):
     open_year(STAFF, 2027)
     assert find_assessment(member.id, 2027).amount_minor == 4160_00
     approve_units(STAFF, made, on=ON)
-    with pytest.raises(RuleBrokenError, match="answered already"):
+    with pytest.raises(RuleBrokenError, match="already been answered"):
         approve_units(STAFF, made, on=ON)
     later = declare_units(STAFF, member, year=2027, unit="licensed_bed", value="210", evidence="", on=ON)
     approve_units(STAFF, later, on=ON)
@@ -279,7 +279,7 @@ def test_the_pages(at_d, cluster):
     assert staff.post("/dues/units/record", data=known | {"evidence": "Letter"}).status_code == 303
     assert delegate.post("/dues/units/record", data=known).status_code == 403
     made = db.session.scalar(select(UnitDeclaration.id))
-    for said in ("Declared figure approved", "This figure was answered already"):
+    for said in ("Declared figure approved", "This figure has already been answered"):
         assert staff.post(f"/dues/units/{made}/approve").status_code == 303
         assert said in staff.get("/dues/units").text
     assert staff.post("/dues/reliefs/1/approve").status_code == 303

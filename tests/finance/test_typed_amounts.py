@@ -29,7 +29,7 @@ def test_what_is_no_amount_is_refused_in_portuguese_too(lite_app, text):
 
 
 def test_an_empty_amount_is_asked_for_without_a_way_to_write_it(lite_app):
-    with lite_app.test_request_context(), pytest.raises(InputError, match=r"^Type the amount\.$"):
+    with lite_app.test_request_context(), pytest.raises(InputError, match=r"^Enter the amount\.$"):
         minor_typed(" ", "EUR")
 
 

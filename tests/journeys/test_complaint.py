@@ -60,12 +60,12 @@ def test_a_patient_complains_and_the_public_reads_the_report(house, visitor):
     number = re.search(r"C-\d+-\d+", page.locator("h1").inner_text())[0]
 
     office = visitor().sign_in("Petra Lund")
-    office.press(f"Case {number} waits for you", role="link")
+    office.press(f"Case {number} is waiting for you", role="link")
     case = office.page.url.removeprefix(house.address)
     step(office, "Admit the complaint").page.get_by_label("M-02").check()
     send(office)
     clinic = visitor(javascript=False).sign_in("Miguel Sarmento")
-    clinic.press(f"Case {number} waits for you", role="link")
+    clinic.press(f"Case {number} is waiting for you", role="link")
     send(step(clinic, "Answer the complaint", text="It was a slip of our agency."))
 
     page = step(office, "Appoint the panel").page

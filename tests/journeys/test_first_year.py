@@ -175,7 +175,7 @@ def begin_to_govern(ada):
     confirm_and(ada, "Open the vote now")
 
     ada.press("Budget", role="link", exact=True)
-    ada.press("Draft the budget 2027", role="link")
+    ada.press("Draft the 2027", role="link")
     ada.type_in(title="Fairs", own="20000")
     ada.press("Put to the vote")
     confirm_and(ada, "Open the vote now")

@@ -146,7 +146,7 @@ def test_attendance_takes_alternates_and_guests(house):
         record_attendance(house["staff"], meeting, {line.id: Presence.EXCUSED, 9999: Presence.ABSENT})
         guest = {"name": "Ana Brito", "organisation": "Agency", "presence": Presence.ONLINE}
         added = add_attendee(house["staff"], meeting, **guest)
-        with pytest.raises(InputError, match="on the list already"):
+        with pytest.raises(InputError, match="already on the list"):
             add_attendee(house["staff"], meeting, **guest)
         assert [each.presence for each in list_attendance(meeting.id)] == [
             Presence.EXCUSED,

@@ -132,7 +132,7 @@ def test_a_whole_agenda_is_typed_and_changed_on_one_page(house, sign_in):
     assert staff.post(f"{page}/edit", data=form | {"agenda": worded}).status_code == 303
     assert list_items(key)[2].id == keys[1], "other words, the same item with its papers"
     lost = staff.post(f"{page}/edit", data=form | {"agenda": "1. Prices\n2. Calendar"})
-    assert "“Budget for 2027” has papers" in lost.text
+    assert "“Budget for 2027” has documents" in lost.text
     late = staff.post(f"{page}/edit", data=form | {"agenda": "1. Only this", "seen": seen})
     assert late.status_code == 422, "two people wrote it: nothing of the first is lost"
     assert "It now reads: 1. Prices; 2. Calendar" in late.text

@@ -71,7 +71,7 @@ def pack(client, meeting_id):
     with clock.frozen_at(NOW):
         answer = client.post(f"/meetings/{meeting_id}/pack")
         if "papers.pdf" not in answer.location:
-            assert "being made" in client.get(answer.location).text
+            assert "being created" in client.get(answer.location).text
             run_chains()
         return PdfReader(BytesIO(client.get(f"/meetings/{meeting_id}/papers.pdf").data))
 

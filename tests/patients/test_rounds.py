@@ -71,7 +71,7 @@ def send(client, year=2025, **by_label):
     """Fill in the fields by their labels, as the page shows them."""
     tree = html.fromstring(client.get(f"/patients/{year}/answer").text)
     names = {label.text_content().strip(): label.get("for") for label in tree.iter("label")}
-    names["Total"] = names.get("Patients in all")
+    names["Total"] = names.get("Total number of patients")
     data = {names.get(label, label): value for label, value in by_label.items()}
     return client.post(f"/patients/{year}/answer", data=data)
 
@@ -142,7 +142,7 @@ def test_an_answer_is_checked_corrected_and_taken_back(house):
     assert "more than your 120" in pages.refusal(send(clinic, Total=120, Germany=60, Spain=61))
 
     doubted = send(clinic, Total=1200, Germany=60, Spain=0)
-    assert "ten times larger or smaller than the year before: Patients in all." in pages.refusal(doubted)
+    assert "ten times larger or smaller than the year before: Total number of patients." in pages.refusal(doubted)
     (confirmed,) = html.fromstring(doubted.text).xpath("//input[@name='confirmed']/@value")
     assert send(clinic, Total=12000, Germany=60, Spain=0, confirmed=confirmed).status_code == 422
     assert send(clinic, Total=1200, Germany=60, Spain=0, confirmed=confirmed).status_code == 303
@@ -206,7 +206,7 @@ def test_a_result_goes_to_the_ministry_and_the_public_with_its_note(house):
     ministry = house.app.test_client().as_user(liaison, "liaison:1")
     rows = list(csv.reader(io.StringIO(ministry.get("/patients/sheet").data.decode("utf-8-sig"))))
     assert rows[1:] == [
-        ["2025", "Patients in all", "615", "6", "6", "One member counted visits."],
+        ["2025", "Total number of patients", "615", "6", "6", "One member counted visits."],
         ["2025", "Germany", "300", "", "", ""],
         ["2025", "Other, or not stated", "315", "", "", ""],
     ]

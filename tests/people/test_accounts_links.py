@@ -290,12 +290,12 @@ def test_somebody_known_accepts_one_more_capacity_and_gets_no_link(app, house):
 @pytest.mark.parametrize(
     ("given", "told"),
     [
-        ({"role": "delegate"}, "is the delegate already"),
+        ({"role": "delegate"}, "is already the delegate"),
         ({"document": ""}, "Name the document"),
         ({"role": "liaison"}, "This role does not fit"),
         ({"role": "auditor"}, "This role does not fit"),
-        ({"role": "alternate", "target": ""}, "Choose for whom"),
-        ({"email": "no address"}, "Type an email address"),
+        ({"role": "alternate", "target": ""}, "Choose who this role is for"),
+        ({"email": "no address"}, "Enter an email address"),
         ({"role": "admin"}, "Not a valid choice"),
     ],
 )

@@ -59,7 +59,7 @@ def test_two_people_and_a_day_take_the_second_step_away(app, house):
     start = clock.now()
     with clock.frozen_at(start):
         assert ask(app, first, delegate.id).status_code == 303
-        assert "to be taken away" in newest_mail(delegate.email).subject, "the owner is told at once"
+        assert "will be removed" in newest_mail(delegate.email).subject, "the owner is told at once"
         assert confirm(app, first, delegate.id).status_code == 422, "whoever asked is no second person"
         assert confirm(app, second, delegate.id).status_code == 303
         assert sign_in(app.test_client(), delegate.email).location == "/sign-in/second-step"
@@ -108,7 +108,7 @@ def test_whoever_stands_at_the_second_step_tells_the_secretariat(app, house):
     assert client.get("/sign-in/second-step").location == "/sign-in", "to say it again, prove the first step again"
     told = newest_mail(db.session.get_one(User, first).email)
     assert f"/people/{delegate.id}/second-step" in told.text
-    assert "says that phone and recovery codes are lost" in newest_mail(delegate.email).text
+    assert "reported your phone and recovery codes as lost" in newest_mail(delegate.email).text
     stranger = app.test_client()
     assert post(stranger, "/sign-in/second-step/lost").location == "/sign-in"
     assert sign_in(app.test_client(), delegate.email).location == "/sign-in/second-step", "nothing has changed yet"

@@ -224,7 +224,7 @@ def test_an_appointment_ends_once_and_the_instant_stays(app, house):
         end_appointment(actor, held)
     db.session.commit()
     ended = held.ended_at
-    with pytest.raises(RuleBrokenError, match="ended already"):
+    with pytest.raises(RuleBrokenError, match="already ended"):
         end_appointment(actor, held)
     assert held.ended_at == ended
 

@@ -139,7 +139,7 @@ def test_a_row_for_each_person_is_one_member(client):
     written(client, text)
     assert set(keys()) == {"Ana Reis", "Rui Costa"}
     assert db.session.scalars(select(Member.email)).all() == ["ana@lake.example"]
-    assert "stands in row 2 already" in client.get(upload(client, text + text.splitlines()[1])).text
+    assert "is already in row 2" in client.get(upload(client, text + text.splitlines()[1])).text
     merged = text.replace("Lake Hospital;Gold;Rui", ";;Eva").replace("rui@", "eva@")
     assert "Eva Costa" in client.get(upload(client, merged)).text
 
@@ -199,7 +199,7 @@ def test_a_member_with_several_addresses_can_be_edited(client):
     form = {"name": "Lake Hospital", "code": "M001", "category": "GOLD", "email": address}
     assert client.post(f"/members/{key}/edit", data=form).status_code == 303
     refused = client.post(f"/members/{key}/edit", data=form | {"email": "a@lake.example; nobody"})
-    assert "Type an email address" in refused.text
+    assert "Enter an email address" in refused.text
 
 
 def test_somebody_named_is_appointed_alone_or_taken_off_on_the_page_of_the_member(client):

@@ -189,12 +189,12 @@ def test_a_deputy_goes_with_the_delegate(app, house):
 @pytest.mark.parametrize(
     ("given", "said"),
     [
-        ({"valid_to": "2026-01-01"}, "lies before the first"),
+        ({"valid_to": "2026-01-01"}, "is before the first"),
         ({"valid_from": "2026-01-01", "valid_to": "2026-01-09"}, "has passed"),
         ({"valid_to": "2029-01-01"}, "Are you away for longer"),
         ({"valid_to": ""}, "Last day: fill this in"),
         ({"deputy": ""}, "Choose who votes for you"),
-        ({"email": "rui"}, "Type an email address"),
+        ({"email": "rui"}, "Enter an email address"),
         ({"name": ""}, "full name"),
     ],
 )

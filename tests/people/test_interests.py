@@ -110,7 +110,7 @@ def test_who_declares_for_whom():
         ({"counterparty": Counterparty.MEMBER}, "Choose the member"),
         ({"counterparty": Counterparty.DEPARTMENT}, "Choose the department"),
         ({"counterparty": Counterparty.OTHER, "name": ""}, "Name the counterparty"),
-        ({"until": date(2025, 1, 1)}, "The last day lies before the first"),
+        ({"until": date(2025, 1, 1)}, "The last day is before the first"),
         ({"name": "x" * 201}, "at most 200"),
     ],
 )

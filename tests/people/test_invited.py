@@ -95,7 +95,7 @@ def test_the_link_accepts_and_opens_that_ballot_alone_for_as_long_as_the_vote_ru
         assert nia.get(link).status_code == 410
     with clock.frozen_at(D + timedelta(days=29)):
         assert "Member M02 (delegate)" in text_in(nia.get(link), "accepts")
-        assert waits(post), "mail programs open links by themselves"
+        assert waits(post), "mail programs open links automatically"
         assert nia.post(link).location == page
         assert not waits(post)
         assert nia.post(f"{page}/ballots", data={"choice": "yes"}).status_code == 303
@@ -292,7 +292,7 @@ def test_one_button_reminds_once_a_day_and_earlier_ballot_links_go_on_working(li
         assert to_nia.facts == {"Acts for": "Member M02", "Role": "Delegate", "First day": "Fri 20 Nov 2026"}
         assert to_nia.items == [f"- {TITLE}"]
         assert (to_bea.facts["Role"], to_bea.items) == ("Dues contact", [])
-        assert "today already" in flashed(petra.post("/people/remind", follow_redirects=True), "warn")
+        assert "already been reminded today" in flashed(petra.post("/people/remind", follow_redirects=True), "warn")
 
         assert lite_app.test_client().post(path_of(to_bea.button), data={"name": "Bea Stone"}).status_code == 303
         assert lite_app.test_client().post(ballot).location == page

@@ -106,7 +106,7 @@ def test_left_empty_the_password_stays_but_never_goes_to_another_server(administ
     for changed in ({"host": "localhost"}, {"user": "other@example.org"}, {"port": inbox.port + 1}):
         answer = save(administrator, typed(inbox, password="") | changed)
         assert answer.status_code == 422
-        assert "Type the password of" in answer.text
+        assert "Enter the password of" in answer.text
     assert len(inbox.got) == 2
 
 
@@ -116,7 +116,7 @@ def test_left_empty_the_password_stays_but_never_goes_to_another_server(administ
         ({"password": "wrong"}, "refuses this user name or password"),
         ({"port": "9"}, "does not answer"),
         ({"host": "mail example"}, "Type only its name"),
-        ({"sender": "office"}, "Type an email address like"),
+        ({"sender": "office"}, "Enter an email address like"),
     ],
 )
 def test_what_does_not_work_is_said_in_plain_words_and_changes_nothing(app, administrator, inbox, changed, told):

@@ -242,7 +242,7 @@ def test_a_member_has_one_delegate_and_ordered_alternates(app, cluster):
     assert client.post(address, data=typed | {"email": "one@example.org"}).status_code == 422
     assert client.post(address, data=typed | {"email": "one@example.org", "name": "One"}).status_code == 303
     refused = client.post(address, data=typed | {"email": "two@example.org", "name": "Two"})
-    assert "One is the delegate already" in refused.text
+    assert "One is already the delegate" in refused.text
     for rank in (2, 1):
         more = typed | {"role": "alternate", "rank": rank, "email": f"alt{rank}@example.org", "name": f"Alt {rank}"}
         assert client.post(address, data=more).status_code == 303

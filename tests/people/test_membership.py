@@ -54,7 +54,7 @@ def test_the_public_form_never_tells_who_has_applied(app, house):
     shown = visitor.get(rival).text
     assert "noor@example.org" not in shown
     letters = {mail.subject: mail.to for mail in db.session.scalars(select(Mail)) if "Another" in mail.subject}
-    assert letters == {"Another application of Bright Arch": "noor@example.org"}
+    assert letters == {"Another application from Bright Arch": "noor@example.org"}
 
 
 def test_an_application_names_a_country_of_the_list(app, house):

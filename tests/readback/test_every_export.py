@@ -48,7 +48,7 @@ def _instructions(code):
 
 
 def _called(function):
-    """The functions that it names, by themselves or as ``module.function``."""
+    """The functions that it names, automatically or as ``module.function``."""
     found = None
     for instruction in _instructions(function.__code__):
         if instruction.opname == "LOAD_GLOBAL":

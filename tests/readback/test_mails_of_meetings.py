@@ -178,7 +178,7 @@ def test_tasks(house):
 
     ask_for_time(house["hana"], task, until=date(2026, 12, 2), reason="The lab is closed.")
     mail = box.one("task-event", to=house.to["petra"])
-    assert mail.facts == due | {"By": "Hana, Clinic M01", "More time requested until": "Wed 2 Dec 2026"}
+    assert mail.facts == due | {"By": "Hana, Clinic M01", "Extension requested until": "Wed 2 Dec 2026"}
     mail.says("More time requested: Send report 17", "The lab is closed.")
     answer_request_for_time(house["staff"], task, granted=True)
     assert box.one("task-event", to=hana).facts == {"By": "Petra Lund, Secretariat", "Last day": "Wed 2 Dec 2026"}
@@ -199,7 +199,7 @@ def test_tasks(house):
         choose_summary(house.people["hana"], wanted=True)
         send_summaries()
         mail = box.one("summary", to=hana)
-    assert mail.subject == "This week: 1 thing waits for you"
+    assert mail.subject == "This week: 1 thing is waiting for you"
     assert len(mail.items) == 1
     mail.says("Send report 17", "Wed 2 Dec 2026")
 

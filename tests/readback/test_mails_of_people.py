@@ -212,7 +212,7 @@ def test_a_member(house):
     mail.says("Member M01", "Fri 1 Jan 2027")
     assert mail.items == ["- Member M01 (delegate)"]
     move_member(house.staff, house.member, MemberStatus.ACTIVE, on=leaves_on, reason="An error", document="2026-005")
-    box.one("staying", to=marta).says("Member M01 does not leave")
+    box.one("staying", to=marta).says("Member M01 is not leaving")
 
     holder = factories.seat_holder(factories.seat(factories.body("BOARD", "Board", BodyKind.BOARD), 1, "Seat"))
     add_minimum(SYSTEM, label="Hospitals", category=house.member.category, least=2)
@@ -246,4 +246,4 @@ def test_the_installation(house, monkeypatch):
     mail = Received("", bytes(*arrived))
     mail.kind = "try_server"
     assert (mail.to, mail.subject) == (admin, "Test email")
-    mail.says("Emails from Govern reach you.")
+    mail.says("Emails from Govern are reaching you.")

@@ -103,16 +103,16 @@ def test_a_complaint(lite_app, at_d):
     assert "there is news" in box.one("case", to="pat@example.org").subject
     with on(*due_on.timetuple()[:3]):
         mail = box.one("case-soon", to=clinic)
-    assert (mail.subject, mail.facts) == (f"Case {number} waits for you", facts)
+    assert (mail.subject, mail.facts) == (f"Case {number} is waiting for you", facts)
     with on(*(due_on + timedelta(days=1)).timetuple()[:3]):
         mail = box.one("case-late", to=clinic)
-    assert (mail.subject, mail.facts) == (f"Case {number}: your last day has passed", facts)
+    assert (mail.subject, mail.facts) == (f"Case {number}: your deadline has passed", facts)
 
     other = cluster.complain().hear()
     get_user(cluster.people["judge"]).active = False
     box.take()
     with on(2026, 11, 23):
-        assert box.one("case", to=office).subject == f"Case {other.row.number} waits for you"
+        assert box.one("case", to=office).subject == f"Case {other.row.number} is waiting for you"
         get_user(cluster.people["judge"]).active = True
         other.seat(["judge"]).rule(3, **undertaking(60)).accept().do("office", "report", report="A cure was promised.")
     box.take()

@@ -109,7 +109,7 @@ def test_before_a_vote_opens(house):
 def test_while_a_vote_is_open(house):
     box = Mailbox()
     vote = story.open_now(house, prepare(house))
-    for day, subject in ((0, "Vote open"), (11, "Please vote until Fri 4 Dec"), (13, "Last day to vote")):
+    for day, subject in ((0, "Vote open"), (11, "Please vote by Fri 4 Dec"), (13, "Last day to vote")):
         with clock.frozen_at(D + timedelta(days=day)):
             remind_due()
             mail = box.one("vote", to=house.to["M01"])
@@ -182,7 +182,7 @@ def test_rejected_closed_and_long_words_in_one_mail(house):
     decide(house, story.open_now(house, prepare(house, title="Long", text="\n".join(clauses))))
     mail = results(Mailbox())[house.to["M01"]]
     assert mail.outcomes == [f"Rejected: {TITLE} (2026-001)", "Decision 2026-002 was taken", "Adopted: Long (2026-003)"]
-    mail.says(f"What was put to the vote {WORDS}", "EUR 1,000,000.00. … The whole text is on the page")
+    mail.says(f"What was put to the vote {WORDS}", "EUR 1,000,000.00. … The whole text is on the decision")
     mail.never_says("Dismissal", "director", clauses[-1])
 
 

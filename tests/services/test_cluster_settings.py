@@ -89,10 +89,10 @@ def test_holidays_are_added_pasted_and_removed(petra):
     assert petra.post("/settings/holidays", data=day).status_code == 303
     again = petra.post("/settings/holidays", data=day)
     assert again.status_code == 422
-    assert "in the list already" in again.text
+    assert "already in the list" in again.text
     pasted = {"days": "2027-03-26 Good Friday\n25.12. Christmas\n\n04-25\n"}
     answer = petra.post("/settings/holidays/import", data=pasted, follow_redirects=True)
-    assert "2 days are added." in answer.text
+    assert "2 days added." in answer.text
     assert list_holidays(2027, 2027) == {date(2027, 4, 25), date(2027, 3, 26), date(2027, 12, 25)}
     assert list_holidays(2028, 2028) == {date(2028, 4, 25), date(2028, 12, 25)}
     wrong = petra.post("/settings/holidays/import", data={"days": "2027-02-30\nEaster\n01-01"})

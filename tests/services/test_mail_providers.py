@@ -161,8 +161,8 @@ def test_microsoft_gets_a_token_that_is_kept_until_it_ends(administrator, provid
     assert ("our-tenant" in shown, "Xy8Q" in shown) == (True, False)
     assert administrator.post("/settings/mail/microsoft", data=APPLICATION | {"secret": ""}).status_code == 303
     other = administrator.post("/settings/mail/microsoft", data=APPLICATION | {"secret": "", "tenant": "theirs"})
-    assert "Type the client secret" in other.text
-    assert "Type the password of" in save(administrator, provider, password="").text, "a secret is no password"
+    assert "Enter the client secret" in other.text
+    assert "Enter the password of" in save(administrator, provider, password="").text, "a secret is no password"
 
 
 def test_microsoft_without_passwords_is_told_from_a_wrong_password():

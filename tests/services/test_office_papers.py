@@ -108,8 +108,8 @@ def test_what_cannot_be_taken_is_named_and_the_rest_is_kept(staff, item):
         "empty.pdf": (b"", "is empty"),
         "locked.pdf": (pdf(password="secret"), "needs a password"),
         "torn.pdf": (b"%PDF-1.7\nhalf a file", "is damaged"),
-        "tool.exe": (b"MZ\x90\x00\x03", "not a file of a kind"),
-        "page.html": (b"<script>alert(1)</script>", "not a file of a kind"),
+        "tool.exe": (b"MZ\x90\x00\x03", "not a type of file"),
+        "page.html": (b"<script>alert(1)</script>", "not a type of file"),
         "letter.doc": (b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", "Save it as DOCX"),
         "IMG_1.heic": (b"\x00\x00\x00\x18ftypheic\x00", "as JPEG"),
         "again.jpg": (PHOTO, "is already here"),
@@ -128,7 +128,7 @@ def test_a_pdf_that_only_forbids_printing_is_taken(staff, item):
     writer.add_blank_page(595, 842)
     writer.encrypt("", "owner", algorithm="AES-128")
     writer.write(out)
-    assert "1 paper is added" in send(staff, item, ("statement.pdf", out.getvalue())).text
+    assert "1 document added" in send(staff, item, ("statement.pdf", out.getvalue())).text
 
 
 def test_a_file_above_the_limit_is_refused_with_the_limit(staff, item):
@@ -183,7 +183,7 @@ def test_papers_are_fixed_with_the_approved_minutes(app, house, staff):
     with clock.frozen_at(material.START + timedelta(hours=3)):
         meeting = material.circulated(house)
         item, key = list_items(meeting.id)[0].id, meeting.id
-        assert "1 paper is added" in send(staff, item, ("Slides.pdf", pdf())).text
+        assert "1 document added" in send(staff, item, ("Slides.pdf", pdf())).text
     with clock.frozen_at(material.START + timedelta(days=20)):
         staff.post(f"/meetings/{key}/approve")
         late = send(staff, item, ("More.pdf", pdf(2)))

@@ -172,7 +172,7 @@ def test_an_upload_with_anything_but_signatures_is_refused_with_the_reason(hall)
         "expired on": [sign(pdf, "Irene Sol", until=datetime(2025, 3, 1, tzinfo=UTC))],
         "locks the document": [sign(pdf, "Irene Sol", certify=True)],
         "damaged": [signed[:-700]],
-        "not a file of a kind": [b"Signed, Irene"],
+        "not a type of file": [b"Signed, Irene"],
     }
     for reason, files in refused.items():
         for number, file in enumerate(files):

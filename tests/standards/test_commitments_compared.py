@@ -106,7 +106,7 @@ def test_after_ninety_days_a_member_is_reminded_and_two_weeks_later_the_board_he
     assert mails(general) == []
     follow(80)
     follow(93)
-    assert mails(general) == ["2 clauses wait for your answer"]
+    assert mails(general) == ["2 clauses are waiting for your answer"]
     assert mails(chair) == []
     follow(94)
     follow(95)
@@ -117,7 +117,7 @@ def test_a_new_edition_gives_no_more_time_for_words_that_stood_there_before(answ
     text = CARE.replace("at the entrance", "at every entrance")
     adopt(db.session.get_one(Standard, answered["care"]), "1.1", text, TODAY + timedelta(days=79))
     follow(80)
-    assert mails(answered["people"]["general"]) == ["2 clauses wait for your answer"]
+    assert mails(answered["people"]["general"]) == ["2 clauses are waiting for your answer"]
     address = f"/standards/commitments/{answered['general']}/{answered['care']}/C-01"
     assert client_of(answered, "general").get(address).status_code == 200
 
@@ -162,7 +162,7 @@ def test_a_changed_test_or_proof_asks_again_with_its_own_days_and_the_old_file_s
     follow(89)
     assert mails(shown["people"]["lumen"]) == []
     follow(90)
-    assert mails(shown["people"]["lumen"]) == ["1 clause waits for your answer"]
+    assert mails(shown["people"]["lumen"]) == ["1 clause is waiting for your answer"]
     say(client, shown, "lumen", "C-05")
     assert state(shown, "lumen", "C-05") == "unproven"
 

@@ -131,7 +131,7 @@ def test_a_download_opens_with_the_auditors_key_which_the_server_never_keeps(hou
 @pytest.mark.reads_back("export:system.key_file")
 def test_the_key_counts_only_once_it_was_saved_and_pasted_back(house):
     key = shown_key(house.chair)
-    for typed, reason in ((make_recovery_key(), "not the key on this page"), ("age1abc", "no recovery key")):
+    for typed, reason in ((make_recovery_key(), "not the key on this page"), ("age1abc", "not a recovery key")):
         answer = house.chair.post(f"{SYSTEM}/key", data={"shown": key, "typed": typed})
         assert (reason in refusal(answer), key in answer.text, find_recovery_key()) == (True, True, None)
     saved = house.chair.post(f"{SYSTEM}/key/file", data={"shown": key}).text

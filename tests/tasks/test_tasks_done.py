@@ -87,14 +87,14 @@ def test_more_time_is_asked_for_and_given_by_one_press(world, app):
     assert hana.post(f"/tasks/{task}/longer", data=wish).status_code == 303
     asked = db.session.scalars(select(Mail).where(Mail.subject.startswith("More time requested"))).one()
     assert asked.user_id == world["petra"], "who gave the task"
-    assert "More time requested until: Sun 20 Dec 2026" in asked.text
+    assert "Extension requested until: Sun 20 Dec 2026" in asked.text
     assert "More time requested: Send the hygiene report" in petra.get("/").text
     assert "Give time until Sun 20 Dec 2026" in petra.get(f"/tasks/{task}").text
     assert petra.post(f"/tasks/{task}/longer/answer", data={"grant": "y"}).status_code == 303
     assert "Sun 20 Dec 2026" in text_in(hana.get(f"/tasks/{task}"), "history")
     found = db.session.get(Task, task)
     assert (found.due_on.isoformat(), found.asked_until) == ("2026-12-20", None)
-    assert petra.post(f"/tasks/{task}/longer/answer", data={"grant": "y"}).status_code == 422, "answered already"
+    assert petra.post(f"/tasks/{task}/longer/answer", data={"grant": "y"}).status_code == 422, "already been answered"
     given = db.session.scalars(select(Mail).where(Mail.subject.startswith("You have more time"))).one()
     assert given.user_id == world["hana"]
 

@@ -41,6 +41,6 @@ def test_the_owner_hears_what_the_secretariat_does_to_its_task(world):
     reassign_task(world["staff"], task, member_id=world["chamber"], due_on=TODAY + timedelta(days=9))
     assert told(world) == [
         ("hana", "Task cancelled: Send the hygiene report"),
-        ("hana", "Task open again: Send the hygiene report"),
+        ("hana", "Task reopened: Send the hygiene report"),
         ("hana", "Task given to somebody else: Send the hygiene report"),
     ]

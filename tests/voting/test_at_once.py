@@ -159,7 +159,7 @@ def register(app):
 def test_two_invitations_at_once_make_one_delegate(app, register):
     actor, first, _second = register
     invited(actor, first, "ana@example.org")
-    assert "is the delegate already" in meanwhile(app, lambda: invited(actor, first, "rui@example.org"))()[0]
+    assert "is already the delegate" in meanwhile(app, lambda: invited(actor, first, "rui@example.org"))()[0]
     assert db.session.scalar(select(func.count()).select_from(Appointment).where(Appointment.member_id == first)) == 1
 
 
@@ -175,7 +175,7 @@ def test_an_invitation_waits_for_an_appointment_of_the_register(app, register):
     member = db.session.get_one(Member, first)
     person = factories.user("Rui", "rui@example.org")
     appoint_representative(actor, member, person, role=Role.DELEGATE, valid_from=TODAY, document="Letter")
-    assert "is the delegate already" in meanwhile(app, lambda: invited(actor, first, "ana@example.org"))()[0]
+    assert "is already the delegate" in meanwhile(app, lambda: invited(actor, first, "ana@example.org"))()[0]
 
 
 @pytest.fixture

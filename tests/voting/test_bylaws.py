@@ -306,7 +306,7 @@ def test_the_preview_of_an_election_tells_its_quorum_and_no_majority(client, hou
         ({"criteria-0-threshold": "50 % + 1"}, "choose &#34;more than&#34; and give 1/2."),
         ({"criteria-0-threshold": "0 %", "criteria-0-comparison": "at_most"}, "Give a share above 0"),
         ({"criteria-0-threshold": "100 %", "criteria-0-comparison": "more_than"}, "No vote can have more than all."),
-        ({"criteria-0-threshold": "75"}, "75 is more than all. Do you mean 75 per cent?"),
+        ({"criteria-0-threshold": "75"}, "75 is more than the whole. Do you mean 75 per cent?"),
         ({"method": "irv", "seats": "3"}, "This method fills one seat"),
         ({"method": "stv-scottish", "seats": "3", "reserve_II": "1"}, "Seats can be reserved with plurality"),
         ({"criteria-0-threshold": ""}, "Give the majority that is needed."),

@@ -57,7 +57,7 @@ def test_items_are_shown_then_booked_and_standing_follows(app, house):
     assert re.search(r"Invoice <bdi>R-17 Opening balance", statement)
     again = client.post("/dues/opening", data=book)
     assert again.status_code == 422
-    assert "imported already" in again.text
+    assert "already been imported" in again.text
 
 
 def test_a_spreadsheet_is_taken_too(app, house):

@@ -197,7 +197,7 @@ def test_refused_for_whoever_has_no_vote_and_for_a_recused_holder():
         given(house, vote, "M03", "M01")
     with pytest.raises(RuleBrokenError, match="Delegate M03 has a conflict of interest in this vote"):
         given(house, vote, "M01", "M03")
-    with pytest.raises(InputError, match="date of the paper"):
+    with pytest.raises(InputError, match="date of the document"):
         grant_proxy(
             house.delegate("M01"),
             vote,

@@ -85,7 +85,7 @@ def test_every_mail_about_a_vote_names_the_question_and_has_a_button(house):
     assert kinds == {
         "Notice of a vote",
         "You cannot vote (conflict of interest)",
-        "Your comment is answered",
+        "Your comment has been answered",
         "Vote open",
         "Member M01 asks you to vote for it",
         "Vote extended",
@@ -161,7 +161,7 @@ def test_an_alternate_is_told_without_ballots_and_a_later_day_is_named(app, hous
     (mail,) = to(first, "You now act")
     assert "ballot-link" not in mail.text
     (mail,) = to(second, "From Mon")
-    assert mail.subject == "From Mon 4 Jan 2027 on you act for Member M02 (dues contact)"
+    assert mail.subject == "From Mon 4 Jan 2027 you act for Member M02 (dues contact)"
 
 
 def test_who_is_recused_by_hand_can_be_told_before_the_vote_opens(app, house):
@@ -200,7 +200,7 @@ def test_who_objects_to_a_recusal_hears_the_ruling_once(house):
     contest(house.delegate("M17"), vote, "M17", reason="We sold the firm")
     for lifted in (False, False, True):
         rule_on(house.staff, vote, "M17", lifted=lifted, reason="The register says so")
-    stays, lifted = to(house.delegates["M17"], "objection is answered")
+    stays, lifted = to(house.delegates["M17"], "objection has been answered")
     assert "Member M17 may not vote" in stays.text
     assert "has decided that Member M17 may vote" in lifted.text
     assert "The register says so" in lifted.text

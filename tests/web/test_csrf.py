@@ -47,7 +47,7 @@ def test_every_unsafe_door_refuses_a_form_without_the_token(guarded):
         for data in ({}, {"csrf_token": "made up"}):
             answer = client.open(url, method=method, data=data)
             assert answer.status_code == 400, (method, url, answer.status_code)
-            assert "This page is too old" in answer.text
+            assert "This page has expired" in answer.text
 
 
 def test_the_token_of_another_session_is_refused(guarded):

@@ -59,7 +59,7 @@ def _check_left(year: int, line: BudgetLine, minor: int) -> None:
 def end_order(actor: Actor, order: Order) -> Order:
     """Close an order that is billed in full or no longer needed. What was not billed is free again."""
     if order.ended_on is not None:
-        raise RuleBrokenError(_("This order was already closed."))
+        raise RuleBrokenError(_("This order is already closed."))
     order.ended_on = today_here()
     db.session.flush()
     record(actor, "order.ended", "budget_order", order.id, after={"on": order.ended_on})

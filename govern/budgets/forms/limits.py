@@ -33,7 +33,7 @@ class LimitForm(FlaskForm):
     ceiling = StringField(_l("At most this amount"), [Length(max=SHORT)])
     document = StringField(_l("Document"), [InputRequired(_l("Name the agreement or decision.")), Length(max=LONGEST)])
     proofs = CheckboxList(
-        _l("Papers it asks for"),
+        _l("Documents it asks for"),
         choices=[SelectChoice(key, PROOF_NAMES[key]) for key in PROOFS],
         default=sorted(USUAL),
     )

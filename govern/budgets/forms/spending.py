@@ -20,4 +20,4 @@ class OrderForm(FlaskForm):
 class CostForm(EditForm):
     use = SelectField(_l("Budget line"), [Required()], validate_choice=False)
     supplier = StringField(_l("Supplier"), [Length(max=LONG)])
-    invoice = StringField(_l("Number of the invoice"), [Length(max=LONG)])
+    invoice = StringField(_l("Invoice number"), [Length(max=LONG)])

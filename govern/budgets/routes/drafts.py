@@ -185,7 +185,7 @@ def _first_words(drafting: Drafting) -> tuple[messages.Message, messages.Message
     """Return the title and the text with which a new draft begins."""
     year = str(drafting.year)
     if drafting.plan:
-        title = messages.gettext("Change of the budget %(year)s", year=year)
+        title = messages.gettext("Change to the %(year)s budget", year=year)
         return title, messages.gettext("The budget %(year)s is changed as follows.", year=year)
     title = messages.gettext("Budget %(year)s", year=year)
     return title, messages.gettext("The budget %(year)s is adopted as follows.", year=year)

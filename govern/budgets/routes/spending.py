@@ -82,7 +82,8 @@ def _order(place: Place, form: OrderForm) -> Order:
 def end_order(order: Order) -> Response:
     place = f"{order.year}-{order.line}"
     run_and_flash(
-        lambda: orders.end_order(actor(), order), _("The order is closed. Money that was not billed is free again.")
+        lambda: orders.end_order(actor(), order),
+        _("The order is closed. Money that was not billed is available again."),
     )
     return redirect(url_for(".line", line_id=place), code=303)
 

@@ -133,7 +133,9 @@ def _write_headline(text: str, motion_id: int, income: int | None) -> str:
     if cover := cover_costs(whole, income):
         sentences.append(f"{_('Expected income')}: {money(cover.income, currency)}.")
         if cover.has_payers:
-            sentences.append(_("The own share of the costs is %(amount)s.", amount=money(cover.own_costs, currency)))
+            sentences.append(
+                _("The cluster's own share of the costs is %(amount)s.", amount=money(cover.own_costs, currency))
+            )
         sentences.append(_say_gap(cover.gap, currency))
     return " ".join(sentences)
 
@@ -141,9 +143,9 @@ def _write_headline(text: str, motion_id: int, income: int | None) -> str:
 def _say_gap(gap: int, currency: str) -> str:
     amount = formats.current().money(abs(gap), currency)
     if gap > 0:
-        return str(_("%(amount)s of the costs are not covered.", amount=amount))
+        return str(_("%(amount)s of the costs is not covered.", amount=amount))
     if gap:
-        return str(_("%(amount)s are left over.", amount=amount))
+        return str(_("%(amount)s is left over.", amount=amount))
     return str(_("That covers the costs exactly."))
 
 

@@ -142,7 +142,7 @@ class RowReader:
                 amounts[column.role] = amounts.get(column.role, 0) + self.read_amount(cell)
         if is_line:
             if any(fractions.values()) and TOTAL not in amounts:
-                raise InputError(_("Shares in per cent need a column with the total of the line."))
+                raise InputError(_("Percentages need a column with the total of the line."))
             for role, fraction in fractions.items():
                 amounts[role] = round(fraction * amounts.get(TOTAL, 0))
         amounts.setdefault(TOTAL, sum(amounts.values()))
@@ -153,7 +153,7 @@ class RowReader:
         if figure and figure.sign >= 0 and len(cell) <= LONGEST_FIGURE:
             with suppress(ValueError):
                 return Fraction(figure.body.replace(",", ".")) / 100
-        raise InputError(_("%(text)s is no share in per cent.", text=cell[:LONGEST_FIGURE]))
+        raise InputError(_("%(text)s is not a percentage.", text=cell[:LONGEST_FIGURE]))
 
     def read_amount(self, cell: str) -> int:
         """Return the amount in a cell, in millionths of a minor unit."""
@@ -170,7 +170,10 @@ class RowReader:
             # "1.200" in a sheet with decimal points and cents is more likely a slip for 1200 than an amount of 1.2.
             if mark in figure.body and not self.is_exact:
                 raise InputError(
-                    _("%(text)s can mean two amounts. Write thousands without a separator.", text=cell)
+                    _(
+                        "%(text)s could be read as two different amounts. Write thousands without a separator.",
+                        text=cell,
+                    )
                 ) from None
         whole, _mark, decimals = figure.body.partition(mark)
         if decimals and not decimals.isdecimal():

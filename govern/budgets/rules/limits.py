@@ -223,7 +223,7 @@ def read_share(text: str) -> Fraction:
     if not 0 < share <= 1:
         raise InputError(
             _(
-                '"%(value)s" is no share. Write percent, such as 50, or a fraction, such as 1/3.',
+                '"%(value)s" is not a share. Enter a percentage, such as 50, or a fraction, such as 1/3.',
                 value=text.strip()[:40],
             )
         )

@@ -256,7 +256,7 @@ def _ask_about_rows(reading: Reading, structure: Structure, currency: str) -> No
         if doubt.sum.is_unticked:
             continue
         figures = {"row": doubt.sum.row, "name": doubt.sum.title, "first": min(doubt.rows), "last": max(doubt.rows)}
-        text = _("Row %(row)s, “%(name)s”, is as much as rows %(first)s to %(last)s. Is it their sum?", **figures)
+        text = _("Row %(row)s, “%(name)s”, equals the total of rows %(first)s to %(last)s. Is it their sum?", **figures)
         options = {marks.SUM: _("It is their sum"), marks.LINE: _("It is a line")}
         reading.questions.append(Question(key_of_row(doubt.sum.row), text, options))
     for item in items:
@@ -317,7 +317,7 @@ def _ask_about_last_line(reading: Reading, layout: Layout, last: Item) -> None:
         return
     balances = _list_balances([line for line in layout.lines if line.row != last.row], reading)
     if any(balance.income and balance.costs and balance.is_stated_by(last) for balance in balances):
-        text = _("Row %(row)s, “%(name)s”, is as much as income less costs.", row=last.row, name=last.title)
+        text = _("Row %(row)s, “%(name)s”, equals income less costs.", row=last.row, name=last.title)
         options = {marks.LINE: _("It is a line"), marks.OUT: _("Leave it out")}
         reading.questions.append(Question(key_of_row(last.row), text, options))
 

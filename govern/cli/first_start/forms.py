@@ -30,9 +30,9 @@ class FoundingForm(FlaskForm):
 
 
 class RestoreForm(FlaskForm):
-    file = FileField(_l("Backup"), [FileRequired(_l("Choose the file of the backup."))])
+    file = FileField(_l("Backup"), [FileRequired(_l("Choose the backup file."))])
     recovery_key = PasswordField(_l("Recovery key"))
-    accept_flaws = BooleanField(_l("Restore it with these flaws"))
+    accept_flaws = BooleanField(_l("Restore it with these errors"))
 
 
 class AdministratorForm(FlaskForm):

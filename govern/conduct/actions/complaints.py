@@ -104,7 +104,7 @@ def new_case(source: Source, state: State, **facts: Any) -> Case:
 
 def _check_day(day: date) -> None:
     if day > today_here():
-        raise InputError(_("This day is still to come. Enter the day on which it happened."))
+        raise InputError(_("This date is in the future. Enter the date when it happened."))
 
 
 def doubts_of(case: Case) -> list[str]:

@@ -69,7 +69,7 @@ OFFERS = {
         _("Change the clauses"),
         _("Clauses changed"),
         forms.ClausesForm,
-        _("The member gets new days to answer. A draft of the ruling is deleted."),
+        _("The member gets a new deadline to answer. Any draft of the ruling is deleted."),
     ),
     Step.LINK: Offer(
         _("Link with another case"),
@@ -118,9 +118,9 @@ OFFERS = {
     Step.DECLINE: Offer(_("Turn the request down"), _("Request turned down"), forms.SeenForm),
     Step.GO_ON: Offer(
         _("Go on without waiting"),
-        _("The day has passed: the case goes on"),
+        _("The deadline has passed: the case continues"),
         _PLAIN,
-        _("Silence is no breach. The panel rules on the papers that it has."),
+        _("Silence is not a breach. The panel rules on the documents that it has."),
         usual=True,
     ),
     Step.SEAT: Offer(
@@ -253,9 +253,11 @@ OFFERS = {
         _("Back to the panel: was the undertaking broken?"),
         _REASON,
     ),
-    Step.KEEP_BACK: Offer(_("Keep back or withdraw the report"), _("No report is published"), _REASON),
+    Step.KEEP_BACK: Offer(_("Hold back or withdraw the report"), _("No report is published"), _REASON),
     Step.EXTEND: Offer(_("Give more time"), _("More time given"), forms.ExtendForm),
-    Step.PAUSE: Offer(_("Pause for a court"), _("Paused for a court"), _REASON, _("The days do not count meanwhile.")),
+    Step.PAUSE: Offer(
+        _("Pause for a court"), _("Paused for a court"), _REASON, _("Deadlines do not run during the pause.")
+    ),
     Step.END: Offer(_("Close the case early"), _("Closed early"), _REASON),
 }
 SAYS_WHO_READS = frozenset(
@@ -288,11 +290,11 @@ MEANINGS = {
     State.RECEIVED: _("The secretariat checks whether the complaint is about a clause of the standards."),
     State.TALKS: _("The parties try to agree. They can write to each other here."),
     State.ANSWER: _("The member answers the complaint. Then a panel decides."),
-    State.PANEL: _("Three people who do not compete with the member read the papers and decide."),
+    State.PANEL: _("Three people who do not compete with the member read the documents and decide."),
     State.RULED: _("Each party accepts the ruling, or appeals. Without an appeal it is final after the last day."),
     State.APPEAL: _("Three other people decide. Their ruling is final."),
     State.REMEDY: _("The member does what the ruling asks and proves it. The secretariat confirms that."),
-    State.CLOSED: _("The case is closed. Its papers and personal data are deleted after twelve months."),
+    State.CLOSED: _("The case is closed. Its documents and personal data are deleted after twelve months."),
 }
 OUTCOMES = {
     Outcome.REFUSED: _("Refused"),

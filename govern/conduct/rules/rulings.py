@@ -65,7 +65,7 @@ def check_terms(terms: Terms, *, proposed: int, highest: int, shielded: bool, to
                 )
             )
         if terms.rung != proposed and not terms.departure:
-            faults.append(_("Say why you choose another measure than the proposed one."))
+            faults.append(_("Say why you are not choosing the proposed measure."))
         is_complete = terms.remedy and terms.remedy_by and terms.remedy_by > today
         if undertakes and not is_complete:
             faults.append(_("An undertaking says what the member must do, and has a last day after today."))
@@ -74,7 +74,7 @@ def check_terms(terms: Terms, *, proposed: int, highest: int, shielded: bool, to
         if not 1 <= (terms.months or 0) <= LONGEST_SUSPENSION:
             faults.append(_("A vote is suspended for 1 to 12 months. Enter the months."))
     elif terms.months:
-        faults.append(_("Months are only for a suspended vote. Empty that field."))
+        faults.append(_("Months are only for a suspended vote. Clear that field."))
     if faults:
         raise InputError(faults)
 
@@ -84,4 +84,4 @@ def check_findings(rung: int, broken: int) -> None:
     if rung and not broken:
         raise InputError(_("Tick each clause that was broken, or choose “No breach”."))
     if broken and not rung:
-        raise InputError(_("You have ticked a broken clause. Choose a measure, or take the tick away."))
+        raise InputError(_("You have ticked a broken clause. Choose a measure, or untick the clause."))

@@ -34,7 +34,7 @@ def account_names(accounts: Iterable[Any]) -> dict[int, str]:
 
 
 BANK_FIELDS = {
-    "date": _l("Day of booking"),
+    "date": _l("Booking date"),
     "amount": _l("Amount"),
     "credit": _l("Money in"),
     "debit": _l("Money out"),
@@ -48,15 +48,15 @@ BANK_FIELDS = {
     "gross": _l("Amount before the fee"),
     "kind": _l("Kind of transaction"),
     "status": _l("Status"),
-    "value_date": _l("Day of value"),
+    "value_date": _l("Value date"),
     "account": _l("Our account"),
     "end_to_end": _l("Sender's reference"),
-    "bank_reference": _l("Reference of the bank"),
+    "bank_reference": _l("Bank reference"),
     "mandate": _l("Mandate"),
 }
 PAST_FIELDS = {
-    "member": _l("Code of the member"),
-    "invoice": _l("Number of the invoice"),
+    "member": _l("Member code"),
+    "invoice": _l("Invoice number"),
     "date": _l("Day"),
     "amount": _l("Amount"),
     "currency": _l("Currency"),
@@ -88,11 +88,11 @@ def directions_form(questions: Sequence[Question], **options: Any) -> FlaskForm:
 
 
 class RecordForm(FlaskForm):
-    skip_refused = BooleanField(_l("Go on without the refused rows"))
+    skip_refused = BooleanField(_l("Continue without the refused rows"))
 
 
 class AccountForm(FlaskForm):
-    name = StringField(_l("Name"), [InputRequired(_l("Type a name, such as Main account.")), Length(max=LONG)])
+    name = StringField(_l("Name"), [InputRequired(_l("Enter a name, such as Main account.")), Length(max=LONG)])
     number = StringField(_l("IBAN or number"), [Required(), Length(max=60)])
 
 
@@ -123,11 +123,11 @@ class AsideForm(FlaskForm):
 
 
 class OtherForm(FlaskForm):
-    account = SelectField(_l("Account of the books"), [Required()], validate_choice=False)
+    account = SelectField(_l("Account in the books"), [Required()], validate_choice=False)
     fund = SelectField(_l("Fund"), validate_choice=False)
     text = StringField(_l("What it is"), [Length(max=LONG)])
     use = SelectField(_l("Budget line"), validate_choice=False)
-    invoice = StringField(_l("Number of the invoice"), [Length(max=LONG)])
+    invoice = StringField(_l("Invoice number"), [Length(max=LONG)])
 
     def offer(self, accounts: Iterable[Any], funds: Iterable[Any], uses: Iterable[tuple[str, str]]) -> "OtherForm":
         """Fill in the accounts and funds to choose from, and what a cost can be for."""

@@ -15,9 +15,9 @@ SCHEMES = [SelectChoice("CORE", _l("CORE")), SelectChoice("B2B", _l("B2B, betwee
 
 
 class MandateForm(FlaskForm):
-    member = StringField(_l("Member"), [InputRequired(_l("Type the name or the code of the member."))])
+    member = StringField(_l("Member"), [InputRequired(_l("Enter the name or the code of the member."))])
     scheme = RadioField(_l("Scheme"), choices=SCHEMES, default="CORE", validators=[Required()])
-    iban = StringField(_l("IBAN"), [InputRequired(_l("Type the account to collect from.")), Length(max=LONG)])
+    iban = StringField(_l("IBAN"), [InputRequired(_l("Enter the account to collect from.")), Length(max=LONG)])
     bic = StringField(_l("BIC"), [Length(max=LONG)])
     holder = StringField(_l("Account holder"), [Length(max=70)])
     signed_on = DateField(_l("Signed on"), [Required()])
@@ -46,7 +46,7 @@ class DayForm(FlaskForm):
 
 
 class RefusalForm(DayForm):
-    reason = StringField(_l("Reason"), [InputRequired(_l("Type the reason the bank gives.")), Length(max=LONG)])
+    reason = StringField(_l("Reason"), [InputRequired(_l("Enter the reason the bank gives.")), Length(max=LONG)])
 
 
 class ReturnForm(RefusalForm):

@@ -67,7 +67,7 @@ def moved_invoice_words(invoice: Invoice) -> Words:
     return {
         "subject": _invoice_subject(invoice, to_pay_minor=0),
         "text": _(
-            "Another member now owes what is open of invoice %(number)s. You need not pay.", number=invoice.number
+            "Another member now owes what is open of invoice %(number)s. You do not need to pay.", number=invoice.number
         ),
     }
 
@@ -76,7 +76,7 @@ def cancelled_invoice_words(invoice: Invoice) -> Words:
     """Write the email of an invoice that was cancelled while the email waited. Its credit note follows it."""
     return {
         "subject": _invoice_subject(invoice, to_pay_minor=0),
-        "text": _("Invoice %(number)s is cancelled. You need not pay.", number=invoice.number),
+        "text": _("Invoice %(number)s is cancelled. You do not need to pay.", number=invoice.number),
     }
 
 
@@ -194,7 +194,7 @@ def next_payment_parts(payment: NextPayment) -> list[Part]:
     amount = Fact(_("Amount"), _money(payment.minor))
     if payment.debit is not None:
         facts = [amount, Fact(_("Due on"), payment.due_on), Fact(_("Mandate"), payment.debit.mandate)]
-        return [_("We collect the amount from your account. You need not pay."), Facts(facts)]
+        return [_("We collect the amount from your account. You do not need to pay."), Facts(facts)]
     if payment.offer is not None:
         day = Fact(_("Pay by"), payment.offer.until_on)
     elif payment.is_late:

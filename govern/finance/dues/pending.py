@@ -158,7 +158,7 @@ def _unbilled_years(today: date) -> Iterator[PendingItem]:
             new_year = date(year, 1, 1)
             yield PendingItem(
                 UNBILLED_YEAR,
-                headline=_("Send the invoices of %(year)s", year=year),
+                headline=_("Send the invoices for %(year)s", year=year),
                 link=link_to("dues.year", year_id=year),
                 # Nobody is late for a day that had passed when the cluster was set up.
                 due_on=new_year if set_up_at and day_here(set_up_at) <= new_year else None,

@@ -51,8 +51,8 @@ class TermsForm(EditForm):
 
 
 class TextForm(FlaskForm):
-    level = IntegerField(_l("Level"), [InputRequired(_l("Type the level, such as 1.")), NumberRange(1, 5)])
-    language = StringField(_l("Language"), [InputRequired(_l("Type its code, such as en.")), Length(min=2, max=8)])
+    level = IntegerField(_l("Level"), [InputRequired(_l("Enter the level, such as 1.")), NumberRange(1, 5)])
+    language = StringField(_l("Language"), [InputRequired(_l("Enter its code, such as en.")), Length(min=2, max=8)])
     subject = StringField(_l("Subject"), [Required(), Length(max=200)])
     body = TextAreaField(_l("Text"), [Required(), Length(max=8000)])
 

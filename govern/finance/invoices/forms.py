@@ -23,7 +23,9 @@ class OrderForm(EditForm):
 
 class SenderForm(FlaskForm):
     seller = StringField(_l("Name"), [Required(), Length(max=LONG)])
-    address = TextAreaField(_l("Address"), [InputRequired(_l("Type the address, a line each.")), Length(max=LONG)])
+    address = TextAreaField(
+        _l("Address"), [InputRequired(_l("Enter the address, with each part on its own line.")), Length(max=LONG)]
+    )
     country = SelectField(_l("Country"), [Required()], choices=countries)
     registration = StringField(_l("Registration number"), [Length(max=LONG)])
     iban = StringField(_l("Account"), [Length(max=LONG)])
@@ -42,7 +44,7 @@ class SenderForm(FlaskForm):
     tax_name = StringField(_l("Name of the tax"), [Length(max=20)])
     tax_rate = StringField(
         _l("Rate in per cent"),
-        [Optional(), Regexp(r"\s*\d\d?([.,]\d\d?)?\s*%?\s*$", message=_l("Type the rate, such as 18."))],
+        [Optional(), Regexp(r"\s*\d\d?([.,]\d\d?)?\s*%?\s*$", message=_l("Enter the rate, such as 18."))],
     )
     vat_id = StringField(_l("Tax number"), [Length(max=LONG)])
 

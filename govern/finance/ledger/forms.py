@@ -86,7 +86,7 @@ class EntryForm(OnceForm):
     text = StringField(_l("What is booked"), [Length(max=LONG)])
     document = StringField(_l("Document"), [Length(max=LONG)])
     supplier = StringField(_l("Supplier"), [Length(max=LONG)])
-    invoice = StringField(_l("Number of the invoice"), [Length(max=LONG)])
+    invoice = StringField(_l("Invoice number"), [Length(max=LONG)])
     file = FileField(_l("File of the document"))
     lines = FieldList(FormField(LineForm), min_entries=LINES, max_entries=MOST)
 
@@ -152,7 +152,7 @@ class AskForm(FlaskForm):
 
 
 class AccountForm(FlaskForm):
-    code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as %(code)s.", code="6210"))])
+    code = StringField(_l("Code"), [InputRequired(_l("Enter a code, such as %(code)s.", code="6210"))])
     name = StringField(_l("Name"), [Required()])
     kind = SelectField(_l("Kind"), choices=[SelectChoice(kind.value, name) for kind, name in KINDS.items()])
     cash = BooleanField(_l("It is a bank account or cash"))
@@ -163,7 +163,7 @@ class NameForm(EditForm):
 
 
 class FundForm(FlaskForm):
-    code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as %(code)s.", code="G-TOURISM"))])
+    code = StringField(_l("Code"), [InputRequired(_l("Enter a code, such as %(code)s.", code="G-TOURISM"))])
     name = StringField(_l("Name"), [Required()])
     kind = SelectField(_l("Kind"), choices=[SelectChoice(kind.value, name) for kind, name in FUND_KINDS.items()])
     department = SelectField(_l("Department"), coerce=int, default=0)
@@ -179,7 +179,7 @@ class PromiseForm(FlaskForm):
     fund = SelectField(_l("Fund"), validate_choice=False)
     what = StringField(_l("What"), [Required(), Length(max=LONG)])
     document = StringField(_l("Document"), [Required(), Length(max=LONG)])
-    parts = TextAreaField(_l("Instalments"), [InputRequired(_l("Write one instalment a line."))])
+    parts = TextAreaField(_l("Instalments"), [InputRequired(_l("Write one instalment on each line."))])
 
     def offer(self, departments: Iterable[Any], funds: Iterable[Any]) -> "PromiseForm":
         self.department.choices = [SelectChoice(value=str(d.id), label=d.name) for d in departments]
@@ -199,7 +199,7 @@ class PromiseForm(FlaskForm):
                 parts.append((read_day(day), minor_typed(amount.strip(), currency) if amount.strip() else 0))
             except (ValueError, InputError):
                 faults.append(
-                    _("Line %(number)s must be a day and an amount, such as 2027-03-01 16800.00.", number=number)
+                    _("Line %(number)s must be a date and an amount, such as 2027-03-01 16800.00.", number=number)
                 )
         if faults:
             raise InputError(faults)

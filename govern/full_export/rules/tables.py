@@ -95,7 +95,7 @@ LEFT_OUT = {
     _("The proofs of the audit log, and the values in its entries. A backup has them."): """
         audit_seal audit_head cosignature witness""",
     _("Earlier wordings of comments, which only their authors see."): "comment_wording",
-    _("The figures that single members gave on their patients. Each round has its sums instead."): "patient_answer",
+    _("The figures that individual members gave on their patients. Each round has its sums instead."): "patient_answer",
     _("Requests to erase personal data."): "erasure",
     _("The files that were imported. What came of them is in the tables."): """
         table_import import_run import_change import_progress saved_mapping past_import past_payment""",

@@ -117,7 +117,7 @@ SOURCES: Mapping[str, Source] = {
     "public-side": Source(_("Departments and public bodies that take part"), _COUNT, _DAY, list_public_side),
     "board": Source(_("Seats of the board that are filled"), _SHARE, _DAY, list_board_seats),
     "secretariat": Source(_("People in the secretariat"), _COUNT, _DAY, list_staff),
-    "secretariat-kept": Source(_("People of the secretariat who stayed"), _SHARE, _YEAR, list_staff_staying),
+    "secretariat-kept": Source(_("People in the secretariat who stayed"), _SHARE, _YEAR, list_staff_staying),
     "years": Source(_("Full years since the founding"), _COUNT, _DAY, list_years_since_founding),
     "decisions": Source(_("Decisions"), _COUNT, _YEAR, list_decisions),
     "turnout": Source(_("Turnout in votes of the members"), _SHARE, _YEAR, list_turnout),

@@ -141,6 +141,6 @@ def write_compliance(shown: Amount, breaches: Amount) -> str:
 TAKING_PART = {
     "votes": _("Votes: cast"),
     "meetings": _("Meetings: somebody came"),
-    "dues": _("Dues: nothing was overdue, looked at every three months"),
+    "dues": _("Dues: nothing was overdue at the quarterly check"),
     "tasks": _("Tasks: done"),
 }

@@ -59,7 +59,7 @@ DEMARCATED = Test(
 )
 DEFINED = Test(
     _("Defined"),
-    _("Does everybody take part that a patient needs?"),
+    _("Does every service that a patient needs take part?"),
     (
         Fact("kinds", _any, _("All members are of one category.")),
         Fact("public-side", _any, _("No department and no public body takes part.")),

@@ -134,7 +134,7 @@ def remove_item(actor: Actor, item: AgendaItem) -> None:
 def delete_item(item: AgendaItem) -> None:
     """Delete the item and keep its votes. Refuse while it has papers, which nobody would find any more."""
     if papers_of("agenda_item", item.id):
-        raise RuleBrokenError(_("“%(title)s” has papers. Remove them before you remove the item.", title=item.title))
+        raise RuleBrokenError(_("“%(title)s” has documents. Remove them before you remove the item.", title=item.title))
     # Earlier versions of its papers go too: the item's key may be reused, and must come without them.
     forget_place("agenda_item", item.id)
     take_votes_off(item)

@@ -139,7 +139,7 @@ def add_attendee(  # noqa: PLR0913 - the fields of a line
     name = name.strip()
     organisation = organisation.strip()
     if any((line.name, line.organisation) == (name, organisation) for line in list_attendance(meeting.id)):
-        raise InputError(_("%(name)s is on the list already.", name=name))
+        raise InputError(_("%(name)s is already on the list.", name=name))
     line = Attendance(
         meeting_id=meeting.id,
         name=name,
@@ -262,7 +262,7 @@ def rename_attendee(actor: Actor, line: Attendance, *, name: str, organisation: 
         return
     others = {(other.name, other.organisation) for other in list_attendance(line.meeting_id) if other is not line}
     if (name, organisation) in others:
-        raise InputError(_("%(name)s is on the list already.", name=name))
+        raise InputError(_("%(name)s is already on the list.", name=name))
     before = {"name": line.name, "organisation": line.organisation}
     if organisation != line.organisation:
         line.member_id = find_member_named(organisation)

@@ -69,7 +69,7 @@ def send_notice(meeting: Meeting, people: Sequence[Participant], others: Sequenc
     def letter(person: Participant | None) -> Words:
         invited = _("You are invited to a meeting of the %(body)s.", body=meeting.body.name)
         text: list[Part] = [invited, Facts(_facts(meeting)), _second_call(meeting)]
-        papers = ngettext("%(num)s paper", "%(num)s papers", paper_count) if paper_count else _("Papers")
+        papers = ngettext("%(num)s document", "%(num)s documents", paper_count) if paper_count else _("Documents")
         more: list[Part] = [agenda(str(get_locale())), meeting.statement, f"{papers}:\n{_link(meeting, person)}"]
         # Only somebody who acts for a member can give a proxy.
         if allows_proxies and person and person.member_id:
@@ -91,7 +91,7 @@ def send_move(meeting: Meeting, people: Iterable[Participant], others: Sequence[
         words = Words(
             subject=_("Moved: %(title)s, now %(when)s", title=meeting.title, when=_when(meeting.starts_at)),
             text=[lead, Facts(facts), _second_call(meeting)],
-            more=_("Agenda and papers:\n%(link)s", link=_link(meeting, person)),
+            more=_("Agenda and documents:\n%(link)s", link=_link(meeting, person)),
         )
         return _add_way_to_answer(meeting, person, words)
 
@@ -106,7 +106,7 @@ def send_cancellation(meeting: Meeting, people: Iterable[Participant], others: S
         return Words(
             subject=_("Cancelled: %(title)s, %(when)s", title=meeting.title, when=_when(meeting.starts_at)),
             text=[
-                _("The meeting of the %(body)s does not take place.", body=meeting.body.name),
+                _("The meeting of the %(body)s will not take place.", body=meeting.body.name),
                 Facts(_facts(meeting)),
                 Quote(meeting.cancel_reason, _("Reason")),
             ],
@@ -123,7 +123,7 @@ def send_no_longer_invited(meeting: Meeting, people: Iterable[Participant]) -> N
         return Words(
             subject=_("No longer invited: %(title)s, %(when)s", title=meeting.title, when=_when(meeting.starts_at)),
             text=[
-                _("You need not come to this meeting any more. Somebody else represents your organisation."),
+                _("You do not need to come to this meeting any more. Somebody else represents your organisation."),
                 Facts(_facts(meeting)),
             ],
             more=_("Is this wrong? Write to %(help)s.", help=get_cluster().help_email or get_cluster().name),
@@ -193,8 +193,8 @@ def _add_way_to_answer(meeting: Meeting, person: Participant | None, words: Word
         words["button"] = (_("Say whether you are coming"), address(f"/meetings/replies/{token}"))
     else:
         no_delegate = _(
-            "Your organisation has no delegate in Govern yet. If another email invited you to Govern, open its link. "
-            "Otherwise tell the secretariat who comes."
+            "Your organisation has no delegate in Govern yet. If another email invited you to Govern, "
+            "open its link. Otherwise tell the secretariat who is coming."
         )
         words["text"] = [*parts_of(words["text"]), no_delegate]
     return words
@@ -243,7 +243,7 @@ def _agenda_item(item: AgendaItem, votes: Sequence[VoteLine], for_all: Collectio
                 notes += map(str, office_words(list_particulars(get_contest(line.vote.id))))
             notes += [f"- {option}" for option in line.options]
         else:
-            notes.append(_("The text is on the page of the meeting."))
+            notes.append(_("The text is on the meeting's page."))
     return Item(item.title, item.position, note="\n".join(filter(None, notes)))
 
 

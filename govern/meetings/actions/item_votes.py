@@ -45,7 +45,7 @@ def detach_vote(actor: Actor, item: AgendaItem, vote_id: int) -> None:
     link = find_link(vote_id)
     vote = get_vote(vote_id)
     if link is None or link.item_id != item.id:
-        raise RuleBrokenError(_("This vote does not stand under this item. Reload the page."))
+        raise RuleBrokenError(_("This vote is not part of this item. Reload the page."))
     if vote.opens_at is not None:
         raise RuleBrokenError(_("This vote has opened, so it stays under its item."))
     db.session.delete(link)

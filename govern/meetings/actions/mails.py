@@ -91,7 +91,7 @@ def _tasks_of(reader: Sequence[Participant], meeting: Meeting, lines: Sequence[I
     if of_body:
         of_body -= list_barred_task_ids(seat_holder(reader[0].user_id, meeting.body_id), of_body)
     task_lines = [
-        _("%(task)s, until %(day)s", task=task.title, day=day_text(task.due_on))
+        _("%(task)s, by %(day)s", task=task.title, day=day_text(task.due_on))
         for task in tasks
         if task.member_id in members or task.id in of_body
     ]
@@ -121,7 +121,7 @@ def send_correction_answered(meeting: Meeting, correction: Correction, reader: U
             subject = _("Your correction was not accepted: %(title)s", title=meeting.title)
         parts = [
             Quote(correction.text, _("You asked")),
-            Quote(correction.answer, _("Answer of %(by)s", by=correction.answered_by)),
+            Quote(correction.answer, _("Answer from %(by)s", by=correction.answered_by)),
             Quote(correction.text_after, _("New text")),
         ]
         queue_mail(

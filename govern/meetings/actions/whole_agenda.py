@@ -156,7 +156,7 @@ def _recognise(texts: Sequence[ItemText], old_items: Sequence[AgendaItem]) -> tu
     for text, item, is_sure in zip(texts, matches, matched_by_title, strict=True):
         if item and not is_sure and _has_votes_or_papers(item):
             remarks.append(
-                _("“%(was)s” is now “%(title)s” and keeps its votes and papers.", was=item.title, title=text.title)
+                _("“%(was)s” is now “%(title)s” and keeps its votes and documents.", was=item.title, title=text.title)
             )
     return matches, remarks
 
@@ -178,7 +178,8 @@ def _drop_items(dropped: Sequence[AgendaItem]) -> list[str]:
     for item in dropped:
         delete_item(item)
     return [
-        _("The votes of “%(title)s” are off the agenda. You find them under Voting.", title=title) for title in titles
+        _("The votes of “%(title)s” are off the agenda. You can find them under Voting.", title=title)
+        for title in titles
     ]
 
 
@@ -238,9 +239,8 @@ def _check_recognised(lost: Sequence[AgendaItem]) -> None:
         if item.confidential or not guarded.isdisjoint([item.earlier_vote_id, *vote_ids]):
             faults.append(
                 _(
-                    'The item "%(title)s" is closed or has a conflict of interest, and is not in your text. '
-                    "Keep its title "
-                    "here. You can reword or remove it afterwards on the page of the meeting.",
+                    'The item "%(title)s" is closed or has a conflict of interest, and is not in your text. Keep '
+                    "its title here. You can reword or remove it afterwards on the meeting's page.",
                     title=item.title,
                 )
             )

@@ -93,7 +93,7 @@ def remove_vote(agenda_item: AgendaItem) -> Response:
     """Take a vote off an agenda item. The vote itself stays."""
     # No vote has the key 0, so a missing field ends as "not found".
     detach_vote(actor(), agenda_item, request.form.get("vote", 0, type=int))
-    flash_message(_("The vote is taken off the item. You find it under Voting."))
+    flash_message(_("The vote is taken off the item. You can find it under Voting."))
     return back_to_agenda(agenda_item)
 
 

@@ -46,7 +46,7 @@ def hints_of(meeting: Meeting, lines: Sequence[ItemLine], people: Sequence[Atten
     # When two people write at once, the later text is only kept among the versions.
     unused = [
         _(
-            "Item %(item)s: a text by %(who)s is not in the minutes. You find it under “Earlier texts”.",
+            "Item %(item)s: a text by %(who)s is not in the minutes. You can find it under “Earlier texts”.",
             item=item,
             who=who,
         )

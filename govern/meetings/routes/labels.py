@@ -115,7 +115,7 @@ ANSWERS = {
     Answer.YES: lazy("I am coming"),
     Answer.ONLINE: lazy("Online"),
     Answer.NO: lazy("I cannot"),
-    Answer.ALTERNATE: lazy("Somebody else comes"),
+    Answer.ALTERNATE: lazy("Somebody else is coming"),
 }
 
 
@@ -123,7 +123,7 @@ ANSWERS_OF_OTHERS = {
     Answer.YES: lazy("is coming"),
     Answer.ONLINE: lazy("is coming online"),
     Answer.NO: lazy("cannot come"),
-    Answer.ALTERNATE: lazy("sends somebody else"),
+    Answer.ALTERNATE: lazy("is sending somebody else"),
 }
 
 

@@ -82,7 +82,10 @@ def _plan(form: MeetingForm) -> Meeting:
     if (last_id := form.after.data or "").isdecimal():
         for item in carry_over(actor(), meeting, get_meeting(int(last_id))):
             flash_message(
-                _("The papers of “%(title)s” stay with the last meeting: no item here is like it.", title=item.title),
+                _(
+                    "The documents of “%(title)s” stay with the last meeting: no item here is like it.",
+                    title=item.title,
+                ),
                 kind="warn",
                 href=url_for(".show", meeting_id=item.meeting_id, _anchor=f"item-{item.id}"),
                 href_text=_("See the meeting"),

@@ -76,8 +76,8 @@ def _check_notice(given: int, asked: int, reason: str) -> None:
     if given < asked and not reason.strip():
         raise RuleBrokenError(
             _(
-                "The by-laws ask for %(asked)s days of notice. This leaves %(given)s. Choose a later day, or say "
-                "why the notice is shorter. The reason is recorded.",
+                "The by-laws require %(asked)s days' notice. This leaves %(given)s. Choose a later day, or "
+                "say why the notice is shorter. The reason is recorded.",
                 asked=asked,
                 given=given,
             )

@@ -129,4 +129,4 @@ def check_second_call(meeting: MeetingTimes, now: datetime, *, after_minutes: in
         raise RuleBrokenError(_("The meeting is not running, or is on second call already. Reload the page."))
     earliest = meeting.starts_at + timedelta(minutes=after_minutes)
     if now < earliest:
-        raise RuleBrokenError(_("The second call can be opened from %(moment)s on.", moment=earliest))
+        raise RuleBrokenError(_("The second call can be opened from %(moment)s.", moment=earliest))

@@ -66,7 +66,7 @@ def plan_mandates(_actor: Actor, rows: Sequence[Row]) -> Plan[SignedMandate]:
                 plan.skip(row)
                 continue
             if reference in references:
-                raise CellError("reference", _("Mandate %(chosen)s exists already.", chosen=row["reference"]))
+                raise CellError("reference", _("Mandate %(chosen)s already exists.", chosen=row["reference"]))
             if member.id in with_mandate:
                 why = _("%(name)s already has a mandate. End it before you record another one.", name=member.name)
                 raise CellError("member", why)

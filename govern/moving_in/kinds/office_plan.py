@@ -154,7 +154,7 @@ class _Planner:
             namesakes = [user for user in self.people_at[NO_ADDRESS] if key_of(user.name) == key_of(row["name"])]
             return "", namesakes[0] if namesakes else None
         if not looks_like_email(email):
-            raise CellError("email", _("Type an email address like name@example.org."))
+            raise CellError("email", _("Enter an email address like name@example.org."))
         user = choose_person(self.people_at[email], row["name"])
         others = [other.name for other in self.people_at[email] if other.active]
         if user is None and others and not self.has_ended(row):

@@ -102,7 +102,7 @@ def plan_open_items(_actor: Actor, rows: Sequence[Row]) -> Plan[OpenItem]:
     for row, item in new_items:
         remark = ""
         if item.amount_minor < 0:
-            remark = _("has paid ahead")
+            remark = _("has paid in advance")
         elif row.number in renumbered_rows:
             remark = _("gets a new number")
         plan.add(row, item, remark, member=names[item.member_id])
@@ -157,7 +157,7 @@ def _describe(items: Sequence[OpenItem]) -> list[str]:
     debt = Money(sum(item.amount_minor for item in items if item.amount_minor > 0), currency)
     credit = Money(-sum(item.amount_minor for item in items if item.amount_minor < 0), currency)
     return [
-        _("Members owe %(debt)s and have paid %(credit)s ahead.", debt=debt, credit=credit),
+        _("Members owe %(debt)s and have paid %(credit)s in advance.", debt=debt, credit=credit),
         _("Nobody gets an email. A debt that is long overdue suspends the member's vote."),
     ]
 
@@ -221,7 +221,7 @@ def list_open_item_rows(actor: Actor) -> Iterator[Cells]:
 OPEN_ITEMS = TableKind(
     key="opening",
     title=_("Opening balances"),
-    lead=_("What members owe, and what they have paid ahead. Invoices keep their numbers."),
+    lead=_("What members owe, and what they have paid in advance. Invoices keep their numbers."),
     columns=COLUMNS,
     may_import=may_manage_dues,
     plan=plan_open_items,

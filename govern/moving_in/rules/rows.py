@@ -140,7 +140,7 @@ def _read_cell(cell: Cell, column: Column, notation: Notation) -> str | date | M
 def _read_day(cell: Cell, order: str) -> date:
     day = cell if isinstance(cell, date) else read_day(cell, order)
     if day.year not in YEARS:
-        raise InputError(_("'%(text)s' is not a day. Write it as 2026-05-31.", text=str(cell)))
+        raise InputError(_("'%(text)s' is not a date. Write it as 2026-05-31.", text=str(cell)))
     return day
 
 

@@ -145,7 +145,7 @@ def _plan_seat(row: Row, body: PlannedBody, *, is_past: bool) -> PlannedSeat:
     position = read_number(row, "position") or free_number(taken)
     if position in taken:
         why = _(
-            "Seat %(position)s exists already. The next free number is %(number)s.",
+            "Seat %(position)s already exists. The next free number is %(number)s.",
             position=position,
             number=free_number(taken),
         )

@@ -60,7 +60,7 @@ def end_exclusions() -> None:
     for instalment_ids, still_late in withdraw_exclusions():
         open_tasks = [task for task, _owner in tasks_of(EXCLUSION, *instalment_ids) if task.state in TO_DO]
         for task in open_tasks:
-            drop_task(SYSTEM, task, reason=_("What was late is paid, credited or agreed anew."))
+            drop_task(SYSTEM, task, reason=_("The overdue amount has been paid, credited or rescheduled."))
         # Without an open task the board has dealt with the others already.
         if open_tasks and still_late:
             propose_exclusions(SYSTEM, still_late)

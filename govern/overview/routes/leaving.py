@@ -70,7 +70,7 @@ GROUPS = {
     ),
     "case": Group(
         lazy("Complaints"),
-        lazy("The cases go on. After a merger the successor is the party, and gets its own days to answer."),
+        lazy("The cases continue. After a merger the successor is the party, and gets its own time to answer."),
     ),
     "person": Group(
         lazy("People"),

@@ -55,7 +55,7 @@ WAYS = {
     ),
     SetupStep.CATEGORIES: Way(
         lambda: _("Set up categories"),
-        lambda: _("a college is a group of members that votes apart; members without one have no vote"),
+        lambda: _("a college is a group of members that votes separately; members without one have no vote"),
         "members.categories",
         "folder",
     ),
@@ -218,7 +218,7 @@ def leave_out(step: str) -> Response:
     if step not in SKIPPABLE:
         raise NotFoundError
     skip_step(actor(), step)
-    flash_message(_("The step is skipped. You find it under Settings later."))
+    flash_message(_("You skipped this step. You can find it later under Settings."))
     return redirect(url_for("overview.home"), code=303)
 
 
@@ -233,7 +233,7 @@ def answer_past(answer: str) -> Response:
     if answer == Past.NONE and (next_page := find_next_page(SetupStep.EXTRAS)):
         return redirect(next_page, code=303)
     if answer != Past.MOVING_IN:
-        flash_message(_("You can still bring in earlier records under Settings, Move in."))
+        flash_message(_("You can still bring in earlier records under Settings > Move in."))
     return redirect(url_for("overview.home"), code=303)
 
 

@@ -52,7 +52,9 @@ def _roles_of(user: User) -> list[Actor]:
 
 def _queue_summary(user: User, lines: Sequence[TodoLine]) -> None:
     count = sum(line.count for line in lines)
-    subject = ngettext("This week: %(num)s thing waits for you", "This week: %(num)s things wait for you", count)
+    subject = ngettext(
+        "This week: %(num)s thing is waiting for you", "This week: %(num)s things are waiting for you", count
+    )
     listing = Listing([Item(str(line.headline), note=_date_of(line.first)) for line in lines])
     queue_mail(
         key=f"summary:{today_here().isoformat()}:{user.id}",

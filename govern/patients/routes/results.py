@@ -74,7 +74,7 @@ def sheet() -> Response:
 def _list_rows(result: Result) -> Iterator[Sequence[Cell]]:
     """Yield the figures of a year. Each row carries its own caveats, because rows get copied into other papers."""
     sums = result.sums
-    yield _total_row(result, _("Patients in all"), sums.patients, result.patients)
+    yield _total_row(result, _("Total number of patients"), sums.patients, result.patients)
     for market, number in sums.markets.items():
         yield (result.year, market, number, "", "", "")
     if sums.other is not None:

@@ -51,7 +51,7 @@ def read_count(text: str) -> int | None:
 def check_figures(figures: Figures) -> None:
     """Refuse an answer without a figure, and markets that hold more patients than the total."""
     if figures.patients is None and figures.markets:
-        raise InputError(_("Enter the number of patients in all."))
+        raise InputError(_("Enter the total number of patients."))
     if figures.patients is None and figures.nights is None:
         raise InputError(_("Enter a number. Enter 0 if you had none."))
     from_markets = sum(figures.markets.values())

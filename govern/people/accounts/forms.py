@@ -22,7 +22,7 @@ NEW = "new"
 LONGEST_NAME = 120
 LONGEST_CODE = 40
 
-THEMES = {"auto": _l("As the device"), "light": _l("Light"), "dark": _l("Dark")}
+THEMES = {"auto": _l("Same as the device"), "light": _l("Light"), "dark": _l("Dark")}
 
 
 def secret(field: Field) -> str:
@@ -31,12 +31,12 @@ def secret(field: Field) -> str:
 
 def an_email(_form: FlaskForm, field: Field) -> None:
     if not looks_like_email(field.data or ""):
-        raise ValidationError(_l("Type an email address like name@example.org."))
+        raise ValidationError(_l("Enter an email address like name@example.org."))
 
 
 class SignInForm(FlaskForm):
     email = StringField(_l("Email address"), [Required(), an_email])
-    password = PasswordField(_l("Password"), [InputRequired(_l("Type your password, or ask for a link instead."))])
+    password = PasswordField(_l("Password"), [InputRequired(_l("Enter your password, or ask for a link instead."))])
     next = HiddenField()
 
 
@@ -70,7 +70,7 @@ class CodeForm(FlaskForm):
 class EndSessionForm(FlaskForm):
     """Which session to end: its number, or ``others`` for all but this one."""
 
-    session = StringField(validators=[Regexp(r"^(others|\d{1,18})$", message=_l("Choose a device of the list."))])
+    session = StringField(validators=[Regexp(r"^(others|\d{1,18})$", message=_l("Choose a device from the list."))])
 
 
 class ProfileForm(EditForm):

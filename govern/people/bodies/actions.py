@@ -142,7 +142,7 @@ def add_seat(  # noqa: PLR0913 - the fields of a seat
     if position in taken:
         raise InputError(
             _(
-                "Seat %(position)s exists already. The next free number is %(number)s.",
+                "Seat %(position)s already exists. The next free number is %(number)s.",
                 position=position,
                 number=rules.free_number(taken),
             )

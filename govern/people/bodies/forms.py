@@ -31,7 +31,7 @@ class BodyForm(FlaskForm):
 
 class RulesForm(EditForm):
     term_months = IntegerField(_l("Length of a term in months"), validators=[Optional(), NumberRange(0, LONGEST_TERM)])
-    stays = BooleanField(_l("After the term the holder stays until somebody follows"))
+    stays = BooleanField(_l("After the term, the holder stays until replaced"))
     most = IntegerField(
         _l("Most seats for one organisation"),
         validators=[InputRequired(_l("Give a number, 0 for no limit.")), NumberRange(0, MOST_SEATS)],

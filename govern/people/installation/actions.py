@@ -88,7 +88,9 @@ def choose_server(place: str, user: str, password: str, *, tenant: str = "", cli
     try:
         server = replace(guess_server(place), user=user, tenant=tenant, client=client)
     except SettingsError:
-        raise InputError(_("%(place)s is no mail server. Type a name such as mail.example.org.", place=place)) from None
+        raise InputError(
+            _("%(place)s is not a mail server. Type a name such as mail.example.org.", place=place)
+        ) from None
     current = find_server()
     if not password and current is not None:
         # Only for the same account at the same server. Otherwise one could have it sent to a server of one's own.
@@ -97,8 +99,8 @@ def choose_server(place: str, user: str, password: str, *, tenant: str = "", cli
             password = current.password
     if user and not password:
         if tenant:
-            raise InputError(_("Type the client secret."))
-        raise InputError(_("Type the password of %(user)s.", user=user))
+            raise InputError(_("Enter the client secret."))
+        raise InputError(_("Enter the password of %(user)s.", user=user))
     return replace(server, password=password)
 
 
@@ -111,13 +113,13 @@ def try_server(settings: Settings, to: str, *, language: str, upgrade: bool = Fa
     if awaits_confirmation():
         raise RuleBrokenError(alarm_sign(Event.RESTORED, "").text)
     subject = str(_("Test email"))
-    text = str(_("Emails from Govern reach you. There is nothing to do."))
+    text = str(_("Emails from Govern are reaching you. You do not need to do anything."))
     try:
         send_now(settings, to, subject, text, language=language)
     except SenderError:
         raise InputError(
             _(
-                "Mail servers do not take %(sender)s as a sender. Use an address without accents before the @.",
+                "Mail servers do not accept %(sender)s as a sender. Use an address without accents before the @.",
                 sender=settings.mail_from,
             )
         ) from None

@@ -17,8 +17,10 @@ from govern.web.forms import EditForm, Required, text_value
 LONG = 300
 LARGEST_PORT = 65535
 ADDRESS = (
-    InputRequired(_l("Type an email address like name@example.org.")),
-    Regexp(r"^\s*[^@\s<>,;]+@[^@\s<>,;]+\.[^@\s<>,;]+\s*$", message=_l("Type an email address like name@example.org.")),
+    InputRequired(_l("Enter an email address like name@example.org.")),
+    Regexp(
+        r"^\s*[^@\s<>,;]+@[^@\s<>,;]+\.[^@\s<>,;]+\s*$", message=_l("Enter an email address like name@example.org.")
+    ),
 )
 COPY_ID = _l("Copy this ID from the page of the application.")
 IDENTIFIER = (InputRequired(COPY_ID), Regexp(r"^\s*[A-Za-z0-9.-]{1,300}\s*$", message=COPY_ID))
@@ -36,8 +38,8 @@ class MailForm(EditForm):
     port = IntegerField(
         _l("Port"),
         [
-            InputRequired(_l("Type the port, usually 587 or 465.")),
-            NumberRange(1, LARGEST_PORT, message=_l("Type the port, usually 587 or 465.")),
+            InputRequired(_l("Enter the port, usually 587 or 465.")),
+            NumberRange(1, LARGEST_PORT, message=_l("Enter the port, usually 587 or 465.")),
         ],
         default=587,
     )

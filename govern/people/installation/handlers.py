@@ -25,7 +25,7 @@ from govern.services.notifications.rules.shape import Fact, Facts
 def get_restore() -> Restore:
     restore = find_restore()
     if restore is None:
-        raise RuleBrokenError(_("No restored copy waits for a confirmation. Emails go out as usual."))
+        raise RuleBrokenError(_("No restored copy is waiting for a confirmation. Emails go out as usual."))
     return restore
 
 
@@ -56,7 +56,7 @@ def _list_faults(restore: Restore, last_numbers: LastNumbers, *, nothing_lost: b
         number = SERIES[name].write(year, last)
         known = last_number(name, year)
         if year > restore.years[-1]:
-            yield _("%(number)s is of a year that has not begun.", number=number)
+            yield _("%(number)s is from a year that has not begun.", number=number)
         elif last < known:
             highest = SERIES[name].write(year, known)
             yield _("This copy already has %(number)s. Enter that or a higher number.", number=highest)

@@ -65,7 +65,7 @@ def _name(draft: InterestDraft) -> str:
 def end(actor: Actor, interest: Interest) -> None:
     """Say that an interest is over, from today on; it stays in the register's past."""
     if interest.ended_at is not None:
-        raise RuleBrokenError(_("This interest is ended already."))
+        raise RuleBrokenError(_("This interest has already been ended."))
     if not rules.may_end_interest(actor, interest):
         raise NotAllowedError(_("You end your own interests and those of the member you act for."))
     interest.ended_at = clock.now()

@@ -81,7 +81,7 @@ def check_draft(draft: InterestDraft) -> None:
     if len(draft.note) > LONGEST_NOTE:
         faults.append(_("The note has at most %(count)s characters.", count=LONGEST_NOTE))
     if draft.until is not None and draft.until < draft.since:
-        faults.append(_("The last day lies before the first. Change one of them."))
+        faults.append(_("The last day is before the first. Change one of them."))
     if faults:
         raise InputError(faults)
 

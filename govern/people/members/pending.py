@@ -48,7 +48,7 @@ APPLICATION = PendingKind(
     icon="mail",
     action=_("Next step"),
     headline_for_many=lambda num: ngettext(
-        "%(num)s application waits for you", "%(num)s applications wait for you", num
+        "%(num)s application is waiting for you", "%(num)s applications are waiting for you", num
     ),
 )
 GUEST_ENDS = PendingKind(

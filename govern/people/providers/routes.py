@@ -53,7 +53,7 @@ def edit() -> Response:
         if not secret and stored is not None:  # the stored secret is never shown, so an empty field keeps it
             secret = stored.client_secret
         if not secret:
-            raise InputError(_("Type the client secret."))
+            raise InputError(_("Enter the client secret."))
         entered = Provider(
             name=text_value(form.name),
             issuer=fixed_issuer or text_value(form.issuer),
@@ -61,7 +61,7 @@ def edit() -> Response:
             client_secret=secret,
         )
         if not fixed_issuer and queries.find_provider(entered.issuer):
-            raise InputError(_("This issuer is in the list already. Change it there."))
+            raise InputError(_("This issuer is already in the list. Change it there."))
         handlers.check_provider(entered)
         actions.save_provider(administrator, entered)
 

@@ -86,13 +86,13 @@ def replace_paper(actor: Actor, place: Place, file: Upload | None, *, title: str
     if later is not None:
         raise RuleBrokenError(
             _(
-                "%(by)s has replaced this paper since you opened the page. Your file was not added. Read the new "
-                "version first. Replace it if yours is newer.",
+                "%(by)s has replaced this document since you opened the page. Your file was not added. Read "
+                "the new version first. Replace it if yours is newer.",
                 by=later.by,
             )
         )
     if paper.file_id is None:
-        raise RuleBrokenError(_("This paper was removed. Add yours as a new one."))
+        raise RuleBrokenError(_("This document was removed. Add yours as a new one."))
     if file is None:
         if title.strip() in {"", paper.title}:
             raise InputError(_("Choose the new file or write another title."))
@@ -110,12 +110,12 @@ def take_away(actor: Actor, place: Place, *, reason: str) -> None:
     _lock(place)
     paper: Attachment = place.paper
     if not reason.strip():
-        raise InputError(_("Say why you remove the paper. Its readers will see the reason."))
+        raise InputError(_("Say why you remove the document. Its readers will see the reason."))
     by_newest_id = {versions.paper.id: versions for versions in queries.papers_on(place.kind, place.key)}
     if paper.id not in by_newest_id:
-        raise RuleBrokenError(_("This paper has been replaced. Remove the newest version."))
+        raise RuleBrokenError(_("This document has been replaced. Remove the newest version."))
     if paper.file_id is None:
-        raise RuleBrokenError(_("This paper has already been removed."))
+        raise RuleBrokenError(_("This document has already been removed."))
 
     versions = (paper, *by_newest_id[paper.id].earlier)
     # A set, because versions that differ only in their title share one file.

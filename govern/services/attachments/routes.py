@@ -50,7 +50,7 @@ def add(place: Place) -> Response:
     result = attempt(form, lambda: actions.add_papers(actor(), place, files, title=text_value(form.title)))
     if not result:
         return _list(place, form)
-    flash_message(ngettext("%(num)s paper is added.", "%(num)s papers are added.", len(result.papers)))
+    flash_message(ngettext("%(num)s document added.", "%(num)s documents added.", len(result.papers)))
     for why in result.refused:
         flash_message(_("Not added: %(why)s", why=why), kind="warn")
     return redirect(url_for(".index", place_id=place.id), code=303)

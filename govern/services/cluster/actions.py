@@ -129,7 +129,7 @@ def add_holiday(actor: Actor, *, month: int, day: int, year: int | None = None, 
     """Add a public holiday, yearly unless ``year`` is given; InputError when it is listed already."""
     draft = HolidayDraft(month, day, year, tidy_spaces(name))
     if draft.key in queries.holiday_keys():
-        raise InputError(_("This day is in the list already."))
+        raise InputError(_("This day is already in the list."))
     _add_holiday(actor, draft)
 
 
@@ -176,7 +176,7 @@ def add_payer(actor: Actor, *, name: str, public: bool) -> Department:
     all_payers = queries.list_payers(ended=True)
     names_in_use = {fold(payer.name) for payer in all_payers if payer.ended_on is None}
     if fold(name) in names_in_use:
-        raise InputError(_("%(name)s is a payer already.", name=name))
+        raise InputError(_("%(name)s is already a payer.", name=name))
     # A payer is stored as a department, which needs a code. That of an ended one stays taken.
     codes = {payer.code for payer in all_payers}
     number = 1
@@ -281,7 +281,7 @@ def continue_numbering(actor: Actor, series: str, year: int, last: int, *, find_
         return
     highest = find_highest()
     if last < highest:
-        raise RuleBrokenError(_("Number %(number)s is in use already. Enter that or a higher one.", number=highest))
+        raise RuleBrokenError(_("Number %(number)s is already in use. Enter that or a higher one.", number=highest))
     db.session.execute(update(NumberSeries).where(*here).values(last=last))
     after = {"series": series, "year": year, "was": was, "last": last}
     record(actor, "numbering.continued", "cluster", get_cluster().id, after=after)

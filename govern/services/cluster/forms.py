@@ -77,7 +77,7 @@ def in_year_to_come(day: date, today: date) -> date:
 
 def a_zone(_form: FlaskForm, field: Field) -> None:
     if not is_zone(text_value(field)):
-        raise ValidationError(_l("Type a time zone, such as Europe/Lisbon."))
+        raise ValidationError(_l("Enter a time zone, such as Europe/Lisbon."))
 
 
 def a_currency(_form: FlaskForm, field: Field) -> None:
@@ -85,7 +85,7 @@ def a_currency(_form: FlaskForm, field: Field) -> None:
 
     field.data = text_value(field).upper()
     if field.data not in list_currencies():
-        raise ValidationError(_l("Type the three letters of the currency, such as EUR."))
+        raise ValidationError(_l("Enter the three letters of the currency, such as EUR."))
 
 
 EXTRAS = {
@@ -93,7 +93,7 @@ EXTRAS = {
     Extra.BUDGETS: (_l("Budget"), _l("Adopt a budget line by line, and see what is left of it. It needs the books.")),
     Extra.BOOKS: (_l("Books"), _l("Expenses, balance sheet and annual accounts.")),
     Extra.MINISTRIES: (_l("Ministries"), _l("Departments review decisions about their money or licences.")),
-    Extra.COLLEGES: (_l("Colleges"), _l("Groups of members that vote apart.")),
+    Extra.COLLEGES: (_l("Colleges"), _l("Groups of members that vote separately.")),
     Extra.WEIGHTS: (_l("Votes by dues"), _l("Members that pay more have more votes.")),
     Extra.DIRECT_DEBITS: (_l("Direct debits"), _l("Collect dues in euros from the bank accounts of members.")),
     Extra.PATIENTS: (
@@ -117,15 +117,15 @@ class ProfileForm(EditForm):
     legal_form = StringField(_l("Legal form"), [Length(max=LONG)])
     territory = StringField(_l("Territory"), [Length(max=LONG)])
     founded_on = DateField(_l("Founded on"), [Optional()])
-    zone = StringField(_l("Time zone"), [DataRequired(_l("Type a time zone, such as Europe/Lisbon.")), a_zone])
-    currency = StringField(_l("Currency"), [DataRequired(_l("Type a currency, such as EUR.")), a_currency])
+    zone = StringField(_l("Time zone"), [DataRequired(_l("Enter a time zone, such as Europe/Lisbon.")), a_zone])
+    currency = StringField(_l("Currency"), [DataRequired(_l("Enter a currency, such as EUR.")), a_currency])
     locale = SelectField(_l("Language"))
     help_email = StringField(
         _l("Help address"),
         [
             Optional(),
             Regexp(
-                r"^[^@\s<>,;]+@[^@\s<>,;]+\.[^@\s<>,;]+$", message=_l("Type an email address like name@example.org.")
+                r"^[^@\s<>,;]+@[^@\s<>,;]+\.[^@\s<>,;]+$", message=_l("Enter an email address like name@example.org.")
             ),
         ],
     )
@@ -156,7 +156,7 @@ class DepartmentForm(FlaskForm):
     code = StringField(
         _l("Code"),
         [
-            DataRequired(_l("Type a code, such as %(code)s.", code="health")),
+            DataRequired(_l("Enter a code, such as %(code)s.", code="health")),
             Length(max=SHORT),
             Regexp(r"^[A-Za-z0-9-]+$", message=_l("Use letters, digits and hyphens only.")),
         ],

@@ -99,7 +99,7 @@ def show(export: ExportJob) -> Response:
 def cancel(export: ExportJob) -> Response:
     form = PlainForm()
     if form.validate_on_submit() and accepted(form, lambda: cancel_export(actor(), export)):
-        flash_message(_("Stopped. What is done already stays."), kind="info")
+        flash_message(_("Stopped. Anything already done is kept."), kind="info")
         return redirect(url_for("files.show", export_id=export.id), code=303)
     return page("files/show.html", export=queries.get_export(export.id), form=form)
 

@@ -167,7 +167,7 @@ def put_to_vote(actor: Actor, standard: Standard, edition: Edition, *, without_c
     check_ready(edition, without_clauses=without_clauses)
     rule = find_profile_in_force("standard", today) or find_profile_for("ordinary", today)
     if rule is None:
-        raise RuleBrokenError(_("There is no rule for motions yet. The secretariat can add one under Voting, Rules."))
+        raise RuleBrokenError(_("There is no rule for motions yet. The secretariat can add one under Voting > Rules."))
     if standard.body_id:
         mover = get_body_by_id(standard.body_id).name
     else:

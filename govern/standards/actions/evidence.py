@@ -40,7 +40,7 @@ def add_evidence(  # noqa: PLR0913 - the fields of a piece of evidence
     The partner is asked to confirm an agreement, which proves nothing until it does.
     """
     if covers_to is not None and covers_to < covers_from:
-        raise InputError(_("The last day lies before the first. Change one of them."))
+        raise InputError(_("The last day is before the first. Change one of them."))
     if not questions:
         raise InputError(_("Choose at least one clause that it proves."))
     values = {

@@ -63,7 +63,7 @@ def name_standard(actor: Actor, standard: Standard, title: str) -> None:
     """Give a standard the name that its preview asked for. Refuse none, and that of another standard."""
     title = " ".join(title.split())
     if not title:
-        raise InputError(_("Type a name."))
+        raise InputError(_("Enter a name."))
     if has_namesake(standard, title):
         raise InputError(_("Another standard has this name. Give this one a name of its own."))
     if title != standard.title:

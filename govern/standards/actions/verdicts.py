@@ -54,7 +54,7 @@ def name_checker(actor: Actor, standard: Standard, user_id: int | None) -> None:
 
 def _store_verdict(actor: Actor, checked: Checked, verdict: Verdict, note: str) -> None:
     if checked.verdict is verdict:
-        raise RuleBrokenError(_("%(by)s has already decided so.", by=checked.checked_by))
+        raise RuleBrokenError(_("%(by)s has already made this decision.", by=checked.checked_by))
     if verdict is Verdict.RETURNED and not note.strip():
         raise InputError(_("Say why, so that the member knows what to do."))
     checked.verdict = verdict

@@ -40,7 +40,7 @@ def new() -> Response:
             # This is only a suggestion. The preview asks for the name.
             title = (reading.title or _("New standard"))[:200]
         if not title:
-            raise InputError(_("Type a name."))
+            raise InputError(_("Enter a name."))
         start_writing()
         code = text_value(form.code).upper() or code_of(title)
         standard = found_standard(actor(), code=code, title=title, **_chosen_values(form))

@@ -49,7 +49,7 @@ PASSED_ON = _l("Repeating task passed to the successor: %(title)s")
 OF_ACTIONS: Mapping[TaskAction, LazyString] = {
     TaskAction.DECLINE: _l("Task declined: %(title)s"),
     TaskAction.COMPLETE: _l("Task done: %(title)s"),
-    TaskAction.REOPEN: _l("Task open again: %(title)s"),
+    TaskAction.REOPEN: _l("Task reopened: %(title)s"),
     TaskAction.CANCEL: _l("Task cancelled: %(title)s"),
 }
 """What people hear of; that a task was accepted stands on its page."""
@@ -192,7 +192,7 @@ def _mail_event(actor: Actor, task: Task, event: TaskEvent, subject: LazyString,
             facts = [
                 *_part_facts(task),
                 Fact(_("By"), event.by, wraps=True),
-                Fact(_("More time requested until"), task.asked_until),
+                Fact(_("Extension requested until"), task.asked_until),
             ]
             if task.state in TO_DO:
                 facts.append(_due_fact(task))

@@ -139,9 +139,9 @@ def _move_day(task: Task, due_on: date, note: str) -> None:
 @allow(rules.may_answer_task, task=get_task)
 def ask_longer(task: Task) -> Response:
     form = LongerForm(prefix="longer")
-    message = _("Your request is with the secretariat. You get the answer by email.")
+    message = _("Your request is with the secretariat. You will get the answer by email.")
     if task.chair_body_id is not None:
-        message = _("Your request is with the chair. You get the answer by email.")
+        message = _("Your request is with the chair. You will get the answer by email.")
     ask = partial(ask_for_time, actor(), task, until=date_value(form.until))
     return submit_note(task, "longer", lambda note: ask(reason=note), message, form)
 

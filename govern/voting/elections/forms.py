@@ -23,7 +23,7 @@ from govern.web.forms import EditForm, Required, choices_to_pick, sent_or
 
 SPARE_ROWS = 3
 OPTION_KINDS = {
-    OptionKind.PERSONS: _l("Persons for seats"),
+    OptionKind.PERSONS: _l("People for seats"),
     OptionKind.PROPOSALS: _l("One of several proposals"),
     OptionKind.PROJECTS: _l("Projects within a budget"),
 }
@@ -280,6 +280,6 @@ def count_form(detail: ContestDetail, *, on_paper: bool, **given: Any) -> CountF
     if on_paper:
         fields["invalid"] = count_field(_l("Invalid"))
         for name, label in {"teller": _l("First teller"), "second_teller": _l("Second teller")}.items():
-            fields[name] = StringField(label, [InputRequired(_l("Type a name.")), Length(max=LONGEST_TITLE)])
+            fields[name] = StringField(label, [InputRequired(_l("Enter a name.")), Length(max=LONGEST_TITLE)])
     form: CountForm = type("CountFormHere", (CountForm,), fields | {"names": names})(**given)
     return form

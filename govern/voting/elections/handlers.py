@@ -187,5 +187,5 @@ def check_key_holders(vote: Vote, planned: Opening) -> None:
     ]
     if holders and all(are_candidates):
         raise RuleBrokenError(
-            _("Only candidates hold the key to this election. Choose a key holder who is no candidate.")
+            _("Only candidates hold the key to this election. Choose a key holder who is not a candidate.")
         )

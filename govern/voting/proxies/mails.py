@@ -67,12 +67,12 @@ def _write_answer(proxy: Proxy) -> mails.Letter:
     names = {"holder": proxy.holder_name, "member": get_member(proxy.member_id).name}
     if proxy.accepted_at:
         text = _("%(holder)s votes for %(member)s. You can still vote yourself; then only your vote counts.", **names)
-        return mails.Letter(_("Your proxy is accepted"), text)
+        return mails.Letter(_("Your proxy has been accepted"), text)
     text = _(
         "%(holder)s will not vote for %(member)s. Vote yourself, or ask somebody else.",
         **names,
     )
-    return mails.Letter(_("Your proxy is declined"), text)
+    return mails.Letter(_("Your proxy has been declined"), text)
 
 
 def write_revocation(member: str) -> mails.Letter:

@@ -108,7 +108,7 @@ def check_document(document: str) -> str:
     """Return the reference to the written proxy with its spaces tidied. Refuse an empty or overlong one."""
     reference = " ".join(document.split())
     if not reference:
-        raise InputError(_("Enter the date of the paper and where it is filed."))
+        raise InputError(_("Enter the date of the document and where it is filed."))
     if len(reference) > LONGEST_DOCUMENT:
         raise InputError(_("Shorten this to %(longest_document)s characters.", longest_document=LONGEST_DOCUMENT))
     return reference

@@ -33,7 +33,7 @@ BALLOT = PendingKind(
     menu_entry="votes",
     icon="vote",
     action=_("Vote now"),
-    headline_for_many=lambda num: ngettext("%(num)s vote waits for you", "%(num)s votes wait for you", num),
+    headline_for_many=lambda num: ngettext("%(num)s vote is waiting for you", "%(num)s votes are waiting for you", num),
 )
 RESULT = PendingKind(
     name="declare",
@@ -55,8 +55,8 @@ RECOUNT = PendingKind(
     icon="scale",
     action=_("Compare"),
     headline_for_many=lambda num: ngettext(
-        "A new count gives another result for %(num)s decision",
-        "A new count gives another result for %(num)s decisions",
+        "A new count gives a different result for %(num)s decision",
+        "A new count gives a different result for %(num)s decisions",
         num,
     ),
 )
@@ -164,7 +164,7 @@ def _recounts() -> Iterator[PendingItem]:
     for decision in fetch_rows(_select_recounts()):
         yield PendingItem(
             RECOUNT,
-            headline=_("A new count gives another result: %(title)s", title=decision.title),
+            headline=_("A new count gives a different result: %(title)s", title=decision.title),
             link=link_to("overview.recount", corrected_id=decision.id),
             detail=decision.number,
         )

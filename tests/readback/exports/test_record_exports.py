@@ -78,7 +78,7 @@ def test_members_and_people(staff):
         (one.user.name, one.user.email, str(one.valid_from), str(one.valid_to or ""), one.document) for one in posts
     )
     # Whoever is only named must not read as somebody who acts.
-    waiting = ("Ines Mar", "Department of Tourism", "Waits for the secretariat")
+    waiting = ("Ines Mar", "Department of Tourism", "Waiting for the secretariat")
     assert waiting in columns(people, "Name", "Acts for", "Status")
     assert sum(bool(row["Status"]) for row in people) == sum(bool(one.awaits) for one in posts)
 

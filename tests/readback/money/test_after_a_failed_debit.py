@@ -55,7 +55,7 @@ def collect(day=DUE):
 def promises_a_debit(payer):
     """Issue a new invoice; its paper and what is asked today must agree."""
     invoice = charge_costs(SYSTEM, payer.member, amount_minor=7_00, text="Costs", issued_on=today_here())
-    promised = "You need not pay" in paper(invoice.id)
+    promised = "You do not need to pay" in paper(invoice.id)
     assert promised != (f"Pay to {ACCOUNT}" in paper(invoice.id))
     payment = ask_invoice(invoice, today_here()).payment  # None where a debit under way covers it
     assert promised == (payment is None or payment.debit is not None)

@@ -128,7 +128,7 @@ def test_an_email_that_waited_asks_for_what_is_open_when_it_leaves(go_to):
     mail = mailbox.one("invoice-sending", to=aurora.email)
     assert (mail.subject, mail.facts["Amount"]) == ("Invoice 2026-0001: EUR 700.00 to pay", "EUR 700.00")
     mail = mailbox.one("invoice-sending", to=borealis.email)
-    mail.says("Invoice 2026-0002 is cancelled. You need not pay.")
+    mail.says("Invoice 2026-0002 is cancelled. You do not need to pay.")
     assert mail.facts == {}
 
 
@@ -164,8 +164,8 @@ def test_nobody_is_asked_for_what_is_collected_until_the_debit_fails(go_to):
     aurora, _borealis = two_hotels()
     aurora.signs_mandate()
     invoice, _other = bill()
-    asks(invoice, aurora, None).says("We collect the amount from your account. You need not pay.")
-    assert "You need not pay" in text_in(aurora.browser().get("/dues/mine"), "pay")
+    asks(invoice, aurora, None).says("We collect the amount from your account. You do not need to pay.")
+    assert "You do not need to pay" in text_in(aurora.browser().get("/dues/mine"), "pay")
 
     aurora.pays(250_00)
     batch = prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=date(2026, 3, 2))
@@ -189,7 +189,7 @@ def test_nobody_is_asked_for_what_is_collected_until_the_debit_fails(go_to):
 
     send_batch(SYSTEM, again(batch), on=ISSUED)
     refuse_debit(SYSTEM, list_debits(again(batch))[0], on=ISSUED, reason="AC04 account closed")
-    asks(invoice, aurora, "750.00").never_says("You need not pay")
+    asks(invoice, aurora, "750.00").never_says("You do not need to pay")
 
 
 def remind():

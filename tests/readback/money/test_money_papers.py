@@ -72,13 +72,13 @@ def test_an_invoice_states_the_credit_of_its_day_and_asks_for_the_rest():
     assert terms_of(get_xml_from_pdf(content)[1], *sums) == ["1000.00", "180.25", "819.75"]
 
     content = staff.get("/dues/invoices/2/pdf").data
-    says(content, "To pay EUR 0.00", "Your credit pays this invoice in full. You need not pay.")
+    says(content, "To pay EUR 0.00", "Your credit pays this invoice in full. You do not need to pay.")
     assert scanned(content) == []
     assert terms_of(get_xml_from_pdf(content)[1], *sums) == ["1000.00", "1000.00", "0.00"]
 
     content = staff.get("/dues/invoices/3/pdf").data
     says(content, "Credit note 2026-0003", "Hotel Aurora", "Credited EUR 120.00")
-    says(content, "Takes back a part of invoice 2026-0001 of Sat 10 Jan 2026: Fewer rooms")
+    says(content, "Cancels part of invoice 2026-0001 of Sat 10 Jan 2026: Fewer rooms")
 
 
 def test_credit_pays_the_first_instalments():
@@ -140,8 +140,8 @@ def test_the_upgrade_fixes_an_invoice_without_what_came_after_it(go_to):
     fix_earlier_documents()
     staff = secretariat()
     printed = staff.get("/dues/invoices/1/print").text
-    assert ("You need not pay" in printed, "Pay to PT50" in printed, printed.count("PO 4711")) == (False, True, 1)
-    assert "with your mandate M002-1. You need not pay" in staff.get("/dues/invoices/2/print").text
+    assert ("You do not need to pay" in printed, "Pay to PT50" in printed, printed.count("PO 4711")) == (False, True, 1)
+    assert "with your mandate M002-1. You do not need to pay" in staff.get("/dues/invoices/2/print").text
 
 
 @pytest.mark.reads_back(

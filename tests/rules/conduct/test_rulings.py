@@ -107,7 +107,7 @@ def test_a_repeated_breach_climbs_the_ladder_and_a_confession_descends_it(earlie
         (3, {}, False, ALLOWED),
         (3, {}, True, "The clause did not bind"),
         (3, {"claimed": True}, True, ALLOWED),
-        (1, {}, False, "Say why you choose another"),
+        (1, {}, False, "Say why you are not choosing"),
         (5, {"departure": "Grave."}, False, "The by-laws do not allow"),
         (2, {"departure": "Mild."}, False, "An undertaking says"),
         (3, {"remedy": "Mend.", "remedy_by": TOMORROW}, False, ALLOWED),

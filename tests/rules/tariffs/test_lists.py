@@ -49,5 +49,5 @@ def test_headings_of_other_languages_and_real_days_of_a_spreadsheet():
 
 
 def test_a_day_that_can_be_two_is_refused_with_its_line():
-    with pytest.raises(InputError, match="Line 2, joined: '03/04/2019' can mean two days"):
+    with pytest.raises(InputError, match="Line 2, joined: '03/04/2019' could be read as two different dates"):
         preview(TARIFF, CLEAN.replace("2019-11-30", "03/04/2019").encode(), year=2026)

@@ -30,7 +30,7 @@ def add_account(actor: Actor, *, name: str, number: str, currency: str, ledger_a
     plain = plain_number(number)
     account = db.session.scalar(select(BankAccount).where(BankAccount.number == plain)) or BankAccount(number=plain)
     if account.id is not None and account.closed_on is None:
-        raise RuleBrokenError(_("Account %(plain)s exists already.", plain=plain))
+        raise RuleBrokenError(_("Account %(plain)s already exists.", plain=plain))
     try:
         kind = get_ledger_account(ledger_account).kind
     except NotFoundError:
@@ -72,7 +72,7 @@ def add_billed_account(actor: Actor) -> None:
 def close_account(actor: Actor, account: BankAccount, *, on: date) -> None:
     """Stop using an account from ``on``. What was imported stays."""
     if account.closed_on is not None:
-        raise RuleBrokenError(_("This account is closed already."))
+        raise RuleBrokenError(_("This account has already been closed."))
     account.closed_on = on
     db.session.flush()
     record(actor, "bank_account.closed", "bank_account", account.id, after={"on": on})

@@ -176,7 +176,7 @@ def _lock_open_line(line: BankLine) -> LineRow:
     lock_accounts()
     rows = open_among([line.id])
     if not rows:
-        raise RuleBrokenError(_("This transaction was already booked."))
+        raise RuleBrokenError(_("This transaction has already been booked."))
     return rows[0]
 
 
@@ -248,7 +248,7 @@ def _link_recorded_return(actor: Actor, row: LineRow, payment: Payment, reason: 
     """Link a line to a return that was recorded by hand, and book only the charges that were not recorded then."""
     returnable = [candidate.Payment for candidate in list_returnable(row)]
     if payment not in returnable:
-        raise RuleBrokenError(_("This payment was taken back already."))
+        raise RuleBrokenError(_("This payment has already been taken back."))
     returned = db.session.execute(get_collector().returned())
     recorded_charges = sum(minor for payment_id, minor in returned if payment_id == payment.id)
     further_charges = max(0, -row.line.amount_minor - payment.amount_minor - recorded_charges)

@@ -223,7 +223,7 @@ def _build_lines(movement: BankMovement, entry: Entry) -> list[dict[str, Any]]:
 def discard_import(actor: Actor, run: BankImport) -> None:
     """Cancel an import that is not confirmed yet, and drop its file."""
     if run.imported_at is not None:
-        raise RuleBrokenError(_("This file was already imported. Undo the import instead."))
+        raise RuleBrokenError(_("This file has already been imported. Undo the import instead."))
     run.content = None
     db.session.flush()
     record(actor, "bank_file.discarded", "bank_import", run.id)

@@ -110,7 +110,7 @@ def _describe_agreement(agreement: Agreement) -> ClosingPoint:
         text = _("Books and bank differ by %(amount)s on %(day)s.", amount=difference, day=agreement.on)
     elif agreement.aside_minor:
         aside = Money(abs(agreement.aside_minor), agreement.currency)
-        text = _("Books and bank agree, apart from %(amount)s that are marked as not ours.", amount=aside)
+        text = _("Books and bank agree, apart from %(amount)s that is marked as not ours.", amount=aside)
     else:
         text = _("Books and bank agree.")
     return ClosingPoint(text, not agreement.missing_minor)

@@ -149,7 +149,7 @@ def _book(row: LineRow, form: LineForm) -> None:
     if not member_text and not text_value(form.parts):
         proposal = propose_bookings([row]).get(row.line.id)
         if proposal is None or not proposal.debits:
-            raise InputError(_("Type the name or the code of the member, or the number of its invoice."))
+            raise InputError(_("Enter the name or the code of the member, or the number of its invoice."))
         book_proposal(actor(), row.line, proposal)
         return
     if row.line.amount_minor < 0:

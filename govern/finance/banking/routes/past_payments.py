@@ -137,8 +137,8 @@ def _record(run: PastImport, form: RecordForm) -> PastPlan:
         return actions.record_past(actor(), run, today=today, skip_refused=bool(form.skip_refused.data))
     except InputError as refused:  # the page names every row below; above it the number is enough
         message = ngettext(
-            "%(num)s row has an error. Correct the table, or go on without this row.",
-            "%(num)s errors. Correct the table, or go on without these rows.",
+            "%(num)s row has an error. Correct the table, or continue without this row.",
+            "%(num)s errors. Correct the table, or continue without these rows.",
             len(refused.faults),
         )
         raise InputError(message) from None

@@ -17,7 +17,7 @@ def plain_number(text: str) -> str:
     """Return the number in capitals without blanks. Refuse an IBAN with wrong check digits."""
     number = re.sub(r"[\s.]", "", text).upper()
     if not number:
-        raise InputError(_("Type the IBAN, or the account number."))
+        raise InputError(_("Enter the IBAN, or the account number."))
     # The account at a payment service is an e-mail address, and needs no digits.
     if "@" not in number and len(re.findall(r"\d", number)) < FEWEST_DIGITS:
         raise InputError(

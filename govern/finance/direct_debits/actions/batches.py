@@ -163,7 +163,7 @@ def _build_debit(batch: DebitBatch, position: int, item: Collectable) -> Debit:
 def check_current(batch: DebitBatch) -> None:
     """Raise RuleBrokenError for a batch that is out of date."""
     if names := list_changed(batch, today_here()):
-        raise RuleBrokenError(_("This batch is out of date: %(names)s. Make it anew.", names=names))
+        raise RuleBrokenError(_("This batch is out of date: %(names)s. Prepare it again.", names=names))
 
 
 def send_batch(actor: Actor, batch: DebitBatch, *, on: date) -> None:
@@ -183,7 +183,7 @@ def withdraw_batch(actor: Actor, batch: DebitBatch, *, on: date) -> None:
     booked = select(Debit.id).where(Debit.batch_id == batch.id, Debit.payment_id.is_not(None)).limit(1)
     is_over = batch.state not in {BatchState.PREPARED, BatchState.SENT}
     if is_over or db.session.scalar(booked) is not None:
-        raise RuleBrokenError(_("This batch was already booked or withdrawn."))
+        raise RuleBrokenError(_("This batch has already been booked or withdrawn."))
     members = _withdraw(actor, batch, min(on, today_here()))
     tell_withdrawn(batch, members)
 

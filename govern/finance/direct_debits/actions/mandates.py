@@ -49,7 +49,7 @@ def add_mandate(  # noqa: PLR0913 - the fields of a mandate
     if collected_before_on is not None:
         check_collected_before(collected_before_on, signed_on, today, one_off=one_off)
     if db.session.scalar(select(Mandate.id).where(func.lower(Mandate.reference) == chosen.lower())) is not None:
-        raise InputError(_("Mandate %(chosen)s exists already.", chosen=chosen))
+        raise InputError(_("Mandate %(chosen)s already exists.", chosen=chosen))
     mandate = Mandate(
         member_id=member.id,
         reference=chosen,
@@ -75,7 +75,7 @@ def add_mandate(  # noqa: PLR0913 - the fields of a mandate
 def note_last_collection(actor: Actor, mandate: Mandate, collected_on: date | None) -> None:
     """Record or correct when a mandate was last collected with before Govern; None for never."""
     if mandate.ended_on is not None:
-        raise RuleBrokenError(_("This mandate was already ended."))
+        raise RuleBrokenError(_("This mandate has already been ended."))
     if collected_on == mandate.collected_before_on:
         return
     if collected_on is not None:
@@ -101,7 +101,7 @@ def renew_reference(actor: Actor, mandate: Mandate) -> None:
 def end_mandate(actor: Actor, mandate: Mandate, *, on: date, reason: str) -> None:
     """End a mandate, so that nothing is collected with it from ``on``."""
     if mandate.ended_on is not None:
-        raise RuleBrokenError(_("This mandate was already ended."))
+        raise RuleBrokenError(_("This mandate has already been ended."))
     if on < mandate.signed_on:
         raise RuleBrokenError(_("A mandate cannot end before it was signed."))
     mandate.ended_on = on

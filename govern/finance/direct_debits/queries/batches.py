@@ -48,8 +48,8 @@ class Collectable:
             return _("Banks refuse the reference of its mandate, %(text)s.", text=self.mandate.reference)
         if self.mandate.lacks_address:
             return _(
-                "Its account lies outside the European Economic Area, so banks ask for its street, town and country, "
-                "each in its own field."
+                "Its account is outside the European Economic Area, so banks ask for its street, town and "
+                "country, each in its own field."
             )
         return ""
 

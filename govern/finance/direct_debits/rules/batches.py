@@ -31,7 +31,7 @@ def check_collection_day(collect_on: date, today: date) -> None:
     if collect_on < today + NOTICE:
         raise RuleBrokenError(
             _(
-                "Members must know %(days)s days before. Choose %(first)s or later.",
+                "Members need %(days)s days' notice. Choose %(first)s or later.",
                 days=NOTICE.days,
                 first=today + NOTICE,
             )
@@ -79,7 +79,7 @@ def _easter_sunday(year: int) -> date:
 
 
 WRONG_STATE = {
-    BatchState.PREPARED: _("This batch was already sent or withdrawn."),
+    BatchState.PREPARED: _("This batch has already been sent or withdrawn."),
     BatchState.SENT: _("Only a batch that was sent to the bank can be booked, and only once."),
 }
 

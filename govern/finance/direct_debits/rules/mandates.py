@@ -42,7 +42,7 @@ def check_mandate(reference: str, signed_on: date, today: date) -> None:
             )
         )
     if signed_on > today:
-        faults.append(_("A mandate is signed before it is recorded."))
+        faults.append(_("The date of signature cannot be in the future."))
     if faults:
         raise InputError(faults)
 
@@ -52,7 +52,7 @@ def check_collected_before(collected_on: date, signed_on: date, today: date, *, 
     if one_off:
         raise InputError(_("A mandate for one collection is used up after it. Have a new one signed."))
     if not signed_on <= collected_on <= today:
-        raise InputError(_("The last collection lies between the signing on %(day)s and today.", day=signed_on))
+        raise InputError(_("The last collection must be between the signing on %(day)s and today.", day=signed_on))
 
 
 def is_spent(signed_on: date, last_used: date | None, on: date, *, one_off: bool, used: bool) -> bool:

@@ -54,7 +54,7 @@ def declare_units(  # noqa: PLR0913 - the fields of a declaration
     name = engine.slug(unit)
     value = ungrouped(value.strip())
     if not name or not value or len(value) > LONGEST:
-        raise InputError(_("Type the figure."))
+        raise InputError(_("Enter the figure."))
     tariff = find_tariff(year)
     lasts = False
     if tariff is not None:
@@ -126,7 +126,7 @@ def record_missing(actor: Actor, typed: Sequence[tuple[Missing, str]], *, year: 
 def _check_declared_value(document: engine.Tariff, member: Member, year: int, name: str, value: str) -> bool:
     """Refuse a figure or a day that nobody can have. Return whether the value is a fact that lasts beyond the year."""
     if name == FOUNDED and found_day(value) is None:
-        raise InputError(_("Type the day of founding, such as 2019-05-31."))
+        raise InputError(_("Enter the date of founding, such as 2019-05-31."))
     if name in engine.facts_read(document):
         return True
     # Reading the figure as the tariff will raises the InputError that the assessment would raise later.
@@ -138,7 +138,7 @@ def _check_declared_value(document: engine.Tariff, member: Member, year: int, na
 def approve_units(actor: Actor, declaration: UnitDeclaration, *, on: date) -> UnitDeclaration:
     """Approve a declared figure, so that dues rest on it. It replaces one approved for the same year and unit."""
     if declaration.state is not DeclarationState.DECLARED:
-        raise RuleBrokenError(_("This figure was answered already."))
+        raise RuleBrokenError(_("This figure has already been answered."))
     approved_before = select(UnitDeclaration).filter_by(
         member_id=declaration.member_id, year=declaration.year, unit=declaration.unit, state=DeclarationState.APPROVED
     )
@@ -175,9 +175,9 @@ def _compute_again(actor: Actor, member_id: int, first: int, last: int) -> None:
 def query_units(actor: Actor, declaration: UnitDeclaration, *, remark: str, on: date) -> None:
     """Send a declared figure back to the member with a question. It is not billed by, and the member declares again."""
     if declaration.state is not DeclarationState.DECLARED:
-        raise RuleBrokenError(_("This figure was answered already."))
+        raise RuleBrokenError(_("This figure has already been answered."))
     if not remark.strip():
-        raise RuleBrokenError(_("Type your question; the member reads it."))
+        raise RuleBrokenError(_("Enter your question; the member reads it."))
     _answer_declaration(actor, declaration, DeclarationState.QUERIED, on, remark)
 
 
@@ -246,7 +246,7 @@ def propose_plan(actor: Actor, invoice: Invoice, parts: Parts, *, document: str)
     lock_accounts()
     check_plan(invoice, parts, document)
     if has_waiting_plan(invoice):
-        raise RuleBrokenError(_("Another plan for this invoice waits for approval. Refuse it first."))
+        raise RuleBrokenError(_("Another plan for this invoice is waiting for approval. Refuse it first."))
     relief = propose_relief(
         actor,
         get_member(invoice.member_id),
@@ -335,4 +335,4 @@ def _lock_unanswered(relief: Relief) -> None:
     lock_accounts()
     db.session.refresh(relief)
     if relief.approved_at is not None or relief.refused_at is not None:
-        raise RuleBrokenError(_("This relief was answered already."))
+        raise RuleBrokenError(_("This relief has already been answered."))

@@ -292,12 +292,12 @@ def import_opening_balances(actor: Actor, plan: OpeningPlan, *, on: date, conten
         ]
         raise InputError(faults)
     if not plan.items:
-        raise RuleBrokenError(_("The file holds no open item."))
+        raise RuleBrokenError(_("The file contains no open items."))
     lock_accounts()
     # The log has the hash of each file, by which a second import of it is recognised.
     mark = sha256_hex(content)[:MARK]
     if find_objects("opening.imported", "sha256", [mark]):
-        raise RuleBrokenError(_("This file was imported already. Cancel its items one by one to undo it."))
+        raise RuleBrokenError(_("This file has already been imported. Cancel its items one by one to undo it."))
 
     invoices, _credits = book_open_items(actor, plan.items, on=on)
     after = {"items": len(invoices), "total_minor": plan.total_minor, "sha256": mark, "on": on}

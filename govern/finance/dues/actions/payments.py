@@ -187,9 +187,9 @@ def count_as_recovery(actor: Actor, payment: Payment, *, amount_minor: int, key:
 
 def _check_payment(amount_minor: int, received_on: date) -> None:
     if amount_minor <= 0:
-        raise RuleBrokenError(_("A payment is an amount above 0."))
+        raise RuleBrokenError(_("The amount must be more than 0."))
     if received_on > today_here():
-        raise RuleBrokenError(_("The payment is dated %(day)s, and that day has not come yet.", day=received_on))
+        raise RuleBrokenError(_("The payment is dated %(day)s, which is in the future.", day=received_on))
 
 
 def _receive(actor: Actor, member: Member, debits: EntryDraft, *, received_on: date, year: int) -> Payment:
@@ -377,7 +377,7 @@ def _check_reversal(payment: Payment, on: date, reason: str) -> None:
     # The payment was loaded before the lock was taken, and somebody else may have taken it back since.
     db.session.refresh(payment)
     if payment.reversed_on is not None:
-        raise RuleBrokenError(_("This payment was taken back already."))
+        raise RuleBrokenError(_("This payment has already been taken back."))
     if on < payment.received_on:
         raise RuleBrokenError(_("A payment cannot be taken back before it was received."))
     if not reason.strip():
@@ -445,7 +445,7 @@ def reverse_payments(actor: Actor, payments: Sequence[Payment], *, reason: str) 
     """Undo an import by ``record_payments``: take each payment back from the day it was received, and tell nobody."""
     lock_accounts()
     if any(payment.reversed_on is not None for payment in payments):
-        raise RuleBrokenError(_("This payment was taken back already."))
+        raise RuleBrokenError(_("This payment has already been taken back."))
     if not payments:
         return
     drafts = []

@@ -96,7 +96,7 @@ def adopt_document(actor: Actor, text: str, *, from_year: int, adopted_by: str) 
     if actor != SYSTEM and (voted := find_voted_tariff(from_year)):
         raise RuleBrokenError(
             _(
-                "The tariff from %(year)s on was adopted by a vote: %(decision)s. Only another vote can replace it.",
+                "The tariff from %(year)s was adopted by a vote: %(decision)s. Only another vote can replace it.",
                 year=voted.from_year,
                 decision=voted.adopted_by,
             )
@@ -124,7 +124,7 @@ def _check_replaceable(from_year: int) -> Tariff | None:
     if earlier is not None and _is_assessed(earlier):
         raise RuleBrokenError(
             _(
-                "Dues were calculated already with the tariff that counts from %(year)s on. Choose a later first year.",
+                "Dues were calculated already with the tariff that counts from %(year)s. Choose a later first year.",
                 year=from_year,
             )
         )
@@ -243,7 +243,7 @@ def withdraw_decided(actor: Actor, *, number: str) -> list[str]:
         values = {"name": tariff.name, "from_year": tariff.from_year}
         if not _is_assessed(tariff):
             _withdraw(actor, tariff)
-            text = _("The tariff %(name)s from %(from_year)s on is no longer in force. It is a draft again.", **values)
+            text = _("The tariff %(name)s from %(from_year)s is no longer in force. It is a draft again.", **values)
         else:
             text = _(
                 "Dues were calculated with the tariff %(name)s already. It stays until another is adopted.", **values
@@ -299,7 +299,7 @@ def adopt_tariff(  # noqa: PLR0913 - the fields of a tariff
     table = [Band(below, votes) for below, votes in bands]
     check_bands(table)
     if not 1 <= due_day <= LAST_DUE_DAY:
-        raise RuleBrokenError(_("The due date is from 1 to 28."))
+        raise RuleBrokenError(_("The due date must be a day of the month from 1 to 28."))
     document = document_of_scales(
         name, scales, table, Terms(currency), category_cap=Fraction(1, 3), joining_fees=joining_fees, due=(2, due_day)
     )

@@ -17,14 +17,14 @@ from govern.web.forms import Required
 class UnitsForm(FlaskForm):
     year = IntegerField(_l("Year"), [Required(), NumberRange(1900, 2200)])
     unit = SelectField(_l("What"))
-    value = StringField(_l("Figure"), [InputRequired(_l("Type the figure, such as 120.")), Length(max=LONG)])
+    value = StringField(_l("Figure"), [InputRequired(_l("Enter the figure, such as 120.")), Length(max=LONG)])
     evidence = StringField(_l("Evidence"), [Length(max=LONG)])
 
 
 class RecordUnitsForm(UnitsForm):
     """The same typed by the secretariat for a member."""
 
-    member = StringField(_l("Member"), [InputRequired(_l("Type the name or the code of the member."))])
+    member = StringField(_l("Member"), [InputRequired(_l("Enter the name or the code of the member."))])
 
 
 class QueryForm(FlaskForm):

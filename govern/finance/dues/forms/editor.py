@@ -37,7 +37,7 @@ from govern.tariffs.reading import unit_called
 from govern.web.amounts import plain_number
 from govern.web.forms import EditForm, Required
 
-KINDS_OF_UNIT = (("", _l("A count, whole")), ("yes", _l("Money or parts, with fractions")))
+KINDS_OF_UNIT = (("", _l("A whole number")), ("yes", _l("A number with decimals")))
 SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
     (
         "terms",
@@ -46,8 +46,8 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
             (Spot("name", _l("Name")), Spot("due", _l("Due"), hint=_l("Month and day, such as 02-28."))),
             (Rows("rules", _l("Who pays what"), _l("Add a row"), RULE, _l("Row")),),
             (
-                Spot("vote_suspended_after", _l("Vote suspended after so many days late"), hint=_l("Empty for 90.")),
-                Spot("exclusion_after", _l("Exclusion proposed after so many days late"), hint=_l("Empty for 180.")),
+                Spot("vote_suspended_after", _l("Days overdue before the vote is suspended"), hint=_l("Empty for 90.")),
+                Spot("exclusion_after", _l("Days overdue before exclusion is proposed"), hint=_l("Empty for 180.")),
                 Spot("source", _l("Source")),
                 *ROUNDING,
             ),
@@ -55,7 +55,7 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
     ),
     (
         "starting",
-        _l("Reliefs for a time"),
+        _l("Temporary reliefs"),
         Shape(more_rows=(Rows("reliefs", "", _l("Add a relief"), RELIEF, _l("Relief")),)),
     ),
     ("joining", _l("Joining"), Shape(more=(*JOINING, *SHARING), more_rows=(SHARES,))),
@@ -108,7 +108,7 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
                     "choice",
                     (("", _l("Every amount")), ("fee", _l("The fee as a whole"))),
                 ),
-                Spot("indexation-caps", _l("Least and most rise too"), "choice", YES_NO),
+                Spot("indexation-caps", _l("The minimum and maximum rise too"), "choice", YES_NO),
                 Spot("indexation-rounding-mode", _l("Rounding"), "choice", MODES),
                 Spot("indexation-rounding-to", _l("Rounded to")),
             ),
@@ -157,7 +157,7 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
     ),
     (
         "counted",
-        _l("What members count and are"),
+        _l("Figures and facts about members"),
         Shape(
             more_rows=(
                 Rows(

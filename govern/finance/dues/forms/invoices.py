@@ -24,7 +24,7 @@ from govern.web.forms import Required, text_value
 
 
 class PlanForm(FlaskForm):
-    parts = TextAreaField(_l("Instalments"), [InputRequired(_l("Write one instalment a line."))])
+    parts = TextAreaField(_l("Instalments"), [InputRequired(_l("Write one instalment on each line."))])
     document = StringField(_l("Document"), [InputRequired(_l("Name the document that contains the agreement."))])
 
     def read(self, currency: str) -> list[tuple[date, int]]:
@@ -38,7 +38,7 @@ class PlanForm(FlaskForm):
                 parts.append((read_day(day), minor_typed(amount, currency)))
             except (ValueError, InputError):
                 faults.append(
-                    _("Line %(number)s is not a day and an amount, such as 2027-01-31 225.00.", number=number)
+                    _("Line %(number)s is not a date and an amount, such as 2027-01-31 225.00.", number=number)
                 )
         if faults:
             raise InputError(faults)
@@ -46,7 +46,7 @@ class PlanForm(FlaskForm):
 
 
 class IssueForm(OnceForm):
-    issued_on = DateField(_l("Day of issue"), [Required(), until_today])
+    issued_on = DateField(_l("Issue date"), [Required(), until_today])
 
 
 class FirstIssueForm(IssueForm, SenderForm):

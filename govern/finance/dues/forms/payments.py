@@ -16,7 +16,7 @@ from govern.web.forms import Required
 
 
 class PaymentForm(OnceForm):
-    member = StringField(_l("From"), [InputRequired(_l("Type the name or the code of the member."))])
+    member = StringField(_l("From"), [InputRequired(_l("Enter the name or the code of the member."))])
     amount = StringField(_l("Amount"), [Required()])
     received_on = DateField(_l("Received on"), [Required(), until_today])
     reference = StringField(_l("Reference"), [Length(max=LONG)])

@@ -37,7 +37,7 @@ PROPOSED = tuple(kind for kind in RELIEF_KINDS if kind not in (ReliefKind.PLAN, 
 
 
 class ReliefForm(FlaskForm):
-    member = StringField(_l("Member"), [InputRequired(_l("Type the name or the code of the member."))])
+    member = StringField(_l("Member"), [InputRequired(_l("Enter the name or the code of the member."))])
     kind = SelectField(_l("Kind"), choices=[SelectChoice(kind.value, RELIEF_KINDS[kind]) for kind in PROPOSED])
     percent = IntegerField(_l("Percentage"), [Optional(), NumberRange(0, 100)])
     amount = StringField(_l("Amount"))
@@ -52,8 +52,8 @@ RELIEF_LASTS = timedelta(days=182)
 
 
 class PlanRequestForm(FlaskForm):
-    parts = RadioField(_l("How many parts"), coerce=int, default=3, validators=[Required()])
-    first_on = DayToCome(_l("First part on"), [Required()])
+    parts = RadioField(_l("Number of instalments"), coerce=int, default=3, validators=[Required()])
+    first_on = DayToCome(_l("First instalment on"), [Required()])
     why = TextAreaField(_l("Why"), [InputRequired(_l("Say why; those who decide read it.")), Length(max=LONG)])
 
     def fill_choices(self, late_minor: int, currency: str, today: date) -> "PlanRequestForm":

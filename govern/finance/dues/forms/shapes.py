@@ -13,7 +13,7 @@ MODES = (
     ("down", _l("Down")),
 )
 PERIODS = (
-    ("", _l("Not shared: the whole fee")),
+    ("", _l("Not pro rata: the whole fee")),
     ("none", _l("Never shared")),
     ("day", _l("By the day")),
     ("month", _l("By the month")),
@@ -95,7 +95,7 @@ COMPONENT_MORE = (
         (("", _l("As usual")), ("fixed", _l("Fixed part")), ("variable", _l("Variable part"))),
     ),
     Spot("indexed", _l("Rises with the index"), "choice", YES_NO),
-    Spot("prorated", _l("Shared in the first year"), "choice", YES_NO),
+    Spot("prorated", _l("Pro rata in the first year"), "choice", YES_NO),
 )
 COUNTS = (("", _l("Exactly")), ("started", _l("Started ones")), ("completed", _l("Completed ones")))
 WHOLE = (
@@ -111,7 +111,7 @@ PERCENT = Spot("of", _l("Of"), "names", hint=_l("A unit; empty for the fee so fa
 COMPONENTS = {
     "fixed": Shape((Spot("fixed", _l("Amount")),), more=COMPONENT_MORE),
     "per_unit": Shape(
-        (Spot("per_unit", _l("Counts"), "names", hint=COUNT_HINT), Spot("amount", _l("Price of one"))),
+        (Spot("per_unit", _l("Counts"), "names", hint=COUNT_HINT), Spot("amount", _l("Price per unit"))),
         more=(
             Spot("free", _l("Free units")),
             *PER,
@@ -166,12 +166,12 @@ KIND_NAMES = {
 }
 OTHERS = Rows(
     "others",
-    _l("Other conditions on who"),
+    _l("Other conditions for members"),
     _l("Add a condition"),
     Shape(
         (
             Spot("name", _l("Attribute"), "names", hint=_l("Such as kind, class or country.")),
-            Spot("values", _l("Is one of"), hint=_l("Commas between them.")),
+            Spot("values", _l("Is one of"), hint=_l("Separate them with commas.")),
         )
     ),
     _l("Condition"),
@@ -194,7 +194,7 @@ SHARING = (
     ),
     Spot("proration-until_day", _l("Last day of a month that counts")),
     Spot("proration-started", _l("A period begun counts"), "choice", YES_NO),
-    Spot("proration-on_leaving", _l("The last year is shared too"), "choice", NO_YES),
+    Spot("proration-on_leaving", _l("The last year is pro rata too"), "choice", NO_YES),
 )
 SHARES = Rows(
     "proration-steps",
@@ -218,7 +218,7 @@ RULE = Shape(
         Spot("floor", _l("At least")),
         Spot("when", _l("Only when"), hint=_l("A condition, such as beds > 200.")),
         Spot("votes", _l("Votes, whatever it pays")),
-        Spot("sites-count", _l("Times the sites"), "names"),
+        Spot("sites-count", _l("Multiplied by the number of sites"), "names"),
         Spot("sites-first", _l("First site pays")),
         Spot("sites-others", _l("Every other site pays")),
         *ROUNDING,
@@ -245,15 +245,15 @@ RELIEF = Shape(
     (
         Spot("name", _l("Name")),
         Spot("when", _l("Only when"), hint=_l("A condition, such as start_up.")),
-        Spot("annual_fees", _l("For so many annual fees")),
-        Spot("share", _l("Pays of the fee"), hint=_l("Such as 1/2 or 0.")),
+        Spot("annual_fees", _l("For this many annual fees")),
+        Spot("share", _l("Share of the fee to pay"), hint=_l("Such as 1/2 or 0.")),
     ),
     more=(
         Spot("category", _l("For the categories"), "categories"),
-        Spot("months", _l("For so many months")),
+        Spot("months", _l("For this many months")),
         Spot("until", _l("Until"), hint=_l("A condition that ends it.")),
-        Spot("fixed", _l("Pays of the fixed part")),
-        Spot("variable", _l("Pays of the variable part")),
+        Spot("fixed", _l("Share of the fixed part to pay")),
+        Spot("variable", _l("Share of the variable part to pay")),
         Spot("amount", _l("Pays instead")),
         Spot("votes", _l("Votes meanwhile")),
         Spot("joining_fee-asked", _l("Joining fee"), "choice", ASKED),

@@ -51,7 +51,7 @@ from govern.web.forms import (
 from govern.web.pages import page
 from govern.web.years import asked_year
 
-ASKED = _l("Your request is with the secretariat. You get the answer by email.")
+ASKED = _l("Your request is with the secretariat. You will get the answer by email.")
 
 
 def _own_member_id() -> int:

@@ -48,7 +48,11 @@ def flash_recovery(payment: Payment, text: str) -> None:
     if recoveries := list_recoveries_of(payment):
         amount = money(sum(movement.amount_minor for movement in recoveries), payment.currency)
         flash_message(
-            _("%(amount)s from %(name)s pays a debt that was written off. It is no credit.", amount=amount, name=name),
+            _(
+                "%(amount)s from %(name)s pays a debt that was written off. It is not a credit.",
+                amount=amount,
+                name=name,
+            ),
             kind="info",
             href=url_for("dues.statement", member_id=payment.member_id),
             href_text=_("Statement"),

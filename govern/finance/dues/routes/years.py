@@ -183,7 +183,7 @@ def _start(year: FiscalYear, form: IssueForm, kind: str, *, total: int, back: st
     # Figures or reliefs may have changed since the dues were calculated.
     renew_unbilled(actor(), year.year)
     arguments = {"year": year.year, "issued_on": date_value(form.issued_on).isoformat()}
-    title = messages.gettext("Invoices of %(year)s", year=str(year.year))
+    title = messages.gettext("Invoices for %(year)s", year=str(year.year))
     return start_export(actor(), kind, title, arguments=arguments, total=total, back=back, for_staff=True)
 
 
@@ -233,7 +233,7 @@ def send_year(year: FiscalYear) -> Response:
 
 def _mail(year: FiscalYear) -> ExportJob:
     """Start the background job that mails the year's invoices which were never sent, and return it."""
-    title = messages.gettext("Invoices of %(year)s", year=str(year.year))
+    title = messages.gettext("Invoices for %(year)s", year=str(year.year))
     back = url_for("dues.year", year_id=year.year)
     total = len(list_unsent(year.year, today_here()))
     return start_export(

@@ -84,9 +84,9 @@ def check_relief(kind: ReliefKind, percent: int, amount_minor: int, first: date,
     if not may_have_size and (percent or amount_minor):
         raise RuleBrokenError(_("This kind of relief has no percentage and no amount."))
     if not 0 <= percent <= 100:  # noqa: PLR2004 - percent
-        raise RuleBrokenError(_("A percentage lies between 1 and 100."))
+        raise RuleBrokenError(_("The percentage must be between 1 and 100."))
     if last < first:
-        raise RuleBrokenError(_("A relief ends after it begins."))
+        raise RuleBrokenError(_("A relief must end after it begins."))
     if (last - first).days > LONGEST_RELIEF_DAYS:
         raise RuleBrokenError(_("A relief lasts three years at most; it can be proposed again."))
 
@@ -154,9 +154,11 @@ def months_from(first: date, parts: int) -> list[date]:
 def check_plan(parts: int, first: date, today: date) -> None:
     """Refuse a payment plan unless it has 2 to 12 parts and begins soon: until it begins, nothing counts as late."""
     if not 2 <= parts <= MOST_PARTS:  # noqa: PLR2004 - one part is no plan
-        raise RuleBrokenError(_("A plan has 2 to %(most_parts)s monthly parts.", most_parts=MOST_PARTS))
+        raise RuleBrokenError(_("A plan must have 2 to %(most_parts)s monthly instalments.", most_parts=MOST_PARTS))
     if not today <= first <= today + LATEST_START:
-        raise RuleBrokenError(_("The first part is due within %(days)s days from today.", days=LATEST_START.days))
+        raise RuleBrokenError(
+            _("The first instalment must be due within %(days)s days from today.", days=LATEST_START.days)
+        )
 
 
 def spread(parts: Sequence[tuple[date, int, int]], days: Sequence[date], on: date) -> list[tuple[date, int]]:

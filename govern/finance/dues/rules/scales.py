@@ -52,7 +52,7 @@ def plural(unit: str, count: int) -> str:
 def check_scale(scale: Scale) -> None:
     """Refuse a scale with a negative amount, or with a cap below its fixed part."""
     if min(scale.fixed_minor, scale.per_unit_minor, scale.cap_minor) < 0:
-        raise RuleBrokenError(_("Amounts of a tariff are not negative."))
+        raise RuleBrokenError(_("Amounts in a tariff cannot be negative."))
     if scale.cap_minor and scale.cap_minor < scale.fixed_minor:
         raise RuleBrokenError(_("A cap below the fixed part would make every member pay the cap. Raise the cap."))
 
@@ -65,7 +65,7 @@ def check_bands(bands: Sequence[Band]) -> None:
     upper_limits = [limit for limit in limits if limit is not None]
     rise_strictly = upper_limits == sorted(set(upper_limits))
     if not rise_strictly or any(limit <= 0 for limit in upper_limits):
-        raise RuleBrokenError(_("In the table of votes, each limit is higher than the one before."))
+        raise RuleBrokenError(_("In the table of votes, each limit must be higher than the one before."))
     votes = [band.votes for band in bands]
     if votes != sorted(votes) or min(votes) < 0:
         raise RuleBrokenError(_("Higher dues cannot give fewer votes."))

@@ -164,7 +164,7 @@ def rewrite_reminder(key: Sequence[str]) -> Words | None:
 
 def note_posted(actor: Actor, notice: DunningNotice, *, on: date) -> DunningLetter:
     if db.session.get(DunningLetter, notice.id) is not None:
-        raise RuleBrokenError(_("This letter was already posted."))
+        raise RuleBrokenError(_("This letter has already been posted."))
     made = DunningLetter(notice_id=notice.id, posted_on=on, posted_by_id=actor.user_id or 0, posted_by=actor.name)
     db.session.add(made)
     db.session.flush()

@@ -109,7 +109,7 @@ def parts_left(parts: Parts, paid_minor: int) -> list[tuple[date, int]]:
 def check_instalments(parts: Parts, amount_minor: int, currency: str, issued_on: date) -> None:
     """Refuse instalments unless they are above 0, in order, not due before the issue, and add up to the invoice."""
     if not parts or any(minor <= 0 for _day, minor in parts):
-        raise RuleBrokenError(_("Every instalment asks for an amount above 0."))
+        raise RuleBrokenError(_("Each instalment must be more than 0."))
     days = [day for day, _minor in parts]
     if days != sorted(days):
         raise RuleBrokenError(_("List the instalments by due date, the earliest first."))
@@ -121,7 +121,7 @@ def check_instalments(parts: Parts, amount_minor: int, currency: str, issued_on:
     if total != amount_minor:
         raise RuleBrokenError(
             _(
-                "The instalments add up to %(sum)s, the invoice is over %(amount)s.",
+                "The instalments add up to %(sum)s, but the invoice is for %(amount)s.",
                 sum=Money(total, currency),
                 amount=Money(amount_minor, currency),
             )

@@ -119,14 +119,14 @@ def has_e_invoice(currency: str) -> bool:
 def check_ready(invoice: EInvoice) -> None:
     """Refuse an invoice that the standard cannot express: it lacks a country, or its currency has three decimals."""
     if not invoice.sender.country:
-        raise RuleBrokenError(_("Fill in who bills, under Dues, Billing, before sending e-invoices."))
+        raise RuleBrokenError(_("Enter your billing details under Dues > Billing before you send e-invoices."))
     if not has_e_invoice(invoice.currency):
         raise RuleBrokenError(_("E-invoices allow two decimals, %(currency)s has more.", currency=invoice.currency))
     if invoice.party.country_code:
         return
     country = invoice.party.country_now or invoice.party.country
     if country:
-        why = _("%(text)s is no country of the list", text=repr(country))
+        why = _("%(text)s is not in the list of countries", text=repr(country))
     else:
         why = _("It is missing")
     raise RuleBrokenError(

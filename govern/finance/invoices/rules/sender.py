@@ -110,13 +110,13 @@ def _tax_faults(sender: Sender) -> Iterator[str]:
     if sender.tax_category == OUTSIDE and sender.vat_id:
         yield _("Dues outside the scope of VAT need no VAT number: leave it empty, or choose exempt.")
     if sender.tax_category == OUTSIDE and not sender.registration:
-        yield _("Type the registration number: an invoice without VAT must say who its sender is.")
+        yield _("Enter the registration number: an invoice without VAT must say who its sender is.")
     if sender.tax_category != OUTSIDE and not sender.vat_id:
-        yield _("Type the tax number: an invoice that bears tax or is exempt from it must name it.")
+        yield _("Enter the tax number: an invoice that bears tax or is exempt from it must name it.")
     if sender.tax_category != TAXED and not sender.exemption:
         yield _("Say why no VAT is charged; it is printed on every invoice.")
     if sender.tax_category == TAXED and not (sender.tax_name and 0 < sender.tax_rate < WHOLE_RATE):
-        yield _("Type the name of the tax and its rate, such as GST and 18.")
+        yield _("Enter the name of the tax and its rate, such as GST and 18.")
 
 
 def may_be_paid(sender: Sender) -> bool:
@@ -127,4 +127,4 @@ def may_be_paid(sender: Sender) -> bool:
 def check_payable(sender: Sender) -> None:
     """Refuse to issue invoices that would not say who bills and how to pay."""
     if not may_be_paid(sender):
-        raise RuleBrokenError(_("Fill in first who bills and the bank account: invoices must show both."))
+        raise RuleBrokenError(_("Enter your billing details and bank account first: invoices must show both."))

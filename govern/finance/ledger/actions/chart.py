@@ -34,7 +34,7 @@ def add_account(actor: Actor, *, code: str, name: str, kind: AccountKind, cash: 
     code = check_code(code)
     name = check_name(name)
     if db.session.get(Account, code) is not None:
-        raise RuleBrokenError(_("Account %(plain)s exists already.", plain=code))
+        raise RuleBrokenError(_("Account %(plain)s already exists.", plain=code))
     if cash and kind is not AccountKind.ASSET:
         raise RuleBrokenError(_("Only an asset can be a bank account or cash."))
     account = Account(code=code, name=name, kind=kind.value, cash=cash)
@@ -55,7 +55,7 @@ def rename_account(actor: Actor, account: Account, *, name: str) -> None:
 def close_account(actor: Actor, account: Account, *, on: date) -> None:
     """Close an account for entries by hand. It is never removed, because earlier entries refer to it."""
     if account.closed_on is not None:
-        raise RuleBrokenError(_("This account is closed already."))
+        raise RuleBrokenError(_("This account has already been closed."))
     # These are the standard accounts that every cluster has.
     if account.code in {code for code, _name, _kind in CHART}:
         raise RuleBrokenError(_("This account is always needed. It cannot be closed."))
@@ -79,7 +79,7 @@ def add_fund(actor: Actor, *, code: str, name: str, kind: FundKind, department_i
     code = check_code(code).lower()
     name = check_name(name)
     if db.session.get(Fund, code) is not None:
-        raise RuleBrokenError(_("Fund %(plain)s exists already.", plain=code))
+        raise RuleBrokenError(_("Fund %(plain)s already exists.", plain=code))
     fund = Fund(code=code, name=name, kind=kind.value, department_id=department_id)
     db.session.add(fund)
     db.session.flush()
@@ -92,7 +92,7 @@ def close_fund(actor: Actor, fund: Fund, *, on: date) -> None:
     if fund.code == DUES_FUND:
         raise RuleBrokenError(_("Dues are booked in this fund. It cannot be closed."))
     if fund.closed_on is not None:
-        raise RuleBrokenError(_("This fund is closed already."))
+        raise RuleBrokenError(_("This fund has already been closed."))
     _check_empty(sum(int(row.minor) for row in cash_by_fund(date.max) if row.fund_code == fund.code))
     for promised in list_promises(actor, on):
         if promised.promise.fund_code == fund.code and not promised.came_on:

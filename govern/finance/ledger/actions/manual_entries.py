@@ -135,7 +135,7 @@ def reverse_by_hand(actor: Actor, entry: Entry, *, booked_on: date, reason: str,
             _("This entry was not made by hand. Undo the invoice, payment or bank transaction that made it.")
         )
     if find_reversal(entry) is not None:
-        raise RuleBrokenError(_("This entry was already reversed."))
+        raise RuleBrokenError(_("This entry has already been reversed."))
     if not reason.strip():
         raise InputError(_("Say why the entry is reversed."))
     if booked_on < entry.booked_on:

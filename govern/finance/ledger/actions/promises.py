@@ -62,7 +62,7 @@ def undo_delivery(actor: Actor, promise: Promise) -> None:
     if promise.delivered_on is None:
         raise RuleBrokenError(_("This is not marked as received."))
     if get_fund(promise.fund_code).closed_on is not None:
-        raise RuleBrokenError(_("This fund is closed already."))
+        raise RuleBrokenError(_("This fund has already been closed."))
     before = {"on": promise.delivered_on, "proof": promise.proof}
     promise.delivered_on = None
     promise.proof = ""

@@ -91,5 +91,5 @@ def check_name(name: str) -> str:
     """Return a typed name with single blanks; InputError when it is empty or does not fit on a line."""
     plain = " ".join(name.split())
     if not plain or len(plain) > LONGEST_NAME:
-        raise InputError(_("Type a name of at most %(longest_name)s characters.", longest_name=LONGEST_NAME))
+        raise InputError(_("Enter a name of at most %(longest_name)s characters.", longest_name=LONGEST_NAME))
     return plain

@@ -144,7 +144,7 @@ def check_by_hand(legs: Sequence[LegDraft]) -> None:
     if reserved:
         raise RuleBrokenError(
             _(
-                "Invoices and payments are booked on account %(value)s by themselves. Record one of those instead.",
+                "Invoices and payments are booked on account %(value)s automatically. Record one of those instead.",
                 value=min(reserved),
             )
         )

@@ -31,7 +31,7 @@ def tell_ended(actor: Actor, ended: Sequence[Appointment], *, successor: str = "
         if successor and first.valid_to and first.valid_to >= today_here():
             # The successor begins later, and until then this person still acts.
             subject = _("You act for %(label)s until %(day)s", label=label, day=day_text(first.valid_to))
-            opening = _("%(successor)s follows you the day after.", successor=successor)
+            opening = _("%(successor)s takes over the day after.", successor=successor)
         elif successor:
             opening = _(
                 "You no longer act for %(label)s. %(successor)s is appointed in your place.",

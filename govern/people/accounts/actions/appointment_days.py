@@ -59,7 +59,7 @@ def tell_first_day(arguments: Mapping[str, Any]) -> None:
     label = get_appointment_label(post)
     if post.awaits is None:
         with written_for(user):
-            subject = _("From today on you act for %(label)s", label=post_text(post))
+            subject = _("From today you act for %(label)s", label=post_text(post))
             said = ""
             if post.valid_to:
                 said = _("The last day is %(day)s.", day=day_text(post.valid_to))
@@ -67,7 +67,7 @@ def tell_first_day(arguments: Mapping[str, Any]) -> None:
     elif is_deputy(post):
         for delegate, _held in _delegates(post):
             with written_for(delegate):
-                subject = _("%(name)s has not accepted yet to vote for %(label)s", name=user.name, label=label)
+                subject = _("%(name)s has not yet agreed to vote for %(label)s", name=user.name, label=label)
                 said = _("Until then nobody votes in your place. You can name somebody else, or vote yourself.")
                 _write(f"unanswered:{post.id}", delegate, subject, said)
 

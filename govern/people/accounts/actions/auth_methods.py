@@ -44,7 +44,7 @@ def start_second_step(actor: Actor, user: User, *, secret: str, code: str) -> li
     user.totp_last_step = step
     db.session.flush()
     record(actor, "second_step.started", "user", user.id)
-    mails.account_changed(user, _("Signing in now asks for a code of your authenticator."))
+    mails.account_changed(user, _("Signing in now asks for a code from your authenticator."))
     return _new_codes(user)
 
 
@@ -58,7 +58,7 @@ def stop_second_step(actor: Actor, user: User, *, request: int | None = None) ->
     db.session.execute(update(Rescue).where(*waiting).values(refused_at=clock.now()))
     after = {"request": request} if request else None
     record(actor, "second_step.stopped", "user", user.id, after=after)
-    mails.account_changed(user, _("Signing in no longer asks for a code of your authenticator."))
+    mails.account_changed(user, _("Signing in no longer asks for a code from your authenticator."))
 
 
 def renew_recovery_codes(actor: Actor, user: User) -> list[str]:

@@ -39,7 +39,7 @@ def see_off(actor: Actor, person: Person, *, document: str) -> bool:
 
 def _close(actor: Actor, user: User, *, document: str) -> None:
     """Close an account, so that nothing signs the person in. A new invitation reopens it, without its old ways in."""
-    mails.account_changed(user, _("Your account is closed and signed out everywhere. You act for nobody any more."))
+    mails.account_changed(user, _("Your account is closed and signed out everywhere. You no longer act for anybody."))
     end_links(user.id)
     end_sessions(actor, user.id)
     db.session.execute(delete(RecoveryCode).where(RecoveryCode.user_id == user.id))

@@ -23,8 +23,8 @@ from govern.services.notifications.actions.queue import queue_mail
 AWAITED = {
     Awaits.INVITATION: lazy("Not invited yet"),
     Awaits.PERSON: lazy("Has not accepted yet"),
-    Awaits.MEMBER: lazy("Waits for the member"),
-    Awaits.SECRETARIAT: lazy("Waits for the secretariat"),
+    Awaits.MEMBER: lazy("Waiting for the member"),
+    Awaits.SECRETARIAT: lazy("Waiting for the secretariat"),
 }
 
 
@@ -35,8 +35,8 @@ def awaited(actor: Actor, user: User, role: Role, member_id: int) -> Awaits | No
         if not list_confirmers(member_id):
             raise RuleBrokenError(
                 messages.gettext(
-                    "%(name)s works in the secretariat, so the member has to confirm this appointment. "
-                    "Nobody of the member can do so yet. Invite an administrator of the member first.",
+                    "%(name)s works in the secretariat, so the member has to confirm this appointment. Nobody "
+                    "from the member can do so yet. Invite an administrator of the member first.",
                     name=user.name,
                 )
             )
@@ -67,7 +67,7 @@ def ask_secretariat(actor: Actor, appointment: Appointment) -> None:
                 to=reader.email,
                 subject=_("Have you seen the document? %(name)s for %(label)s", name=person.name, label=label),
                 text=_(
-                    "%(actor)s has named %(name)s as %(role)s of %(label)s. %(name)s votes once somebody of the "
+                    "%(actor)s has named %(name)s as %(role)s of %(label)s. %(name)s votes once somebody in the "
                     "secretariat has seen the document.\n\nDocument: %(document)s",
                     actor=actor.signature,
                     name=person.name,
@@ -110,7 +110,7 @@ def ask_member(actor: Actor, appointment: Appointment) -> None:
             queue_mail(
                 key=f"confirm:{appointment.id}:{reader.id}",
                 to=reader.email,
-                subject=_("Shall %(name)s vote for %(label)s?", name=person.name, label=label),
+                subject=_("Should %(name)s vote for %(label)s?", name=person.name, label=label),
                 text=_(
                     "%(actor)s wants to appoint %(name)s, who works in the secretariat, as %(role)s of %(label)s.\n\n"
                     "Document: %(document)s",
@@ -121,7 +121,7 @@ def ask_member(actor: Actor, appointment: Appointment) -> None:
                     document=appointment.document or _("none"),
                 ),
                 button=(_("Confirm or refuse"), config.address(f"/appointments/{appointment.id}")),
-                small=_("It counts once somebody of %(label)s has confirmed it.", label=label),
+                small=_("It counts once somebody from %(label)s has confirmed it.", label=label),
                 user_id=reader.id,
             )
 

@@ -38,7 +38,7 @@ def request_erasure(actor: Actor, user: User, *, reason: str) -> Erasure:
         raise RuleBrokenError(_("Say who asks for it and why, such as the person's letter."))
     waiting = select(Erasure.id).where(Erasure.user_id == user.id, Erasure.refused_at.is_(None))
     if db.session.scalar(waiting) is not None:
-        raise RuleBrokenError(_("This was asked for already."))
+        raise RuleBrokenError(_("This has already been requested."))
     made = Erasure(user_id=user.id, reason=reason.strip(), asked_by=actor.user_id, asked_at=clock.now())
     db.session.add(made)
     db.session.flush()

@@ -41,7 +41,7 @@ def answer_name(actor: Actor, user: User, *, accept: bool) -> None:
     before = user.name
     asked = user.asked_name
     if not asked:
-        raise RuleBrokenError(_("This is answered already."))
+        raise RuleBrokenError(_("This has already been answered."))
     new_name = asked if accept else before
     rename(user, new_name, confirmed=True)  # either way this ends the request
     db.session.flush()
@@ -59,7 +59,7 @@ def ask_address(user: User, email: str) -> None:
     """
     email = email.strip().lower()
     if email == user.email:
-        raise RuleBrokenError(_("This is your address already."))
+        raise RuleBrokenError(_("This is already your address."))
     if find_person(email, user.name) is not None:
         raise RuleBrokenError(_("Somebody with your name has this address already. Ask the secretariat."))
     _ask(user, email, to=email)
@@ -109,7 +109,7 @@ def _ask(user: User, new: str, *, to: str) -> None:
             to=to,
             subject=_("Your new email address at %(cluster)s", cluster=cluster.name),
             text=_(
-                "Emails of %(cluster)s for %(name)s shall go to %(new)s instead of %(old)s. Is that right?",
+                "Emails from %(cluster)s for %(name)s will go to %(new)s instead of %(old)s. Is that right?",
                 name=user.name,
                 cluster=cluster.name,
                 new=new,

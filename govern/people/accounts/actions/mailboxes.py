@@ -18,7 +18,7 @@ def tell_apart(actor: Actor, newcomer: User) -> None:
         if user.id != newcomer.id and not has_own_proof(user):
             with written_for(user):
                 said = _(
-                    "%(name)s uses this mailbox too. A link sent here no longer shows who of you it is.",
+                    "%(name)s uses this mailbox too. A link sent here no longer shows which of you is signing in.",
                     name=newcomer.name,
                 )
             send_password_link(actor, user, said=said)
@@ -34,9 +34,9 @@ def send_password_link(actor: Actor, user: User, *, said: str = "") -> None:
             key=f"password-link:{link.token_hash}",
             to=user.email,
             subject=_("Choose your password for %(cluster)s", cluster=cluster.name),
-            text=said or _("%(actor)s sends you this link, because you need a new password.", actor=actor.signature),
+            text=said or _("%(actor)s has sent you this link because you need a new password.", actor=actor.signature),
             button=(_("Choose a password"), config.address(f"/invitations/{token}")),
-            small=_("The link is for %(name)s alone. It works once and for 14 days.", name=user.name),
+            small=_("The link is for %(name)s alone. It works once and expires after 14 days.", name=user.name),
             user_id=user.id,
             secret=True,
             urgent=True,

@@ -27,7 +27,7 @@ ROLE_NAMES = {
     Role.SEAT: lazy("holder of a seat"),
     Role.CHAIR: lazy("chair"),
     Role.SECRETARIAT: lazy("secretariat"),
-    Role.ADMIN: lazy("administrator of the system"),
+    Role.ADMIN: lazy("system administrator"),
     Role.TREASURER: lazy("treasurer"),
     Role.AUDITOR: lazy("auditor"),
     Role.OBSERVER: lazy("observer"),
@@ -55,7 +55,7 @@ def span(held: Appointment) -> str:
     if held.valid_to:
         return str(_("from %(first)s to %(last)s", first=day_text(held.valid_from), last=day_text(held.valid_to)))
     if held.valid_from > today_here():
-        return str(_("from %(first)s on", first=day_text(held.valid_from)))
+        return str(_("from %(first)s", first=day_text(held.valid_from)))
     return ""
 
 
@@ -92,7 +92,7 @@ def sign_in_link(people: Sequence[User], link: SignInLink, address: str) -> None
             subject=_("Your link to sign in to %(cluster)s", cluster=cluster.name),
             text=_("This link signs you in: %(name)s", name=", ".join(person.name for person in people)),
             button=(_("Sign in"), address),
-            small=_("It works once and for 15 minutes. If you did not ask for it, do nothing."),
+            small=_("It works once and expires after 15 minutes. If you did not ask for it, do nothing."),
             user_id=user_id,
             secret=True,
             urgent=True,
@@ -115,7 +115,10 @@ def invitation(actor: Actor, user: User, held: Appointment, label: str, token: s
             ),
             button=(_("Accept the invitation"), config.address(f"/invitations/{token}")),
             more=[str(WORK.get(held.role, "")), *list_ballots(user, held)],
-            small=_("The link works once and for 14 days. Is this not meant for you? Then do nothing."),
+            small=_(
+                "The link works once and expires after 14 days. If this is not meant for you, you do not need"
+                " to do anything."
+            ),
             user_id=user.id,
             secret=True,
             urgent=True,
@@ -152,7 +155,10 @@ def invitation_reminder(user: User, held: Appointment, token: str) -> None:
     with written_for(user) as cluster:
         if token:
             button = (_("Accept the invitation"), config.address(f"/invitations/{token}"))
-            small = _("The link works once and for 14 days. Is this not meant for you? Then do nothing.")
+            small = _(
+                "The link works once and expires after 14 days. If this is not meant for you, you do not need"
+                " to do anything."
+            )
         else:
             button = (_("Accept or decline"), config.address(f"/appointments/{held.id}"))
             small = ""
@@ -188,7 +194,7 @@ def appointed(user: User, appointment: Appointment, label: str, *, again: bool =
         if appointment.seat_id:
             subject = _("Your appointment from %(day)s: %(label)s", day=day, label=label)
         elif appointment.valid_from > clock.today(cluster.zone):
-            subject = _("From %(day)s on you act for %(label)s", day=day, label=label)
+            subject = _("From %(day)s you act for %(label)s", day=day, label=label)
         else:
             subject = _("You now act for %(label)s", label=label)
         text = f"{subject}."
@@ -227,14 +233,16 @@ def data_fetched(actor: Actor, user: User) -> None:
             key=f"data:{user.id}:{clock.now().isoformat()}",
             to=user.email,
             subject=_(
-                "%(name)s has fetched the data that %(cluster)s holds about you", name=actor.name, cluster=cluster.name
+                "%(name)s has downloaded the data that %(cluster)s holds about you",
+                name=actor.name,
+                cluster=cluster.name,
             ),
             text=_(
                 "%(who)s has downloaded the file with what %(cluster)s holds about you.",
                 who=actor.signature,
                 cluster=cluster.name,
             ),
-            more=_("Did you not ask for it? Write to %(help)s.", help=cluster.help_email or cluster.name),
-            small=_("Ballots are in it only of votes that have closed."),
+            more=_("If you did not ask for this, write to %(help)s.", help=cluster.help_email or cluster.name),
+            small=_("It includes ballots only from votes that have closed."),
             user_id=user.id,
         )

@@ -36,7 +36,7 @@ def tell_leaving(  # noqa: PLR0913 - the facts of the change
     for user, posts in _concerned(actor, list_lost(member_id, on)):
         with written_for(user) as cluster:
             said = _(
-                "%(member)s is no member of %(cluster)s from %(day)s on. With that day this ends:",
+                "%(member)s is no longer a member of %(cluster)s from %(day)s. The following ends on that day:",
                 member=name,
                 cluster=cluster.name,
                 day=day_text(on),
@@ -61,7 +61,7 @@ def tell_staying(actor: Actor, change_id: int, name: str, kept: Sequence[Appoint
                 to=user.email,
                 subject=_("%(member)s stays in the cluster", member=name),
                 text=_(
-                    "%(member)s does not leave %(cluster)s after all. You need not do anything.",
+                    "%(member)s is not leaving %(cluster)s after all. You do not need to do anything.",
                     member=name,
                     cluster=cluster.name,
                 ),

@@ -121,7 +121,7 @@ def end_appointment(actor: Actor, appointment: Appointment, *, document: str = "
     """
     db.session.refresh(appointment, with_for_update=True)
     if appointment.ended_at is not None:
-        raise RuleBrokenError(_("This appointment has ended already."))
+        raise RuleBrokenError(_("This appointment has already ended."))
     if refusal := appointments.LAST_ONES.get(appointment.role):
         holders = list_holders({appointment.role}, today_here())
         if [user.id for user in holders] == [appointment.user_id]:
@@ -181,7 +181,7 @@ def invite(  # noqa: PLR0913 - what an invitation says
     held = _find_same_appointment(user, kind, role, target, (day, last_day))
     if held is not None and since not in {None, held.valid_from}:
         raise RuleBrokenError(
-            _("%(name)s is entered for this seat since %(day)s already.", name=user.name, day=held.valid_from)
+            _("%(name)s has already been entered for this seat from %(day)s.", name=user.name, day=held.valid_from)
         )
     if held is None:
         appointments.check_other(role, actor, user.id)
@@ -270,7 +270,7 @@ def check_invitation(actor: Actor, role: Role, kind: Capacity, target: int | Non
         raise NotAllowedError(_("You can invite people of your own organisation only."))
     if (target is not None) is not (kind in appointments.KINDS_WITH_TARGET):
         raise RuleBrokenError(
-            _("Choose for whom this role is: a member, a seat or a department, or nothing for an office.")
+            _("Choose who this role is for: a member, a seat or a department, or nothing for an office.")
         )
     if appointments.needs_document(role) and not document.strip():
         raise RuleBrokenError(_("Name the document that appoints this person."))
@@ -351,8 +351,8 @@ def check_seat_owner(user: User, seat_id: int, day: date) -> None:
     if owner is not None and acts_for and owner.member_id not in acts_for:
         raise RuleBrokenError(
             _(
-                "This seat belongs to %(owner)s, and %(name)s acts for another member. Choose somebody of %(owner)s, "
-                "or change under Bodies whom the seat belongs to.",
+                "This seat belongs to %(owner)s, and %(name)s acts for another member. Choose somebody from "
+                "%(owner)s, or change under Bodies whom the seat belongs to.",
                 owner=owner.name,
                 name=user.name,
             )
@@ -419,7 +419,7 @@ def refuse(actor: Actor, appointment: Appointment, reason: str = "") -> None:
 def _check_asked(appointment: Appointment) -> None:
     db.session.refresh(appointment, with_for_update=True)
     if appointment.awaits is None or appointment.ended_at is not None:
-        raise RuleBrokenError(_("This question has been answered already."))
+        raise RuleBrokenError(_("This question has already been answered."))
 
 
 def accept_invitation(token: str, *, name: str, hashed: str | None) -> tuple[User, str] | None:

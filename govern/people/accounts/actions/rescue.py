@@ -33,7 +33,7 @@ def report_lost(user: User) -> None:
     for reader in list_rescuers(user.id):
         _ask(reader, user, key=f"lost:{user.id}:{today_here()}", said=said)
     mails.account_changed(
-        user, _("Somebody has signed in as you as far as the code, and says that phone and recovery codes are lost.")
+        user, _("Somebody started to sign in as you, and reported your phone and recovery codes as lost.")
     )
 
 
@@ -48,14 +48,14 @@ def ask_rescue(actor: Actor, user: User, *, reason: str) -> Rescue:
     if not reason.strip():
         raise RuleBrokenError(_("Say how you know that it is true."))
     if find_rescue(user.id) is not None:
-        raise RuleBrokenError(_("This was asked for already."))
+        raise RuleBrokenError(_("This has already been requested."))
     made = Rescue(user_id=user.id, reason=reason.strip(), asked_by=actor.user_id, asked_at=clock.now())
     db.session.add(made)
     db.session.flush()
     record(actor, "second_step.rescue_asked", "user", user.id, after={"request": made.id})
     said = _(
-        "%(actor)s asks that the second step of %(name)s be taken away: phone and recovery codes are lost.\n"
-        "How we know: %(reason)s\n\nA second person of the secretariat has to confirm it.",
+        "%(actor)s asks that the second step of %(name)s be taken away: phone and recovery codes are "
+        "lost.\nHow we know: %(reason)s\n\nA second person in the secretariat has to confirm it.",
         actor=actor.signature,
         name=user.name,
         reason=made.reason,
@@ -81,7 +81,7 @@ def confirm_rescue(actor: Actor, request: Rescue) -> None:
     check_not_own(request.user_id, actor)
     check_second(request.asked_by, actor.user_id)
     if request.due_at is not None:
-        raise RuleBrokenError(_("This was confirmed already."))
+        raise RuleBrokenError(_("This has already been confirmed."))
     request.confirmed_by = actor.user_id
     request.due_at = clock.now() + RESCUE_WAIT
     db.session.flush()
@@ -90,7 +90,7 @@ def confirm_rescue(actor: Actor, request: Rescue) -> None:
     user = get_user(request.user_id)
     with mails.written_for(user) as cluster:
         said = _(
-            "From %(when)s (%(zone)s) on you sign in without a code of your authenticator.",
+            "From %(when)s (%(zone)s) on you sign in without a code from your authenticator.",
             when=closing_text(request.due_at, cluster.zone),
             zone=zone_text(cluster.zone),
         )
@@ -131,7 +131,7 @@ def _signer() -> URLSafeSerializer:
 def _check_open(request: Rescue) -> None:
     db.session.refresh(request, with_for_update=True)
     if request.done_at is not None or request.refused_at is not None:
-        raise RuleBrokenError(_("This is decided already."))
+        raise RuleBrokenError(_("This has already been decided."))
 
 
 def _ask(reader: User, user: User, *, key: str, said: str) -> None:
@@ -148,12 +148,12 @@ def _ask(reader: User, user: User, *, key: str, said: str) -> None:
 
 
 def _tell_owner(user: User, request: Rescue, said: str) -> None:
-    asked = _("Have you lost nothing, or found it again?")
+    asked = _("If you have not lost them, or have found them again, you can stop this.")
     with mails.written_for(user):
         queue_mail(
             key=f"rescue:{request.id}:{'due' if request.due_at else 'asked'}",
             to=user.email,
-            subject=_("Your second step is to be taken away"),
+            subject=_("Your second step will be removed"),
             text=f"{said}\n\n{asked}",
             button=(_("Keep the second step"), config.address(f"/second-step/{_signer().dumps(request.id)}")),
             user_id=user.id,

@@ -132,5 +132,5 @@ def _agreed(answered: Question) -> str:
     if post.seat_id:
         return str(_("%(name)s holds the seat “%(label)s” from %(day)s.", day=day_text(post.valid_from), **names))
     if _is_coming(post):
-        return str(_("%(name)s acts for %(label)s from %(day)s on.", day=day_text(post.valid_from), **names))
+        return str(_("%(name)s acts for %(label)s from %(day)s.", day=day_text(post.valid_from), **names))
     return str(_("%(name)s acts for %(label)s from now on.", **names))

@@ -49,7 +49,7 @@ def _profile(*, sent: bool = True) -> ProfileForm:
     else:
         form = ProfileForm(formdata=None, obj=user)
     form.guard(ProfileForm(formdata=None, obj=user))
-    return form.offer({"": _("As the cluster")} | languages())
+    return form.offer({"": _("Same as the cluster")} | languages())
 
 
 def _account(form: ProfileForm) -> Response:

@@ -32,9 +32,9 @@ def remind_and_say(invitations: Sequence[Invitation]) -> None:
     if count:
         flash_message(ngettext("%(num)s reminder is on its way.", "%(num)s reminders are on their way.", count))
     elif invitations:
-        flash_message(_("They were reminded today already. You can remind them again tomorrow."), kind="warn")
+        flash_message(_("They have already been reminded today. You can remind them again tomorrow."), kind="warn")
     else:
-        flash_message(_("No invitation waits to be accepted any more."))
+        flash_message(_("There are no invitations left to accept."))
 
 
 @people_bp.route("/people/uninvited", methods=["GET", "POST"])

@@ -33,8 +33,8 @@ def second_step_lost() -> Response:
         session.pop(HALF_WAY)
         flash_message(
             _(
-                "The secretariat is told and will call you. When two of its people have agreed, you sign in without a "
-                "code a day later. You get an email about each step."
+                "The secretariat is told and will call you. When two of its people have agreed, you sign in "
+                "without a code a day later. You will get an email about each step."
             )
         )
     return redirect(url_for("accounts.sign_in"), code=303)
@@ -48,7 +48,7 @@ def second_step(user: User) -> Response:
     if submitted(
         form,
         lambda: rescue_actions.ask_rescue(actor(), user, reason=text_value(form.reason)),
-        _("Requested. A second person of the secretariat must confirm. Everybody concerned gets an email."),
+        _("Requested. A second person in the secretariat must confirm. Everybody concerned gets an email."),
     ):
         return redirect(url_for("people.second_step", user_id=user.id), code=303)
     return _rescue_page(user, form)

@@ -138,5 +138,5 @@ def second_step_stop() -> Response:
     if not _code_is_right(form):
         return _change_page(form)
     stop_second_step(actor(), get_user(actor().user_id))
-    flash_message(_("Signing in no longer asks for a code of your authenticator."), kind="warn")
+    flash_message(_("Signing in no longer asks for a code from your authenticator."), kind="warn")
     return redirect(url_for("accounts.account"), code=303)

@@ -45,7 +45,7 @@ KINDS_WITH_TARGET = frozenset({Capacity.MEMBER, Capacity.SEAT, Capacity.LIAISON}
 MEMBER_ROLES = (Role.DELEGATE, Role.ALTERNATE, Role.DUES_CONTACT, Role.MEMBER_ADMIN)
 LAST_ONES = {
     Role.SECRETARIAT: _("Nobody else is in the secretariat. Invite a colleague first."),
-    Role.ADMIN: _("Nobody else is administrator. Invite a colleague first."),
+    Role.ADMIN: _("There is no other administrator. Invite a colleague first."),
 }
 """Roles that somebody always holds, and why the last one cannot give them up."""
 
@@ -96,7 +96,7 @@ def check_mandate(role: Role, *, votes_for: Iterable[str], delegate: str) -> Non
     if role is Role.DELEGATE and delegate:
         raise RuleBrokenError(
             _(
-                "%(delegate)s is the delegate already. End that appointment first, or replace the delegate.",
+                "%(delegate)s is already the delegate. End that appointment first, or replace the delegate.",
                 delegate=delegate,
             )
         )
@@ -114,7 +114,7 @@ def check_other(role: Role, actor: Actor, user_id: int) -> None:
             "You cannot appoint yourself to a vote. Invite an administrator of the member, who can then appoint you."
         )
     elif actor.is_staff:
-        refused = _("You cannot appoint yourself to a vote. Ask a colleague of the secretariat.")
+        refused = _("You cannot appoint yourself to a vote. Ask a colleague in the secretariat.")
     raise RuleBrokenError(refused)
 
 

@@ -45,7 +45,7 @@ def may_end_deputy(actor: Actor, member: object, appointment: Post) -> bool:
 def check_absence(first: date, last: date, today: date) -> None:
     """Refuse days for a deputy that are in the wrong order, have passed, or are too many for an absence."""
     if last < first:
-        raise RuleBrokenError(_("The last day lies before the first. Change one of them."))
+        raise RuleBrokenError(_("The last day is before the first. Change one of them."))
     if last < today:
         raise RuleBrokenError(_("The last day has passed. Choose a later one."))
     if not _is_short(first, last):

@@ -50,7 +50,7 @@ def _advice(error: Exception, answer: str) -> str:
     for known_type, advice in ADVICE:
         if issubclass(error_type, known_type):
             return advice
-    return _("The mail server did not take the email.")
+    return _("The mail server did not accept the email.")
 
 
 ADVICE: tuple[tuple[type[Exception], str], ...] = (
@@ -66,7 +66,7 @@ ADVICE: tuple[tuple[type[Exception], str], ...] = (
     ),
     (ssl.SSLError, _("The mail server does not encrypt as expected on this port. Try port 587 or 465.")),
     (socket.gaierror, _("There is no mail server of this name. Check its spelling.")),
-    (smtplib.SMTPException, _("The mail server did not take the email.")),
+    (smtplib.SMTPException, _("The mail server did not accept the email.")),
     (OSError, _("The mail server does not answer. Check name and port; some providers open the port only on request.")),
 )
 """The first that fits counts."""

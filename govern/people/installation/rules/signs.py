@@ -53,16 +53,16 @@ def disk_sign(free: int) -> Sign:
     if free < FREE_MEGABYTES:
         text = _("Only %(free)s MB are free on the disk. When it is full, nobody can vote.", free=free)
         return Sign(WARN, "disk", text)
-    return Sign(OK, "disk", _("%(free)s MB are free on the disk.", free=free))
+    return Sign(OK, "disk", _("The disk has %(free)s MB free.", free=free))
 
 
 def zone_sign(here: str, packaged: str, today: date) -> Sign:
     """Judge the age of the time-zone rules, from the releases (such as 2026f) of the system and of Govern's package."""
     newest = max(here, packaged)
     if int(newest[:4]) < today.year - 1:
-        text = _("The time-zone rules are of %(release)s: deadlines may be wrong. Upgrade Govern.", release=newest)
+        text = _("The time-zone rules are version %(release)s: deadlines may be wrong. Upgrade Govern.", release=newest)
         return Sign(WARN, "time zones", text)
-    return Sign(OK, "time zones", _("The time-zone rules are of %(release)s.", release=newest))
+    return Sign(OK, "time zones", _("The time-zone rules are version %(release)s.", release=newest))
 
 
 def paper_sign(*, able: bool) -> Sign:

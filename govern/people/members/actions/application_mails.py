@@ -21,7 +21,7 @@ def send_receipt(application: Application, address: str) -> None:
             key=f"application-received:{application.id}",
             to=application.email,
             subject=_("Your application to %(cluster)s", cluster=cluster.name),
-            text=[_("We have received your application. You get an answer in writing."), Facts(facts)],
+            text=[_("We have received your application. You will get an answer in writing."), Facts(facts)],
             button=(_("Follow the application"), address),
         )
 
@@ -40,7 +40,7 @@ def send_duplicate_warning(application: Application, newer: Application, address
         queue_mail(
             key=f"application-again:{application.id}:{newer.id}",
             to=application.email,
-            subject=_("Another application of %(name)s", name=application.name),
+            subject=_("Another application from %(name)s", name=application.name),
             text=_(
                 "We received another application in the name of %(name)s. Yours, %(number)s, is still open.",
                 name=application.name,
@@ -48,7 +48,7 @@ def send_duplicate_warning(application: Application, newer: Application, address
             ),
             button=(_("Follow the application"), address),
             more=_(
-                "Was the new one not sent by you or a colleague? Write to %(help)s.",
+                "If you or a colleague did not send the new one, write to %(help)s.",
                 help=cluster.help_email or cluster.name,
             ),
         )

@@ -14,7 +14,7 @@ from govern.services.cluster.queries import today_here
 def add_criterion(actor: Actor, *, question: str, evidence: str = "", category: Category | None = None) -> None:
     """Add a question that every applicant, or every applicant of ``category``, must answer with evidence."""
     if not question.strip():
-        raise RuleBrokenError(_("Type the question as the applicant will read it."))
+        raise RuleBrokenError(_("Enter the question as the applicant will read it."))
     position = db.session.scalars(select(func.count()).select_from(Criterion)).one() + 1
     criterion = Criterion(position=position, question=question.strip(), evidence=evidence.strip())
     category_code = None
@@ -30,7 +30,7 @@ def add_criterion(actor: Actor, *, question: str, evidence: str = "", category: 
 def retire_criterion(actor: Actor, criterion: Criterion) -> None:
     """Stop asking a question. Applications that answered it keep their answers."""
     if criterion.retired_on is not None:
-        raise RuleBrokenError(_("This criterion was removed already."))
+        raise RuleBrokenError(_("This criterion has already been removed."))
     criterion.retired_on = today_here()
     db.session.flush()
     record(actor, "criterion.retired", "criterion", criterion.id, before={"question": criterion.question})

@@ -330,7 +330,7 @@ def discard_import(actor: Actor, run: ImportRun) -> None:
     """Throw an uploaded file away without importing it."""
     db.session.refresh(run, with_for_update=True)
     if run.applied_at is not None:
-        raise RuleBrokenError(_("This file was already imported. Undo the import instead."))
+        raise RuleBrokenError(_("This file has already been imported. Undo the import instead."))
     run.content = None
     db.session.flush()
     record(actor, "import.discarded", "import_run", run.id)

@@ -30,7 +30,7 @@ def invite_people(actor: Actor, chosen: Mapping[int, str], *, document: str) -> 
     for invitee in invitees:
         typed = chosen[invitee.id]
         if typed and not looks_like_email(typed):
-            faults.append(_("%(name)s: %(text)s is no email address.", name=invitee.person.name, text=typed))
+            faults.append(_("%(name)s: %(text)s is not an email address.", name=invitee.person.name, text=typed))
     if faults:
         raise InputError(faults)
 
@@ -65,7 +65,7 @@ def _invite(actor: Actor, invitee: Invitee, email: str, document: str, just_invi
         raise RuleBrokenError(
             _("%(email)s is known as the address of %(names)s.", email=email, names=", ".join(others))
             + " "
-            + _("Appoint the person on the page of the member, which asks whom you mean.")
+            + _("Appoint the person on the member's page, which asks whom you mean.")
         )
     appointment = invite(
         actor,

@@ -64,9 +64,9 @@ def add_licence(  # noqa: PLR0913 - the fields of a licence
 def _renew(member: Member, licence: Licence, earlier: Licence) -> None:
     """Record that ``licence`` replaces the ``earlier`` one of the same member, which is renewed at most once."""
     if earlier.member_id != member.id:
-        raise RuleBrokenError(_("A licence is renewed by one of the same member."))
+        raise RuleBrokenError(_("A licence can only be renewed by another licence of the same member."))
     if db.session.scalar(select(LicenceRenewal.licence_id).where(LicenceRenewal.renews_id == earlier.id)) is not None:
-        raise RuleBrokenError(_("The licence %(number)s is renewed already.", number=earlier.number))
+        raise RuleBrokenError(_("The licence %(number)s is already renewed.", number=earlier.number))
     db.session.add(LicenceRenewal(licence_id=licence.id, renews_id=earlier.id))
     db.session.flush()
 

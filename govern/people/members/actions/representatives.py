@@ -88,7 +88,7 @@ def end_representative(actor: Actor, member: Member, appointment: Appointment, *
 
 def _check_end(member: Member, appointment: Appointment, document: str) -> None:
     if appointment.member_id != member.id or appointment.ended_at is not None:
-        raise RuleBrokenError(_("This appointment has ended already, or is another member's."))
+        raise RuleBrokenError(_("This appointment has already ended, or is another member's."))
     if not document.strip():
         raise RuleBrokenError(_("Name the document that ends the appointment, such as a letter of the member."))
 

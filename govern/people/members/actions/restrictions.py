@@ -38,7 +38,7 @@ def lift_restriction(actor: Actor, restriction: Restriction, *, on: date, reason
     """End a restriction on ``on``, before its time."""
     check_reason(reason)
     if restriction.lifted_on is not None:
-        raise RuleBrokenError(_("This restriction is lifted already."))
+        raise RuleBrokenError(_("This restriction has already been lifted."))
     check_period(restriction.valid_from, on)
     restriction.lifted_on = on
     db.session.flush()

@@ -58,7 +58,7 @@ def _queue_warning(member: Member, staff_names: str, reader: User | None) -> Non
         queue_mail(
             key=f"staff-votes:{member.id}:{user_id or to}",
             to=to,
-            subject=_("Somebody of the secretariat can vote for %(member)s", member=member.name),
+            subject=_("Somebody in the secretariat can vote for %(member)s", member=member.name),
             text=_(
                 "%(voting)s of the secretariat can cast the vote of %(member)s.", voting=staff_names, member=member.name
             ),

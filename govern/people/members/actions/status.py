@@ -107,7 +107,7 @@ def move_member(  # noqa: PLR0913 - the facts of a change of status
         tell_staying(actor, change.id, member.name, lost_appointments)
     elif is_returning:
         end_before_return(actor, lost_appointments, on)
-    review_composition(actor, cause=_("%(name)s has another status from %(day)s on.", name=member.name, day=on))
+    review_composition(actor, cause=_("%(name)s has another status from %(day)s.", name=member.name, day=on))
     signals.standing_changed.send(member.id)
     if to in {MemberStatus.SUSPENDED, MemberStatus.EXCLUDED}:
         signals.sanctioned.send(change)

@@ -17,12 +17,14 @@ from govern.web.forms import EditForm, Required
 
 
 class CollegeForm(EditForm):
-    code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as %(code)s.", code="I")), Length(max=SHORT)])
+    code = StringField(_l("Code"), [InputRequired(_l("Enter a code, such as %(code)s.", code="I")), Length(max=SHORT)])
     name = StringField(_l("Name"), [Required(), Length(max=LONG)])
 
 
 class CategoryForm(EditForm):
-    code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as %(code)s.", code="HOS")), Length(max=SHORT)])
+    code = StringField(
+        _l("Code"), [InputRequired(_l("Enter a code, such as %(code)s.", code="HOS")), Length(max=SHORT)]
+    )
     name = StringField(_l("Name"), [Required(), Length(max=LONG)])
     unit = StringField(_l("Unit for dues"), [Length(max=SHORT)])
     college = SelectField(_l("College"), default="")

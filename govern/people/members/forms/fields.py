@@ -26,13 +26,13 @@ def an_email(_form: FlaskForm, field: Field) -> None:
     address = text_value(field)
     _local_part, _at, domain = address.rpartition("@")
     if not looks_like_email(address) or "." not in domain:
-        raise ValidationError(_l("Type an email address like name@example.org."))
+        raise ValidationError(_l("Enter an email address like name@example.org."))
 
 
 def only_emails(_form: FlaskForm, field: Field) -> None:
     """Refuse text that is no e-mail address. Several are allowed, because imported member lists often have several."""
     if not all(address for _name, address in mailboxes(text_value(field))):
-        raise ValidationError(_l("Type an email address like name@example.org."))
+        raise ValidationError(_l("Enter an email address like name@example.org."))
 
 
 def a_reason(_form: FlaskForm, field: Field) -> None:
@@ -53,4 +53,4 @@ def category_choices(categories: Iterable[Category], *, blank: str) -> dict[str,
 
 
 def whole_number_field(label: str, least: int, most: int) -> IntegerField:
-    return IntegerField(label, [InputRequired(_l("Type a whole number.")), NumberRange(least, most)])
+    return IntegerField(label, [InputRequired(_l("Enter a whole number.")), NumberRange(least, most)])

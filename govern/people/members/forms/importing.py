@@ -44,4 +44,4 @@ class UploadForm(FlaskForm):
 
 
 class ApplyForm(FlaskForm):
-    skip_refused = BooleanField(_l("Go on without the refused rows"))
+    skip_refused = BooleanField(_l("Continue without the refused rows"))

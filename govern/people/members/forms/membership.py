@@ -47,11 +47,11 @@ WHO_READS = _l("Read by the member, the secretariat and the auditor, not by othe
 class ClassForm(EditForm):
     name = StringField(_l("Name"), [Required(), Length(max=LONG)])
     code = StringField(
-        _l("Code"), [InputRequired(_l("Type a code, such as %(code)s.", code="GUEST")), Length(max=SHORT)]
+        _l("Code"), [InputRequired(_l("Enter a code, such as %(code)s.", code="GUEST")), Length(max=SHORT)]
     )
     votes = BooleanField(_l("Has a vote"))
     fee_exempt = BooleanField(_l("Pays no dues"))
-    guest_months = whole_number_field(_l("Months it lasts"), 0, 120)
+    guest_months = whole_number_field(_l("Length in months"), 0, 120)
     note = StringField(_l("Note"), [Length(max=LONG)])
 
     def values(self) -> dict[str, Any]:
@@ -92,7 +92,7 @@ class ByLawsForm(EditForm):
     appeal_days = whole_number_field(_l("Days to appeal against a refusal"), 1, MOST_DAYS)
     notice_months = whole_number_field(_l("Months of notice before a resignation takes effect"), 0, 60)
     change_days = whole_number_field(_l("Days to notify a change of representative"), 1, MOST_DAYS)
-    contact_months = whole_number_field(_l("Months the contact of an applicant not admitted is kept"), 1, 120)
+    contact_months = whole_number_field(_l("Months to keep the contact details of a refused applicant"), 1, 120)
     inside_percent = whole_number_field(_l("Percent of members sited inside the territory"), 0, 100)
     open_to_public = BooleanField(_l("Anybody can apply on the public page"))
 

@@ -25,7 +25,9 @@ LICENCE_KINDS = {"licence": _l("Licence"), "accreditation": _l("Accreditation"),
 
 class MemberForm(EditForm):
     name = StringField(_l("Name"), [Required(), Length(max=LONG)])
-    code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as %(code)s.", code="M25")), Length(max=SHORT)])
+    code = StringField(
+        _l("Code"), [InputRequired(_l("Enter a code, such as %(code)s.", code="M25")), Length(max=SHORT)]
+    )
     category = SelectField(_l("Category"), [Required()])
     joined_on = DateField(_l("Joined on"), [Optional()])
     website = StringField(_l("Website"), [Length(max=LONG)])

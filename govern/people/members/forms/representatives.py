@@ -70,7 +70,7 @@ class DeputyForm(WhoseForm):
 
     def validate_name(self, field: Field) -> None:
         if self.deputy.data == 0 and not text_value(field):
-            raise ValidationError(_l("Type the person's full name."))
+            raise ValidationError(_l("Enter the person's full name."))
 
 
 class ReplaceForm(WhoseForm):

@@ -107,7 +107,7 @@ def new_application() -> Response:
         )
 
     if form.validate_on_submit() and (application := attempt(form, act)):
-        flash_message(_("The application %(number)s is received.", number=application.number))
+        flash_message(_("Application %(number)s has been received.", number=application.number))
         return _at(application.id)
     return page("members/new_application.html", form=form, category=category, criteria=criteria)
 

@@ -132,6 +132,6 @@ def appeal_by_link(token: str) -> Response:
     def act() -> None:
         actions.appeal(_applicant(application.contact), application, grounds=text_value(form.grounds))
 
-    if submitted(form, act, _("Your appeal is received. The assembly decides on it.")):
+    if submitted(form, act, _("We have received your appeal. The assembly will decide on it.")):
         return redirect(url_for("members.application_status", token=token), code=303)
     return _status(token, form)

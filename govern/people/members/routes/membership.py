@@ -98,7 +98,7 @@ def lift(restriction: Restriction) -> Response:
     def act() -> None:
         lift_restriction(actor(), restriction, on=date_value(form.on), reason=text_value(form.reason))
 
-    if submitted(form, act, _("The vote is back.")):
+    if submitted(form, act, _("The right to vote has been restored.")):
         return _back(restriction.member_id)
     title = _("Give the vote back to %(name)s", name=member.name)
     return _member_page(member, form, title=title, lead=restriction.reason, submit=_("Lift the restriction"))

@@ -341,7 +341,7 @@ class _Planner:
         name = "code" if "code" in values else "name"
         earlier_row = self.planned_rows.get((name, key_of(values[name])))
         if earlier_row is not None:
-            why = _("'%(value)s' stands in row %(first)s already", value=values[name], first=earlier_row)
+            why = _("'%(value)s' is already in row %(first)s", value=values[name], first=earlier_row)
             raise _RowRefusedError(name, why)
 
     def _check_joined(self, values: Mapping[str, Any]) -> None:
@@ -423,7 +423,7 @@ class _Planner:
         first_row = self.first_row_by_name.setdefault(key_of(values["name"]), row)
         if first_row != row:
             why = _(
-                "'%(value)s' stands in row %(first)s too, under another code; they are two members",
+                "'%(value)s' is also in row %(first)s, under another code; they are two members",
                 value=values["name"],
                 first=first_row,
             )

@@ -15,7 +15,7 @@ def check_order(on: date, recorded_days: Sequence[date]) -> None:
         return
     latest = max(recorded_days)
     if on < latest:
-        raise RuleBrokenError(_("A change from %(day)s is recorded already. Choose a later day.", day=latest))
+        raise RuleBrokenError(_("A change from %(day)s is already recorded. Choose a later day.", day=latest))
 
 
 def check_notice(notice_on: date | None, on: date, months: int) -> None:

@@ -45,7 +45,7 @@ FIELDS = (
     _("Most seats"),
     _("Motion"),
     _("Opens at"),
-    _("Paper"),
+    _("Document"),
     _("Parts"),
     _("Position"),
     _("Presence"),

@@ -61,9 +61,9 @@ def import_holidays() -> Response:
     if form.validate_on_submit() and (counts := attempt(form, act)):
         added, already_listed = counts
         if already_listed and not added:
-            flash_message(_("These days are in the list already."))
+            flash_message(_("These days are already in the list."))
         else:
-            flash_message(ngettext("%(num)s day is added.", "%(num)s days are added.", added))
+            flash_message(ngettext("%(num)s day added.", "%(num)s days added.", added))
         return redirect_to("cluster.holidays")
     return _holidays(HolidayForm(formdata=None, prefix="one"), form)
 

@@ -49,7 +49,7 @@ def parse_holidays(text: str) -> list[HolidayDraft]:
         raise InputError(_("Paste at least one day, such as 2027-04-25 Freedom Day."))
     if len(lines) > MOST_LINES:
         raise InputError(
-            _("These are %(count)s lines. Paste at most %(most)s at once.", count=len(lines), most=MOST_LINES)
+            _("You pasted %(count)s lines. Paste at most %(most)s at once.", count=len(lines), most=MOST_LINES)
         )
     drafts = []
     faults: list[str] = []

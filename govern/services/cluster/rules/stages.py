@@ -51,7 +51,7 @@ def check_stage(draft: StageDraft, now_in: Stage | None, since: date | None, tod
     if draft.valid_from > today:
         faults.append(_("The stage cannot begin in the future."))
     if since is not None and draft.valid_from < since:
-        faults.append(_("Choose a day from %(day)s on: the stage before began then.", day=since))
+        faults.append(_("Choose a day from %(day)s: the stage before began then.", day=since))
     if now_in is Stage.EXPLORING and not draft.document.strip():
         faults.append(_("Name the statutes that the founding assembly has adopted."))
     if draft.stage in NEEDS_OBSTACLE:

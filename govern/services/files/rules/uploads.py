@@ -141,12 +141,15 @@ def check_upload(
         # Two formats that people often send get their own advice.
         if content.startswith(_OLD_OFFICE):
             raise InputError(
-                _("%(name)s is of an old Office, or has a password. Save it as DOCX, XLSX, PPTX or PDF.", name=name)
+                _(
+                    "%(name)s is in an old Office format, or has a password. Save it as DOCX, XLSX, PPTX or PDF.",
+                    name=name,
+                )
             )
         if _PHONE.match(content):
-            raise InputError(_("%(name)s is a photo in the form of an iPhone. Save or send it as JPEG.", name=name))
+            raise InputError(_("%(name)s is in the iPhone photo format. Save or send it as JPEG.", name=name))
         known = ", ".join(sorted(SUFFIXES[kind].removeprefix(".").upper() for kind in allowed))
         raise InputError(
-            _("%(name)s is not a file of a kind that is taken here. Use one of: %(known)s.", name=name, known=known)
+            _("%(name)s is not a type of file that you can upload here. Use one of: %(known)s.", name=name, known=known)
         )
     return CheckedUpload(clean_name(name, media_type), media_type, content)

@@ -54,8 +54,8 @@ REMEDIES = {
         "Emails cannot be sent from this sender. The administrator can change the sender under Settings > Email."
     ),
     Cause.LIMIT: _(
-        "The mail account has reached the limit of its provider. Govern goes on by itself when the provider allows "
-        "it, usually within a day."
+        "The mail account has reached its provider's limit. Govern continues automatically when the "
+        "provider allows it, usually within a day."
     ),
     Cause.ACCOUNT: _(
         "The mail server refuses even an email to the cluster's own address. Show its reason to the person who looks "

@@ -61,7 +61,9 @@ class ShareField(StringField):
         if share is None:
             return
         if 1 < share <= 100:  # noqa: PLR2004 - per cent
-            raise ValidationError(_("%(typed)s is more than all. Do you mean %(typed)s per cent?", typed=self.typed))
+            raise ValidationError(
+                _("%(typed)s is more than the whole. Do you mean %(typed)s per cent?", typed=self.typed)
+            )
         if not 0 < share <= 1:
             raise ValidationError(_("Give a share above 0 and at most 1, such as 2/3."))
         beside = re.sub(r"(threshold|share)$", "comparison", self.short_name)

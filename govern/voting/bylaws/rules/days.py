@@ -24,7 +24,7 @@ def check_notice(terms: Terms, announced: date | None, day: date, holidays: Coll
     if not asked:
         return
     if announced is None:
-        raise RuleBrokenError(_("By its rule this vote needs notice before it opens. Give notice first."))
+        raise RuleBrokenError(_("Under its rule this vote needs notice before it opens. Give notice first."))
     given = days_between(announced, day, terms, holidays)
     # Notice may be counted in working days; consultation is always counted in calendar days.
     shown = (day - announced).days
@@ -40,7 +40,7 @@ def check_notice(terms: Terms, announced: date | None, day: date, holidays: Coll
     if shown < terms.consultation_days:
         raise RuleBrokenError(
             _(
-                "The text is open to comments since %(day)s, for %(given)s. The rule needs %(needed)s.",
+                "The text has been open for comments since %(day)s, for %(given)s. The rule needs %(needed)s.",
                 day=announced,
                 given=count_of_days(shown),
                 needed=count_of_days(terms.consultation_days),
@@ -53,10 +53,12 @@ def check_days(terms: Terms, day: date, last: date, holidays: Collection[date]) 
     days = days_between(day, last, terms, holidays)
     if days < terms.least_days:
         least = days_of(terms.least_days, terms)
-        raise InputError(_("By its rule this vote is open at least %(days)s, not %(given)s.", days=least, given=days))
+        raise InputError(
+            _("Under its rule this vote is open at least %(days)s, not %(given)s.", days=least, given=days)
+        )
     if terms.most_days and days > terms.most_days:
         most = days_of(terms.most_days, terms)
-        raise InputError(_("By its rule this vote is open at most %(days)s, not %(given)s.", days=most, given=days))
+        raise InputError(_("Under its rule this vote is open at most %(days)s, not %(given)s.", days=most, given=days))
 
 
 def days_later(instant: datetime, days: int, zone: str) -> datetime:

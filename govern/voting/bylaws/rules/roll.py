@@ -271,7 +271,7 @@ def check_alike(roll: Sequence[RollLine], rule: Rule, *, between_options: bool) 
         return
     if rule.tie == "casting_vote":
         raise RuleBrokenError(
-            _("By this rule the chair's vote decides a tie, which a secret vote cannot show. Choose another rule.")
+            _("Under this rule the chair's vote decides a tie, which a secret vote cannot show. Choose another rule.")
         )
     counts_colleges_apart = (
         rule.colleges is not None
@@ -280,7 +280,7 @@ def check_alike(roll: Sequence[RollLine], rule: Rule, *, between_options: bool) 
     )
     if counts_colleges_apart and len({line.college for line in voting}) > 1:
         raise RuleBrokenError(
-            _("By this rule colleges are counted apart, which a secret vote cannot do. Choose another rule.")
+            _("Under this rule colleges are counted apart, which a secret vote cannot do. Choose another rule.")
         )
 
 
@@ -293,9 +293,9 @@ def restrict(roll: Sequence[RollLine], electorate: str, classes: Mapping[str, st
         return list(roll)
     kind, _colon, wanted = electorate.partition(":")
     reasons = {
-        "college": _("By its rule only members of college %(name)s vote here.", name=wanted),
-        "category": _("By its rule only members of category %(name)s vote here.", name=wanted),
-        "class": _("By its rule only members of class %(name)s vote here.", name=wanted),
+        "college": _("Under its rule only members of college %(name)s vote here.", name=wanted),
+        "category": _("Under its rule only members of category %(name)s vote here.", name=wanted),
+        "class": _("Under its rule only members of class %(name)s vote here.", name=wanted),
     }
     restricted = []
     for line in roll:

@@ -183,7 +183,7 @@ def explain_annulment(_actor: Actor, decision: Decision, _reason: str) -> list[s
     if amendment is None or decision.outcome != "adopted":
         return []
     title = get_motion(amendment.motion_id).title
-    return [_("Its words stand in the text of: %(title)s. The mover revises it, or moves it anew.", title=title)]
+    return [_("Its wording is part of the text of: %(title)s. The mover must revise it or move it again.", title=title)]
 
 
 def _lock_motion(forum: Forum, amendment: Amendment) -> Motion:

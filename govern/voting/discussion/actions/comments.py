@@ -137,7 +137,7 @@ def mail_answer_to_author(vote: Vote, comment: Comment) -> None:
             answer = str(ANSWER_SENTENCES[comment.disposition])
         parts: list[Part] = [answer, Quote(comment.reason, _("Reason")), Quote(comment.text, _("You wrote"))]
         return mails.Letter(
-            _("Your comment is answered"), parts, _("See the discussion"), f"/votes/{vote.id}/discussion"
+            _("Your comment has been answered"), parts, _("See the discussion"), f"/votes/{vote.id}/discussion"
         )
 
     # The answer is part of the key, so a changed one is sent again and the same one never twice.

@@ -39,7 +39,7 @@ def withdraw_candidate(actor: Actor, option: ContestOption) -> None:
     if detail.contest.asked is not OptionKind.PERSONS or option not in detail.standing:
         raise RuleBrokenError(_("%(name)s is not a candidate in this vote.", name=option.label))
     if detail.standing == [option]:
-        raise RuleBrokenError(_("Nobody else stands. The secretariat must withdraw the vote."))
+        raise RuleBrokenError(_("There is no other candidate. The secretariat must withdraw the vote."))
     option.standing = Standing.WITHDRAWN
     option.answered_at = clock.now()
     db.session.flush()

@@ -74,7 +74,7 @@ def seat_one(actor: Actor, decision: Decision, label: str, *, seat_id: int | Non
     today = today_here()
     place = next((place for place in plan_seats(decision, detail, today) if place.label == label), None)
     if place is None or (place.sits_already and not _is_to_begin(place, today)):
-        raise RuleBrokenError(_("%(name)s does not wait for a seat.", name=label))
+        raise RuleBrokenError(_("%(name)s is not waiting for a seat.", name=label))
     if place.sits_already:
         _unseat(actor, decision, place, document=_("Takes the seat earlier"))
     elif find_account(place.option) is None:

@@ -51,7 +51,9 @@ def instruction(paper: BallotPaper) -> str:
         return str(ngettext("Mark one option.", "Mark up to %(num)s options.", paper.limit))
     if paper.kind is ContentKind.SCORES:
         return str(_("Give each option 0 to %(top)s points. Options without points count as 0.", top=paper.top))
-    sentences = [_("Give 1 to the one you want most, 2 to the next, and so on. Leave empty whom you do not rank.")]
+    sentences = [
+        _("Give 1 to the one you want most, 2 to the next, and so on. Leave blank any that you do not want to rank.")
+    ]
     if paper.equal:
         sentences.append(_("Several may share a rank."))
     elif paper.limit < len(paper.labels):

@@ -119,13 +119,17 @@ def _bylaw_faults(draft: ContestDraft, terms: Terms) -> list[str]:
     """Return where the method, the seats and the reserved seats differ from what the by-law prescribes."""
     faults: list[str] = []
     if draft.method != terms.method:
-        faults.append(_("By its rule the method is: %(method)s.", method=METHODS[terms.method]))
+        faults.append(_("Under its rule the method is: %(method)s.", method=METHODS[terms.method]))
     if draft.asked is not OptionKind.PROJECTS and draft.seats != terms.seats:
-        faults.append(_("By its rule the number of seats is %(seats)s.", seats=terms.seats))
+        faults.append(_("Under its rule the number of seats is %(seats)s.", seats=terms.seats))
     for college, seats in terms.reserved:
         if draft.reserved.get(college, 0) != seats:
             faults.append(
-                _("By its rule the seats reserved for college %(college)s are %(seats)s.", seats=seats, college=college)
+                _(
+                    "Under its rule the seats reserved for college %(college)s are %(seats)s.",
+                    seats=seats,
+                    college=college,
+                )
             )
     return faults
 

@@ -35,7 +35,7 @@ def check_room_count(frozen: Frozen, count: RoomCount, voters: int, *, on_paper:
     paper = paper_of(frozen)
     faults: list[str] = []
     if min(count.valid, count.blank, count.invalid, *count.marks.values()) < 0:
-        faults.append(_("Enter numbers from 0 on."))
+        faults.append(_("Enter numbers of 0 or more."))
     cast = count.valid + count.blank + count.invalid
     if cast > voters:
         faults.append(
@@ -51,9 +51,7 @@ def check_room_count(frozen: Frozen, count: RoomCount, voters: int, *, on_paper:
     fewest_marks = 0 if paper.kind is ContentKind.CHOICE else count.valid
     most_marks = count.valid * paper.limit
     if max(count.marks.values()) > count.valid or not fewest_marks <= marks <= most_marks:
-        faults.append(
-            _("These %(marks)s marks cannot stand on %(valid)s ballots. Count again.", marks=marks, valid=count.valid)
-        )
+        faults.append(_("%(valid)s ballots cannot have %(marks)s marks. Count again.", marks=marks, valid=count.valid))
     tellers = {plain_label(name).casefold() for name in count.tellers} - {""}
     candidates = {label.casefold() for label in paper.labels}
     if on_paper and (len(tellers) < TELLERS or tellers & candidates):

@@ -133,7 +133,7 @@ def announce_vote(
     vote = lock_vote(vote.id)
     now = clock.now()
     if state_of(vote, now) is not VoteState.PREPARED:
-        raise RuleBrokenError(_("This vote has already opened. Notice is given before."))
+        raise RuleBrokenError(_("This vote has already opened, so it is too late to give notice."))
     if expires_at is not None and expires_at <= now:
         raise InputError(_("This day has passed. Choose a later one."))
     motion = get_motion(vote.motion_id)
@@ -148,7 +148,7 @@ def announce_vote(
         return
 
     def write() -> mails.Letter:
-        message = _("A vote is announced. You get an email when it opens.")
+        message = _("A vote has been announced. You will get an email when it opens.")
         if vote.kind is VoteKind.OPTIONS:
             button_text = _("See what can be chosen")
         else:

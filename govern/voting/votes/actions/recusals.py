@@ -79,7 +79,7 @@ def _write_ruling(vote: Vote, objection: RecusalContest) -> mails.Letter:
         ruling = _("The chair has decided that %(name)s may not vote: conflict of interest.", name=objection.label)
     reason = _("Reason: %(reason)s", reason=objection.ruling)
     path = f"/votes/{vote.id}/recusals"
-    return mails.Letter(_("Your objection is answered"), f"{ruling}\n\n{reason}", _("See who may not vote"), path)
+    return mails.Letter(_("Your objection has been answered"), f"{ruling}\n\n{reason}", _("See who may not vote"), path)
 
 
 def mail_proposed_recusals(vote: Vote) -> None:
@@ -95,8 +95,8 @@ def mail_proposed_recusals(vote: Vote) -> None:
 def _write_proposal(vote: Vote, proposal: recusals.ProposedRecusal) -> mails.Letter:
     """Word the mail that tells an elector of its proposed recusal, which follows from its declared interests."""
     message = _(
-        "%(name)s cannot vote on this: conflict of interest. The reason in the register of interests: "
-        "%(ground)s.\n\nYou will not see the papers of the item, only its result.",
+        "%(name)s cannot vote on this: conflict of interest. The reason in the register of interests:"
+        " %(ground)s.\n\nYou will not see the documents of the item, only its result.",
         name=proposal.label,
         ground=proposal.ground,
     )
@@ -140,8 +140,8 @@ def _write_recusal(vote: Vote, line: RollLine) -> mails.Letter:
     Before the opening it can object; afterwards only withdrawing the vote helps.
     """
     message = _(
-        "%(name)s cannot vote on this: conflict of interest. The reason: %(ground)s.\n\nYou will not see the "
-        "papers of the item, only its result.",
+        "%(name)s cannot vote on this: conflict of interest. The reason: %(ground)s.\n\nYou will not "
+        "see the documents of the item, only its result.",
         name=line.label,
         ground=line.recusal_ground,
     )

@@ -183,7 +183,7 @@ def _queue_reminder(reminder: Reminder, elector: Elector, post: Appointment, use
     else:
         button_text = _("Open your ballot")
         if post.role is Role.DELEGATE:
-            more.append(_("Should somebody else vote? You can name a deputy on the page of the vote."))
+            more.append(_("Should somebody else vote? You can name a deputy on the vote's page."))
     queue_mail(
         key=f"vote-{vote.id}-{stage.value}-{_moment_reminded_of(vote, stage):%Y%m%d%H%M%S}-{elector.id}-{user.id}",
         to=user.email,
@@ -223,7 +223,7 @@ def _subject_and_lead(stage: ReminderStage, title: str, until: str) -> tuple[str
     if stage is ReminderStage.OPENED:
         return _("Vote open: %(title)s", title=title), _("A vote has opened: %(title)s", title=title)
     if stage is ReminderStage.THREE_DAYS:
-        subject = _("Please vote until %(until)s: %(title)s", until=until, title=title)
+        subject = _("Please vote by %(until)s: %(title)s", until=until, title=title)
         return subject, _("You have not voted yet: %(title)s", title=title)
     subject = _("Last day to vote, until %(until)s: %(title)s", until=until, title=title)
     return subject, _("The vote closes soon and you have not voted yet: %(title)s", title=title)

@@ -90,7 +90,7 @@ def profile_for_opening(vote: Vote, day: date) -> RuleProfile:
     if found is None:
         raise RuleBrokenError(
             _(
-                "The rule %(name)s is in force from %(in_force_from)s on.",
+                "The rule %(name)s is in force from %(in_force_from)s.",
                 name=prepared_under.name,
                 in_force_from=prepared_under.in_force_from,
             )

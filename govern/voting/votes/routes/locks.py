@@ -41,7 +41,7 @@ def find_ballot_lock(vote: VoteDetail, own: OwnElector) -> BallotLock | None:
     address = current_user.cluster.help_email
     mailto = f"mailto:{address}" if address else None
     if own.recused:
-        cause = _("Reason: %(ground)s. The papers of this item are not shown to you.", ground=own.ground)
+        cause = _("Reason: %(ground)s. The documents of this item are not shown to you.", ground=own.ground)
         way_out = _(
             "If the reason is wrong, write to the secretariat soon: it can withdraw the vote and open it again."
         )

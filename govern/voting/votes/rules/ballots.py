@@ -144,7 +144,7 @@ def _read_ranks(paper: BallotPaper, entered: Mapping[int, str]) -> Content:
         else:
             faults.append(
                 _(
-                    "%(option)s: %(text)s is not a rank. Enter a number from 1 on, or leave it empty.",
+                    "%(option)s: %(text)s is not a rank. Enter a number of 1 or more, or leave it empty.",
                     option=_label_of(paper, number),
                     text=repr(text[:20]),
                 )

@@ -93,7 +93,7 @@ def check_act(  # noqa: PLR0913 - all that an act rests on
     if effective_on < decided_on:
         raise InputError(_("Choose the day of the decision or a later one."))
     if ends_on is not None and ends_on < effective_on:
-        raise InputError(_("The last day lies before the first. Change one of them."))
+        raise InputError(_("The last day is before the first. Change one of them."))
 
 
 def check_other(*, own: bool, outcome: str, annulled: bool, earlier: bool) -> None:

@@ -61,8 +61,8 @@ def why_not_in_room(terms: Terms) -> str:
     """Say why a vote cannot be decided during a meeting; return "" if it can."""
     if terms.least_days:
         return _(
-            "By its rule this vote is open at least %(days)s, so it cannot be decided in the meeting. Open it on its "
-            "own page.",
+            "Under its rule this vote is open at least %(days)s, so it cannot be decided in the meeting. "
+            "Open it on its own page.",
             days=days(terms.least_days),
         )
     return ""
@@ -94,7 +94,7 @@ def counts_heads(rule: Rule, counting: str) -> bool:
 def check_numbers(numbers: Numbers, heads: int) -> None:
     """Refuse counted hands unless they add up to the ``heads`` in the room that have not voted on a phone."""
     if min(numbers.yes, numbers.no, numbers.abstain) < 0:
-        raise InputError(_("Enter numbers from 0 on."))
+        raise InputError(_("Enter numbers of 0 or more."))
     if numbers.together != heads:
         raise InputError(
             _(

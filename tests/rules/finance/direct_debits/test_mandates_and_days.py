@@ -28,7 +28,9 @@ def test_a_reference_that_banks_refuse(reference):
     assert says(refusal(check_mandate, reference, TODAY, TODAY), "up to 35 plain letters")
 
 
-@pytest.mark.parametrize(("signed_on", "why_not"), [(date(2019, 1, 1), ""), (TODAY, ""), (TOMORROW, "signed before")])
+@pytest.mark.parametrize(
+    ("signed_on", "why_not"), [(date(2019, 1, 1), ""), (TODAY, ""), (TOMORROW, "cannot be in the future")]
+)
 def test_a_mandate_is_not_signed_in_the_future(signed_on, why_not):
     assert says(refusal(check_mandate, "M1", signed_on, TODAY), why_not)
 
@@ -36,7 +38,7 @@ def test_a_mandate_is_not_signed_in_the_future(signed_on, why_not):
 def test_both_faults_of_a_mandate_are_told_at_once():
     why_not = refusal(check_mandate, "/", TOMORROW, TODAY)
     assert says(why_not, "up to 35")
-    assert says(why_not, "signed before")
+    assert says(why_not, "cannot be in the future")
 
 
 @pytest.mark.parametrize(
@@ -84,7 +86,7 @@ def test_when_the_bank_takes_the_file(collect_on, first, last):
 
 @pytest.mark.parametrize("state", BatchState)
 @pytest.mark.parametrize(
-    ("needed", "why_not"), [(BatchState.PREPARED, "already sent or withdrawn"), (BatchState.SENT, "only once")]
+    ("needed", "why_not"), [(BatchState.PREPARED, "already been sent or withdrawn"), (BatchState.SENT, "only once")]
 )
 def test_a_batch_is_sent_once_and_booked_once(state, needed, why_not):
     assert says(refusal(check_state, state, needed), "" if state is needed else why_not)

@@ -61,7 +61,7 @@ def test_what_an_invoice_says_of_its_sender(changes, words):
         (
             claims.check_instalments,
             ([(MAY, 1)], 3, "EUR", MAY),
-            f"to {shown(Money(1, 'EUR'))}, the invoice is over {shown(Money(3, 'EUR'))}",
+            f"to {shown(Money(1, 'EUR'))}, but the invoice is for {shown(Money(3, 'EUR'))}",
         ),
     ],
 )
@@ -179,7 +179,7 @@ def test_e_invoices_keep_the_elements_and_the_order_that_payers_programs_read():
         ({"sender": replace(SENDER, country="")}, "who bills"),
         ({"currency": "KWD"}, "KWD has more"),
         ({"party": replace(PARTY, country="")}, "of Clinic. It is missing"),
-        ({"party": replace(PARTY, country="Atlantis")}, "'Atlantis' is no country"),
+        ({"party": replace(PARTY, country="Atlantis")}, "'Atlantis' is not in the list of countries"),
         ({"party": replace(PARTY, country="Atlantis", country_now="PT")}, ""),
     ],
 )

@@ -146,7 +146,7 @@ def test_members_have_time_for_their_own_resolution(line, open_for, second_call,
     )
 
 
-APART = "By this rule colleges are counted apart"
+APART = "Under this rule colleges are counted apart"
 
 
 @pytest.mark.parametrize(
@@ -155,7 +155,7 @@ APART = "By this rule colleges are counted apart"
         (HILL, PLAIN, False, ""),
         (replace(HILL, weight=3), PLAIN, True, "In a secret vote…M1 has 1 and M2 3 votes. Choose a rule"),
         (replace(HILL, weight=3, recused=True), PLAIN, True, ""),
-        (HILL, replace(PLAIN, tie="casting_vote"), False, "By this rule the chair's vote"),
+        (HILL, replace(PLAIN, tie="casting_vote"), False, "Under this rule the chair's vote"),
         (HILL, replace(PLAIN, tie="casting_vote"), True, ""),
         (HILL, replace(PLAIN, colleges=Colleges(2)), False, APART),
         (HILL, Rule((replace(MAJORITY, within="college:I"),)), False, APART),
@@ -170,7 +170,7 @@ def test_secret_ballots_count_alike(other, rule, election, expected):
 @pytest.mark.parametrize("electorate", ["college:i", "category:HOS", "class:Full"])
 def test_those_outside_the_electorate_are_told_why(electorate):
     kind, name = electorate.split(":")
-    reason = f"By its rule only members of {kind} {name} vote here."
+    reason = f"Under its rule only members of {kind} {name} vote here."
     outside = replace(HILL, entitled=False, casting=False, reason=reason)
     assert roll.restrict([LAKE, HILL], electorate, {"M1": "full"}) == [LAKE, outside]
     assert roll.restrict([LAKE, HILL], "all", {}) == [LAKE, HILL]
@@ -197,13 +197,17 @@ HOLIDAYS = {date(2026, 3, 10)}
     ("terms", "waited", "expected"),
     [
         (Terms(), None, ""),
-        (Terms(consultation_days=3), None, "By its rule this vote needs notice"),
+        (Terms(consultation_days=3), None, "Under its rule this vote needs notice"),
         (Terms(notice_days=3), 3, ""),
         (Terms(notice_days=3), 2, "Notice was given on …2026…, 2 days ago. The rule needs 3 days."),
         (Terms(notice_days=2, day_kind="working"), 5, ""),
         (Terms(notice_days=2, day_kind="working"), 4, "Notice…1 working day ago. The rule needs 2 working days."),
         (Terms(consultation_days=3, day_kind="working"), 3, ""),
-        (Terms(consultation_days=3), 2, "The text is open to comments since …2026…for 2 days. The rule needs 3 days."),
+        (
+            Terms(consultation_days=3),
+            2,
+            "The text has been open for comments since …2026…for 2 days. The rule needs 3 days.",
+        ),
     ],
 )
 def test_notice_and_consultation(terms, waited, expected):
@@ -217,8 +221,8 @@ def test_notice_and_consultation(terms, waited, expected):
     [
         (Terms(), 400, ""),
         (Terms(least_days=3, most_days=3), 3, ""),
-        (Terms(least_days=3), 2, "By its rule this vote is open at least 3 days, not 2."),
-        (Terms(most_days=3), 4, "By its rule this vote is open at most 3 days, not 4."),
+        (Terms(least_days=3), 2, "Under its rule this vote is open at least 3 days, not 2."),
+        (Terms(most_days=3), 4, "Under its rule this vote is open at most 3 days, not 4."),
         (Terms(most_days=1, day_kind="working"), 4, ""),
     ],
 )

@@ -98,7 +98,9 @@ def test_the_reference_to_the_paper_is_stored_on_one_line(typed, stored):
     assert rules.check_document(typed) == stored
 
 
-@pytest.mark.parametrize(("typed", "expected"), [(" \n", "Enter the date of the paper"), ("x" * 501, "Shorten…to 500")])
+@pytest.mark.parametrize(
+    ("typed", "expected"), [(" \n", "Enter the date of the document"), ("x" * 501, "Shorten…to 500")]
+)
 def test_the_reference_is_neither_empty_nor_too_long(typed, expected):
     assert says(refusal(rules.check_document, typed), expected)
 

@@ -52,7 +52,7 @@ def test_the_act_that_counts_on_the_tenth(acts, key):
         ({"annulled": True}, "This decision is annulled"),
         ({"reason": " "}, "Give the reason"),
         ({"effective_on": may(4)}, "Choose the day of the decision"),
-        ({"ends_on": may(4)}, "The last day lies before"),
+        ({"ends_on": may(4)}, "The last day is before"),
     ],
 )
 def test_entering_an_act(change, expected):
