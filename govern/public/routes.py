@@ -66,7 +66,7 @@ def _page(template: str, **context: Any) -> Response:
 
 
 @bp.get("/register")
-@public("Anybody may read which organisations belong to the cluster, and nothing of any person")
+@public("Anybody may read which organisations belong to the cluster, but nothing about any person")
 def register() -> Response:
     """The short address of the register, which answers also with the public face off."""
     return redirect(url_for("members.public_register"))

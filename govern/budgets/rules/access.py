@@ -12,12 +12,12 @@ def may_read_budgets(actor: Actor, *_: object) -> bool:
 
 
 def may_manage_budgets(actor: Actor, *_: object) -> bool:
-    """The secretariat and the treasurer may draft budgets, record limits and order."""
+    """The secretariat and the treasurer may draft budgets, record limits and record orders."""
     return actor.is_staff or actor.has(Role.TREASURER)
 
 
 def may_read_held(actor: Actor, held: Any) -> bool:
-    """The secretariat, the treasurer, auditors and the liaisons told of it may read of a payment on a held line."""
+    """The secretariat, the treasurer, auditors and the liaisons told of it may read about a payment on a held line."""
     return may_read_books(actor) or (actor.has(Role.LIAISON) and actor.department_id in held.notified)
 
 

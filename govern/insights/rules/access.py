@@ -19,5 +19,5 @@ def may_open_insights(actor: Actor, *_: object) -> bool:
 
 
 def may_manage_figures(actor: Actor, *_: object) -> bool:
-    """The secretariat may set thresholds, name the action of a budget line, and speak with members that fall back."""
+    """The secretariat may set thresholds, name the action of a budget line, and contact less active members."""
     return actor.is_staff

@@ -30,7 +30,7 @@ from govern.web.shell import wants_fragment
 
 
 @bp.route("/replies/<token>", methods=["GET", "POST"])
-@public("Whoever holds the link from an invitation may say whether that person comes to the meeting")
+@public("Whoever holds the link from an invitation may say whether that person is coming to the meeting")
 def reply(token: str) -> Response:
     """Let somebody invited say whether they come, by the link in their mail and without signing in.
 

@@ -84,12 +84,12 @@ def may_demand_assembly(actor: Actor, *_: object) -> bool:
 
 
 def may_give_proxy(actor: Actor, meeting: MeetingHead) -> bool:
-    """Delegates, and the secretariat from a paper, may give a proxy for an assembly that is called."""
+    """Delegates, and the secretariat for one on paper, may give a proxy for an assembly that is called."""
     return (actor.is_staff or may_demand_assembly(actor)) and meeting.called and meeting.body_kind is BodyKind.ASSEMBLY
 
 
 def may_release_items(actor: Actor, *_: object) -> bool:
-    """The secretariat and auditors may release an agenda item that speaks of prices or customers of competitors."""
+    """The secretariat and auditors may release an agenda item that mentions competitors' prices or customers."""
     return actor.is_staff or actor.has(Role.AUDITOR)
 
 

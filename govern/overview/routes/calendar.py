@@ -50,7 +50,7 @@ def closing(vote: VoteDetail) -> Response:
 
 
 @bp.get("/calendar/<token>.ics")
-@public("Whoever holds a person's private calendar address may read its days")
+@public("Whoever holds a person's private calendar address may read its dates")
 def calendar(token: str) -> Response:
     """Send the private calendar of the token's owner. What was withdrawn or cancelled stays, struck out."""
     owner = get_user(feed_owner(token))

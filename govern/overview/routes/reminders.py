@@ -54,7 +54,7 @@ def feed_update() -> Response:
 
 @bp.route("/unsubscribe/<token>", methods=["GET", "POST"])
 @csrf.exempt  # type: ignore[untyped-decorator]  # mail programs send it by themselves; the address is the proof
-@public("Whoever holds the link from a mail may do what it offers")
+@public("Whoever holds the link from an email may do what it offers")
 def unsubscribe(token: str) -> Response:
     """Stop the kinds of email that the token names. A GET only asks, because mail scanners open every link."""
     user_id, kinds = unsubscriber(token)

@@ -9,7 +9,7 @@ from govern.voting.votes.rules.access import VoteHead, belongs_to_body, is_recor
 
 
 def may_open_home(_actor: Actor) -> bool:
-    """Everybody who can sign in may see on one page what waits for them."""
+    """Everybody who can sign in may see their to-do list."""
     return True
 
 
@@ -31,12 +31,12 @@ def may_read_dossier(actor: Actor, decision: Decided) -> bool:
 
 
 def may_export_decision(actor: Actor, *_objects: object) -> bool:
-    """The secretariat and auditors may take a decision out as one file, with every paper and every named ballot."""
+    """The secretariat and auditors may export a decision as one file, with every document and every named ballot."""
     return is_record_keeper(actor)
 
 
 def may_see_undelivered(actor: Actor, *_objects: object) -> bool:
-    """The secretariat may see which addresses take no mail."""
+    """The secretariat may see which email addresses do not work."""
     return actor.is_staff
 
 

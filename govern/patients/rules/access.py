@@ -10,7 +10,7 @@ def may_read_patient_results(actor: Actor, *_: object) -> bool:
 
 
 def may_manage_patient_rounds(actor: Actor, *_: object) -> bool:
-    """The secretariat may ask members for their patient figures, see who has answered, and let the results appear."""
+    """The secretariat may ask members for their patient figures, see who has answered, and release the results."""
     return actor.is_staff
 
 

@@ -134,7 +134,7 @@ def may_manage_interests(actor: Actor) -> bool:
 
 
 def may_end_interest(actor: Actor, declaration: Declared) -> bool:
-    """The person or member that an interest is about, and the secretariat, may say that it is over."""
+    """The person or member that an interest is about, and the secretariat, may end it."""
     if declaration.ended_at is not None:
         return False
     if actor.is_staff:

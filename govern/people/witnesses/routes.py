@@ -59,7 +59,7 @@ def remove(witness: Witness) -> Response:
 
 
 @bp.route("/check", methods=["GET", "POST"])
-@public("Anybody may ask whether the record continues a mail with a result")
+@public("Anybody may ask whether the record continues an email with a result")
 def check() -> Response:
     """Tell a visitor whether today's log continues the checkpoint in a pasted mail."""
     form = PastedMailForm()

@@ -101,7 +101,7 @@ def _has_row(statement: Select[Any]) -> bool:
 
 
 def may_see_checks(actor: Actor) -> bool:
-    """The secretariat, and whoever holds a seat and is named as checker of a standard, may see what waits for them."""
+    """The secretariat, and whoever holds a seat and is named as checker of a standard, may see what to check."""
     return actor.is_staff or (actor.capacity is Capacity.SEAT and _has_row(_select_checked_standards(actor)))
 
 

@@ -16,7 +16,7 @@ TABLE = {
     "conduct.follow": (LINK, None),
     "conduct.linked_file": (LINK, None),
     "public.register": (
-        "public: Anybody may read which organisations belong to the cluster, and nothing of any person",
+        "public: Anybody may read which organisations belong to the cluster, but nothing about any person",
         None,
     ),
     "public.index": (FACE, None),

@@ -4,7 +4,7 @@
 NAMES = ("mail", "try_mail", "microsoft")
 TABLE = {f"installation.{name}": ("may_set_mail", set()) for name in NAMES} | {
     "installation.health": ("public: Anybody may ask whether the server and its worker run", None),
-    "installation.health_all": ("public: Anybody may ask whether backups, checks and mail are in order too", None),
+    "installation.health_all": ("public: Anybody may ask whether backups, checks and email are in order too", None),
     "installation.alarms": ("may_answer_alarms", set()),
     "installation.confirm_restore": ("may_answer_alarms", set()),
 }

@@ -16,7 +16,7 @@ STAFF = {"secretariat"}
 APPROVING = {"secretariat", "chair"}
 OF_THE_ASSEMBLY = {"delegate", "alternate", "dues_contact", "seat", "chair", "secretariat"}
 ON_THE_FLOOR = OF_THE_ASSEMBLY - {"dues_contact"}
-REPLYING = "Whoever holds the link from an invitation may say whether that person comes to the meeting"
+REPLYING = "Whoever holds the link from an invitation may say whether that person is coming to the meeting"
 TABLE = {
     "meetings.index": ("may_list_meetings", EVERYBODY),
     "meetings.people": ("may_read_meeting", EVERYBODY),

@@ -71,7 +71,7 @@ TABLE = {
     "members.history": ("may_read_members", EVERYBODY),
     "members.composition": ("may_read_members", EVERYBODY),
     "members.public_register": (
-        "public: Anybody may read which organisations belong to the cluster, and nothing of any person",
+        "public: Anybody may read which organisations belong to the cluster, but nothing about any person",
         None,
     ),
     "members.apply_form": (APPLY, None),

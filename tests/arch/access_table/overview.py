@@ -40,10 +40,10 @@ TABLE = {
     "overview.undelivered": ("may_see_undelivered", {"secretariat"}),
     "overview.closing": ("may_see_vote", EVERYBODY),
     "overview.calendar": (
-        "public: Whoever holds a person's private calendar address may read its days",
+        "public: Whoever holds a person's private calendar address may read its dates",
         None,
     ),
-    "overview.unsubscribe": ("public: Whoever holds the link from a mail may do what it offers", None),
+    "overview.unsubscribe": ("public: Whoever holds the link from an email may do what it offers", None),
     "overview.dossier": ("may_read_dossier", EVERYBODY, NUMBER),
     "overview.dossier_pdf": ("may_read_dossier", EVERYBODY, NUMBER),
     "overview.bundle_file": ("may_export_decision", {"secretariat", "auditor"}, NUMBER),

@@ -6,5 +6,5 @@ TABLE = {
     "witnesses.index": ("may_see_hashes", HASHES),
     "witnesses.add": ("may_name_witnesses", set()),
     "witnesses.remove": ("may_name_witnesses", set()),
-    "witnesses.check": ("public: Anybody may ask whether the record continues a mail with a result", None),
+    "witnesses.check": ("public: Anybody may ask whether the record continues an email with a result", None),
 }

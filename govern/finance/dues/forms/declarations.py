@@ -1,4 +1,4 @@
-"""The forms on which the figures that dues rest on are declared and queried."""
+"""The forms on which the figures that dues depend on are declared and queried."""
 
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm

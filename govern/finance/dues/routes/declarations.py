@@ -85,7 +85,7 @@ def _offered(form: UnitsForm) -> UnitsForm:
 
 
 def _units_page(form: UnitsForm, query: QueryForm) -> Response:
-    """Show the declared figures that dues rest on, with the ``form`` to declare one and that to ``query`` one."""
+    """Show the declared figures that dues depend on, with the ``form`` to declare one and that to ``query`` one."""
     who = actor()
     manages = may_manage_dues(who)
     declares = may_declare_units(who)

@@ -25,7 +25,7 @@ def may_read_only_totals(actor: Actor) -> bool:
 
 
 def may_read_units(actor: Actor) -> bool:
-    """Delegates, dues contacts, the secretariat, the treasurer and auditors may read the figures that dues rest on."""
+    """Delegates, dues contacts, the secretariat, the treasurer and auditors may read the figures used for dues."""
     return may_declare_units(actor) or may_read_ledger(actor)
 
 

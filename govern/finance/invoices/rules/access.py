@@ -16,5 +16,5 @@ def may_name_order(actor: Actor, *_objects: object) -> bool:
 
 
 def may_manage_billing(actor: Actor, *_objects: object) -> bool:
-    """The secretariat may say what stands on invoices about the cluster."""
+    """The secretariat may set the cluster's billing details."""
     return actor.is_staff

@@ -59,7 +59,7 @@ def _invitation_page(token: str, form: AcceptForm | None) -> Response:
 
 @bp.get("/invitations/", defaults={"token": ""})
 @bp.route("/invitations/<token>", methods=["GET", "POST"])
-@public("Whoever holds the link from a mail may do what it offers")
+@public("Whoever holds the link from an email may do what it offers")
 def invitation(token: str) -> Response:
     """Ask for the name, and for a password if wanted; then use the link up and let the person in."""
     form = AcceptForm()

@@ -30,7 +30,7 @@ def address() -> Response:
 
 
 @bp.route("/address/<token>", methods=["GET", "POST"])
-@public("Whoever holds the link from a mail may do what it offers")
+@public("Whoever holds the link from an email may do what it offers")
 def confirm_address(token: str) -> Response:
     """Agree from this side; by a button, because mail programs open links by themselves."""
     if not PlainForm().validate_on_submit():

@@ -40,7 +40,7 @@ def _people(token: str) -> list[User]:
 
 @bp.get("/sign-in/link/", defaults={"token": ""})
 @bp.route("/sign-in/link/<token>", methods=["GET", "POST"])
-@public("Whoever holds the link from a mail may do what it offers")
+@public("Whoever holds the link from an email may do what it offers")
 def link(token: str) -> Response:
     """Sign in by the link, once; by a button, because mail programs open links by themselves."""
     if request.method != "POST":
@@ -107,7 +107,7 @@ def _is_here(user: User) -> bool:
 
 
 @bp.route("/ballot-link/<token>", methods=["GET", "POST"])
-@public("Whoever holds the link from a mail may do what it offers")
+@public("Whoever holds the link from an email may do what it offers")
 def ballot_link(token: str) -> Response:
     """Open the ballot in the capacity that votes, and nothing else; works once.
 

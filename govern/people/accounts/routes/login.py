@@ -140,13 +140,13 @@ def _demo_let_in(appointment_id: int) -> Response:
 
 
 @bp.post("/demo-sign-in/<int:appointment_id>")
-@public("Anybody may try the demonstration, on its own machine alone")
+@public("Anybody may try the demonstration, on its own machine only")
 def demo_sign_in(appointment_id: int) -> Response:
     return _demo_let_in(appointment_id)
 
 
 @bp.post("/demo-sign-in")
-@public("Anybody may try the demonstration, on its own machine alone")
+@public("Anybody may try the demonstration, on its own machine only")
 def demo_sign_in_other() -> Response:
     return _demo_let_in(request.form.get("appointment", 0, type=int))
 

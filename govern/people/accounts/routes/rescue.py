@@ -102,7 +102,7 @@ def send_password_link(user: User) -> Response:
 
 
 @bp.route("/second-step/<token>", methods=["GET", "POST"])
-@public("Whoever holds the link from a mail may do what it offers")
+@public("Whoever holds the link from an email may do what it offers")
 def stop_rescue(token: str) -> Response:
     """Keep the second step; by a button, because mail programs open links by themselves."""
     rescue = rescue_actions.rescue_of(token)

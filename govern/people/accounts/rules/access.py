@@ -6,7 +6,7 @@ from govern.kernel.actor import Actor, Capacity, Role
 
 
 def is_signed_in(_actor: Actor, *_objects: object) -> bool:
-    """Everybody who can sign in may change their own account, and fetch what is stored about them."""
+    """Everybody who can sign in may change their own account, and download what is stored about them."""
     return True
 
 

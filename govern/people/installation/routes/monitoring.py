@@ -26,7 +26,7 @@ def health() -> Response:
 
 
 @bp.get("/health/all")
-@public("Anybody may ask whether backups, checks and mail are in order too")
+@public("Anybody may ask whether backups, checks and email are in order too")
 def health_all() -> Response:
     """Answer a monitor with 503 and one word for each thing that is not well. Only the administrator reads why."""
     signs = queries.list_watched_signs(current_app.config["GOVERN"])

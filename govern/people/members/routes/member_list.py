@@ -181,7 +181,7 @@ def _vote(late: Any, *, suspended: bool, voteless: bool) -> str:
 
 
 @bp.get("/register")
-@public("Anybody may read which organisations belong to the cluster, and nothing of any person")
+@public("Anybody may read which organisations belong to the cluster, but nothing about any person")
 def public_register() -> Response:
     """List today's members for the public, with category, class, day of joining and sites."""
     cluster = get_cluster()

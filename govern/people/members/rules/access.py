@@ -10,7 +10,7 @@ def may_read_members(actor: Actor, *_objects: object) -> bool:
 
 
 def may_manage_members(actor: Actor, *_objects: object) -> bool:
-    """The secretariat may write the register of members, examine applications, and name who acts for a member."""
+    """The secretariat may edit the register of members, examine applications, and name who acts for a member."""
     return actor.is_staff
 
 

@@ -66,12 +66,12 @@ class Place:
 
 
 def may_read_papers(actor: Actor, place: Place) -> bool:
-    """Everybody may read the papers of what they may read (of an item with a vote only those not recused from it)."""
+    """Everybody may read the documents of what they may read (unless they are recused from its vote)."""
     return place.holder.may_read(actor, place.thing)
 
 
 def may_change_papers(actor: Actor, place: Place) -> bool:
-    """Whoever prepares an item, a motion or a task may add, replace and take away its papers."""
+    """Whoever prepares an item, a motion or a task may add, replace and remove its documents."""
     return may_read_papers(actor, place) and place.holder.may_add(actor, place.thing)
 
 

@@ -23,5 +23,5 @@ def may_see_hashes(actor: Actor) -> bool:
 
 
 def may_see_system(actor: Actor) -> bool:
-    """The secretariat, auditors and chairs may see how backups and checks stand, and start a check."""
+    """The secretariat, auditors and chairs may see the state of backups and checks, and start a check."""
     return actor.is_staff or actor.has(Role.AUDITOR, Role.CHAIR)

@@ -22,7 +22,7 @@ class ExportState(StrEnum):
 
 
 def may_read_export(actor: Actor, export: Any) -> bool:
-    """Whoever asked for a file, and the secretariat for its own work, may follow, stop and fetch what is made."""
+    """Whoever asked for a file, and the secretariat for its own work, may follow, stop and download it."""
     # The role matters too: the file holds what the person could read in the role in which it was asked for.
     is_own = actor.user_id == export.user_id and actor.capacity_key == export.hat_key
     return bool(is_own or (export.for_staff and actor.is_staff))

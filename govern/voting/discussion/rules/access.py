@@ -35,7 +35,7 @@ def may_comment_on_motion(actor: Actor, head: DiscussedVote) -> bool:
 
 
 def may_amend_motion(actor: Actor, head: DiscussedVote) -> bool:
-    """Delegates, deputies, holders of seats and the secretariat may propose other words until the vote opens."""
+    """Delegates, deputies, holders of seats and the secretariat may propose amendments until the vote opens."""
     votes = actor.is_staff or actor.has(*VOTING_ROLES)
     return votes and may_comment_on_motion(actor, head) and head.state is VoteState.PREPARED
 
@@ -51,7 +51,7 @@ def may_order_amendments(actor: Actor, head: DiscussedVote) -> bool:
 
 
 def may_accept_amendment(actor: Actor, head: DiscussedVote) -> bool:
-    """The mover, its chair where a body moved, and the secretariat may take an amendment over until the vote opens."""
+    """The mover, its chair where a body moved, and the secretariat may accept an amendment until the vote opens."""
     if head.state is not VoteState.PREPARED or head.hides_from(actor):
         return False
     if actor.is_staff:

@@ -79,7 +79,7 @@ def may_remind_invited(actor: Actor, vote: VoteHead) -> bool:
 
 
 def may_answer_nomination(actor: Actor, option: Nominated) -> bool:
-    """The person nominated, and the secretariat for it, may accept or decline."""
+    """The person nominated, and the secretariat for them, may accept or decline."""
     return actor.is_staff or (option.user_id is not None and option.user_id == actor.user_id)
 
 
@@ -103,7 +103,7 @@ def may_declare_result(actor: Actor, vote: VoteHead) -> bool:
 
 
 def may_extend_vote(actor: Actor, vote: VoteHead) -> bool:
-    """The secretariat may let an open vote close later."""
+    """The secretariat may extend an open vote."""
     return may_manage_votes(actor) and vote.state is VoteState.OPEN
 
 
