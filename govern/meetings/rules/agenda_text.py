@@ -18,9 +18,11 @@ NUMBER = re.compile(
     re.IGNORECASE,
 )
 BULLET = re.compile(r"(?:[-*+\u2022\u00b7\u25aa\u25e6\u2023\u2013\u2014]|[a-z]\))\s+")
-CLOCK = re.compile(
-    r"(\d{1,2})[:h](\d{2})(?:\s*[-\u2013\u2014]\s*(\d{1,2})[:h](\d{2}))?\s*(?:[-\u2013\u2014:|]\s*)?(?=\S)"
-)
+ROMAN = re.compile(r"([IVX]{1,6})[.)]\s+(?=\S)")
+# "Am" with one capital begins a German title.
+AFTER_TIME = r"(?:\s*(?:[aApP]\.\s?[mM]\.?|[ap]m|[AP]M|Uhr|hrs?|h)(?=[\s:|\u2013\u2014-]))?"
+TIME = rf"(\d{{1,2}})[:h](\d{{2}}){AFTER_TIME}"
+CLOCK = re.compile(rf"{TIME}(?:\s*(?:[-\u2013\u2014]|to)\s*{TIME})?\s*(?:[-\u2013\u2014:|]\s*)?(?=\S)")
 UNIT = r"(?:min(?:s|ut\w*)?\.?|['\u2032\u2019]|دقيقة|دقائق)"
 DURATION = re.compile(rf"(?:(\d)\s*h(?:\s*(\d\d)\s*(?:{UNIT})?)?|(\d{{1,3}})\s*{UNIT})", re.IGNORECASE)
 AT_END = re.compile(rf"[\s,;:\u2013\u2014-]+(\d{{1,3}})\s*{UNIT}\s*$", re.IGNORECASE)
@@ -111,7 +113,7 @@ def read_agenda(text: str, kinds: Kinds, known: Sequence[str] = ()) -> tuple[lis
             left_out.append(line.strip())
 
     # In a plain list every line at the margin is an item, so the closing of a mail cannot be told from one.
-    if read_subject is not _plain:
+    if read_subject not in (_plain, _roman):
         closing_at = _find_mail_closing(lines, [entry.line for entry in entries])
         if closing_at:
             closing = [line.strip() for line in lines[closing_at:] if line.strip()]
@@ -152,6 +154,10 @@ def _detect_style(lines: Sequence[str]) -> _Begins:
     """Return the reader for the way in which this text marks its items: numbers, bullets or nothing."""
     if any(_numbered(line, 0) for line in lines):
         return _numbered
+    # A single "I." or "V." may be somebody's initial.
+    numerals = [numeral[1] for numeral in map(ROMAN.match, lines) if numeral]
+    if numerals[:2] == ["I", "II"]:
+        return _roman
     first = next((line for line in lines if line.strip()), "")
     return _bulleted if BULLET.match(first) else _plain
 
@@ -181,6 +187,13 @@ def _plain(line: str, _before: int) -> str | None:
     if line[0].isspace() or BULLET.match(line):
         return None
     return line
+
+
+def _roman(line: str, before: int) -> str | None:
+    """Read a plain list without its Roman numerals, because the agenda numbers its items itself."""
+    if numeral := ROMAN.match(line):
+        return line[numeral.end() :]
+    return _plain(line, before)
 
 
 def _read_item(entry: _Entry, kinds: Kinds, known: Sequence[str]) -> ItemText:
@@ -257,9 +270,10 @@ def _apply_facts(item: ItemText, bracketed: str, kinds: Kinds) -> ItemText | Non
 
 
 def _minutes_between(hour: str, minute: str, to_hour: str | None, to_minute: str | None) -> int | None:
-    """Return the length of a slot like "10:00-10:20", which may pass midnight, or None if it has no length."""
+    """Return the length of a slot like "10:00-10:20", or None if it has no length."""
     if to_hour is None or to_minute is None:
         return None
     start = int(hour) * 60 + int(minute)
     end = int(to_hour) * 60 + int(to_minute)
-    return (end - start) % (24 * 60) or None
+    # No item takes half a day, so this holds past midnight, and past noon on a 12-hour clock: "12:45-1:15".
+    return (end - start) % (12 * 60) or None

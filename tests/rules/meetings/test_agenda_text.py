@@ -55,6 +55,12 @@ def read(text):
             [("Reports", "1.1 Treasurer\n1.2 Auditor", None), ("20 years of the cluster", "", None)],
         ),
         ("Plan 2026 \u2013 2028", [("Plan 2026 \u2013 2028", "", None)]),
+        ("7:45 p.m. Grant\n8:00PM - Close", [("Grant", "", None), ("Close", "", None)]),
+        ("11:45 am to 12:45 pm Budget\n12:45-1:15 Lunch", [("Budget", "", 60), ("Lunch", "", 30)]),
+        ("9:00 amendments\n9:30 Am Markt", [("amendments", "", None), ("Am Markt", "", None)]),
+        ("23:50-0:10 Uhr Ende", [("Ende", "", 20)]),
+        ("I. Welcome\nII. Reports\n   A. Treasurer", [("Welcome", "", None), ("Reports", "A. Treasurer", None)]),
+        ("I. Costa reports", [("I. Costa reports", "", None)]),
         ("", []),
     ],
 )
