@@ -7,7 +7,7 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.finance.dues.actions.invoicing import import_opening_balances
-from govern.finance.dues.actions.payments import take_back_by_hand
+from govern.finance.dues.actions.payments import record_payment, take_back_by_hand
 from govern.finance.dues.actions.votes import tell_changed_votes
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dues.rules.opening import OpeningPlan, OpenItem
@@ -69,6 +69,20 @@ def test_time_suspends_the_vote_and_a_payment_gives_it_back(go_to):
     assert [mail.outcomes for mail in Mailbox().take()] == [[SUSPENDED], [SUSPENDED]]
     go_to(date(2026, 6, 2))
     assert daily() == []
+
+
+def test_a_payment_that_is_recorded_late_is_not_called_late(go_to):
+    aurora, borealis = two_hotels()
+    bill()
+    borealis.pays(1000_00)
+    assert daily() == []
+    go_to(TOO_LATE)
+    (suspended,) = daily()
+    suspended.says("If you have already paid them, your vote returns when we record it.")
+    go_to(date(2026, 6, 1))
+    record_payment(SYSTEM, aurora.member, received_on=ISSUED, amount_minor=1000_00, reference="")
+    (back,) = daily()
+    back.says("If you paid on time, we had not yet recorded your payment.")
 
 
 def test_old_suspensions_are_no_news(go_to):

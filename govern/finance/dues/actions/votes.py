@@ -46,11 +46,12 @@ def tell_changed_votes(_arguments: object = None) -> None:
 
 def _change(member: RollMember, today: date, *, can_vote: bool) -> Change:
     """Word the notice that late dues have suspended a member's vote, or no longer do."""
+    # Bank statements are booked days or weeks later, so the reader may well have paid on time.
     if can_vote:
         subject = _("%(member)s can vote again", member=member.name)
-        text = _("Late dues no longer suspend your vote.")
+        text = _("Your vote is no longer suspended. If you paid on time, we had not yet recorded your payment.")
     else:
         subject = _("The vote of %(member)s is suspended", member=member.name)
-        text = _("Your dues are now too late for you to keep your vote.")
+        text = _("Our records show late dues. If you have already paid them, your vote returns when we record it.")
     # The cause marks it as being about the vote alone, and lets it go out once a day at most.
     return Change(f"{VOTE}{today}", member.id, today, subject, text)

@@ -273,7 +273,12 @@ def _reason(oldest: Due, policy: Policy, on: date) -> str:
         )
     limit = policy.suspend_after_days
     if days > limit:
-        return _("%(late)s, and the vote is suspended after more than %(limit)s days.", late=late, limit=limit)
+        return ngettext(
+            "%(late)s, and the vote is suspended after more than %(num)s day.",
+            "%(late)s, and the vote is suspended after more than %(num)s days.",
+            limit,
+            late=late,
+        )
     return _("%(late)s.", late=late)
 
 
