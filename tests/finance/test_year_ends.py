@@ -17,6 +17,7 @@ from govern.finance.ledger.rules.chart import BANK, AccountKind
 from govern.finance.ledger.rules.entries import LegDraft
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.clock import frozen_at
+from govern.overview.queries.accounts import read_annual_accounts
 from govern.services.jobs.actions.queue import run_chains
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.rules.subjects import SubjectDraft
@@ -158,3 +159,16 @@ def test_the_budget_of_the_year_stands_in_its_accounts(app, at_d):
         client = app.test_client().as_user(factories.officer(Role.AUDITOR), "office")
         said = words(client.get("/ledger/years/2026").text)
     assert "Budget 2026 Line 2026 L1 Line L1 800.00 L2 Line L2 70.00 L3 Line L3 5.00 All lines 875.00" in said
+
+
+@pytest.mark.parametrize(("day", "brought", "later"), [(1, 25_000_00, 0), (4, 0, 25_000_00)])
+def test_opening_balances_are_not_shown_as_money_that_came_in(app, at_d, day, brought, later):
+    factories.cluster()
+    seed_chart(SYSTEM)
+    book_opening(SYSTEM, booked_on=date(2026, 1, day), document="Accounts", legs=[LegDraft(BANK, 25_000_00)])
+    book("2026-01-01", BANK, "4200", 600)
+    found = read_annual_accounts(2026, date(2026, 11, 20), "Result")
+    bank = found.booked[0]
+    assert (bank.account.brought, bank.account.debit, found.opened_later) == (brought, 600_00 + later, later)
+    assert bank.account.brought + sum(line.minor for line in bank.lines) == 25_600_00
+    assert sum(row.brought for row in found.balances) == 0

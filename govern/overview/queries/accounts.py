@@ -20,8 +20,10 @@ from govern.finance.ledger.queries.reports import (
     Span,
     balance_sheets,
     income_of_other_years,
+    list_brought_entries,
     list_lines,
     owed_by_member,
+    select_opening_entries,
     year_balance,
 )
 from govern.finance.ledger.rules.chart import AccountKind
@@ -55,6 +57,8 @@ class AnnualAccounts:
     owed: Sequence[Any]
     """Each member with what it owes; below 0 is its credit."""
     booked: Sequence[AccountLines]
+    opened_later: int
+    """The opening balances of bank and cash that stand among the movements of the year."""
 
 
 def list_budget_lines(year: int, day: date) -> Sequence[Any]:
@@ -73,9 +77,16 @@ def read_annual_accounts(year: int, today: date, result_label: str) -> AnnualAcc
     currency = get_cluster().currency
     balances = [balance for balance in year_balance(last) if balance.currency == currency]
     lines_by_account: dict[str, list[Any]] = defaultdict(list)
+    brought_entries = set(list_brought_entries(year))
+    opening_entries = set(db.session.scalars(select_opening_entries()))
+    cash_accounts = {balance.code for balance in balances if balance.cash}
+    opened_later = 0
     for line in list_lines(span):
-        if line.currency == currency:
-            lines_by_account[line.account_code].append(line)
+        if line.currency != currency or line.entry_id in brought_entries:
+            continue
+        lines_by_account[line.account_code].append(line)
+        if line.entry_id in opening_entries and line.account_code in cash_accounts:
+            opened_later += line.minor
 
     booked = []
     for balance in balances:
@@ -97,6 +108,7 @@ def read_annual_accounts(year: int, today: date, result_label: str) -> AnnualAcc
         elsewhere=income_of_other_years(span),
         owed=owed_by_member(last),
         booked=booked,
+        opened_later=opened_later,
     )
 
 

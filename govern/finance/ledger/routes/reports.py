@@ -14,6 +14,7 @@ from govern.finance.ledger.queries.balances import run
 from govern.finance.ledger.queries.chart import get_account, list_funds
 from govern.finance.ledger.queries.periods import (
     closed_through,
+    first_booked_on,
 )
 from govern.finance.ledger.queries.reports import balance_sheets, year_balance
 from govern.finance.ledger.routes.blueprint import bp
@@ -40,7 +41,8 @@ def index() -> Response:
     fund = request.args.get("fund", "")
     balances = year_balance(on, fund)
     # The page offers the documents of one year. For today that is the last year, if the books go back that far.
-    ended = on == today_here() and any(row.brought for row in balances)
+    began_on = first_booked_on() or on
+    ended = on == today_here() and began_on.year < on.year
     return page(
         "ledger/index.html",
         balances=balances,
