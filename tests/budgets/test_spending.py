@@ -9,10 +9,13 @@ from govern.budgets.queries.plans import list_lines
 from govern.budgets.queries.spending import list_usage, offer_lines
 from govern.budgets.queries.statements import get_account
 from govern.extensions import db
+from govern.finance.banking.actions.accounts import add_account
 from govern.kernel import clock
+from govern.kernel.actor import SYSTEM
 from govern.reviews.models import Review
 from govern.services.notifications.models import Mail
 from tests.support import spending as story
+from tests.support.banking import IBAN, bring_in, camt, transaction
 from tests.support.budgets import line
 from tests.support.pages import leads_to, refusal, tags, text_in
 from tests.support.reviews import on_day
@@ -228,3 +231,24 @@ def test_entry_cost_home_and_review_warn_of_what_is_amiss(app, house):
     assert said == {"L2": True, "L6": False}
     client.post("/budgets/orders/1/end")
     assert warnings() == (1, False)
+
+
+@pytest.mark.usefixtures("free")
+def test_what_a_supplier_pays_back_is_free_again_on_its_line(app, house):
+    client = browse(app, house, "staff")
+    booked(client, "4,200.00", "line:2026-L2")
+    add_account(SYSTEM, name="Main account", number=IBAN, currency="EUR")
+    bring_in(camt(transaction("200.00", "Credit note")))
+    db.session.commit()
+    assert "line:2026-L2" in client.get("/bank/lines/1/other").text
+    form = {"account": "6200", "fund": "dues", "use": "line:2026-L2"}
+    assert client.post("/bank/lines/1/other", data=form).status_code == 303
+    assert figures("L2") == (36_000, 0, 4_000, 32_000)
+
+
+@pytest.mark.usefixtures("free")
+def test_the_page_of_a_department_says_that_a_grant_among_the_dues_does_not_count(app, house):
+    client = browse(app, house, "treasurer")
+    assert "a fund without a payer" not in client.get("/budgets/departments/1").text
+    booked(client, "605.00", **{"lines-0-account": "1000", "lines-1-account": "4200"})
+    assert "a fund without a payer" in client.get("/budgets/departments/1").text

@@ -61,7 +61,7 @@ def assign_cost(actor: Actor, leg_id: int, use: Use) -> Booking:
         )
     before = list_usage(place.year, [line])[line.code]
     # The money is paid already, so a line on hold cannot refuse it. The payment is marked and reported instead.
-    is_on_hold = not line.is_free and before.spent + cost.minor > line.usable
+    is_on_hold = cost.minor > 0 and not line.is_free and before.spent + cost.minor > line.usable
     booking = Booking(leg_id=leg_id, year=place.year, line=line.code, invoice=use.invoice.strip())
     booking.held = line.effect.state.value if is_on_hold else ""
     if order is None:

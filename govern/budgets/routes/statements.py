@@ -21,6 +21,7 @@ from govern.budgets.queries.statements import (
 from govern.budgets.routes.blueprint import bp
 from govern.budgets.rules.access import may_manage_budgets, may_read_account
 from govern.finance.invoices.queries.papers import sender_on
+from govern.finance.ledger.queries.promises import has_grants_without_payer
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, get_department_by_id, today_here
 from govern.services.files.queries import content_of, get_file
@@ -38,7 +39,13 @@ TEMPLATE = "budgets/statement.html"
 def account(department: Account) -> Response:
     """Show what a department has agreed to, paid, used and owes, with every statement."""
     manages = may_manage_budgets(actor())
-    return page("budgets/account.html", account=department, manages=manages, currency=get_cluster().currency)
+    return page(
+        "budgets/account.html",
+        grants_without_payer=has_grants_without_payer(),
+        account=department,
+        manages=manages,
+        currency=get_cluster().currency,
+    )
 
 
 @bp.get("/departments/<int:department_id>/next")

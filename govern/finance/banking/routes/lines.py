@@ -199,9 +199,7 @@ def other(line: LineRow) -> Response:
 
     if submitted(form, act, _("Bank transaction booked")):
         return _redirect_to_next(line)
-    # Only a cost is charged to a line of the budget.
-    uses = offer_uses() if line.line.amount_minor < 0 else []
-    return page("banking/other.html", form=form.offer(*list_choices(), uses), row=line)
+    return page("banking/other.html", form=form.offer(*list_choices(), offer_uses()), row=line)
 
 
 @bp.post("/lines/<int:line_id>/charge")

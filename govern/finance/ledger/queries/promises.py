@@ -9,8 +9,8 @@ from sqlalchemy import func, select
 from govern.database import Folded, fetch
 from govern.extensions import db
 from govern.finance.ledger.models import Account, Entry, Fund, Leg, Promise
-from govern.finance.ledger.queries.balances import posted
-from govern.finance.ledger.rules.chart import AccountKind
+from govern.finance.ledger.queries.balances import posted, select_balance
+from govern.finance.ledger.rules.chart import GRANTS, AccountKind
 from govern.finance.ledger.rules.promises import days_covered, days_uncovered
 from govern.kernel.actor import Actor, Role
 from govern.services.cluster.models import Department
@@ -55,6 +55,13 @@ def list_payments() -> list[Payment]:
     found = db.session.execute(statement.group_by(*keys).order_by(Entry.booked_on))
     # Income is a credit, and so below 0 in the books. The join leaves no fund without a payer, so the 0 is never used.
     return [Payment(payer or 0, fund, on, -int(minor)) for payer, fund, on, minor in found]
+
+
+def has_grants_without_payer() -> bool:
+    """Return whether grants stand in a fund that belongs to no payer, where they count as nobody's payment."""
+    without_payer = select(Fund.code).where(Fund.department_id.is_(None))
+    balance = select_balance([GRANTS], None).where(Leg.fund_code.in_(without_payer))
+    return db.session.scalars(balance).one() < 0
 
 
 def paid_by(department_id: int, payments: Sequence[Payment]) -> int:

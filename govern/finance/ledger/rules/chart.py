@@ -36,6 +36,7 @@ OPENING_BALANCES = "3000"
 DUES_INCOME = "4000"
 EARLY_DISCOUNTS = "4050"
 JOINING_FEES = "4100"
+GRANTS = "4200"
 BANK_CHARGES = "6800"
 WRITTEN_OFF = "6801"
 CHARGES_PASSED_ON = "4800"
@@ -55,7 +56,7 @@ CHART = (
     (DUES_INCOME, _("Dues"), AccountKind.INCOME),
     (EARLY_DISCOUNTS, _("Discounts for early payment"), AccountKind.INCOME),
     (JOINING_FEES, _("Joining fees"), AccountKind.INCOME),
-    ("4200", _("Grants"), AccountKind.INCOME),
+    (GRANTS, _("Grants"), AccountKind.INCOME),
     ("4300", _("Contributions to joint campaigns"), AccountKind.INCOME),
     (CHARGES_PASSED_ON, _("Charges passed on to members"), AccountKind.INCOME),
     ("4900", _("Other income"), AccountKind.INCOME),
