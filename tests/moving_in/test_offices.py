@@ -132,3 +132,8 @@ def test_a_running_office_is_checked_as_an_invitation_is(secretary, row, words):
     president = f"Delegate V01,President,Board,2026-01-01,,{emails['Delegate V01']}\n"
     table = HEAD + president + row.format(petra=emails["Petra Lund"], ina=ina.email)
     assert words in pages.text_in(secretary.get(upload(secretary, "offices", table)), "faults")
+
+
+def test_the_preview_says_who_does_not_stay_until_followed(secretary):
+    preview = secretary.get(upload(secretary, "offices", OFFICES))
+    assert preview.text.count("leaves on the last day") == 1

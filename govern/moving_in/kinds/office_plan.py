@@ -246,6 +246,9 @@ class _Planner:
                 remarks.append(_("chair"))
             if office.seat.id is None and len(office.seat.tenures) == 1:
                 remarks.append(_("new seat"))
+            # The page of the body says that holders stay, so the exception has to be said.
+            if office.body.stays and office.last and not office.stays and not self.has_ended(row):
+                remarks.append(_("leaves on the last day, unless “In office until followed” says yes"))
             has_second_row = key_of(row["name"]) in self.without_body
             if find_meaning(row["office"], "officers") and not self.has_ended(row) and not has_second_row:
                 remarks.append(_("to read the books, needs a second row without a body"))
