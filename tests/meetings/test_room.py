@@ -235,3 +235,12 @@ def test_a_text_that_is_refused_is_not_called_saved(house, app):
     assert has(shown, f"too-long-{item}")
     assert "Saved 15:00" not in shown
     assert 'data-saved="no"' in shown
+
+
+def test_a_meeting_that_ended_early_counts_for_a_member_at_once(house):
+    with clock.frozen_at(START + timedelta(minutes=30)):
+        meeting = material.hold(house)
+        material.minute(house, meeting)
+        meeting.ended_at = START + timedelta(minutes=20)
+        counted = select_member_attendance(house.members["M01"], START, START + timedelta(days=1))
+        assert tuple(db.session.execute(counted).one()) == (1, 1, 0)

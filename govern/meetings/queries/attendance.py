@@ -190,14 +190,15 @@ def select_member_attendance(member_id: int, since: datetime, until: datetime) -
     """
     came = func.max(case((Attendance.presence.in_(CAME), 1), else_=0))
     excused = func.max(case((Attendance.presence == Presence.EXCUSED, 1), else_=0))
+    ended_at = func.coalesce(Meeting.ended_at, Meeting.ends_at)
     by_meeting = (
         select(came.label("came"), excused.label("excused"))
         .join(Meeting, Meeting.id == Attendance.meeting_id)
         .where(
             Attendance.member_id == member_id,
             Meeting.cancelled_at.is_(None),
-            Meeting.ends_at >= since,
-            Meeting.ends_at < min(until, clock.now()),
+            ended_at >= since,
+            ended_at < min(until, clock.now()),
         )
         .group_by(Meeting.id)
         .subquery()
