@@ -2,7 +2,12 @@
 
 from collections.abc import Callable
 
+from flask_babel import gettext
+
+from govern.kernel.actor import Capacity
 from govern.kernel.messages import gettext as _
+from govern.people.accounts.rules.appointments import capacity_key
+from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.formats import link
 from govern.services.notifications.actions.queue import queue_mail
@@ -26,11 +31,17 @@ def mail_owner(owner: Owner, key: str, path: str, words: Callable[[], MailText],
         if user.id != but:
             with translated_for(user):
                 subject, text, button = words()
+                parts = [subject, *parts_of(text)]  # the text goes on from the subject
+                if owner.member_id is not None and reader.role != capacity_key(Capacity.MEMBER, owner.member_id):
+                    # The words address the member, so the secretariat must learn for whom it stands in.
+                    name = get_member(owner.member_id).name
+                    subject = f"{name}: {subject}"
+                    parts.insert(0, gettext("Nobody acts for %(name)s in Govern. Please pass this on.", name=name))
                 queue_mail(
                     key=f"{key}:{user.id}",
                     to=user.email,
                     subject=subject,
-                    text=[subject, *parts_of(text)],  # the text goes on from the subject
+                    text=parts,
                     button=(button, link(path, reader.role)),
                     user_id=user.id,
                 )

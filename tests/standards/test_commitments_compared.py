@@ -188,3 +188,10 @@ def test_one_grid_holds_all_clauses(world):
     codes = [f"B-{number}" for number in range(1, 13)]
     new_edition(world, "\n\n".join(f"{code} MUST\n> Keep promise {code}." for code in codes))
     assert sorted(row(staff_of(world), f"member-{world['lumen']}")) == sorted(codes)
+
+
+def test_the_secretariat_is_told_for_which_member_it_gets_a_reminder(answered):
+    make.member(make.category("QUIET", "Quiet"), "M77", "Quiet Clinic")
+    secretary = make.staff().id
+    follow(100)
+    assert [subject.partition(": ")[0] for subject in mails(secretary)] == ["Quiet Clinic"]

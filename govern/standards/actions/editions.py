@@ -36,7 +36,7 @@ from govern.standards.rules.clauses import Basis, common_bases, read_clauses, sp
 from govern.standards.rules.codes import parts_of
 from govern.standards.rules.faults import lacks_source
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.bylaws.queries.profiles import find_profile_for, find_profile_in_force
+from govern.voting.bylaws.queries.profiles import find_assembly_profile, find_profile_for, find_profile_in_force
 from govern.voting.votes.actions.motions import draft_motion, revise_motion
 from govern.voting.votes.actions.preparing import prepare_vote
 from govern.voting.votes.models import Decision, Motion, Vote
@@ -165,7 +165,9 @@ def put_to_vote(actor: Actor, standard: Standard, edition: Edition, *, without_c
     """
     today = today_here()
     check_ready(edition, without_clauses=without_clauses)
-    rule = find_profile_in_force("standard", today) or find_profile_for("ordinary", today)
+    # Every body has an ordinary rule, and the newest may be that of a complaints panel.
+    ordinary = find_assembly_profile("ordinary", today) or find_profile_for("ordinary", today)
+    rule = find_profile_in_force("standard", today) or ordinary
     if rule is None:
         raise RuleBrokenError(_("There is no rule for motions yet. The secretariat can add one under Voting > Rules."))
     if standard.body_id:

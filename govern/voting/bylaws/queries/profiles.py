@@ -59,6 +59,11 @@ def find_profile_for(purpose: str, day: date, *, body_id: int | None = None) -> 
     return choose_for(purpose, [profile for profile in list_in_force(day) if body_id in {None, profile.body_id}])
 
 
+def find_assembly_profile(purpose: str, day: date) -> RuleProfile | None:
+    """The rule by which the assembly decides motions of this purpose on ``day``; None without one."""
+    return choose_for(purpose, [profile for profile in list_in_force(day) if profile.body.kind is BodyKind.ASSEMBLY])
+
+
 def choose_for(purpose: str, profiles: Sequence[RuleProfile]) -> RuleProfile | None:
     """Choose the rule for a purpose: one whose code begins with the purpose, then the one adopted last."""
     fitting = [profile for profile in profiles if _is_for(profile, purpose)]
