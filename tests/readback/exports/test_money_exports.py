@@ -163,7 +163,7 @@ def test_the_annual_accounts(staff, needs_pdf):
         "6801 Debts written off 960.00 0.00",
         "Income less expense 5,220.00 0.00",
         "All money 0.00 1,600.00 0.00 1,600.00",
-        "Members owe EUR 3,870.00 and have paid EUR 0.00 ahead.",
+        "Members owe EUR 3,870.00 and have paid EUR 0.00 in advance.",
         "Clinic Aurora 810.00 Clinic Cascadia 3,060.00 Sum 3,870.00",
         "Recovery: 2026-0002",
     ):
