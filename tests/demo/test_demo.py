@@ -11,10 +11,13 @@ from govern import database
 from govern.demo.seed import seed_demo
 from govern.extensions import db
 from govern.kernel import clock
+from govern.overview.queries.year import list_year_parts
+from govern.overview.rules.year import Topic
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.rules.appointments import capacity_key
 from govern.people.members.actions.licence_warnings import warn_of_licences
 from govern.services.audit.signals import checks
+from govern.services.cluster.queries import today_here
 from govern.services.notifications.models import Mail
 from govern.voting.votes.queries.decisions import list_decisions
 from tests.arch.conftest import appointment_of
@@ -47,6 +50,14 @@ def test_it_can_be_started_on(lite_app, instant):
         assert [fault for check in checks.receivers() for fault in check().faults] == []
         outcomes = {re.sub(r" \d{4}$", "", row.Decision.title): row.Decision.outcome for row in list_decisions()}
     assert outcomes == OUTCOMES
+
+
+def test_no_budget_is_asked_for_once_that_of_next_year_is_adopted(demo_app):
+    today = today_here()
+    this_year = {part.topic: part.done for part in list_year_parts(today.year, today)}
+    next_year = {part.topic: part.done for part in list_year_parts(today.year + 1, today)}
+    assert next_year[Topic.BUDGET]
+    assert Topic.BUDGET not in this_year
 
 
 def test_the_tutorial_names_the_count_file_of_the_budget(demo_app):

@@ -44,8 +44,9 @@ def list_year_parts(year: int, today: date) -> list[YearPart]:
     if list_budget_lines is not None:
         lines = list_budget_lines(year, today)
         due_on = date(year, 1, 1)
-        # A cluster that was founded during the year has not missed a budget for it.
-        if lines or due_on >= _founded_on(counts.log_begins_at):
+        # No budget is missing for a year in which the cluster was founded, or once the next one is adopted.
+        existed = due_on >= _founded_on(counts.log_begins_at)
+        if lines or (existed and not list_budget_lines(year + 1, today)):
             parts.append(YearPart(Topic.BUDGET, due_on, done=bool(lines), count=len(lines)))
     return sorted(parts, key=lambda part: part.due_on)
 

@@ -1,0 +1,33 @@
+"""The manual writes buttons, links and fields in italics. Each of them must be a text of the application."""
+
+import re
+from pathlib import Path
+
+from babel.messages.pofile import read_po
+
+from govern.kernel.catalogues import FILE, FOLDER
+
+DOCS = Path(__file__).resolve().parents[2] / "docs"
+LABEL = re.compile(r"(?<![*\w])\*([A-Z][^*]{1,90})\*(?!\*)")
+VALUE = re.compile(r"%\(\w+\)[sd]|\d+")
+# These also name the buttons of Microsoft and Google, or explain single words.
+OTHER_PAGES = {"send-mail.md", "sign-in-providers.md", "translate.md"}
+
+
+def words(text):
+    return " ".join(re.findall(r"[\w'-]+", VALUE.sub("", text)))
+
+
+def test_every_label_in_the_manual_is_a_text_of_the_application():
+    known = set()
+    with (FOLDER / "pt_PT" / FILE).open("rb") as file:
+        for message in read_po(file):
+            forms = message.id if message.pluralizable else [message.id]
+            known.update(words(form) for form in forms)
+    unknown = []
+    for page in sorted(DOCS.rglob("*.md")):
+        if page.name in OTHER_PAGES:
+            continue
+        for path in LABEL.findall(page.read_text()):
+            unknown += [f"{page.name}: {label}" for label in path.split(">") if words(label) not in known]
+    assert not unknown, "\n".join(unknown)
