@@ -264,3 +264,15 @@ def test_an_election_says_nothing_of_marks_and_lots_before_there_are_any(app, ho
     vote = material.prepare(house, material.board_election(house), answered=False)
     said = staff(app, house).get(f"/votes/{vote.id}").text
     assert ("up to 0 options" in said, "by a lot, drawn and published when the vote opens" in said) == (False, True)
+
+
+def test_an_election_with_a_quorum_is_shown_in_portuguese(lite_app, house):
+    vote = material.opened(house, material.board_election(house), rule=story.STATUTES)
+    address = f"/votes/{vote.id}"
+    after_closing = story.after_closing(vote)
+    db.session.execute(db.update(User).values(locale="pt_PT"))
+    clerk = staff(lite_app, house)
+    assert "Quórum: têm de participar" in clerk.get(address).text
+    with after_closing:
+        clerk.post(f"{address}/declare")
+        assert clerk.get(address).status_code == 200

@@ -12,6 +12,7 @@ from werkzeug.wrappers import Response
 
 from govern.kernel.errors import InputError, NotAllowedError, NotFoundError, RuleBrokenError
 from govern.services.cluster.queries import today_here
+from govern.voting.bylaws.queries.profiles import noun_of
 from govern.voting.bylaws.rules.roll import check_resolution, explain_no_vote
 from govern.voting.elections.actions.casting import cast_content
 from govern.voting.elections.queries.contests import ContestDetail, find_further, get_contest
@@ -384,7 +385,7 @@ def _page_values(vote: VoteDetail, detail: ContestDetail) -> dict[str, Any]:
 
 
 def _contest_values(vote: VoteDetail, detail: ContestDetail) -> dict[str, Any]:
-    quorum = [quorum.sentence(labels.noun_of(vote)) for quorum in vote.rule.quorum]
+    quorum = [quorum.sentence(noun_of(vote.body_kind)) for quorum in vote.rule.quorum]
     return {
         "detail": detail,
         "paper": detail.paper,

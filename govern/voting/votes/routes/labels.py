@@ -99,8 +99,8 @@ def stage_tag(vote: VoteDetail) -> Tag:
     return tag._replace(word=str(tag.word))
 
 
-def noun_of(vote: VoteDetail) -> str:
-    """Who votes in it: members or seats."""
+def voters_word(vote: VoteDetail) -> str:
+    """Return "members" or "seats" in the reader's language. The sentences of a rule need ``noun_of`` instead."""
     return str(_("members") if vote.body_kind is BodyKind.ASSEMBLY else _("seats"))
 
 

@@ -75,7 +75,7 @@ def declared_values(vote: VoteDetail) -> dict[str, Any]:
 
 
 def head_values(vote: VoteDetail) -> dict[str, Any]:
-    return {"vote": vote, "terms": terms_of_vote(vote), "noun": labels.noun_of(vote), "vote_labels": labels}
+    return {"vote": vote, "terms": terms_of_vote(vote), "noun": labels.voters_word(vote), "vote_labels": labels}
 
 
 def vote_page_values(vote: VoteDetail) -> dict[str, Any]:
