@@ -8,12 +8,14 @@ from dataclasses import dataclass, field
 from datetime import date
 from html import escape, unescape
 
+from govern.bankfiles.headings import CELLS
 from govern.bankfiles.model import BankFile, Detail, Draft, Entry
 from govern.bankfiles.placeholders import NO_REFERENCE, real_reference
 from govern.bankfiles.text import amount_of, declared_encoding, decode, refuse, squeeze
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.tables.days import day_of
+from govern.tables.headings import key_of
 
 _TOKEN = re.compile(r"<(/?)([A-Za-z][A-Za-z0-9._]*)\s*/?>([^<]*)")
 _CDATA = re.compile(r"<!\[CDATA\[((?:(?!<!\[).)*?)\]\]>", re.DOTALL)
@@ -195,6 +197,13 @@ def _end_transaction(progress: _Progress) -> None:
     progress.values = None
     draft = progress.draft
     if values is None or draft is None:
+        return
+    # Brazilian banks write each day's balance as a transaction. Beside a name, the memo is the payer's own text.
+    label = values.get("NAME") or values.get("PAYEE.NAME") or values.get("MEMO", "")
+    if key_of(label) in CELLS["totals"]:
+        draft.warn(
+            _("line %(line)s: a balance or sum of the bank (%(total)s) is left out.", line=progress.line, total=label)
+        )
         return
     place = _("line %(line)s, element STMTTRN", line=progress.line)
     if "TRNAMT" not in values:

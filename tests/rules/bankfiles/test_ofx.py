@@ -78,3 +78,17 @@ def test_a_correction_takes_the_place_of_what_it_names(action, left, first):
     found = read(text=SGML.replace(place, correction + place))
     assert sorted(entry.amount_minor for entry in found.entries) == left
     assert "its transaction a1" in found.warnings[0]
+
+
+@pytest.mark.parametrize("label", ["<NAME>Saldo Anterior<MEMO> ", "<NAME>Saldo do dia", "<MEMO>S A L D O"])
+def test_a_balance_written_as_a_transaction_is_no_payment(label):
+    balance = f"<STMTTRN><TRNTYPE>CREDIT<DTPOSTED>20270302<TRNAMT>7.50<FITID></FITID>{label}"
+    found = read(text=SGML.replace("</BANKTRANLIST>", f"{balance}</BANKTRANLIST>"))
+    assert [entry.amount_minor for entry in found.entries] == [1000, -250]
+    [warning] = found.warnings
+    assert "a balance or sum of the bank" in warning
+
+
+def test_a_payer_may_say_that_it_pays_its_earlier_balance():
+    found = read(text=SGML.replace("Dues &amp; more", "Saldo anterior"))
+    assert [entry.amount_minor for entry in found.entries] == [1000, -250]
