@@ -104,7 +104,9 @@ def tell_results() -> None:
             consequences = [FOLLOWS[state]]
         if decision.vote_id in elections and not vote.annulled_at:
             consequences += seat_words(elections[decision.vote_id].candidates)
-        words = plain(readable_motion(vote.text, vote.motion_id)).strip()
+        # The text is in the cluster's language, so the totals and levels that are written into it must be too.
+        with translated_for():
+            words = plain(readable_motion(vote.text, vote.motion_id)).strip()
         result = Result(decision, vote, words, consequences, guarded=vote.id in guarded_vote_ids)
         for user, invitation in _readers(vote, all_members=concerns_all_members).items():
             results_by_reader[user].append(replace(result, invitation=invitation))
