@@ -392,3 +392,16 @@ def test_a_second_call_half_an_hour_later_is_entered_in_minutes(client, house):
     assert client.post("/votes/rules/new", data=filled(house, second_call_after_minutes="30")).status_code == 303
     assert terms_of(find_newest_profile("statutes")).second_call.after_minutes == 30
     assert 'value="30"' in client.get("/votes/rules/new?code=statutes").text
+
+
+@pytest.mark.parametrize(
+    "figure",
+    [{"second_call_after_minutes": "30"}, {"second_call_quorum-0-number": "11"}, {"colleges_threshold": "2/3"}],
+)
+def test_figures_of_a_part_that_is_off_are_not_dropped_silently(client, house, figure):
+    off = {"has_second_call": "", "second_call_opening_days": "14", "second_call_quorum-0-share": ""}
+    typed = filled(house, colleges_threshold="1/2", **off)
+    refused = client.post("/votes/rules/new", data=typed | figure)
+    assert (refused.status_code, "These fields count only with" in refused.text) == (422, True)
+    assert client.post("/votes/rules/new", data=typed).status_code == 303
+    assert terms_of(find_newest_profile("statutes")).second_call is None

@@ -30,7 +30,14 @@ from govern.kernel import messages
 from govern.kernel.errors import InputError
 from govern.services.cluster.queries import in_cluster_language, uses
 from govern.services.cluster.rules.settings import Extra
-from govern.voting.bylaws.forms.parameters import LONGEST_TITLE, fields_of, form_data_of, is_filled, read_parameters
+from govern.voting.bylaws.forms.parameters import (
+    LONGEST_TITLE,
+    fields_of,
+    form_data_of,
+    is_filled,
+    list_ignored_figures,
+    read_parameters,
+)
 from govern.voting.bylaws.forms.shares import ShareField
 from govern.voting.bylaws.rules.sentences import COURSE, Bylaw
 from govern.voting.bylaws.rules.terms import Terms
@@ -127,6 +134,14 @@ class BylawForm(FlaskForm):
             self.form_errors = [*self.form_errors, *said]
         if not self.for_elections and not any(is_filled(row.form) for row in self["criteria"]):
             self.form_errors = [*self.form_errors, _("Give the majority that is needed.")]
+            holds = False
+        for switch, labels in list_ignored_figures(Rule, self) + list_ignored_figures(Terms, self):
+            why = _(
+                "These fields count only with “%(switch)s”. Set that too, or empty them: %(fields)s.",
+                switch=switch.label.text,
+                fields="; ".join(labels),
+            )
+            switch.errors = [*switch.errors, why]
             holds = False
         return holds
 

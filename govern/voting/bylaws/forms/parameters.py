@@ -133,13 +133,7 @@ def _read_parameter(parameter: Parameter, form: Any, prefix: str) -> Any:
     name = prefix + parameter.name
     kind = parameter.kind
     if isinstance(kind, Part):
-        needed = _required(kind.of)
-        if needed:
-            wanted = all(form[f"{name}_{field}"].data for field in needed)
-        else:
-            # A part whose parameters all have defaults has a box that says whether it is wanted.
-            wanted = form[HAS + name].data
-        if not wanted:
+        if _find_empty_switch(kind, form, name) is not None:
             return None
         return kind.of(**read_parameters(kind.of, form, f"{name}_"))
     if isinstance(kind, Parts):
@@ -151,6 +145,36 @@ def _read_parameter(parameter: Parameter, form: Any, prefix: str) -> Any:
     if value in {None, ""} or (default is None and not value):
         return default
     return Fraction(value) if isinstance(kind, Number) else value
+
+
+def _find_empty_switch(part: Part, form: Any, name: str) -> Any:
+    """Return the field for lack of which a part does not count, or None if it counts."""
+    switches = [form[f"{name}_{field}"] for field in _required(part.of)]
+    if not switches:
+        # A part whose parameters all have defaults has a box that says whether it is wanted.
+        switches = [form[HAS + name]]
+    return next((switch for switch in switches if not switch.data), None)
+
+
+def list_ignored_figures(declared: type[Declared], form: Any) -> list[tuple[Any, list[str]]]:
+    """For each part that is off although it has figures: the field that turns it on, and the labels of the figures."""
+    ignored = []
+    for parameter in parameters(declared):
+        if not isinstance(parameter.kind, Part):
+            continue
+        switch = _find_empty_switch(parameter.kind, form, parameter.name)
+        fields = [form[f"{parameter.name}_{inner.name}"] for inner in parameters(parameter.kind.of)]
+        labels = [str(field.label.text) for field in fields if _has_own_figure(field)]
+        if switch is not None and labels:
+            ignored.append((switch, labels))
+    return ignored
+
+
+def _has_own_figure(field: Any) -> bool:
+    """Whether a field holds a number or a share other than its default."""
+    if isinstance(field, FieldList):
+        return any(is_filled(row.form) for row in field)
+    return isinstance(field, ShareField | IntegerField) and bool(field.data) and field.data != field.default
 
 
 def is_filled(row: Form) -> bool:
