@@ -137,3 +137,19 @@ def test_a_running_office_is_checked_as_an_invitation_is(secretary, row, words):
 def test_the_preview_says_who_does_not_stay_until_followed(secretary):
     preview = secretary.get(upload(secretary, "offices", OFFICES))
     assert preview.text.count("leaves on the last day") == 1
+
+
+def test_a_brazilian_president_chairs_a_new_body(secretary):
+    table = f"""{HEAD}Emil Sauer,Diretor Vice-Presidente,Ethics committee,2025-05-20,,emil@example.org
+Nora Quist,Diretora Presidente,Ethics committee,2025-05-20,,nora@example.org
+"""
+    bring_in(secretary, "offices", table, document=MINUTES)
+    assert "Diretora Presidente" in [seat.label for seat in stored(Seat) if seat.is_chair]
+
+
+def test_a_title_that_may_be_the_chairs_is_asked_about(secretary):
+    row = "Nora Quist,Executive Chair,Ethics committee,2025-05-20,,nora@example.org"
+    address = upload(secretary, "offices", HEAD + row)
+    assert "Does this office chair the body?" in secretary.get(address).text
+    bring_in(secretary, "offices", f"{HEAD.strip()},Chairs the body\n{row},yes", document=MINUTES)
+    assert "Executive Chair" in [seat.label for seat in stored(Seat) if seat.is_chair]

@@ -151,13 +151,21 @@ def _plan_seat(row: Row, body: PlannedBody, *, is_past: bool) -> PlannedSeat:
         )
         raise CellError("position", why)
     is_chair = read_answer(row, "chair")
+    has_chair = any(other.is_chair for other in body.seats)
     if is_chair is None:
         is_chair = find_meaning(row["office"], "seat_names") == "chair"
+        if not is_chair and not has_chair and _could_be_chair(row["office"]):
+            raise CellError("chair", _("Does this office chair the body? Add this column, and write yes or no."))
     votes = read_answer(row, "votes")
     if votes is None and is_past and not is_chair:
         raise CellError("votes", _("Nobody holds this seat today. Say yes if it is vacant, or no if it was abolished."))
     seat = PlannedSeat(position, row["office"], is_chair=is_chair, votes=votes is not False)
-    has_chair = any(other.is_chair for other in body.seats)
     with in_column("office"):
         check_seat(body.kind, votes=seat.votes, is_chair=is_chair, has_chair=has_chair)
     return seat
+
+
+def _could_be_chair(office: str) -> bool:
+    """Return whether a title leaves it open: an Executive Chair presides, a Programme Chair does not."""
+    meanings = {find_meaning(word, "seat_names") for word in key_of(office).split()}
+    return "chair" in meanings and "not_chair" not in meanings
