@@ -35,6 +35,11 @@ def test_where_only_debits_are_marked_the_others_came_in(mark):
     assert sums(ROWS.format(head="", none="", mark=mark)) == [1889, 23000, -110000]
 
 
+@pytest.mark.parametrize(("paid", "received"), [("-10,-", "3.000,-"), ("-10.--", "3'000.\N{EN DASH}")])
+def test_a_dash_in_place_of_the_cents_is_not_a_minus(paid, received):
+    assert sums(f"Date;Text;Amount\n2026-03-13;Stamps;{paid}\n2026-03-14;Dues;{received}\n") == [-10_00, 3000_00]
+
+
 def test_an_amount_without_a_mark_among_credits_and_debits_is_refused():
     with pytest.raises(InputError, match="line 4: column 'D/C' says neither credit nor debit"):
         read("Date,Amount,D/C\n2026-03-13,1.00,C\n2026-03-13,1.00,D\n2026-03-14,5.00,\n")
