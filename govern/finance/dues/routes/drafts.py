@@ -43,6 +43,7 @@ from govern.web.paging import PAGE_SIZE
 
 ITS_OWN = ("name", "adopted_by", "valid_from", "valid_to")
 """What a new version of a tariff does not take over."""
+YEAR = re.compile(r"\b20\d\d\b")
 
 
 def _blank_tariff(year: int) -> str:
@@ -71,12 +72,14 @@ def _blank_tariff(year: int) -> str:
 def _beginning() -> tuple[str, int]:
     """Return what a new draft starts with: a copy of the newest tariff or a blank one, and the first unbilled year."""
     tariffs = list_tariffs()
-    year = first_unbilled(today_here())
     if not tariffs:
+        # Nobody can be billed for this year until a tariff covers it.
+        year = today_here().year
         return _blank_tariff(year), year
+    year = first_unbilled(today_here())
     newest = tariffs[0]
     # The copy has the new year in its name, and takes over neither the adoption nor the period of validity.
-    document = {"name": re.sub(r"\b20\d\d\b", str(year), newest.name)}
+    document = {"name": YEAR.sub(str(year), newest.name)}
     for key, value in json.loads(document_of(newest)).items():
         # A document may spell its keys in several ways, and this gives the standard one.
         if SAME["tariff"].get(slug(key)) not in ITS_OWN:
@@ -171,6 +174,9 @@ def _save_text(form: DraftForm, draft: TariffDraft | None) -> Response:
 def _save(form: DraftForm | EditorForm, text: str, draft: TariffDraft | None) -> TariffDraft:
     """Save the tariff's text as a draft, and say so if that made a new one because the old was put to a vote."""
     saved = actions.save_draft(actor(), text, from_year=int_value(form.from_year), draft=draft)
+    named_years = YEAR.findall(saved.name)
+    if named_years and str(saved.from_year) not in named_years:
+        flash_message(_("The draft is saved. Check its name: the tariff starts in %(year)s.", year=saved.from_year))
     if draft and saved is not draft:
         flash_message(
             _("The earlier draft was put to a vote and stays as it is. Your change is saved as this new draft.")
