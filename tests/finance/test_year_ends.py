@@ -158,7 +158,9 @@ def test_the_budget_of_the_year_stands_in_its_accounts(app, at_d):
     with frozen_at(datetime(2027, 1, 9, 12, tzinfo=UTC)):
         client = app.test_client().as_user(factories.officer(Role.AUDITOR), "office")
         said = words(client.get("/ledger/years/2026").text)
-    assert "Budget 2026 Line 2026 L1 Line L1 800.00 L2 Line L2 70.00 L3 Line L3 5.00 All lines 875.00" in said
+    assert (
+        "Budget Spent L1 Line L1 800.00 0.00 L2 Line L2 70.00 0.00 L3 Line L3 5.00 0.00 All lines 875.00 0.00" in said
+    )
 
 
 @pytest.mark.parametrize(("day", "brought", "later"), [(1, 25_000_00, 0), (4, 0, 25_000_00)])

@@ -52,6 +52,7 @@ class AnnualAccounts:
     balances: Sequence[Balance]
     balance_sheet: dict[AccountKind, list[Position]]
     budget: Sequence[Any]
+    spent_by_line: dict[str, int]
     elsewhere: Sequence[Any]
     """Income that was booked in this year and belongs to another."""
     owed: Sequence[Any]
@@ -67,6 +68,13 @@ def list_budget_lines(year: int, day: date) -> Sequence[Any]:
     if list_planned is None:
         return []
     return list_planned(year, day)
+
+
+def _sum_spent_by_line(year: int, day: date) -> dict[str, int]:
+    list_spent = signals.budget_spending.find()
+    if list_spent is None:
+        return {}
+    return {line.code: line.minor for line in list_spent([year], day)}
 
 
 def read_annual_accounts(year: int, today: date, result_label: str) -> AnnualAccounts:
@@ -105,6 +113,7 @@ def read_annual_accounts(year: int, today: date, result_label: str) -> AnnualAcc
         balances=balances,
         balance_sheet=balance_sheets(balances, result_label).get(currency, {}),
         budget=list_budget_lines(year, last),
+        spent_by_line=_sum_spent_by_line(year, last),
         elsewhere=income_of_other_years(span),
         owed=owed_by_member(last),
         booked=booked,
