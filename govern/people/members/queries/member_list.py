@@ -13,6 +13,7 @@ from govern.people.members.models import (
     Category,
     College,
     Member,
+    Succession,
 )
 from govern.people.members.queries.categories import has_colleges
 from govern.people.members.queries.contacts import has_invitees
@@ -80,6 +81,11 @@ def list_members(
         .order_by(order, Member.id)
     )
     return db.session.execute(statement.limit(limit).offset(offset)).all()
+
+
+def list_merged_ids() -> set[int]:
+    """Return the members that merged into another one. Their status is stored as resigned."""
+    return set(db.session.scalars(select(Succession.from_id)))
 
 
 def _search_conditions(chosen: MemberFilter) -> list[ColumnElement[bool]]:

@@ -15,7 +15,14 @@ from govern.people.members.forms.importing import FIELD_NAMES
 from govern.people.members.forms.membership import STATUS_NAMES
 from govern.people.members.models import Member
 from govern.people.members.queries.categories import list_categories, list_colleges
-from govern.people.members.queries.member_list import NO_COLLEGE, MemberFilter, Members, count_views, list_members
+from govern.people.members.queries.member_list import (
+    NO_COLLEGE,
+    MemberFilter,
+    Members,
+    count_views,
+    list_members,
+    list_merged_ids,
+)
 from govern.people.members.queries.membership import list_statuses
 from govern.people.members.queries.register import list_public, list_roll
 from govern.people.members.routes.blueprint import bp
@@ -70,6 +77,7 @@ def index() -> Response:
         categories=[(category.code, category.name) for category in list_categories()],
         colleges=[(college.code, f"{college.code} {college.name}") for college in list_colleges()],
         status_names=STATUS_NAMES,
+        merged_ids=list_merged_ids(),
         manages=may_manage_members(actor()),
         query={name: request.args.get(name, "") for name in FILTERS},
     )
