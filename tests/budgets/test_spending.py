@@ -17,7 +17,7 @@ from govern.services.notifications.models import Mail
 from tests.support import spending as story
 from tests.support.banking import IBAN, bring_in, camt, transaction
 from tests.support.budgets import line
-from tests.support.pages import leads_to, refusal, tags, text_in
+from tests.support.pages import has, leads_to, refusal, tags, text_in
 from tests.support.reviews import on_day
 from tests.support.spending import FREE, HELD, booked
 
@@ -67,6 +67,10 @@ def test_a_bill_uses_up_its_own_order_and_ending_the_order_frees_the_rest(app, h
     client.post("/budgets/orders/1/end")
     assert figures("L2") == (36_000, 500, 1_500, 34_000)
     assert "Ended" in client.get("/budgets/lines/2026-L2").text
+    accounts = client.get("/ledger/years/2026").text
+    assert "36,000.00 1,500.00" in " ".join(re.sub(r"<[^>]+>", " ", accounts).split()), (
+        "the annual accounts count no order"
+    )
 
 
 @pytest.mark.usefixtures("free")
@@ -249,6 +253,7 @@ def test_what_a_supplier_pays_back_is_free_again_on_its_line(app, house):
 @pytest.mark.usefixtures("free")
 def test_the_page_of_a_department_says_that_a_grant_among_the_dues_does_not_count(app, house):
     client = browse(app, house, "treasurer")
-    assert "a fund without a payer" not in client.get("/budgets/departments/1").text
+    assert not has(client.get("/budgets/departments/1").text, "stray-grants")
     booked(client, "605.00", **{"lines-0-account": "1000", "lines-1-account": "4200"})
-    assert "a fund without a payer" in client.get("/budgets/departments/1").text
+    assert has(client.get("/budgets/departments/1").text, "stray-grants")
+    assert has(client.get("/budgets/departments/1/next").text, "stray-grants")

@@ -59,6 +59,7 @@ def _next_statement_page(department_id: int, form: PlainForm) -> Response:
     return page(
         "budgets/next_statement.html",
         form=form,
+        grants_without_payer=has_grants_without_payer(),
         claims=list_claims(department_id, today_here()),
         corrections=list_corrections(department_id),
         department_id=department_id,
