@@ -102,7 +102,9 @@ def row(kind: str, key: str) -> Response:
         return redirect(url_for(".listed", kind=kind, year=found.key))
     # A bare link to a report would read as a reprimand, also where it was reversed or is about a predecessor.
     numbers = found.facts.get("reports", ())
-    reports = [report for report in _rows("reports") if report.key in numbers] if numbers else []
+    reports = []
+    if numbers:
+        reports = [report for report in _rows("reports") if report.key in numbers]
     return _page("row", kind=kind, row=found, reports=reports)
 
 

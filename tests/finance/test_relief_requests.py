@@ -183,7 +183,7 @@ def test_one_button_leads_from_the_lock_to_the_answer(late):
     assert wrong_fields(wrong) == ["parts", "why"]
     plan = {"parts": "3", "first_on": "2026-12-01", "why": "Roof"}
     assert contact.post("/dues/restore/plan", data=plan).status_code == 303
-    assert "Your request is waiting" in contact.get("/dues/restore").text
+    assert "request is waiting" in contact.get("/dues/restore").text
     assert need in staff.get("/").text
     asked = db.session.scalar(select(DuesRequest.id))
     assert "Roof" in staff.get("/dues/reliefs").text

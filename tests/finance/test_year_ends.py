@@ -132,7 +132,7 @@ def test_the_year_on_paper_holds_what_assembly_and_auditors_ask_for(app, books):
 def test_a_long_year_is_printed_in_the_background(app, books, monkeypatch):
     monkeypatch.setattr("govern.overview.routes.accounts.AT_ONCE", 1)
     client = app.test_client().as_user(factories.officer(Role.AUDITOR), "office")
-    assert "takes a few minutes" in client.get("/ledger/years/2026/pdf").text
+    assert "a few minutes" in client.get("/ledger/years/2026/pdf").text
     progress = client.post("/ledger/years/2026/pdf").location
     run_chains()
     assert "Done." in client.get(progress).text

@@ -71,6 +71,8 @@ def bill(ada):
     """A tariff of one amount, and the invoices of the next year."""
     ada.goto("/dues/tariffs/drafts/new")
     ada.page.locator("#rules-1-fixed").fill("900")
+    first_year = ada.page.locator("#from_year")
+    first_year.fill(str(int(first_year.input_value()) + 1))
     ada.press("Save and try it")
     ada.page.get_by_label("Adopted by", exact=True).first.fill("General assembly")
     ada.press("Adopt the tariff")

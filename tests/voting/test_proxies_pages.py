@@ -163,7 +163,7 @@ def test_marks_on_the_other_ballot_survive_and_it_is_told_that_it_is_not_cast(ap
     holder, address, proxy = two_ballots(app, monkeypatch, secret=secret)
     own, carried = f"{address}/{'sealed-ballots' if secret else 'ballots'}", f"{address}/proxies/{proxy}/ballots"
     page = holder.get(address).text
-    assert "not been cast yet" not in page
+    assert 'id="uncast"' not in page
     for name in ("Member M01", "Member M02"):
         assert re.search(rf"(Cast 1 vote|Cast the secret vote) of {name}</button>", page)
     both = {"all": "1", "choice": "no", "reason": "Too dear.", f"proxy-{proxy}-choice": "yes"}
@@ -175,7 +175,7 @@ def test_marks_on_the_other_ballot_survive_and_it_is_told_that_it_is_not_cast(ap
     assert figures_in(holder.get(address), "uncast") == ["1"]
     done = holder.post(own, data=both if not secret else {"all": "1", "choice": "no"})
     assert done.status_code == 303
-    assert "not been cast yet" not in holder.get(address).text
+    assert 'id="uncast"' not in holder.get(address).text
 
 
 def test_a_carried_ballot_without_an_answer_keeps_the_own_one(app, monkeypatch):

@@ -76,7 +76,9 @@ def _edit_later(actor: Actor, series: TaskSeries, task: Task, wording: Wording) 
     if owner_of(series) == owner_of(task):
         series.person_id = wording.person_id
     for later in list_later_occurrences(task):
-        due_on = occurrence_due_on(series, later.number or 1) if moves else later.due_on
+        due_on = later.due_on
+        if moves:
+            due_on = occurrence_due_on(series, later.number or 1)
         person_id = wording.person_id if owner_of(later) == owner_of(task) else later.person_id
         _edit_with_parts(actor, later, replace(wording, due_on=due_on, person_id=person_id))
     after = {"series": series.id, "title": series.title, "detail": series.detail, "due": series.anchor_on}

@@ -222,8 +222,9 @@ def list_particulars(detail: ContestDetail) -> Particulars:
         .distinct()
     )
     organisations: dict[str, list[str]] = {}
-    for user_id, name in db.session.execute(statement) if labels else ():
-        organisations.setdefault(labels[user_id], []).append(name)
+    if labels:
+        for user_id, name in db.session.execute(statement):
+            organisations.setdefault(labels[user_id], []).append(name)
     body = get_body_by_id(body_id).name if body_id else ""
     office = get_seat(detail.office_id).label if detail.office_id else ""
     return {

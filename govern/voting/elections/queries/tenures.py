@@ -112,6 +112,8 @@ def get_bench(body_id: int, day: date) -> Bench:
 def list_organisations(user_ids: Collection[int], day: date) -> dict[int, set[int]]:
     """Return, by user id, the ids of the members that each of these people acts for."""
     members: dict[int, set[int]] = {}
-    for user_id, member_id in list_members_of(user_ids, day) if user_ids else ():
+    if not user_ids:
+        return members
+    for user_id, member_id in list_members_of(user_ids, day):
         members.setdefault(user_id, set()).add(member_id or 0)
     return members

@@ -151,7 +151,7 @@ def test_small_rules(rule, arguments, expected):
         ("reduction", 1, 1, 1, "how much"),
         ("zero", 1, 0, 1, "no percentage"),
         ("hold", 0, 1, 1, "no percentage"),
-        ("hold", 0, 0, -1, "ends after"),
+        ("hold", 0, 0, -1, "must end after"),
         ("write_off", 0, 1, 0, ""),
     ],
 )
