@@ -53,6 +53,26 @@ def test_who_has_left_is_not_excluded_and_its_debt_is_not_forgotten(late):
     assert tasks() == [("Decide about the debt of Clinic Aurora", "open")]
 
 
+@pytest.mark.parametrize(
+    ("left", "title"),
+    [
+        (1, "Put before the board: 2 members whose dues are late"),
+        (2, "Put before the board: exclusion of {last}"),
+        (3, "Decide about the debts of 3 former members"),
+    ],
+)
+def test_former_members_among_many_are_named_but_not_for_exclusion(app, at_d, left, title):
+    members, _invoices, _account = billed(3)
+    up_to_date()
+    for member in members[:left]:
+        move_member(SYSTEM, member, MemberStatus.RESIGNED, on=TODAY, reason="Letter")
+    propose_exclusions()
+    assert tasks() == [(title.format(last=members[-1].name), "open")]
+    to_exclude, _word, debts = db.session.scalars(db.select(Task.detail)).one().rpartition("exclusion")
+    assert [member for member in members if member.name in to_exclude] == list(members[left:])
+    assert [member for member in members if member.name in debts] == list(members[:left])
+
+
 def test_the_task_ends_when_the_dues_are_paid_and_comes_back_with_them(late):
     up_to_date()
     propose_exclusions()

@@ -25,25 +25,36 @@ def propose_exclusions(actor: Actor, late: Sequence[Exclusion]) -> None:
 
     A member is never excluded by a rule alone: it must be heard, and the board decides.
     """
-    first = late[0]
-    names = [_("%(name)s (%(days)s days)", name=payer.name, days=payer.days_late) for payer in late[:NAMED]]
-    sentences = [_("Late for longer than the tariff allows: %(names)s.", names=names)]
-    if len(late) > NAMED:
-        sentences.append(_("%(number)s more are on the page of reminders.", number=len(late) - NAMED))
-
+    # A member that has left cannot be excluded, but it still owes the money.
+    gone = {payer.member_id for payer in late if get_member(payer.member_id).status in GONE}
+    members = [payer for payer in late if payer.member_id not in gone]
+    former = [payer for payer in late if payer.member_id in gone]
+    subjects = members or former
+    first = subjects[0]
     source_label = first.name
-    if len(late) > 1:
-        title = _("Put before the board: %(number)s members whose dues are late", number=len(late))
+    if len(members) > 1:
+        title = _("Put before the board: %(number)s members whose dues are late", number=len(members))
         advice = _("Hear each first. The board can agree instalments, propose relief, or move the exclusion.")
-        source_label = _("%(number)s members", number=len(late))
-    elif get_member(first.member_id).status in GONE:
-        # A member that has left cannot be excluded, but it still owes the money.
-        title = _("Decide about the debt of %(name)s", name=first.name)
-        advice = _("It has left, and gets no more reminders. Agree instalments, propose relief, or have it collected.")
-    else:
+        source_label = _("%(number)s members", number=len(members))
+    elif members:
         title = _("Put before the board: exclusion of %(name)s", name=first.name)
         advice = _("Hear the member first. The board can agree instalments, propose relief, or move the exclusion.")
+    elif len(former) > 1:
+        title = _("Decide about the debts of %(number)s former members", number=len(former))
+        advice = _("Agree instalments, propose relief, or have the debts collected.")
+        source_label = _("%(number)s former members", number=len(former))
+    else:
+        title = _("Decide about the debt of %(name)s", name=first.name)
+        advice = _("It has left, and gets no more reminders. Agree instalments, propose relief, or have it collected.")
+
+    sentences = [_("Late for longer than the tariff allows: %(names)s.", names=_names(subjects[:NAMED]))]
+    if len(subjects) > NAMED:
+        sentences.append(_("%(number)s more are on the page of reminders.", number=len(subjects) - NAMED))
     sentences.append(advice)
+    if members and former:
+        sentences.append(_("Also decide about the debts of former members: %(names)s.", names=_names(former[:NAMED])))
+        if len(former) > NAMED:
+            sentences.append(_("%(number)s more are on the page of reminders.", number=len(former) - NAMED))
     assign_task(
         actor,
         title=title,
@@ -53,6 +64,10 @@ def propose_exclusions(actor: Actor, late: Sequence[Exclusion]) -> None:
         source_id=first.instalment_id,
         source_label=source_label,
     )
+
+
+def _names(late: Sequence[Exclusion]) -> list[str]:
+    return [_("%(name)s (%(days)s days)", name=payer.name, days=payer.days_late) for payer in late]
 
 
 def end_exclusions() -> None:
