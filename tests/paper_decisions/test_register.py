@@ -193,3 +193,11 @@ def test_one_row_is_corrected_although_another_has_been_relied_on(clerk, second)
     run = bring_in(clerk, "decisions", table.format("Logo"))
     press(second, clerk.get(f"{run}/undo").location, "confirm")
     assert ([decision.title for decision in stored(Decision)], faults_of_check()) == (["Dues", "Logo"], [])
+
+
+def test_a_word_is_found_inside_a_sentence_without_spaces(clerk, second, member):
+    press(second, enter(clerk, text="本年度のサーバー予算を承認する。").location, "confirm")
+    for address in ("/search", "/decisions"):
+        assert PAGE in member.get(f"{address}?q=予算").text
+        assert PAGE in member.get(f"{address}?q=サーバー 承認").text
+        assert PAGE not in member.get(f"{address}?q=予算 否決").text

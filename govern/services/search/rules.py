@@ -7,6 +7,13 @@ from govern.kernel.texts import fold, plain_words
 LONGEST_QUERY = 200
 MOST_WORDS = 8
 AROUND = 70
+_UNSPACED = re.compile(r"[\u0e00-\u0eff\u1000-\u109f\u1780-\u17ff\u3040-\u30ff\u3400-\u9fff\uac00-\ud7a3]")
+"""Thai, Lao, Burmese, Khmer, Japanese and Chinese; and Korean, which joins its compounds."""
+
+
+def is_unspaced(word: str) -> bool:
+    """Return whether a word is in a script that does not show where words begin."""
+    return _UNSPACED.search(word) is not None
 
 
 def words_of(query: str) -> list[str]:
@@ -21,7 +28,8 @@ def excerpt(text: str, words: list[str]) -> str:
     folded = "".join(fold(letter)[:1] or " " for letter in flat)
     positions = []
     for word in words:
-        match = re.search(rf"\b{re.escape(word)}", folded)
+        boundary = "" if is_unspaced(word) else r"\b"
+        match = re.search(boundary + re.escape(word), folded)
         if match:
             positions.append(match.start())
     start = max(0, min(positions, default=0) - AROUND)
