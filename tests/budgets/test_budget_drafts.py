@@ -15,6 +15,7 @@ from govern.budgets.actions.drafts import save_draft
 from govern.budgets.actions.limits import add_limit
 from govern.budgets.queries.motions import find_draft
 from govern.budgets.rules.groups import join_title
+from govern.budgets.rules.sheet_files import Setting, find_rows
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Role
@@ -531,3 +532,15 @@ def test_the_copy_of_a_withdrawn_budget_is_the_draft_of_its_year(house):
     db.session.commit()
     assert find_draft(2027) == copy
     assert figures_in(house.client.get("/budgets/2027/draft"), "all-lines") == ["4,000.00"]
+
+
+def test_a_sheet_in_thousands_is_not_taken_without_a_warning(house):
+    begun = house.client.get("/budgets/2027/draft")
+    for heading, is_warned in (("予算額(千円)", True), ("Amount in thousands", True), ("Amount", False)):
+        read = sent_back(house.client, begun, cells=f"Title\t{heading}\nRent\t70\nA million steps\t5\nTotal\t75")
+        assert ('id="large-unit"' in read.text) == is_warned
+
+
+def test_a_csv_file_is_read_in_the_encoding_of_the_country():
+    rows = find_rows("科目,予算額\n法人税,70000\n".encode("cp932"), Setting(2027, "JPY", {}, country="JP"))
+    assert rows[1] == (2, ["法人税", "70000"])

@@ -41,7 +41,7 @@ from govern.overview.rules.costs import percent
 from govern.services.attachments.queries import LARGEST_KEY
 from govern.services.cluster.actions import add_payer
 from govern.services.cluster.models import Department
-from govern.services.cluster.queries import in_cluster_language, list_payers, today_here
+from govern.services.cluster.queries import country_here, in_cluster_language, list_payers, today_here
 from govern.tables.sheet import WORKBOOKS
 from govern.voting.bylaws.queries.profiles import find_profile_for
 from govern.voting.votes.actions.preparing import prepare_vote
@@ -330,6 +330,7 @@ def _setting_for(drafting: Drafting, known: Sequence[Costed]) -> Setting:
     return Setting(
         year=drafting.year,
         currency=current_user.cluster.currency,
+        country=country_here(),
         payers=names,
         titles={line.title for line in known},
         kinds=[*list_kinds(drafting.limits), *(line.cost for line in known if line.cost)],

@@ -2,6 +2,7 @@
 
 import csv
 import io
+import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
@@ -23,6 +24,11 @@ LONGEST_FIGURE = 40
 MOST_SHEETS = 50
 LONGEST_WORKBOOK = 100_000
 """How many bytes of a workbook's sheets are kept in the form to choose from."""
+_LARGE_UNIT = re.compile(
+    r"[千万萬億][円元]|[천만]\s?원|['\u2019$£€]000|\b(000s|[kt]eur|[kt]chf|tsd|tausend)\b|\b[kt]€"
+    r"|\b(thousands?|millions?|lakhs?|crores?|milhares|milhões|milliers|miles de|millones)\b",
+    re.IGNORECASE,
+)
 
 Rows = Sequence[tuple[int, Cells]]
 """The cells of each row, with its number in the sheet."""
@@ -32,7 +38,7 @@ Rows = Sequence[tuple[int, Cells]]
 class Setting:
     """What a sheet is read for. ``payers``: the names of each by its role; ``titles``: what is known to be a line.
 
-    ``kinds``: the kinds of cost that agreements and earlier lines name.
+    ``kinds``: the kinds of cost that agreements and earlier lines name. ``country``: whose encoding a CSV file has.
     """
 
     year: int
@@ -40,13 +46,16 @@ class Setting:
     payers: Mapping[str, Collection[str]]
     titles: Collection[str] = ()
     kinds: Collection[str] = ()
+    country: str = ""
 
 
 def find_rows(content: bytes, setting: Setting) -> Rows:
     """Return the rows of pasted cells, a CSV file or a workbook, all of one width. Refuse anything else."""
     # Spreadsheets put tabs between the cells that are copied. Of a CSV file the reader finds the delimiter itself.
     is_pasted = b"\t" in content and not content.startswith(WORKBOOKS)
-    written = Written(delimiter="\t" if is_pasted else "", percents=True, first_rows=MOST_ROWS + 1)
+    written = Written(
+        delimiter="\t" if is_pasted else "", country=setting.country, percents=True, first_rows=MOST_ROWS + 1
+    )
     return fit_rows(read_rows(content, _understood(setting), written, careless=True))
 
 
@@ -116,3 +125,13 @@ def as_text(rows: Rows) -> str:
         writer.writerow(cells)
         last = number
     return out.getvalue()
+
+
+def find_large_unit(rows: Rows) -> str:
+    """Return the first cell that speaks of thousands or millions, as "EUR '000" does, or ""."""
+    for _number, cells in rows:
+        for cell in cells:
+            # Swiss amounts such as 5'000 name no unit.
+            if _LARGE_UNIT.search(re.sub(r"\d['\u2019]", "0", cell)):
+                return cell
+    return ""

@@ -28,7 +28,7 @@ from govern.budgets.rules.groups import join_title
 from govern.budgets.rules.limits import kind_of
 from govern.budgets.rules.marks import Marks, Question, ask, key_of_row
 from govern.budgets.rules.sections import find_paths, find_sections, settle_sections
-from govern.budgets.rules.sheet_files import Rows, Setting
+from govern.budgets.rules.sheet_files import Rows, Setting, find_large_unit
 from govern.budgets.rules.sums import FINE, Balance, Item, Layout, add_up, describe_difference, to_minor
 from govern.budgets.rules.unticked import Structure, find_structure, find_uncovered_sums
 from govern.kernel.currency import Money
@@ -74,6 +74,11 @@ class Reading:
     @property
     def total(self) -> int:
         return sum(sum(line.shares.values()) for line in self.lines)
+
+    @property
+    def large_unit(self) -> str:
+        """Return a heading or note by which the amounts may be thousands or millions, or ""."""
+        return find_large_unit([(row, cells) for row, cells in self.rows if self.kinds.get(row) not in marks.LINES])
 
     @property
     def open_questions(self) -> list[Question]:
