@@ -14,7 +14,7 @@ from govern.conduct.queries.papers import KNOWING, as_passed_on
 from govern.conduct.queries.position import position_of
 from govern.conduct.rules.procedure import ABOUT_DATA
 from govern.conduct.rules.terms import Circle, Outcome, Side, Source, Stance, State, Step
-from govern.conduct.rules.withholding import BLACK, black_out, list_name_parts
+from govern.conduct.rules.withholding import BLACK, black_out, list_genitives, list_name_parts
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
@@ -85,6 +85,8 @@ def erase(move: StepInProgress) -> None:
 
 def _erase_papers(case: Case) -> None:
     name_parts = list_name_parts(case.name, case.email)
+    # No other endings: nobody checks these bars, and they stay for good.
+    name_parts += list_genitives(name_parts)
     is_needed = case.told and case.state is not State.CLOSED
     for entry in case.entries:
         is_private = entry.circle in {Circle.COMPLAINANT, Circle.OFFICE}

@@ -9,7 +9,7 @@ from govern.conduct.models import Case, CaseEntry, CaseFile
 from govern.conduct.queries.cases import CaseReading
 from govern.conduct.rules.metadata import read_plain_words, strip_metadata
 from govern.conduct.rules.terms import READERS, Circle, Side
-from govern.conduct.rules.withholding import black_out, find_long_numbers, find_words, list_name_parts
+from govern.conduct.rules.withholding import black_out, find_inflected, find_long_numbers, find_words, list_name_parts
 from govern.extensions import db
 from govern.kernel.errors import NotFoundError
 from govern.kernel.messages import gettext as _
@@ -55,7 +55,9 @@ def list_unpassed(case: Case) -> list[Paper]:
 
 
 def find_name_parts(case: Case, text: str) -> list[str]:
-    return find_words(text, list_name_parts(case.name, case.email))
+    parts = list_name_parts(case.name, case.email)
+    found = find_words(text, parts) + find_inflected(text, parts)
+    return list(dict.fromkeys(found))
 
 
 def list_warnings(case: Case, papers: Sequence[Paper]) -> list[str]:

@@ -15,6 +15,8 @@ _SPACED_LETTER = r"[a-z\u0370-\u052f]"
 _LONG_NUMBER = re.compile(r"\+?\(?\d[\d ()./-]{5,}\d")
 _DATE = re.compile(r"\d{1,4}[./-]\d{1,2}[./-]\d{2,4}")
 FEWEST_DIGITS = 7
+SHORTEST_STEM = 4
+LONGEST_ENDING = 4
 
 
 class DoubtError(InputError):
@@ -31,6 +33,25 @@ def list_name_parts(name: str, email: str) -> list[str]:
         if not is_initial and plain not in TITLES | _PARTICLES:
             parts.setdefault(plain, word)
     return list(parts.values())
+
+
+def list_genitives(parts: Iterable[str]) -> list[str]:
+    """Return the parts of a name as Swedish or German say "his" or "her": with an s and no apostrophe."""
+    return [f"{part}s" for part in parts if part.isalpha()]
+
+
+def find_inflected(text: str, parts: Sequence[str]) -> list[str]:
+    """Return the words that look like a part of a name with an ending. Only a person can tell whether they are."""
+    genitives = set(map(fold, list_genitives(parts)))
+    stems = {fold(part) for part in parts if len(part) >= SHORTEST_STEM}
+    found = []
+    for word in dict.fromkeys(re.findall(r"[\w\u0300-\u036f]+", text)):
+        plain = fold(word)
+        has_stem = any(plain[:-length] in stems for length in range(1, LONGEST_ENDING + 1))
+        # Without the capital, a Mark would be found in every market.
+        if plain in genitives or (has_stem and word[0].isupper()):
+            found.append(word)
+    return found
 
 
 def find_long_numbers(text: str) -> list[str]:

@@ -7,7 +7,7 @@ import pytest
 from PIL import ExifTags, Image
 
 from govern.conduct.rules.metadata import read_plain_words, strip_metadata
-from govern.conduct.rules.withholding import BLACK, black_out, find_words, list_name_parts
+from govern.conduct.rules.withholding import BLACK, black_out, find_inflected, find_words, list_name_parts
 from govern.kernel.errors import InputError
 from govern.services.files.rules.uploads import check_upload
 
@@ -50,3 +50,16 @@ def test_the_author_of_a_word_file_is_found():
 
 def test_erasing_a_name_leaves_the_ordinary_word():
     assert black_out("Ms May may appeal.", ["May"], as_names=True) == f"Ms {BLACK} may appeal."
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "found"),
+    [
+        ("Märta Åkesson", "Åkessons familj och märtas son", ["Åkessons", "märtas"]),
+        ("Bo Ek", "Eks Bok", ["Eks"]),
+        ("Jan Novák", "panu Novákovi", ["Novákovi"]),
+        ("Mark Lee", "the market in Leeds", []),
+    ],
+)
+def test_a_name_with_an_ending_is_found(name, text, found):
+    assert find_inflected(text, list_name_parts(name, "")) == found
