@@ -142,11 +142,13 @@ def add_movement(
 def _book_movement(actor: Actor, movement: AccountMovement, against: str, booked_on: date) -> int:
     """Post the entry for a movement of a member's account, and return its key.
 
-    One side is the member's receivables. The other is the chart's account ``against`` or, for a merger (""), the
+    One side is the member's account. The other is the chart's account ``against`` or, for a merger (""), the
     receivables of the successor.
     """
     seed_chart(actor)  # books begun with an earlier version may lack the account
-    member_leg = LegDraft(RECEIVABLES, movement.amount_minor, movement.member_id)
+    # A credit from earlier books is a liability from the start, or the year would begin with it set off against debts.
+    account = PREPAYMENTS if movement.kind is MovementKind.OPENING else RECEIVABLES
+    member_leg = LegDraft(account, movement.amount_minor, movement.member_id)
     if against:
         other_leg = LegDraft(against, -movement.amount_minor)
     else:
