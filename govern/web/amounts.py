@@ -17,6 +17,7 @@ from govern.kernel.errors import InputError
 K = TypeVar("K", bound=Hashable)
 WITH_COMMA = re.compile(r"-?(?:[1-9]\d{0,2}(?:[. ]\d{3})+(?:,\d+)?|\d+,\d+)")
 """2.100, 2 100,50 and 12,5, where the comma begins the decimals."""
+CENTS_AFTER_COMMA = re.compile(r",\d{1,2}$")
 GROUPED = re.compile(r"-?[1-9](?:\d{0,2}(?:[, ]\d{3})+|\d?(?:,\d\d)+,\d{3})(?:\.\d+)?")
 """2,100, 2 100.50 and 1,25,000: in thousands or in lakhs."""
 
@@ -24,9 +25,10 @@ GROUPED = re.compile(r"-?[1-9](?:\d{0,2}(?:[, ]\d{3})+|\d?(?:,\d\d)+,\d{3})(?:\.
 def plain_number(text: str) -> str:
     """Return a number as formulas write it: 125000 for "1,25,000". Anything that is no such number stays as it is.
 
-    "2.100,50" is 2100.50 only where the reader's language writes it so.
+    "2.100" is 2100 only where the reader's language writes it so. "62,50" means the same to everybody.
     """
-    if _readers_decimal_sign() == "," and WITH_COMMA.fullmatch(text):
+    has_decimal_comma = _readers_decimal_sign() == "," or CENTS_AFTER_COMMA.search(text)
+    if has_decimal_comma and WITH_COMMA.fullmatch(text):
         return re.sub(r"[. ]", "", text).replace(",", ".")
     if GROUPED.fullmatch(text):
         return re.sub(r"[, ]", "", text)

@@ -144,7 +144,7 @@ def test_too_much_stays_as_credit_and_parts_must_sum(app, at_d):
     with pytest.raises(RuleBrokenError, match="not the whole payment"):
         book_payment(SYSTEM, row.line, [(members[0].id, 1560_00)])
     book_payment(SYSTEM, row.line, [(members[0].id, 2000_00)])
-    with pytest.raises(RuleBrokenError, match="already booked"):
+    with pytest.raises(RuleBrokenError, match="already been booked"):
         book_payment(SYSTEM, row.line, [(members[0].id, 2000_00)])
     assert standing_of(members[0].id, TODAY).owed_minor == 0
     take_back(SYSTEM, row.line, on=TODAY)

@@ -167,7 +167,7 @@ def test_accounts_and_funds_are_closed_not_removed(books):
     [
         ({"code": ""}, "capitals, digits"),
         ({"code": "1 2"}, "capitals, digits"),
-        ({"name": " "}, "Type a name"),
+        ({"name": " "}, "Enter a name"),
         ({"code": "1000"}, "already exists"),
         ({"cash": True}, "Only an asset"),
     ],

@@ -320,7 +320,7 @@ def test_mandates_are_checked_and_end(keys):
 
 def test_a_day_too_near_or_a_sender_without_identifier_is_refused(keys):
     mandate(keys)
-    with pytest.raises(RuleBrokenError, match="14 days before"):
+    with pytest.raises(RuleBrokenError, match="14 days' notice"):
         prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=TODAY + timedelta(days=3))
 
 

@@ -140,7 +140,7 @@ def test_numbering_goes_on_from_paper_and_a_slip_can_be_corrected_until_a_number
     assert staff.post("/settings/numbering", data={"invoice": "41", "decision": "7"}).status_code == 303
     aurora = get_member(aurora_id)
     assert (next_invoice(aurora), draw_number("decision", 2026)) == ("2026-0042", 8)
-    with pytest.raises(RuleBrokenError, match="42 is in use"):
+    with pytest.raises(RuleBrokenError, match="42 is already in use"):
         continue_invoices(SYSTEM, 2026, 41)
     assert check_numbers().faults == ()
     draw_number("invoice", 2026)

@@ -16,7 +16,7 @@ SUSPENDED = "idris.kaya@example.org"
 def draft(petra):
     """The secretariat drafts a motion on line L6 with a share of the Department of Tourism, and prepares the vote."""
     page = petra.goto("/budgets/")
-    petra.press("Change the budget", role="link")
+    petra.press("Change the 20", role="link")
     page.get_by_label("Question").fill(TITLE)
     page.get_by_label("Text above the lines").fill("The cluster pays a night nurse from line L6.")
     page.get_by_label("Row 6, Own share").fill("8000.00")

@@ -16,7 +16,7 @@ def numbered(*clauses):
 def announce(petra):
     """The secretariat writes the motion, with its budget line, and gives notice; returns the vote's address."""
     page = petra.goto("/budgets/")
-    petra.press("Change the budget", role="link")
+    petra.press("Change the 20", role="link")
     page.get_by_label("Question").fill(TITLE)
     page.get_by_label("Text above the lines").fill(numbered(CONSENT, RECORD, LOG))
     page.get_by_label("Row 5, Own share").fill("9000")

@@ -171,7 +171,7 @@ def test_minutes_wait_for_the_meeting_and_for_everything_to_be_there(house):
         task = {"title": "Order the signs", "due_on": date(2027, 1, 15), "member_id": house.members["M01"]}
         assign_task(house["staff"], item, **task)
         circulate(house["staff"], meeting)
-    assert any("Order the signs, until Fri 15 Jan 2027" in mail.text for mail in mails("minutes-circulated"))
+    assert any("Order the signs, by Fri 15 Jan 2027" in mail.text for mail in mails("minutes-circulated"))
     assert meeting.minutes_state is MinutesState.CIRCULATED
     assert meeting.corrections_until == date(2026, 12, 10)
     assert len(mails("minutes-circulated")) == 3
@@ -239,8 +239,8 @@ def test_the_mail_about_minutes_says_what_was_decided_and_what_its_reader_has_to
     sent = db.session.scalars(select(Mail).where(Mail.key.startswith("minutes-circulated"))).all()
     hana, irene = (next(m.text for m in sent if m.user_id == house.people[name]) for name in ("hana", "irene"))
     assert {mail.subject for mail in sent} == {"Minutes of Mon 30 Nov 2026: Board meeting"}
-    assert "Your tasks:\n- Sign the lease, until Fri 18 Dec 2026\n- Publish the dates, until Fri 18 Dec 2026" in hana
-    assert "Your tasks:\n- Publish the dates, until Fri 18 Dec 2026" in irene
+    assert "Your tasks:\n- Sign the lease, by Fri 18 Dec 2026\n- Publish the dates, by Fri 18 Dec 2026" in hana
+    assert "Your tasks:\n- Publish the dates, by Fri 18 Dec 2026" in irene
     assert "Decided:\n- 2026-001 Admit X: adopted" in irene
     assert "Read the minutes:\n" in hana
 

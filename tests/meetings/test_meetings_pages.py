@@ -102,7 +102,7 @@ def test_a_short_notice_asks_for_its_reason(house, sign_in, at_d):
     assert 'name="short_notice"' in staff.get(f"/meetings/{meeting}/call").text
     refused = staff.post(f"/meetings/{meeting}/call", data={"competition": "y"})
     assert refused.status_code == 422
-    assert "The by-laws require 7 days of notice. This leaves 2" in refused.text
+    assert "The by-laws require 7 days&#39; notice. This leaves 2" in refused.text
     assert (
         staff.post(f"/meetings/{meeting}/call", data={"competition": "y", "short_notice": "All agreed."}).status_code
         == 303

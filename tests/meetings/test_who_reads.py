@@ -257,7 +257,7 @@ def test_an_item_with_a_conflict_is_not_carried_on_in_words_that_lose_it(app, ho
         assert staff.post(form.action, data=sent).status_code == 303
 
 
-@pytest.mark.parametrize("closed", ["in the room", "on the page of the vote"])
+@pytest.mark.parametrize("closed", ["in the room", "on the vote's page"])
 def test_a_task_forgets_the_title_of_an_item_that_is_closed_later(app, house, reads, closed):
     room = Room(app, house)
     with room.at():

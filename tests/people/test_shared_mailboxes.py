@@ -96,7 +96,10 @@ def test_the_code_of_the_own_authenticator_is_a_proof_too(app, house):
     db.session.commit()
     path, client = asked_link(app), app.test_client()
     code = pyotp.TOTP(secret).at(clock.now())
-    assert "not the password" in post(client, path, {"person": house.ana, "proof": code}, page=path).text
+    assert (
+        "password or current authenticator code"
+        in post(client, path, {"person": house.ana, "proof": code}, page=path).text
+    )
     post(client, path, {"person": house.bruno, "proof": code}, page=path)
     assert name_in(client) == "Bruno Dias"
 
@@ -109,7 +112,7 @@ def test_a_ballot_link_is_for_its_addressee(app, house):
     db.session.commit()
     path, client = LINK.search(address)[1], app.test_client()
     assert "Ana Costa" in text_in(client.get(path), "main")
-    assert "not the password" in post(client, path, {"proof": HIS}, page=path).text
+    assert "password or current authenticator code" in post(client, path, {"proof": HIS}, page=path).text
     with client:
         client.get(path)
         assert find_present() is None

@@ -123,7 +123,7 @@ def test_minutes(house):
         mail = box.one("minutes-circulated", to=house.to["hana"])
         assert meeting.corrections_until == date(2026, 12, 10)
         assert mail.facts == {"Meeting": "Board meeting", "Corrections until": "Thu 10 Dec 2026"}
-        assert mail.items == ["- 2026-001 Admit X: adopted", "- Sign the lease, until Fri 18 Dec 2026"]
+        assert mail.items == ["- 2026-001 Admit X: adopted", "- Sign the lease, by Fri 18 Dec 2026"]
 
         correction = ask_correction(house["hana_seat"], meeting, text="It was 1,200, not 2,100.", item=item)
         box.one("correction-asked", to=house.to["petra"]).says("Hana", "It was 1,200, not 2,100.")

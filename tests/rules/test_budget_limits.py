@@ -104,7 +104,7 @@ def test_shares_as_people_write_them(text, share):
 
 @pytest.mark.parametrize("text", ["", "half", "0", "101", "-5", "1/0", "nan", "1e400", "1/00"])
 def test_what_is_no_share(text):
-    with pytest.raises(InputError, match="no share"):
+    with pytest.raises(InputError, match="not a share"):
         read_share(text)
 
 

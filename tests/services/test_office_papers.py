@@ -246,7 +246,8 @@ def test_the_notice_says_how_many_papers_there_are(house):
         add_papers(house["staff"], find_place("agenda_item", item.id), [Upload(name, name.encode())])
     call_meeting(house["staff"], meeting)
     assert (
-        "2 papers:\n" in db.session.scalars(db.select(Mail.text).where(Mail.key.startswith("meeting-called"))).first()
+        "2 documents:\n"
+        in db.session.scalars(db.select(Mail.text).where(Mail.key.startswith("meeting-called"))).first()
     )
 
 

@@ -13,7 +13,7 @@ Kinds = Mapping[str, ItemKind]
 """Words for the kinds of items, in small letters: "decision", "zur information"."""
 DASH = re.compile(r"\s+[-\u2013\u2014]+\s+")
 NUMBER = re.compile(
-    r"(?:(?P<word>item|point|top|punkt|punto|ponto|no|nr|tagesordnungspunkt|بند)\.?\s*)?"
+    r"(?:(?P<word>item|point|top|punkt|punto|ponto|no|nr|§|tagesordnungspunkt|بند)\.?\s*)?"
     r"(?P<number>\d{1,2})(?P<under>(?:\.\d{1,2})*)(?P<end>[.):]|\t|(?=\s))\s*(?=\S)",
     re.IGNORECASE,
 )

@@ -126,7 +126,9 @@ def _write_proof_ends(title: str, code: str, day: date) -> MailText:
 
 
 def _write_reminder(clauses: int, due_on: date) -> MailText:
-    text = _("Your answer was due on %(day)s. In two weeks the board will be informed.", day=day_text(due_on))
+    text = _(
+        "Your answer was due on %(day)s. The board is told of answers that are two weeks overdue.", day=day_text(due_on)
+    )
     subject = ngettext(
         "%(num)s clause is waiting for your answer", "%(num)s clauses are waiting for your answer", clauses
     )

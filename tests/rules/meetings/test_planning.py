@@ -43,7 +43,7 @@ def test_a_meeting_lasts_a_day_at_most(length, refusal):
         (
             PREPARED,
             {"given": 13, "short_notice": " "},
-            "The by-laws require 14 days of notice. This leaves 13. … say why the notice",
+            "The by-laws require 14 days' notice. This leaves 13. … say why the notice",
         ),
         (PREPARED, {"given": 0, "short_notice": "Flood"}, ALLOWED),
         (PREPARED, {"given": -1, "short_notice": "Flood"}, "The day of the meeting has passed"),
@@ -60,7 +60,7 @@ def test_a_call_needs_its_notice_or_a_reason(state, changes, refusal):
     ("state", "given", "same_day", "reason", "refusal"),
     [
         (CALLED, 14, False, "", ALLOWED),
-        (CALLED, 13, False, "", "The by-laws require 14 days of notice. This leaves 13."),
+        (CALLED, 13, False, "", "The by-laws require 14 days' notice. This leaves 13."),
         (CALLED, 13, False, "Flood", ALLOWED),
         (CALLED, 0, True, "", ALLOWED),
         (CALLED, -1, False, "Flood", "This day has passed"),

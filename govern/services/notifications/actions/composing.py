@@ -91,8 +91,10 @@ def compose(mail: DueMail, sender: str, head: Letterhead, file: Enclosure | None
     if mail.unsubscribe:
         message["List-Unsubscribe"] = f"<{mail.unsubscribe}>"
         message["List-Unsubscribe-Post"] = "List-Unsubscribe=One-Click"
-    message.set_content(mail.text)
-    message.add_alternative(signals.html_writer.get()(mail, head), subtype="html")
+    # smtplib writes ">From " for "From " at the start of a line, unless the text is encoded.
+    encoding = "base64" if "From " in mail.text else None
+    message.set_content(mail.text, cte=encoding)
+    message.add_alternative(signals.html_writer.get()(mail, head), subtype="html", cte=encoding)
     if head.logo:
         _plain, html = cast("list[MIMEPart]", message.get_payload())
         html.add_related(head.logo, "image", "png", cid=f"<{LOGO}>", disposition="inline", filename="logo.png")

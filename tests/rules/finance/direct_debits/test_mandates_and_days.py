@@ -62,7 +62,7 @@ def test_a_mandate_for_one_collection_ends_with_it(signed_on, used, spent):
     assert is_spent(signed_on, None, TODAY, one_off=True, used=used) is spent
 
 
-TOO_SOON = f"14 days before. Choose {shown(date(2026, 6, 15))} or later"
+TOO_SOON = f"14 days' notice. Choose {shown(date(2026, 6, 15))} or later"
 
 
 @pytest.mark.parametrize(("day", "why_not"), [(1, TOO_SOON), (14, TOO_SOON), (15, ""), (16, "")])

@@ -47,8 +47,8 @@ def test_what_an_invoice_says_of_its_sender(changes, words):
     ("check", "arguments", "words"),
     [
         (sender.check_payable, (SENDER,), ""),
-        (sender.check_payable, (replace(SENDER, address=""),), "who bills"),
-        (sender.check_payable, (replace(SENDER, iban=""),), "who bills"),
+        (sender.check_payable, (replace(SENDER, address=""),), "billing details"),
+        (sender.check_payable, (replace(SENDER, iban=""),), "billing details"),
         (sender.check_payable, (replace(SENDER, iban="", terms="Cash"),), ""),
         (sender.check_payable, (replace(SENDER, iban="", payment_link=LINK),), ""),
         (sender.split_account, ("DE88370400440532013000",), "DE88370400440532013000 is not an IBAN"),
@@ -176,7 +176,7 @@ def test_e_invoices_keep_the_elements_and_the_order_that_payers_programs_read():
 @pytest.mark.parametrize(
     ("changes", "words"),
     [
-        ({"sender": replace(SENDER, country="")}, "who bills"),
+        ({"sender": replace(SENDER, country="")}, "billing details"),
         ({"currency": "KWD"}, "KWD has more"),
         ({"party": replace(PARTY, country="")}, "of Clinic. It is missing"),
         ({"party": replace(PARTY, country="Atlantis")}, "'Atlantis' is not in the list of countries"),
