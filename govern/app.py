@@ -68,8 +68,6 @@ def _flask_config(settings: Settings) -> dict[str, object]:
     if settings.database_url.startswith("sqlite"):
         engine_options["poolclass"] = database.PoolByMode
     else:
-        # Notice a connection that ended with its server before a request uses it. A file does not restart.
-        engine_options["pool_pre_ping"] = True
         # Beyond the size of the pool, each request would open a connection of its own and close it again.
         engine_options["pool_size"] = config.THREADS
     return {

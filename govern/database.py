@@ -41,6 +41,7 @@ from sqlalchemy.sql.compiler import SQLCompiler
 from sqlalchemy.sql.functions import FunctionElement
 from sqlalchemy.types import String, TypeDecorator
 
+from govern import pinging
 from govern.config import SettingsError
 from govern.extensions import Model, db
 from govern.kernel import clock
@@ -265,6 +266,7 @@ def prepare(engine: Engine) -> None:
     else:
         event.listen(engine, "connect", _connect_postgres)
         event.listen(engine, "begin", _begin_postgres)
+        pinging.prepare(engine)
 
 
 def _connect_postgres(driver: Any, _record: object) -> None:
