@@ -197,9 +197,15 @@ def _preview(form: BylawForm, *, on_roll: bool = True) -> dict[str, Any]:
         beside = read_parameters(Bylaw, form) | {"body": body.name, "noun": noun_of(body.kind)}
         bylaw = Bylaw(rule, terms, **beside)
         presided = body.kind is not BodyKind.ASSEMBLY or form["tie"].data == "casting_vote"
+        simulation = None
+        category_names = {}
+        if on_roll:
+            simulation = simulate_today(body, rule, bylaw.counting, terms)
+            category_names = {category.code: category.name for category in list_categories()}
         return {
             "sentences": sentences_alone(as_shown(bylaw)),
-            "simulation": simulate_today(body, rule, bylaw.counting, terms) if on_roll else None,
+            "simulation": simulation,
+            "category_names": category_names,
             "casting": rule.can_tie and presided,
             "trouble": [],
         }
