@@ -228,7 +228,7 @@ def test_from_a_spreadsheet_to_the_first_year_on_paper(founded, ada):
     ada.press("Periods", role="link")
     ada.press("Close a period")
     ada.press("Close anyway")
-    paper = ada.page.get_by_role("link", name="on paper").first.get_attribute("href")
+    paper = ada.page.get_by_role("link", name="Annual accounts").first.get_attribute("href")
     answer = ada.context.request.get(house.address + paper)
     assert answer.body().startswith(b"%PDF"), answer.text()[:200]
     assert ada.presses + 1 <= MOST_PRESSES

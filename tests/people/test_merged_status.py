@@ -1,11 +1,12 @@
 """A member that merged did not resign."""
 
+import lxml.html
+
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM
 from govern.people.members.actions.mergers import merge_member
 from govern.services.cluster.queries import today_here
 from tests.support import factories
-from tests.support.pages import text_in
 
 
 def test_the_register_calls_it_merged(app):
@@ -17,6 +18,7 @@ def test_the_register_calls_it_merged(app):
     addresses = ["/members/?show=former", f"/members/{absorbed.id}", f"/members/{absorbed.id}/history"]
     staff = app.test_client().as_user(factories.staff(), "staff")
     for address in addresses:
-        shown = text_in(staff.get(address).text, "main")
+        page = lxml.html.fromstring(staff.get(address).text)
+        shown = [tag.text_content().strip() for tag in page.find_class("tag")]
         assert "Merged" in shown
         assert "Resigned" not in shown

@@ -131,6 +131,14 @@ def test_a_mail_travels_encrypted_and_signed_in(app, server, certificate):
     assert len(inbox.got) == 1
 
 
+def test_a_line_that_begins_with_from_arrives_as_it_was_written(app, server, certificate):
+    inbox, address = server
+    queue_mail(key="vote:1:opened", to="rep@example.org", subject="Your role", text="From today you vote.")
+    db.session.commit()
+    send_due(settings(app, address, certificate))
+    assert plain(inbox.got[0][-1]) == "From today you vote."
+
+
 def test_a_certificate_nobody_vouches_for_is_refused(app, server):
     inbox, address = server
     queue()

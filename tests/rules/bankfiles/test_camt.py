@@ -120,7 +120,7 @@ BAD = {
     "entities": (b'<!DOCTYPE d [<!ENTITY a "b">]><D>&a;</D>', "document type"),
     "broken": (b"<Document><BkToCstmrStmt>", "XML is broken"),
     "broken encoding": (statement(entry()).replace(b"<Id>1", b"<Id>\xff\xfe"), "line"),
-    "no such day": (statement(entry()).replace(b"2027-03-01", b"2027-02-30"), "no day of the calendar"),
+    "no such day": (statement(entry()).replace(b"2027-03-01", b"2027-02-30"), "not a real date"),
 }
 
 

@@ -102,7 +102,7 @@ def test_pending_rows_and_footers_are_told():
         ("Date,Amount,D/C\n2027-03-01,1.00,maybe\n", "neither credit nor debit"),
         ("Date,Debit,Credit\n2027-03-01,1.00,2.00\n", "both a debit and a credit"),
         ("Date,Debit,Credit\n2027-03-01,1.00,\n2027-03-01,-1.00,\n", "direction is unclear"),
-        ("Date,Amount\n2027-13-01,1.00\n", "no day of the calendar"),
+        ("Date,Amount\n2027-13-01,1.00\n", "not a real date"),
     ],
 )
 def test_what_cannot_be_trusted_is_refused(text, reason):

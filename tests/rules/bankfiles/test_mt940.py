@@ -106,7 +106,7 @@ def test_envelopes_pages_and_several_statements():
     [
         (HEAD.replace("100,00", "100,0x") + FOOT.format(closing="1,"), "no balance"),
         (HEAD + ":61:2612301230X10,NTRF\n", "no statement line"),
-        (HEAD + ":61:261330C10,NTRFNONREF\n", "no day of the calendar"),
+        (HEAD + ":61:261330C10,NTRFNONREF\n", "not a real date"),
         (HEAD + ":61:261230C10,555NTRFNONREF\n", "too many decimals"),
         ("@@:20:A@@:25:1@@:34F:EUR0,@@:61:261230C1,NTRFNONREF@@", "MT942"),
         (":20:A\n:25:1\n:34F:EUR0,\n:13D:2612301000\n:61:261230C1,NTRFNONREF\n", "MT942"),

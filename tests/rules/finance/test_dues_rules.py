@@ -268,8 +268,8 @@ def test_instalments_are_checked():
     day = date(2026, 1, 15)
     check_instalments([(day, 5), (day + timedelta(days=1), 6)], 11, "EUR", day)
     for parts, words in (
-        ([], "above 0"),
-        ([(day, 0)], "above 0"),
+        ([], "more than 0"),
+        ([(day, 0)], "more than 0"),
         ([(day, 5)], "add up to"),
         ([(day + timedelta(days=2), 5), (day, 6)], "the earliest first"),
         ([(day - timedelta(days=1), 11)], "No instalment falls due before Thu 15 Jan 2026"),

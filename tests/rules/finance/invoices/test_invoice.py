@@ -54,8 +54,8 @@ def test_what_an_invoice_says_of_its_sender(changes, words):
         (sender.split_account, ("DE88370400440532013000",), "DE88370400440532013000 is not an IBAN"),
         (sender.checked_bic, ("COBA",), "COBA is not a BIC"),
         (claims.check_instalments, ([(MAY, 1), (MAY, 2)], 3, "EUR", MAY), ""),
-        (claims.check_instalments, ([], 0, "EUR", MAY), "above 0"),
-        (claims.check_instalments, ([(MAY, 0)], 0, "EUR", MAY), "above 0"),
+        (claims.check_instalments, ([], 0, "EUR", MAY), "more than 0"),
+        (claims.check_instalments, ([(MAY, 0)], 0, "EUR", MAY), "more than 0"),
         (claims.check_instalments, ([(JUNE, 1), (MAY, 2)], 3, "EUR", MAY), "earliest first"),
         (claims.check_instalments, ([(MAY, 1), (JUNE, 2)], 3, "EUR", JUNE), f"before {shown(JUNE)}"),
         (

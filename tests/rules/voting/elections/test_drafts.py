@@ -132,7 +132,7 @@ def test_the_notice_binds_projects_but_neither_candidates_nor_the_words_for_the_
         (BOARD, Terms(method="approval", seats=3), f"Under its rule the number of seats is 3. {CHANGE}"),
         (BOARD, Terms(method="approval", seats=2, reserved=(("I", 1),)), "Under its rule…for college I are 1."),
         (replace(BOARD, reserved={"I": 1}), Terms(method="approval", seats=2, reserved=(("I", 1),)), ""),
-        (replace(BOARD, reserved={"I": 2}), Terms(method="approval", seats=2, reserved=(("I", 1),)), "By…I are 1."),
+        (replace(BOARD, reserved={"I": 2}), Terms(method="approval", seats=2, reserved=(("I", 1),)), "Under…I are 1."),
         (replace(BOARD, method=Method.SCORE), Terms(repeat_tie=True), f"This rule has a run-off…{CHANGE}"),
         (replace(BOARD, method=Method.SCORE), Terms(method="approval", majority="all"), "This rule…method is…is 1."),
         (PROJECTS, Terms(majority="valid"), ""),
