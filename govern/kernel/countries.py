@@ -19,7 +19,17 @@ _LANGUAGES = (
     *("bg", "cs", "da", "de", "el", "es", "et", "fi", "fr", "ga", "hr", "hu", "is"),
     *("it", "lt", "lv", "mt", "nl", "no", "pl", "pt", "pt_PT", "ro", "sk", "sl", "sv"),
 )
-_ALSO = {"UK": "GB", "EL": "GR", "ENGLAND": "GB", "SCOTLAND": "GB", "WALES": "GB", "USA": "US", "HOLLAND": "NL"}
+_ALSO = {
+    "UK": "GB",
+    "GREATBRITAIN": "GB",
+    "ENGLAND": "GB",
+    "SCOTLAND": "GB",
+    "WALES": "GB",
+    "NORTHERNIRELAND": "GB",
+    "EL": "GR",
+    "USA": "US",
+    "HOLLAND": "NL",
+}
 
 
 @cache

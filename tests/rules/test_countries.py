@@ -39,3 +39,8 @@ def test_portugal_reads_its_own_names_by_name():
 def test_a_country_is_known_by_the_name_that_a_language_of_europe_shows(language):
     codes = ["AT", "CH", "GB", "NO", "PL", "US"]
     assert [country_code(country_names(language)[code]) for code in codes] == codes
+
+
+@pytest.mark.parametrize("written", ["Northern Ireland", "Great Britain"])
+def test_parts_of_the_united_kingdom_have_its_code(written: str) -> None:
+    assert country_code(written) == "GB"
