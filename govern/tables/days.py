@@ -18,8 +18,11 @@ _COMPACT = re.compile(r"(\d{4})(\d{2})(\d{2})(?=$|[T ])")
 
 _COMPACT_YEAR_LAST = re.compile(r"(\d{2})(\d{2})((?:19|20|25)\d\d)(?=$|[T ])")
 """14092026. It cannot be confused with a day that begins with its year, because no month is 19, 20 or 25."""
+_ORDINAL = r"(?i:st|nd|rd|th)?"
+"""British minutes and lists write 1st May 2019."""
 _NAMED = re.compile(
-    r"(\d{1,2})[./ -]+(?:de )?([^\s\d,./-][^\s\d,/-]*)[,/ -]*?(?<=[.,/ -])(?:de )?(\d{4}|\d{2})(?=$|[T ,])"
+    rf"(\d\d?){_ORDINAL}"
+    r"[./ -]+(?:de )?([^\s\d,./-][^\s\d,/-]*)[,/ -]*?(?<=[.,/ -])(?:de )?(\d{4}|\d{2})(?=$|[T ,])"
 )
 """The name of the month may have dots inside, as Thai abbreviations do."""
 
@@ -45,7 +48,7 @@ def _months_by_name() -> dict[str, int]:
     return months
 
 
-_NAMED_FIRST = re.compile(r"([^\W\d]+)\.? (\d{1,2}),? (\d{4})(?=$|[T ,])")
+_NAMED_FIRST = re.compile(rf"([^\W\d]+)\.? (\d\d?){_ORDINAL},? (\d{{4}})(?=$|[T ,])")
 MONTHS = 12
 DAYS = 31
 DAY_DIGITS = 2

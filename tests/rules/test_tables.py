@@ -281,3 +281,10 @@ def test_a_limit_is_enforced_when_it_is_reached(make, told):
     with pytest.raises(InputError, match=told):
         read_sheet(content)
     assert sum(os.times()[:4]) - begun < 2
+
+
+@pytest.mark.parametrize(
+    ("written", "day"), [("1st May 2019", 1), ("22ND MAY 2019", 22), ("May 3rd, 2019", 3), ("14th May 19", 14)]
+)
+def test_a_day_may_be_an_english_ordinal(written: str, day: int) -> None:
+    assert read_day(written) == date(2019, 5, day)
