@@ -1,5 +1,6 @@
 """From an agenda item to its numbered decision while people meet, as the secretariat presses it."""
 
+from dataclasses import replace
 from datetime import timedelta
 from json import loads
 
@@ -29,11 +30,14 @@ from govern.voting.bylaws.rules.terms import SecondCall, Terms
 from govern.voting.proxies.actions.granting import answer_proxy, grant_proxy
 from govern.voting.votes.actions.calls import open_due_calls
 from govern.voting.votes.actions.declaring import declare_due
+from govern.voting.votes.actions.mails import _state_facts
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.preparing import prepare_vote
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.checks import check_present
 from govern.voting.votes.queries.notes import list_carriers
+from govern.voting.votes.queries.votes import get_vote_detail
+from govern.voting.votes.routes.results import glance_at
 from tests.support.meetings import START, found, hold, vote_on
 from tests.support.pages import figures, figures_in, notices, wrong_fields
 from tests.support.room import Room, hand
@@ -70,6 +74,41 @@ def test_four_presses_from_item_to_decision(room):
     decision = room.decision()
     assert (decision.outcome, decision.title) == ("adopted", "Room for the secretariat")
     assert loads(decision.result)["criteria"][0]["yes"] == "2"
+
+
+def test_a_vote_left_open_shows_no_result_until_it_is_counted(room):
+    hands = room.opened()
+    path = f"/votes/{room.vote().id}"
+    room.now += timedelta(hours=4)
+    with room.at():
+        assert 'id="left-open"' in room.staff.get(path).text
+        assert room.staff.get(f"{path}/count").status_code == 409
+        assert room.staff.get(f"{path}/certification").status_code == 409
+    room.post("/close", hands)
+    assert room.decision().outcome == "adopted"
+    with room.at():
+        assert 'id="left-open"' not in room.staff.get(path).text
+
+
+def test_an_email_names_no_closing_time_for_a_vote_in_the_room(room):
+    room.opened("phones")
+    with room.at():
+        (fact,) = _state_facts(room.vote())
+    assert "chair" in fact.value
+
+
+def test_whoever_is_present_without_voting_is_shown_in_the_base(room):
+    hands = room.opened()
+    room.post("/close", hands, **{hand(hands, "Board: Clinic M02"): "none"})
+    rule = get_vote_detail(room.vote().id).rule
+    stored = loads(room.decision().result)
+    assert glance_at(rule, stored).bars[0].outside[-1][2] == 2
+    # The same hands under a majority of those present.
+    rule = replace(rule, criteria=(replace(rule.criteria[0], base="present"),))
+    stored["criteria"][0]["base"] = "2"
+    glance = glance_at(rule, stored)
+    assert "50% of the votes present" in glance.headline
+    assert [number for _kind, _word, number in glance.bars[0].parts] == [1, 0, 0, 1]
 
 
 def test_what_is_put_to_the_vote_was_reached(room):

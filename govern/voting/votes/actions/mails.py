@@ -110,6 +110,9 @@ def _state_facts(vote: Vote) -> list[Fact]:
     state = state_of(vote, clock.now())
     if state is VoteState.PREPARED:
         return [Fact(_("State"), _("Not open yet"))]
+    if state is VoteState.OPEN and vote.room is not None:
+        # Its stored end is only a limit for a vote that the chair forgets to close.
+        return [Fact(_("State"), _("Closes when the chair says so"))]
     if state is VoteState.OPEN:
         return [Fact(_("Closes"), closing_of(vote))]
     return []

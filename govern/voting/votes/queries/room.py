@@ -13,6 +13,7 @@ from govern.database import Folded
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
+from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.models import User
 from govern.people.interests.models import InterestConfirmation, InterestDuty
@@ -23,6 +24,7 @@ from govern.voting.votes.models import BallotMandate, Conflict, Elector, InRoom,
 from govern.voting.votes.queries.counting import group_of
 from govern.voting.votes.queries.electors import TOOK_PART, is_bound
 from govern.voting.votes.queries.exports import list_blocks
+from govern.voting.votes.rules.lifecycle import VoteState, state_of
 
 
 class Carrier(NamedTuple):
@@ -183,6 +185,19 @@ def waits_for_key(vote: Vote) -> bool:
         return False
     # Who was in the room is stored at the closing, so these rows show that the chair has closed it.
     return db.session.scalar(select(InRoom.vote_id).where(InRoom.vote_id == vote.id).limit(1)) is not None
+
+
+def is_left_open(vote: Vote) -> bool:
+    """Return whether the time of a vote in a meeting has run out although nobody closed and counted it there."""
+    if vote.room is None or vote.tallied_at is not None:
+        return False
+    return state_of(vote, clock.now()) is VoteState.CLOSED and not waits_for_key(vote)
+
+
+def check_not_left_open(vote: Vote) -> None:
+    """Refuse to show a count that would lack the hands and the attendance, which only closing records."""
+    if is_left_open(vote):
+        raise RuleBrokenError(_("This vote takes place in a meeting. Close it from its agenda item."))
 
 
 def has_conflicted_listener(vote: Vote) -> bool:

@@ -23,6 +23,7 @@ from govern.voting.votes.queries.ballots import (
 )
 from govern.voting.votes.queries.counting import count_bytes, groups_of, turnout_of
 from govern.voting.votes.queries.motions import list_statements
+from govern.voting.votes.queries.room import is_left_open
 from govern.voting.votes.queries.votes import (
     VoteDetail,
     get_any_vote_detail,
@@ -72,6 +73,8 @@ def show(vote: VoteDetail) -> Response:
     # A meeting's page fetches only the ballot, and must be told when there is none any more.
     if wants_fragment() and vote.state is not VoteState.OPEN:
         raise RuleBrokenError(describe_end(vote))
+    if is_left_open(vote.vote):
+        return page("votes/left_open.html", **vote_page_values(vote))
     if vote.vote.secret:
         return signals.secret_pages.get().show(vote, NOTHING_SENT)
     return show_named(vote)

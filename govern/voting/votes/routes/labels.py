@@ -13,7 +13,6 @@ from flask_babel import ngettext
 from markupsafe import Markup, escape
 
 from govern.counting import phrases
-from govern.counting.choices import Base, Count
 from govern.counting.motion_results import CriterionResult, MotionResult, QuorumResult
 from govern.counting.numbers import readable
 from govern.counting.rule import Criterion, Rule
@@ -126,8 +125,17 @@ class Bar:
     note: str = ""
 
 
-def base_name(count: Count, base: Base) -> str:
+def _count_silent(criterion: Criterion, figures: CriterionResult) -> Fraction:
+    """Return the part of a majority's base that was in the room and did not vote."""
+    if criterion.base != "present":
+        return Fraction(0)
+    return figures.base - figures.yes - figures.no - figures.abstain
+
+
+def base_name(criterion: Criterion, figures: CriterionResult) -> str:
     """Word what a majority is a share of, such as "of the votes cast", by whether heads or weights are counted."""
+    if _count_silent(criterion, figures):
+        return str(_("of the votes present"))
     names = {
         ("heads", "cast"): _("of the votes cast"),
         ("weight", "cast"): _("of the votes cast"),
@@ -136,7 +144,7 @@ def base_name(count: Count, base: Base) -> str:
         ("heads", "entitled"): _("of all who can vote"),
         ("weight", "entitled"): _("of all votes"),
     }
-    return str(names[count, base])
+    return str(names[criterion.count, criterion.base])
 
 
 def needed_share(criterion: Criterion) -> str:
@@ -156,7 +164,13 @@ def bar_of(criterion: Criterion, figures: CriterionResult, took_no_part: Fractio
         outside.append(abstained)
     else:
         parts.append(abstained)
-    if took_no_part is not None:
+    silent = _count_silent(criterion, figures)
+    if silent:
+        # They count in the base: without them the bar would pass a threshold that the motion missed.
+        parts.append(("none", _("Present without voting"), int(silent)))
+        if took_no_part is not None and took_no_part > silent:
+            outside.append(("none", _("Absent"), int(took_no_part - silent)))
+    elif took_no_part is not None:
         absent = ("none", str(_("Did not vote")), int(took_no_part))
         if criterion.base == "entitled":
             parts.append(absent)
@@ -166,7 +180,7 @@ def bar_of(criterion: Criterion, figures: CriterionResult, took_no_part: Fractio
         "%(name)s: %(share)s %(of)s, %(needed)s needed",
         name=criterion.name,
         share=percent(figures.value, figures.base),
-        of=base_name(criterion.count, criterion.base),
+        of=base_name(criterion, figures),
         needed=needed_share(criterion),
     )
     answers = _("%(yes)s for, %(no)s against", yes=readable(figures.yes), no=readable(figures.no))
@@ -212,7 +226,7 @@ def headline(rule: Rule, result: MotionResult) -> str:
             "%(word)s: %(share)s %(of)s, %(needed)s needed",
             word=word,
             share=percent(figures.value, figures.base),
-            of=base_name(criterion.count, criterion.base),
+            of=base_name(criterion, figures),
             needed=needed_share(criterion),
         )
     )

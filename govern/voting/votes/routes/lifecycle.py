@@ -16,6 +16,7 @@ from govern.voting.votes.actions.preparing import announce_vote
 from govern.voting.votes.forms.lifecycle import ExtensionForm, NoticeForm, ReasonForm
 from govern.voting.votes.queries.certificates import hash_verdict
 from govern.voting.votes.queries.counting import verdict_of
+from govern.voting.votes.queries.room import check_not_left_open
 from govern.voting.votes.queries.votes import (
     VoteDetail,
     get_vote_detail,
@@ -97,6 +98,7 @@ def _plan_extension(form: ExtensionForm, vote: VoteDetail) -> datetime:
 @allow(may_certify_result, vote=get_vote_detail)
 def certification(vote: VoteDetail) -> Response:
     """The computed verdict with its arithmetic, for the officer who certifies it."""
+    check_not_left_open(vote.vote)
     verdict = verdict_of(vote.vote)
     return page(
         "votes/certification.html",

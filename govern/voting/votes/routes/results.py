@@ -11,6 +11,7 @@ from govern.counting.motion_results import CriterionResult, MotionResult
 from govern.counting.rule import Criterion, Rule
 from govern.voting.votes.models import CastBallot, Elector
 from govern.voting.votes.queries.recounts import recount
+from govern.voting.votes.queries.room import check_not_left_open
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
 from govern.voting.votes.routes import labels
 from govern.voting.votes.routes.blueprint import bp
@@ -43,10 +44,12 @@ def _count_absent(result: MotionResult, criterion: Criterion, found: CriterionRe
 
     It does if the criterion's base is everybody entitled, or if a quorum counts the same electors in the same way.
     """
+    # Not the quorum's turnout, which includes those who were in the room and did not vote.
+    voted = found.yes + found.no + found.abstain
     if criterion.base == "entitled":
-        return found.base - found.yes - found.no - found.abstain
+        return found.base - voted
     alike = (quorum for quorum in result.quorum if (quorum.count, quorum.within) == (criterion.count, criterion.within))
-    return next((quorum.entitled - quorum.took_part for quorum in alike), None)
+    return next((quorum.entitled - voted for quorum in alike), None)
 
 
 def own_vote(elector: Elector | None, choice: Choice | None, ballot: CastBallot | None) -> tuple[str, str, str] | None:
@@ -69,6 +72,7 @@ def own_vote(elector: Elector | None, choice: Choice | None, ballot: CastBallot 
 @allow(may_see_vote, vote=get_vote_detail)
 def count(vote: VoteDetail) -> Response:
     """Show how a result was counted, step by step, and whether a recount still gives what was declared."""
+    check_not_left_open(vote.vote)
     recounted, is_as_declared = recount(vote)
     return page(
         "votes/count.html",
