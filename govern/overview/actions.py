@@ -31,6 +31,10 @@ def record_leaving(  # noqa: PLR0913 - the facts of a departure
         merge_member(actor, member, into, on=on, reason=reason, document=document)
     else:
         move_member(actor, member, to, on=on, reason=reason, document=document, notice_on=notice_on)
+    # The departure does not end a term that begins after it.
+    for term in holdings.pop("coming_term", []):
+        if term.due_on is not None and term.due_on < on:
+            holdings.setdefault("seat", []).append(term)
     ends = {}
     for kind, of_kind in holdings.items():
         ends[kind] = [holding.object_id for holding in of_kind]

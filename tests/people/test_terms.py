@@ -91,6 +91,22 @@ def test_a_seat_and_an_office_end_on_the_day_a_member_leaves(app, board):
             assert "Ada Reis" not in people_on(app, board, page, "2028-07-01")
 
 
+def test_a_term_that_has_not_begun_is_named_when_a_member_leaves(app, board):
+    with on(2028, 6, 1):
+        seat = factories.seat(db.session.get(Seat, board["seat"]).body, 3, "Presidenta")
+        ada = db.session.get(User, board["ada"])
+        post = factories.appointment(ada, Capacity.SEAT, Role.SEAT, seat_id=seat.id, valid_from=date(2028, 8, 1))
+        db.session.commit()
+        ending = f"/appointments/{post.id}/end"
+        staff = app.test_client().as_user(board["staff"], "staff")
+        leaving = f"/members/{board['hotel']}/leaving"
+        assert "Presidenta" in staff.get(leaving).text
+        assert leads_to(staff.get("/people"), ending)
+        assert staff.post(ending, data={"document": "Statutes"}).status_code == 303
+        staff.get("/people")
+        assert "Presidenta" not in staff.get(leaving).text
+
+
 def test_a_person_shows_what_it_held(app, board):
     with on(2028, 6, 1):
         own = app.test_client().as_user(board["ada"])

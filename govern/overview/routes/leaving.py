@@ -56,6 +56,10 @@ GROUPS = {
         lazy("Seats"),
         lazy("They become vacant on that day. You are then asked to fill them."),
     ),
+    "coming_term": Group(
+        lazy("Terms of office that have not begun"),
+        lazy("A term that begins on or after that day still goes ahead. If it must not, end it under People."),
+    ),
     "task": Group(
         lazy("Tasks"),
         lazy("The secretariat takes over open tasks on that day. Open a task to give it to somebody else now."),
