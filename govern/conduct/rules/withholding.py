@@ -44,9 +44,14 @@ def find_inflected(text: str, parts: Sequence[str]) -> list[str]:
     """Return the words that look like a part of a name with an ending. Only a person can tell whether they are."""
     genitives = set(map(fold, list_genitives(parts)))
     stems = {fold(part) for part in parts if len(part) >= SHORTEST_STEM}
+    # Czech and Polish replace the last vowel: Zuzana, Zuzaně.
+    stems |= {stem[:-1] for stem in stems if len(stem) > SHORTEST_STEM and stem[-1] in "aeiouy"}
+    unchanged = set(map(fold, parts))
     found = []
     for word in dict.fromkeys(re.findall(r"[\w\u0300-\u036f]+", text)):
         plain = fold(word)
+        if plain in unchanged:
+            continue
         has_stem = any(plain[:-length] in stems for length in range(1, LONGEST_ENDING + 1))
         # Without the capital, a Mark would be found in every market.
         if plain in genitives or (has_stem and word[0].isupper()):

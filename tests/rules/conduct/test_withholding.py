@@ -58,6 +58,7 @@ def test_erasing_a_name_leaves_the_ordinary_word():
         ("Märta Åkesson", "Åkessons familj och märtas son", ["Åkessons", "märtas"]),
         ("Bo Ek", "Eks Bok", ["Eks"]),
         ("Jan Novák", "panu Novákovi", ["Novákovi"]),
+        ("Zuzana Horáková", "Zuzana píše Zuzaně Horákové", ["Zuzaně", "Horákové"]),
         ("Mark Lee", "the market in Leeds", []),
     ],
 )
