@@ -21,6 +21,7 @@ from govern.finance.banking.rules.matching import (
     Sender,
     propose,
     recognise,
+    with_nothing_owed,
     with_older_debts,
     with_opening_days,
 )
@@ -60,10 +61,12 @@ def propose_bookings(rows: Sequence[LineRow]) -> dict[int, ProposedBooking]:
     proposals |= get_collector().propose(lines, proposals)
     debts = _list_debts() if any(proposal.invoices for proposal in proposals.values()) else {}
     opening_days = list_opening_days()
+    owing_ids = {invoice.member_id for invoice in invoices if invoice.open_minor} | set(debtors)
     for row in rows:
         if row.line.id in proposals:
             proposal = with_older_debts(proposals[row.line.id], debts)
             proposal = with_opening_days(proposal, row.movement.booked_on, opening_days)
+            proposal = with_nothing_owed(proposal, owing_ids)
             proposals[row.line.id] = _with_recoveries(proposal, row, debtors)
     return proposals
 

@@ -9,7 +9,7 @@ that stands there in full goes before any that is only similar.
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from itertools import combinations
@@ -250,6 +250,13 @@ def with_opening_days(proposal: ProposedBooking, day: date, opening_days: Mappin
         return proposal
     reason = _("but it was paid before the opening balance of %(day)s, so it may be counted twice", day=opened_on)
     return _doubt(proposal, reason, most=LIKELY - 1)
+
+
+def with_nothing_owed(proposal: ProposedBooking, owing_ids: Container[int]) -> ProposedBooking:
+    """Doubt money that names no invoice, from a member that owes nothing: it may be a gift, or pay for a sale."""
+    if proposal.known or proposal.debits or proposal.invoices or proposal.first_member_id in owing_ids:
+        return proposal
+    return _doubt(proposal, _("but the member owes nothing, so this would become its credit"), most=LIKELY - 1)
 
 
 def _build_index(invoices: Sequence[OpenInvoice], members: Sequence[Known], senders: Sequence[Sender]) -> _Index:

@@ -13,6 +13,7 @@ from govern.finance.banking.rules.matching import (
     Sender,
     propose,
     recognise,
+    with_nothing_owed,
 )
 from govern.finance.banking.rules.names import Names, plain_name
 from govern.kernel.messages import shown
@@ -38,6 +39,12 @@ def proposal_for(minor, text="", invoices=INVOICES, **sender):
 
 def gives_reasons(proposal, reasons):
     return len(proposal.reasons) == len(reasons) and all(map(says, map(str, proposal.reasons), reasons))
+
+
+def test_a_gift_from_a_member_that_owes_nothing_is_not_ticked_as_dues():
+    gift = proposal_for(20_000_00, "Gift for the camp", name="Clinic North", account="CLINIC")
+    assert with_nothing_owed(gift, {1}).certain
+    assert not with_nothing_owed(gift, {2}).likely
 
 
 def names_of(*names):
