@@ -18,7 +18,9 @@ from govern.patients.models import PatientRound
 from govern.patients.queries.answers import check_answers
 from govern.patients.queries.results import list_results
 from govern.people.accounts.actions.people import invite
-from govern.people.members.models import Category, Succession
+from govern.people.members.actions.status import move_member
+from govern.people.members.models import Category, Member, Succession
+from govern.people.members.rules.status import MemberStatus
 from govern.public.actions import set_public
 from govern.public.rules import Published
 from govern.services.audit.models import AuditEntry
@@ -86,6 +88,18 @@ def play_year(house, year, places=range(6)):
         assert send(delegate(house, place), year, Total=100 + place, Germany=50, Spain=place % 2).status_code == 303
     with later():
         assert office(house).post(f"/patients/{year}").status_code == 303
+
+
+def test_a_member_that_leaves_after_the_last_day_was_still_asked(house):
+    ask(house)
+    for place in range(5):
+        send(delegate(house, place), Total=200)
+    with later():
+        silent = db.session.get(Member, house.ids[5])
+        move_member(SYSTEM, silent, MemberStatus.EXCLUDED, on=today_here(), reason="Decided", document="2026-004")
+        db.session.commit()
+        office(house).post("/patients/2025")
+        assert "5 of 6 members" in office(house).get("/patients/").text
 
 
 @pytest.mark.reads_back("mail:patients-asked", "mail:patients-result")

@@ -43,7 +43,9 @@ def list_rounds() -> Sequence[PatientRound]:
 
 def list_asked(year: int, question: Question, today: date) -> list[Asked]:
     categories = question.patient_categories | question.night_categories
-    is_asked = and_(Member.category_id.in_(categories), on_the_roll(today))
+    # Who joins or leaves after the last day changes nothing about who was asked.
+    day = min(today, question.closes_on)
+    is_asked = and_(Member.category_id.in_(categories), on_the_roll(day))
     its_answer = and_(PatientAnswer.member_id == Member.id, PatientAnswer.year == year)
     statement = (
         select(Member.id, Member.name, Member.category_id, PatientAnswer.answered_at)
