@@ -11,9 +11,11 @@ from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.people.accounts.actions.people import end_appointment
 from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.terms import list_terms
 from govern.people.bodies.models import Seat
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.actions.status import move_member
+from govern.people.members.models import Member
 from govern.people.members.queries.register import get_member
 from govern.people.members.rules.status import MemberStatus
 from govern.tasks.actions.tasks import assign_task
@@ -105,6 +107,18 @@ def test_a_term_that_has_not_begun_is_named_when_a_member_leaves(app, board):
         assert staff.post(ending, data={"document": "Statutes"}).status_code == 303
         staff.get("/people")
         assert "Presidenta" not in staff.get(leaving).text
+
+
+def test_a_term_is_not_held_for_a_member_that_left_before_it_began(board):
+    with on(2028, 6, 1):
+        hotel = db.session.get(Member, board["hotel"])
+        name = hotel.name
+        seat = factories.seat(db.session.get(Seat, board["seat"]).body, 3, "Presidenta")
+        ada = db.session.get(User, board["ada"])
+        factories.appointment(ada, Capacity.SEAT, Role.SEAT, seat_id=seat.id, valid_from=date(2028, 8, 1))
+        assert name == list_terms(user_id=ada.id)[0].ORG
+        move_member(SYSTEM, hotel, MemberStatus.EXCLUDED, on=date(2028, 6, 1), reason="Decided", document="2028-004")
+        assert list_terms(user_id=ada.id)[0].label == "Presidenta"
 
 
 def test_a_person_shows_what_it_held(app, board):

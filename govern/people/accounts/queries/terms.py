@@ -75,7 +75,9 @@ def list_terms(  # noqa: PLR0913 - its filters
     owner = aliased(Member)
     acted = aliased(Appointment)
     acted_then = and_(acted.user_id == Appointment.user_id, _held_on(acted, Appointment.valid_from))
-    acted_for = select(Member.name).join(acted, acted.member_id == Member.id).where(acted_then).order_by(acted.id)
+    belonged_then = or_(Member.left_on.is_(None), Member.left_on > Appointment.valid_from)
+    acted_for = select(Member.name).join(acted, acted.member_id == Member.id)
+    acted_for = acted_for.where(acted_then, belonged_then).order_by(acted.id)
     for_owner = select(acted.id).where(acted_then, acted.member_id == Seat.member_id).correlate(Appointment, Seat)
     statement = (
         select(
