@@ -116,7 +116,7 @@ def test_a_term_is_not_held_for_a_member_that_left_before_it_began(board):
         seat = factories.seat(db.session.get(Seat, board["seat"]).body, 3, "Presidenta")
         ada = db.session.get(User, board["ada"])
         factories.appointment(ada, Capacity.SEAT, Role.SEAT, seat_id=seat.id, valid_from=date(2028, 8, 1))
-        assert name == list_terms(user_id=ada.id)[0].ORG
+        assert list_terms(user_id=ada.id)[0].label == f"Presidenta ({name})"
         move_member(SYSTEM, hotel, MemberStatus.EXCLUDED, on=date(2028, 6, 1), reason="Decided", document="2028-004")
         assert list_terms(user_id=ada.id)[0].label == "Presidenta"
 
