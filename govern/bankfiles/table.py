@@ -131,8 +131,9 @@ def _guess_by_cells(
         places = [place for place, heading in enumerate(headings) if key_of(heading) == "valuta"]
         fitting = [place for place in places if {cells[place] for cells in below} - {""} <= CURRENCIES]
         more |= dict.fromkeys(fitting[:1], "currency")
-    if not {"reference", "kind"} & set(found.values()):
-        # What the payer wrote must not be lost under a heading that nobody knows.
+    text_places = [place for place, name in found.items() if name in {"reference", "kind"}]
+    if not any(cells[place] for cells in below for place in text_places):
+        # What the payer wrote must not be lost under a heading that nobody knows, also beside a known but empty column.
         words = {place for cells in below for place, cell in enumerate(cells) if re.search(r"[^\W\d_]{3}", cell)}
         more |= dict.fromkeys(sorted(words - found.keys() - more.keys()), "reference")
     return more

@@ -46,6 +46,20 @@ def test_headings_in_many_languages(text):
     assert found.currency == "EUR"
 
 
+def test_ing_belgium_keeps_the_payer_and_the_communication():
+    found = read(
+        "Date comptable;Montant;Devise;Libell\u00e9s;D\u00e9tails du mouvement;Message\n"
+        "15/02/2027;8,00;EUR;De: Spa;2027-0004;\n"
+        "16/02/2027;-2,90;EUR;Frais;;mensuels\n"
+    )
+    assert [entry.details[0].reference for entry in found.entries] == ["De: Spa 2027-0004", "Frais mensuels"]
+
+
+def test_an_empty_known_column_does_not_hide_the_text_under_an_unknown_heading():
+    found = read("Date;Amount;Currency;Story;Message\n2027-02-15;-8,00;EUR;Invoice 4;\n")
+    assert found.entries[0].details[0].reference == "Invoice 4"
+
+
 def test_the_order_of_dates_is_decided_by_the_whole_file():
     head = "Date,Amount,Currency\n"
     assert read(head + "04/03/2027,1.00,USD\n04/13/2027,1.00,USD\n").entries[0].date.isoformat() == "2027-04-03"
