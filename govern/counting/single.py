@@ -340,6 +340,10 @@ def _tell_ballots(ballots: Ballots, totals: dict[int, Fraction], steps: list[str
     if counted or ballots.majority or ballots.for_and_against:
         invalid = counted.invalid if counted else 0
         figures["ballots"] = {"valid": exact(valid), "blank": exact(ballots.blank()), "invalid": str(invalid)}
+    if counted and counted.invalid:
+        # The first step names only the ballots that take part in the count, which is fewer than were in the box.
+        cast = readable(ballots.total() + counted.invalid)
+        steps.append(_("Left out as invalid: %(invalid)s. Cast in all: %(cast)s.", invalid=counted.invalid, cast=cast))
     if counted and counted.tellers:
         figures["tellers"] = list(counted.tellers)
         steps.append(_("Counted on paper by %(names)s.", names=joined(counted.tellers)))

@@ -171,6 +171,8 @@ def test_a_secret_election_on_paper_takes_no_phone_and_needs_two_tellers(hall, t
     assert hall.votes(3)[0].declared_at is None
     counted = hall.press(counting, "Close with these numbers", **numbers, second_teller="Eva Luz")
     assert "Rui Paz; Eva Luz" in counted
+    for page in ("count", "certificate"):
+        assert "Left out as invalid: 1. Cast in all: 7." in hall.get(f"/votes/{vote}/{page}").text
     assert results(hall, tmp_path) == [("vacant", [])]
 
 
