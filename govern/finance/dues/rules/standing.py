@@ -207,13 +207,14 @@ def standing(dues: Sequence[Due], credit_minor: int, policy: Policy, on: date) -
         reason: str = _("%(amount)s is due on %(day)s.", amount=Money(sums.next_minor, policy.currency), day=due_on)
     else:
         reason = _reason(oldest, policy, on)
+    suspending_minor = sum(item.to_pay_minor for item in items if item.due_on < last_harmless_due_day)
     return replace(
         sums,
         good=not is_too_late,
         days_overdue=days_overdue,
-        suspending_minor=sum(item.to_pay_minor for item in items if item.due_on < last_harmless_due_day),
+        suspending_minor=suspending_minor,
         reason=reason,
-        way_out=_way_out(due_on, sums.overdue_minor, policy, on),
+        way_out=_way_out(due_on, sums.overdue_minor, suspending_minor, policy, on),
     )
 
 
@@ -282,12 +283,20 @@ def _reason(oldest: Due, policy: Policy, on: date) -> str:
     return _("%(late)s.", late=late)
 
 
-def _way_out(due_on: date, overdue_minor: int, policy: Policy, on: date) -> str:
+def _way_out(due_on: date, overdue_minor: int, suspending_minor: int, policy: Policy, on: date) -> str:
     """Say how a member that is late keeps its vote or gets it back; "" if it is not late."""
     if due_on >= on:
         return ""
     overdue = Money(overdue_minor, policy.currency)
     last_voting_day = due_on + timedelta(days=policy.suspend_after_days)
+    if 0 < suspending_minor < overdue_minor:
+        # Payments go to the oldest debt first, so less than all that is late brings the vote back.
+        return _(
+            "%(amount)s is late in all. To get the vote back today, pay at least %(least)s. "
+            "You can also ask for instalments or relief. The vote returns the day that is recorded or agreed.",
+            amount=overdue,
+            least=Money(suspending_minor, policy.currency),
+        )
     if on > last_voting_day:
         return _(
             "Pay %(amount)s or ask for instalments or relief; "

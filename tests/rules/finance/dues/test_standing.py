@@ -22,6 +22,7 @@ from govern.finance.dues.rules.standing import (
 )
 from govern.kernel.currency import Money
 from govern.kernel.messages import shown
+from govern.voting.bylaws.rules.roll import explain_no_vote
 from tests.rules.finance.refusals import refusal, says
 
 TODAY = date(2026, 6, 1)
@@ -60,8 +61,9 @@ FEE = f"The fee of {eur(100)}"
             [due(-91), due(-90, 5)],
             (False, 91, 100),
             "91 days late, and the vote is suspended after more than 90 days.",
-            f"{eur(105)} or ask for instalments or relief;",
+            f"{eur(105)} is late in all. To get the vote back today, pay at least {eur(100)}.",
         ),
+        ([due(-92), due(-91, 5)], (False, 92, 105), "92 days late", f"{eur(105)} or ask for instalments or relief;"),
         ([due(-91, held=True)], (True, 91, 0), "relief keeps the vote", ""),
         ([due(-90, held=True)], (True, 90, 0), "90 days late.", "after that day"),
         ([due(-99, **DEFERRED)], (True, 0, 0), f"{eur(100)} is deferred until {shown(day(9))}", ""),
@@ -186,3 +188,9 @@ def test_what_a_relief_takes_off(kind, percent, minor, taken_off, words):
     left, (line,) = reliefs.apply_reliefs(1001, [GrantedRelief(ReliefKind(kind), percent, minor, "Flood", "Bo")], "EUR")
     assert (left, line.minor) == (1001 - taken_off, -taken_off)
     assert says(line.text, f"{words}: Flood, approved by Bo")
+
+
+def test_a_frozen_roll_asks_for_neither_of_two_sums():
+    found = standing([due(-91), due(-5)], 0, Policy("EUR"), TODAY)
+    told = explain_no_vote(f"{found.reason} {found.way_out}", TODAY)
+    assert told.endswith("dues were 91 days late, so it has no vote in it.")
