@@ -116,6 +116,7 @@ def test_from_an_empty_folder_to_a_decided_vote_and_a_sent_invoice(tmp_path, inb
 
     services.stop()
     services.start(days=15)
+    inbox.wait_for("lark", "Adopted")  # the worker may send a link to sign in before it declares the result
     ada.goto("/sign-in?next=/decisions")
     ada.page.get_by_label("Email").first.fill("ada@example.org")
     ada.press("Email me a link")
