@@ -17,7 +17,7 @@ GROUP = 3
 _BODY = re.compile(r"\d+([.,]\d+)*[.,]?|[.,]\d+")
 _TWO_NUMBERS = re.compile(r"\d\s+(?!\d{3}(?!\d))\d")
 """A blank between digits groups thousands, or it is a slip: 12 5 is not 125."""
-_NO_CENTS = re.compile(r"(?<=\d[.,])--?$")
+NO_CENTS = re.compile(r"(?<=\d[.,])--?$")
 """The dash of a whole amount, as in the Dutch 10,- and the Swiss 3'000.-. It is no minus."""
 _BLANKS = str.maketrans("", "", " \u00a0\u202f\u2009'\u2019`")
 
@@ -42,7 +42,7 @@ def figure_of(text: str) -> Figure | None:
         return None
     plain, currency = _take_currency(text.strip())
     plain = plain.translate(_BLANKS).replace("\u2212", "-").replace("\u2013", "-")
-    plain = _NO_CENTS.sub("00", plain)
+    plain = NO_CENTS.sub("00", plain)
     sign = 0
     letters = ""
     # Accountants write a negative amount in brackets.

@@ -9,7 +9,7 @@ from babel.numbers import get_decimal_symbol
 from flask_babel import get_locale
 from flask_babel import gettext as _
 
-from govern.bankfiles.cells import GROUP, decimal_of, figure_of, minor_of
+from govern.bankfiles.cells import GROUP, NO_CENTS, decimal_of, figure_of, minor_of
 from govern.bankfiles.currencies import same_currency
 from govern.kernel.currency import exponent
 from govern.kernel.errors import InputError
@@ -27,6 +27,7 @@ def plain_number(text: str) -> str:
 
     "2.100" is 2100 only where the reader's language writes it so. "62,50" means the same to everybody.
     """
+    text = NO_CENTS.sub("00", text)
     has_decimal_comma = _readers_decimal_sign() == "," or CENTS_AFTER_COMMA.search(text)
     if has_decimal_comma and WITH_COMMA.fullmatch(text):
         return re.sub(r"[. ]", "", text).replace(",", ".")
