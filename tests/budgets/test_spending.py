@@ -74,6 +74,15 @@ def test_a_bill_uses_up_its_own_order_and_ending_the_order_frees_the_rest(app, h
 
 
 @pytest.mark.usefixtures("free")
+def test_the_annual_accounts_name_costs_that_have_no_budget_line(app, house):
+    client = browse(app, house, "treasurer")
+    booked(client, "1,500.00", "line:2026-L2")
+    assert not has(client.get("/ledger/years/2026").text, "other-costs")
+    booked(client, "160.38", "")
+    assert "160.38" in text_in(client.get("/ledger/years/2026").text, "other-costs")
+
+
+@pytest.mark.usefixtures("free")
 def test_a_bill_above_its_order_takes_nothing_from_another(app, house):
     client = browse(app, house, "treasurer")
     order(client)
