@@ -48,6 +48,10 @@ def _months_by_name() -> dict[str, int]:
     return months
 
 
+def is_month(name: str) -> bool:
+    return month_key(name) in _months_by_name()
+
+
 _NAMED_FIRST = re.compile(rf"([^\W\d]+)\.? (\d\d?){_ORDINAL},? (\d{{4}})(?=$|[T ,])")
 MONTHS = 12
 DAYS = 31

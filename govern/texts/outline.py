@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from itertools import groupby, pairwise
 from statistics import median_high
 
+from govern.tables.days import is_month
 from govern.texts.asides import Aside, Why
 from govern.texts.clauses import is_coded
 from govern.texts.markers import ARTICLE, BULLET, CHAPTER, DOTTED, Marker, read_marker, without_marker
@@ -28,6 +29,8 @@ _UNDERLINE = re.compile(r"(?:={3,}|-{3,})\s*")
 _BOLD = re.compile(r"\*\*([^*]+)\*\*|__([^_]+)__")
 _STORED = re.compile(r"[A-Z]{1,3}-?\d{1,3}\s+SHALL\b")
 _FOLLOWING = re.compile(r"(?i)\b(?:following|follows|below|seguintes?|abaixo)\b[^.]{0,60}\.$")
+_DAY = re.compile(r"[0-3]?\d\.\s+(?P<month>[^\W\d]{4,}|[Mm]a[ij])\b")
+"""As in "1. desember". Other short names of months also begin points: "may", "set", "out"."""
 _GOES_ON = (",", " and", " or", " e", " ou")
 _STOPS = (".", ":", ";", "!", "?")
 
@@ -171,6 +174,8 @@ def _paragraphs(lines: list[tuple[int, str]], is_sentence: Callable[[str], objec
         if last and not after_gap and (last.is_stored or last.is_table) and _belongs(new, last):
             # In the notation, the indentation of a line has a meaning.
             last.text += "\n" + (line if last.is_stored else words)
+        elif last and not after_gap and _is_wrapped_date(last, new):
+            last.text += " " + words
         elif last and _goes_on(last, new, is_sentence, is_broken=was_full and not begins_anew, apart=after_gap):
             # A line that ends early after a colon or semicolon was broken on purpose.
             keeps_break = line_before.endswith((":", ";")) and not was_full
@@ -210,6 +215,19 @@ def _belongs(new: Paragraph, last: Paragraph) -> bool:
     if last.is_table:
         return new.is_table
     return bool(new.indent) or not (new.is_stored or new.marker)
+
+
+def _begins_with_date(words: str) -> bool:
+    day = _DAY.match(words)
+    return day is not None and is_month(day["month"])
+
+
+def _is_wrapped_date(last: Paragraph, new: Paragraph) -> bool:
+    """Return whether a sentence was broken before a date, whose day would be lost as the number of a point."""
+    if last.is_stored or last.is_table or not last.text[-1:].isalpha():
+        return False
+    # Dates below each other are a list.
+    return _begins_with_date(new.text) and not _begins_with_date(last.text)
 
 
 def _goes_on(

@@ -284,3 +284,9 @@ def test_a_new_file_keeps_codes_and_sources_of_the_clauses_that_stay():
         ("C-2", None),
     ]
     assert [(block.clause.code, code) for block, code in lost_references(changes, text)] == [("C-3", "C-2")]
+
+
+@pytest.mark.parametrize("day", ["1. desember", "17. mai", "31. März"])
+def test_a_line_break_before_a_date_keeps_the_day_in_its_sentence(day):
+    reading = read_standard(f"Regnskapet sendes til styret innen\n{day} hvert år.")
+    assert [passage["text"] for passage in reading.passages] == [f"Regnskapet sendes til styret innen {day} hvert år."]
