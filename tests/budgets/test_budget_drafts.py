@@ -544,3 +544,13 @@ def test_a_sheet_in_thousands_is_not_taken_without_a_warning(house):
 def test_a_csv_file_is_read_in_the_encoding_of_the_country():
     rows = find_rows("科目,予算額\n法人税,70000\n".encode("cp932"), Setting(2027, "JPY", {}, country="JP"))
     assert rows[1] == (2, ["法人税", "70000"])
+
+
+def test_saving_a_draft_says_that_its_rule_is_not_kept(house):
+    story.adopt(house, story.simple(), code="second")
+    db.session.commit()
+    data = typed(house, SECOND | REST) | {"profile": house.rule.code}
+    page = house.client.post("/budgets/2027/draft", data=data, follow_redirects=True)
+    assert "keep the rule" in page.text
+    assert sent_back(house.client, page).status_code == 303
+    assert "keep the rule" not in house.client.get("/budgets/2027/draft").text

@@ -121,6 +121,7 @@ def test_the_chair_of_today_signs_for_one_that_left_the_body(app, house):
         nora = make.seat_holder(db.session.get_one(Seat, house.seats["chair"]), "Nora", Role.CHAIR).id
         approve(house["staff"], get_meeting(first))
         chair = app.test_client().as_user(nora, seat(house, "chair"))
+        assert "Irene" in text_in(chair.get(f"/meetings/{first}/minutes"), "signs-instead")
         assert chair.post(f"/meetings/{first}/signature").status_code == 303
         shown = chair.get(f"/meetings/{first}/minutes").text
     assert ("Chair: Irene." in shown, "Signed on Fri 11 Dec 2026 by Nora." in shown) == (True, True)

@@ -141,7 +141,6 @@ def _find_named_motion(year: int) -> Motion | None:
 def draft(year: int) -> Response:
     """Show the year's lines with the saved draft laid over them; where there is neither, last year's lines."""
     drafting = _get_drafting(year)
-    rule = find_profile_for("budget", today_here())
     currency = current_user.cluster.currency
     if drafting.motion:
         title = drafting.motion.title
@@ -151,7 +150,7 @@ def draft(year: int) -> Response:
     else:
         title, text = map(in_cluster_language, _first_words(drafting))
         mover = ""
-    form = DraftForm(formdata=None, question=title, text=text, mover=mover, profile=rule.code if rule else "")
+    form = DraftForm(formdata=None, question=title, text=text, mover=mover, profile=_usual_rule_code())
     _begin_income(drafting, form)
     lines = overlaid(drafting.plan, drafting.saved) or [line for line in drafting.last_year if line.minor]
     grid = drafting.grid(written_rows(lines, currency), ".")
@@ -226,7 +225,16 @@ def save_draft(year: int) -> Response:
         if vote is None:
             return _draft_page(drafting, form, grid)
         return _to_opening(vote, year)
+    # A rule is stored with a vote, and a draft has none yet.
+    is_own_choice = len(offered_rules()) > 1 and form.profile.data not in {"", _usual_rule_code()}
+    if vote is None and is_own_choice:
+        flash_message(_("A draft does not keep the rule. Choose it again when you put it to the vote."), kind="warn")
     return redirect(_draft_address(year), code=303)
+
+
+def _usual_rule_code() -> str:
+    rule = find_profile_for("budget", today_here())
+    return rule.code if rule else ""
 
 
 @bp.post(f"/{YEAR}/draft/sums")

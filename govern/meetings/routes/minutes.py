@@ -67,6 +67,7 @@ def show_minutes(meeting: Meeting, form: FlaskForm | None = None) -> Response:
         may_manage=may_manage_meetings(actor()),
         may_approve=may_oversee_meeting(actor(), meeting),
         may_sign=document["signing"] and _may_sign(found),
+        chair_cannot_sign=document["signing"] and find_signatory(found.attendance) is None,
         is_writer=may_sign_as_writer(actor(), SigningCase(meeting, signatory=None)),
         has_signatures=_offers_signatures(found),
         **document,
