@@ -63,7 +63,9 @@ def digest_of(last_on: date) -> tuple[int, str]:
 
 def points_of_books(last_on: date) -> list[ClosingPoint]:
     """Return the points of the checklist for closing up to ``last_on`` that the books can answer by themselves."""
-    is_opening_balance = (Leg.account_code == OPENING_BALANCES) & Leg.member_id.is_(None)
+    # What members owed at the start says nothing about the money in the bank.
+    of_members = select(Leg.entry_id).where(Leg.member_id.is_not(None)).correlate(None)
+    is_opening_balance = (Leg.account_code == OPENING_BALANCES) & Leg.entry_id.not_in(of_members)
     counts = select(
         select(func.count()).where(Entry.posted.is_(False), Entry.booked_on <= last_on).scalar_subquery(),
         select(func.count()).where(Closing.reopened_at.is_(None)).scalar_subquery(),
