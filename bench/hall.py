@@ -44,7 +44,7 @@ VOTE_UNITS = 28
 POLLED = re.compile(r'hx-get="([^"]+)"[^>]*hx-trigger="every (\d+)s"')
 OFFERED, FORM = re.compile(r'hx-get="(/votes/\d+)"'), re.compile(r'hx-post="([^"#]+)')
 HIDDEN = re.compile(r'<input type="hidden"[^>]* name="([^"]+)" value="([^"]*)"')
-RECEIPT = "Your vote is recorded"
+RECEIPT = "Your vote has been recorded"
 
 
 @dataclass

@@ -77,7 +77,7 @@ def unpacked(content: bytes) -> list[tuple[str, bytes]]:
             _check_size(archive.infolist(), nested_size)
             return files
     except (BadZipFile, zlib.error, EOFError, NotImplementedError, OSError):
-        raise InputError(_("The ZIP file is broken. Download it again, or unpack it and read its files.")) from None
+        raise InputError(_("The ZIP file is damaged. Download it again, or unzip it and import its files.")) from None
 
 
 def is_archive(content: bytes) -> bool:
@@ -101,7 +101,8 @@ def _check_size(parts: Sequence[ZipInfo], more: int = 0) -> None:
     if len(parts) > MOST_FILES or sum(part.file_size for part in parts) + more > LARGEST:
         raise InputError(
             _(
-                "The ZIP file has more than %(most_files)s files or 32 MB. Unpack it and import fewer files at once.",
+                "The ZIP file contains more than %(most_files)s files or 32 MB. Unzip it and import fewer"
+                " files at a time.",
                 most_files=MOST_FILES,
             )
         )
@@ -112,7 +113,7 @@ def _parts(archive: ZipFile) -> list[ZipInfo]:
     parts = archive.infolist()
     _check_size(parts)
     if any(part.flag_bits & _ENCRYPTED for part in parts):
-        raise InputError(_("The ZIP file has a password. Unpack it and read its files."))
+        raise InputError(_("The ZIP file is password-protected. Unzip it and import its files."))
     bank_files = []
     for part in parts:
         is_hidden = part.filename.startswith(("__MACOSX/", "."))
@@ -127,6 +128,6 @@ def _read(name: str, content: bytes, read: Callable[[bytes], BankFile]) -> Part:
     try:
         return Part(name, read(content))
     except UnclearTableError as error:
-        return Part(name, None, (*error.faults, _("Read it alone to say what its columns hold.")))
+        return Part(name, None, (*error.faults, _("Import it on its own to say what its columns contain.")))
     except InputError as error:
         return Part(name, None, tuple(error.faults))

@@ -39,7 +39,7 @@ def running_balances(draft: Draft, beside: Sequence[tuple[int | None, int]]) -> 
         draft.closing = bottom_balance
     draft.closed_on = max(entry.date for entry in draft.entries)
     if not fits_downwards and not fits_upwards:
-        draft.warn(_("The balances beside the rows do not follow from the amounts."))
+        draft.warn(_("The running balances do not match the amounts."))
 
 
 def _with_fee(entry: Entry, fee: int) -> Entry:

@@ -22,9 +22,9 @@ STATEMENTS = {
     "BkToCstmrAcctRpt": ("camt.052", "Rpt"),
 }
 _OTHERS = {
-    "CstmrPmtStsRpt": _("this is a pain.002 payment status report, no bank statement"),
-    "CstmrCdtTrfInitn": _("this is a pain.001 payment order, no bank statement"),
-    "CstmrDrctDbtInitn": _("this is a pain.008 direct debit order, no bank statement"),
+    "CstmrPmtStsRpt": _("this is a pain.002 payment status report, not a bank statement"),
+    "CstmrCdtTrfInitn": _("this is a pain.001 payment order, not a bank statement"),
+    "CstmrDrctDbtInitn": _("this is a pain.008 direct debit order, not a bank statement"),
 }
 BOOKED = {"BOOK"}
 NOT_BOOKED = {"PDNG", "INFO", "FUTR"}
@@ -54,13 +54,13 @@ def _message(root: Node) -> tuple[Node, str, str]:
         if named and named[0] != kind:
             raise refuse(
                 message.place,
-                _("the namespace says %(value)s, the element belongs to %(kind)s", value=named[0], kind=kind),
+                _("the namespace says %(value)s, but the element belongs to %(kind)s", value=named[0], kind=kind),
             )
         return message, kind, item
     for name, what in _OTHERS.items():
         if message := _find_message(root, name):
             raise refuse(message.place, what)
-    raise refuse(root.place, _("this is no camt.053, camt.054 or camt.052 file"))
+    raise refuse(root.place, _("this is not a camt.053, camt.054 or camt.052 file"))
 
 
 def _find_message(root: Node, name: str) -> Node | None:
@@ -122,12 +122,12 @@ def signed(node: Node, currency: str | None, unmarked: str = "") -> tuple[int, s
             fault = _("no CdtDbtInd")
         else:
             fault = _("CdtDbtInd '%(value)s'", value=word[:20])
-        raise refuse((mark or node).place, _("%(said)s; only CRDT and DBIT are known", said=fault))
+        raise refuse((mark or node).place, _("%(said)s; only CRDT and DBIT are recognised", said=fault))
     own_currency = amount.attributes.get("Ccy") or currency
     # A debit with a minus could mean either direction.
     if amount.text.strip().startswith(("-", "+")):
         raise refuse(
-            amount.place, _("'%(value)s' has a sign; CdtDbtInd says the direction", value=amount.text.strip()[:40])
+            amount.place, _("'%(value)s' has a sign; CdtDbtInd gives the direction", value=amount.text.strip()[:40])
         )
     return SIGNS[word] * amount_of(amount.text, own_currency, amount.place), own_currency
 
@@ -170,7 +170,7 @@ def _read_balances(draft: Draft, node: Node) -> dict[str, list[_Balance]]:
         if balance.find("CdtDbtInd") is None:
             draft.warn(
                 _(
-                    "%(place)s: %(code)s is marked neither credit nor debit; it is read as a credit.",
+                    "%(place)s: %(code)s is not marked as a credit or a debit; it is treated as a credit.",
                     place=balance.place,
                     code=code,
                 )
@@ -178,7 +178,7 @@ def _read_balances(draft: Draft, node: Node) -> dict[str, list[_Balance]]:
         if currency != draft.currency:
             draft.warn(
                 _(
-                    "%(code)s is in %(own)s, the account in %(currency)s: that balance is left out.",
+                    "%(code)s is in %(own)s, but the account is in %(currency)s, so that balance is left out.",
                     code=code,
                     own=currency,
                     currency=draft.currency,
@@ -200,7 +200,7 @@ def day_in(node: Node, name: str) -> date | None:
         return None
     found = re.match(r"(\d{4})-(\d{2})-(\d{2})(?=$|[TZ+ -])", text)
     if found is None:
-        raise refuse(leaf.place, _("'%(value)s' is no date", value=text[:40]))
+        raise refuse(leaf.place, _("'%(value)s' is not a date", value=text[:40]))
     return day_of(int(found[1]), int(found[2]), int(found[3]), leaf.place)
 
 
@@ -213,7 +213,7 @@ def _read_entry(draft: Draft, node: Node, foreign: dict[int, int]) -> None:
     if status in NOT_BOOKED:
         draft.warn(
             _(
-                "%(place)s: an entry of %(minor)s is not booked yet (%(status)s) and left out.",
+                "%(place)s: an entry of %(minor)s has not been booked yet (%(status)s) and is left out.",
                 place=node.place,
                 minor=draft.said(minor),
                 status=status,
@@ -222,13 +222,13 @@ def _read_entry(draft: Draft, node: Node, foreign: dict[int, int]) -> None:
         return
     if status not in BOOKED:
         if status:
-            raise refuse(node.place, _("the status '%(value)s' is none of BOOK, PDNG, INFO, FUTR", value=status[:20]))
-        draft.warn(_("%(place)s: the entry has no status; it is read as booked.", place=node.place))
+            raise refuse(node.place, _("the status '%(value)s' is not BOOK, PDNG, INFO or FUTR", value=status[:20]))
+        draft.warn(_("%(place)s: the entry has no status; it is treated as cleared.", place=node.place))
     day = booked or valued or _day_of_statement(draft, node)
     if own != draft.currency:
         draft.warn(
             _(
-                "%(place)s: the entry is in %(own)s, the account in %(currency)s.",
+                "%(place)s: the entry is in %(own)s, but the account is in %(currency)s.",
                 place=node.place,
                 own=own,
                 currency=draft.currency,
@@ -293,7 +293,7 @@ def _day_of_statement(draft: Draft, node: Node) -> date:
             if day is not None:
                 draft.warn(
                     _(
-                        "%(place)s: the entry has no date; the day of the statement, %(day)s, is taken.",
+                        "%(place)s: the entry has no date; the statement date, %(day)s, is used.",
                         place=node.place,
                         day=day,
                     )
@@ -326,7 +326,7 @@ def _check_totals(draft: Draft, node: Node) -> None:
         if stated_count and stated_count != str(len(amounts)):
             draft.warn(
                 _(
-                    "%(place)s: the bank counts %(value)s entries, %(value2)s were read.",
+                    "%(place)s: the bank reports %(value)s entries, but %(value2)s were read.",
                     place=total.place,
                     value=stated_count[:20],
                     value2=len(amounts),
@@ -336,7 +336,7 @@ def _check_totals(draft: Draft, node: Node) -> None:
         if stated_sum and amount_of(stated_sum, draft.currency, total.place) != sum(amounts):
             draft.warn(
                 _(
-                    "%(place)s: the bank's sum is %(value)s, the entries read sum to %(value2)s.",
+                    "%(place)s: the bank's total is %(value)s, but the entries read add up to %(value2)s.",
                     place=total.place,
                     value=stated_sum[:30],
                     value2=draft.said(sum(amounts)),

@@ -32,7 +32,8 @@ def details_of(draft: Draft, entry: Node, minor: int, currency: str | None, *, r
     if foreign:
         draft.warn(
             _(
-                "%(place)s: the payments are in %(foreign)s, the entry is in %(currency)s, so the sum is not checked.",
+                "%(place)s: the payments are in %(foreign)s and the entry is in %(currency)s, so the "
+                "total is not checked.",
                 place=entry.place,
                 foreign=", ".join(foreign),
                 currency=currency,
@@ -44,7 +45,7 @@ def details_of(draft: Draft, entry: Node, minor: int, currency: str | None, *, r
     if total != minor:
         draft.warn(
             _(
-                "%(place)s: its payments sum to %(sum)s and the entry is %(amount)s; it is read as one payment.",
+                "%(place)s: its payments add up to %(sum)s but the entry is %(amount)s; it is treated as one payment.",
                 place=entry.place,
                 sum=_write_amount(total, currency),
                 amount=_write_amount(minor, currency),
@@ -67,7 +68,7 @@ def _detail(  # noqa: PLR0913 - what a payment takes from its entry
     if mark is not None:
         word = mark.text.strip()
         if word not in SIGNS:
-            raise refuse(mark.place, _("CdtDbtInd '%(value)s'; only CRDT and DBIT are known", value=word[:20]))
+            raise refuse(mark.place, _("CdtDbtInd '%(value)s'; only CRDT and DBIT are recognised", value=word[:20]))
         sign = SIGNS[word]
     # A single payment can fall back on its entry's amount, which is surer than an ordered or a converted one.
     paths = AMOUNTS if alone else AMOUNTS_IN_BATCH
@@ -79,7 +80,7 @@ def _detail(  # noqa: PLR0913 - what a payment takes from its entry
             amount = abs(minor)
         else:
             amount = 0
-            draft.warn(_("%(place)s: a payment in a collective entry has no amount of its own.", place=node.place))
+            draft.warn(_("%(place)s: a payment in a batch entry has no amount of its own.", place=node.place))
     # A reversal keeps the roles of the payment that it undoes.
     was_credit = (sign > 0) != reversal
     name, account = _party(node, credit=was_credit, own_account=draft.account)

@@ -88,7 +88,9 @@ def decimal_of(bodies: Iterable[str], given: str, currency: str | None = None) -
     """
     if given:
         if given not in {".", ","}:
-            raise InputError(_("The map says decimal '%(given)s'; it is a dot or a comma.", given=given))
+            raise InputError(
+                _("The mapping gives '%(given)s' as the decimal separator; it must be a dot or a comma.", given=given)
+            )
         return given
     marks = set()
     undecided = ""
@@ -99,7 +101,7 @@ def decimal_of(bodies: Iterable[str], given: str, currency: str | None = None) -
         elif mark:
             marks.add(mark)
     if len(marks) > 1:
-        raise InputError(_("The amounts of the file use both dot and comma as decimal mark."))
+        raise InputError(_("The amounts in the file use both a dot and a comma as the decimal separator."))
     if marks:
         return marks.pop()
     if undecided:
@@ -119,7 +121,8 @@ def _decimal_by_currency(body: str, currency: str | None) -> str:
         return "."
     raise UndecidedError(
         _(
-            "'%(example)s' can be two amounts, and no other one of the file tells which. Name its decimals.",
+            "'%(example)s' can be read in two ways, and no other amount in the file shows which is "
+            "right. Specify the decimal separator.",
             example=body,
         )
     )
@@ -148,7 +151,7 @@ def minor_of(figure: Figure, decimal: str, currency: str | None, where: str) -> 
     # India groups by twos before the last three digits: 12,34,567.
     in_lakhs = rf"\d{{1,2}}(\{group}\d\d)*\{group}\d{{3}}"
     if not re.fullmatch(rf"\d*|{in_threes}|{in_lakhs}", whole) or not re.fullmatch(r"\d*", rest):
-        raise refuse(where, _("'%(value)s' is no amount", value=figure.body[:40]))
+        raise refuse(where, _("'%(value)s' is not an amount", value=figure.body[:40]))
     digits = whole.replace(group, "") or "0"
     return amount_of(f"{digits}.{rest or '0'}", currency, where)
 
@@ -157,5 +160,5 @@ def sign_of(word: str, where: str) -> int:
     """Return 1 or -1 for the cell of a column that says credit or debit. Refuse a word that says neither."""
     direction = direction_of(word, "")
     if not direction:
-        raise refuse(where, _("'%(value)s' says neither credit nor debit", value=word.strip()[:30]))
+        raise refuse(where, _("'%(value)s' indicates neither credit nor debit", value=word.strip()[:30]))
     return direction

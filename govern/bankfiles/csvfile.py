@@ -35,7 +35,7 @@ _LABELS = re.compile(
 """What stands before the account above a table."""
 _NUMBER = re.compile(r"[A-Z]{0,4}\d[\d./-]{4,}[A-Z]{0,3}")
 LEAST_COLUMNS = 2
-HINT = _("No table with a date and an amount was found. Name the columns.")
+HINT = _("No table with a date and an amount was found. Specify the columns.")
 
 
 def read_csv(content: bytes, given: Mapping[str, Any]) -> BankFile:
@@ -80,7 +80,7 @@ def _statements(table: Table, given: Mapping[str, Any]) -> BankFile:
     for key, draft in drafts.items():
         draft.warnings[:0] = [*guesses, *sheet.warnings]
         if draft.currency is None:
-            draft.warn(_("The file names no currency; its amounts are read with two decimals."))
+            draft.warn(_("The file does not state a currency; its amounts are read with two decimal places."))
         running_balances(draft, beside.get(key, []))
     statements = tuple(draft.finish() for draft in drafts.values())
     return BankFile("csv", statements, directions.questions, directions.proved)
@@ -126,7 +126,9 @@ def _refuse_half_a_pair(sheet: Sheet, cells: list[str]) -> None:
     known = {place for places in columns.values() for place in places}
     for place, cell in enumerate(cells):
         if place not in known and figure_of(cell):
-            raise UndecidedError(_("Only one of the columns for money in and money out is known. Name the columns."))
+            raise UndecidedError(
+                _("Only one of the columns for money in and money out was recognised. Specify the columns.")
+            )
 
 
 def _refuse_direction(sheet: Sheet, row: Row) -> None:
@@ -134,7 +136,7 @@ def _refuse_direction(sheet: Sheet, row: Row) -> None:
     column = sheet.titled(sheet.mark)
     if mark := row.cells[sheet.mark]:
         sign_of(mark, _("line %(line)s, %(column)s", line=row.line, column=column))
-    raise refuse(_("line %(line)s", line=row.line), _("%(mark)s says neither credit nor debit", mark=column))
+    raise refuse(_("line %(line)s", line=row.line), _("%(mark)s indicates neither credit nor debit", mark=column))
 
 
 def _warning_of(question: Question) -> str:
@@ -142,13 +144,13 @@ def _warning_of(question: Question) -> str:
     values = {"line": question.examples[0].line, "label": question.label or NO_MARK}
     if question.guess > 0:
         return _(
-            "line %(line)s and its like are read as money in, which the file does not prove. "
-            'Say it in the map: "money_in" or "money_out": "%(label)s".',
+            "line %(line)s and similar lines are treated as money in, but the file does not confirm "
+            'this. Specify it in the mapping: "money_in" or "money_out": "%(label)s".',
             **values,
         )
     return _(
-        "line %(line)s and its like are read as money out, which the file does not prove. "
-        'Say it in the map: "money_in" or "money_out": "%(label)s".',
+        "line %(line)s and similar lines are treated as money out, but the file does not confirm "
+        'this. Specify it in the mapping: "money_in" or "money_out": "%(label)s".',
         **values,
     )
 

@@ -65,7 +65,7 @@ def decide_directions(sheet: Sheet, rows: Sequence[Row], given: Mapping[str, Any
             questions.append(question)
         of_way[way] = question.answer or proof or way.guess
     if len(questions) > MOST_QUESTIONS:
-        raise UndecidedError(_("The column for credit or debit has too many different words. Name the columns."))
+        raise UndecidedError(_("The credit or debit column contains too many different values. Specify the columns."))
     if len(proved) > MOST_QUESTIONS:
         proved = []
     counts_debt = bool(by_balance) and all(of_way[way] == -sign for way, sign in by_balance.items())

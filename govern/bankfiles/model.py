@@ -204,8 +204,8 @@ class Draft:
             total = sum(entry.amount_minor for entry in self.entries)
             self.warn(
                 _(
-                    "The balances do not add up: opening balance %(opening)s and entries of %(total)s make %(value)s, "
-                    "but the closing balance is %(closing)s.",
+                    "The balances do not add up: the opening balance of %(opening)s and entries of %(total)s "
+                    "come to %(value)s, but the closing balance is %(closing)s.",
                     opening=self.said(self.opening),
                     total=self.said(total),
                     value=self.said(self.opening + total),

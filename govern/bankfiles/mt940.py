@@ -118,12 +118,12 @@ def _read(message: list[Field], currency: str | None) -> Draft | None:
         return None
     # An MT942 has a floor limit (:34F:) or a time (:13D:), and no balances.
     if not tags & (OPENING | CLOSING) and tags & {"34F", "13D"}:
-        raise refuse(message[0].place, _("this is an MT942 report of the running day. Ask the bank for MT940"))
+        raise refuse(message[0].place, _("this is an MT942 intraday report. Ask the bank for MT940"))
     draft = Draft()
     _read_head(draft, message)
     draft.currency = draft.currency or currency
     if draft.currency is None:
-        draft.warn(_("The statement names no currency; its amounts are read with two decimals."))
+        draft.warn(_("The statement does not give a currency; its amounts are read with two decimal places."))
     for item, information in _lines(message):
         _add(draft, item, information)
     if draft.closing is None:
@@ -165,7 +165,7 @@ def _read_head(draft: Draft, message: list[Field]) -> None:
                 raise refuse(
                     item.place,
                     _(
-                        "the closing balance is in %(currency)s, the opening one in %(currency2)s",
+                        "the closing balance is in %(currency)s, but the opening balance is in %(currency2)s",
                         currency=currency,
                         currency2=draft.currency,
                     ),
@@ -191,15 +191,20 @@ def _balance(draft: Draft, item: Field) -> tuple[int, str, date]:
     found = _BALANCE.fullmatch(item.text)
     if found is None:
         raise refuse(
-            item.place, _("'%(value)s' is no balance (C or D, yymmdd, currency, amount)", value=item.text.strip()[:40])
+            item.place,
+            _("'%(value)s' is not a balance (C or D, yymmdd, currency, amount)", value=item.text.strip()[:40]),
         )
     mark, year, month, day, stated, amount = found.groups()
     currency = stated or draft.currency
     if currency is None:
-        raise refuse(item.place, _("the balance names no currency"))
+        raise refuse(item.place, _("the balance does not state a currency"))
     if not stated:
         draft.warn(
-            _("%(place)s: the balance names no currency; %(currency)s is taken.", place=item.place, currency=currency)
+            _(
+                "%(place)s: the balance does not state a currency; %(currency)s is assumed.",
+                place=item.place,
+                currency=currency,
+            )
         )
     on, clamped = bank_day(full_year(int(year)), int(month), int(day), item.place)
     if clamped:
@@ -224,7 +229,7 @@ def _add(draft: Draft, item: Field, field_86: Field | None) -> None:
         match = _LINE.fullmatch(text + more.pop(0))
     if match is None:
         raise refuse(
-            item.place, _("'%(value)s' is no statement line (yymmdd, C or D, amount, code)", value=text.strip()[:40])
+            item.place, _("'%(value)s' is not a statement line (yymmdd, C or D, amount, code)", value=text.strip()[:40])
         )
     year, month, day, entered, mark, _funds, amount, code, references = match.groups(default="")
     mark = mark.upper()
@@ -232,7 +237,7 @@ def _add(draft: Draft, item: Field, field_86: Field | None) -> None:
     if mark in {"EC", "ED"}:
         draft.warn(
             _(
-                "%(place)s: an expected entry of %(minor)s is not booked yet and left out.",
+                "%(place)s: an expected entry of %(minor)s has not been booked yet and is left out.",
                 place=item.place,
                 minor=draft.said(minor),
             )
@@ -281,7 +286,7 @@ def _booked_on(valued: date, entered: str, place: str) -> date | None:
             continue
         candidates.append(candidate)
     if not candidates:
-        raise refuse(place, _("the booking day '%(entered)s' (mmdd) is no day of the calendar", entered=entered))
+        raise refuse(place, _("the booking date '%(entered)s' (mmdd) is not a valid date", entered=entered))
     return min(candidates, key=lambda candidate: abs(candidate - valued))
 
 
@@ -328,7 +333,7 @@ def _compare_pages(drafts: list[Draft]) -> None:
             closing = draft.said(before.closing)
             draft.warn(
                 _(
-                    "It opens with %(opening)s, the one before it closed with %(closing)s.",
+                    "Its opening balance is %(opening)s, but the previous closing balance was %(closing)s.",
                     opening=opening,
                     closing=closing,
                 )

@@ -68,7 +68,7 @@ def read_ofx(content: bytes, currency: str | None = None) -> BankFile:
     if start is None:
         raise InputError(_("There is no <OFX> in the file."))
     if re.search(r"<!(DOCTYPE|ENTITY)", text, re.IGNORECASE):
-        raise InputError(_("The file declares a document type; an OFX file has none, so it is refused."))
+        raise InputError(_("The file was rejected because it declares a document type, which OFX files do not."))
     progress = _Progress(currency)
     line = text.count("\n", 0, start.start()) + 1
     last = start.start()
@@ -99,7 +99,10 @@ def _decode(content: bytes) -> str:
             return content.decode(declared)
         except (LookupError, UnicodeDecodeError):
             raise InputError(
-                _("line 1: the file says its encoding is %(declared)s; its bytes do not follow it.", declared=declared)
+                _(
+                    "line 1: the file says its encoding is %(declared)s, but its contents do not match.",
+                    declared=declared,
+                )
             ) from None
     charset = re.search(r"CHARSET:\s*([A-Z0-9-]+)", head)
     if charset and charset[1] in {"8859-1", "ISO-8859-1"}:
@@ -163,7 +166,7 @@ def _store_in_statement(draft: Draft, inside: str, name: str, value: str, line: 
     place = _("line %(line)s, element %(name)s", line=line, name=name)
     if name == "CURDEF":
         if not re.fullmatch(r"[A-Za-z]{3}", value):
-            raise refuse(place, _("'%(value)s' is no currency", value=value[:20]))
+            raise refuse(place, _("'%(value)s' is not a currency", value=value[:20]))
         draft.currency = value.upper()
     elif name == "ACCTID" and not draft.account:
         draft.account = value
@@ -187,7 +190,7 @@ def _day(value: str, where: str) -> date:
     """Return the calendar day as it is written, whatever its time zone."""
     match = _DAY.fullmatch(value.strip())
     if match is None:
-        raise refuse(where, _("'%(value)s' is no date (yyyymmdd)", value=value[:40]))
+        raise refuse(where, _("'%(value)s' is not a date (yyyymmdd)", value=value[:40]))
     return day_of(int(match[1]), int(match[2]), int(match[3]), where)
 
 
@@ -202,7 +205,11 @@ def _end_transaction(progress: _Progress) -> None:
     label = values.get("NAME") or values.get("PAYEE.NAME") or values.get("MEMO", "")
     if key_of(label) in CELLS["totals"]:
         draft.warn(
-            _("line %(line)s: a balance or sum of the bank (%(total)s) is left out.", line=progress.line, total=label)
+            _(
+                "line %(line)s: a balance or total given by the bank (%(total)s) is left out.",
+                line=progress.line,
+                total=label,
+            )
         )
         return
     place = _("line %(line)s, element STMTTRN", line=progress.line)
@@ -279,7 +286,7 @@ def _result(progress: _Progress) -> BankFile:
     """Return the statements with their corrections and warnings, or refuse a file that has none."""
     if not progress.drafts:
         if progress.others:
-            raise InputError(_("The file holds %(value)s, no bank or card statement.", value=progress.others[0]))
+            raise InputError(_("The file contains %(value)s, not a bank or card statement.", value=progress.others[0]))
         remark = ""
         if progress.messages:
             remark = _(" The bank says: %(value)s", value=progress.messages[-1][:120])
@@ -290,9 +297,11 @@ def _result(progress: _Progress) -> BankFile:
         _correct(correction)
     for draft in progress.drafts:
         if draft.currency is None:
-            draft.warn(_("The statement names no currency (CURDEF); its amounts are read with two decimals."))
+            draft.warn(
+                _("The statement does not give a currency (CURDEF); its amounts are read with two decimal places.")
+            )
         if draft.closing is None:
             draft.warn(_("The statement has no closing balance (LEDGERBAL)."))
         for other in dict.fromkeys(progress.others):
-            draft.warn(_("The file also holds %(other)s, which is left out.", other=other))
+            draft.warn(_("The file also contains %(other)s, which is left out.", other=other))
     return BankFile("ofx", tuple(draft.finish() for draft in progress.drafts))

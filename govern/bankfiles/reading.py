@@ -46,7 +46,7 @@ def read_each(content: bytes, given: Callable[[bytes], Mapping[str, Any]]) -> li
     ``given``: the map of columns of a file. InputError when nothing at all can be trusted.
     """
     if len(content) > LARGEST:
-        raise InputError(_("The file is larger than any bank statement (32 MB)."))
+        raise InputError(_("The file is too large for a bank statement (over 32 MB)."))
     if is_archive(content):
         _check_amount([part for _name, part in unpacked(content)])
         return read_archive(content, lambda part: _read(part, given(part)))

@@ -127,7 +127,10 @@ class Ways:
         if went_out and came_in:
             raise refuse(where, _("the row has both a debit and a credit"))
         if -1 in sheet.debit_signs and len(sheet.debit_signs) > 1:
-            why = _("the debit column has amounts with and without a minus, so their direction is unclear")
+            why = _(
+                "the debit column has amounts with and without a minus sign, so it is unclear which are "
+                "money in and which are money out"
+            )
             raise refuse(where, why)
         if went_out or credit is None:
             return went_out, Way(self._heading_of("debit"), -1, is_proved=True)

@@ -81,7 +81,7 @@ class Sheet:
             return None
         found = figure_of(text)
         if found is None and name not in {"balance", "fee", "gross"}:
-            raise refuse(self._place(line, name), _("'%(value)s' is no amount", value=text[:40]))
+            raise refuse(self._place(line, name), _("'%(value)s' is not an amount", value=text[:40]))
         return found
 
     def heading(self, name: str) -> str:
@@ -149,7 +149,7 @@ class Sheet:
             if len(words) > 1:
                 self.warnings.append(
                     _(
-                        "The %(column)s says %(words)s. All these rows are read as booked.",
+                        "The %(column)s contains %(words)s. All these rows are treated as cleared transactions.",
                         column=self.titled(place),
                         words=", ".join(words[:5]),
                     )
@@ -174,7 +174,7 @@ class Sheet:
                 # A footer has words here. A day that cannot be read must not make a statement without entries.
                 text = self.cell(cells, "date")
                 if re.search(r"\d", text):
-                    raise refuse(self._place(line, "date"), _("'%(value)s' is no date", value=text[:40]))
+                    raise refuse(self._place(line, "date"), _("'%(value)s' is not a date", value=text[:40]))
         movements = []
         for index, (line, cells) in enumerate(filled):
             if day_in(self.cell(cells, "date")):
@@ -188,7 +188,7 @@ class Sheet:
         """Leave out a row without a date if it is a footer or is not booked yet. Refuse any other."""
         text = self.cell(cells, "date")
         if not last and key_of(text) not in CELLS["pending"] and not self._unbooked(cells):
-            raise refuse(self._place(line, "date"), _("'%(value)s' is no date", value=text[:40]))
+            raise refuse(self._place(line, "date"), _("'%(value)s' is not a date", value=text[:40]))
         self.warnings.append(_("line %(line)s: a row without a date is left out.", line=line))
 
     def _unbooked(self, cells: list[str]) -> str:
@@ -202,11 +202,15 @@ class Sheet:
         total = next((cell for cell in cells if key_of(cell) in CELLS["totals"]), "")
         if status:
             self.warnings.append(
-                _("line %(line)s: an entry that is not booked (%(status)s) is left out.", line=line, status=status)
+                _("line %(line)s: an entry that has not cleared (%(status)s) is left out.", line=line, status=status)
             )
         elif total:
             self.warnings.append(
-                _("line %(line)s: a balance or sum of the bank (%(total)s) is left out.", line=line, total=total)
+                _(
+                    "line %(line)s: a balance or total given by the bank (%(total)s) is left out.",
+                    line=line,
+                    total=total,
+                )
             )
         return not status and not total
 
@@ -238,14 +242,15 @@ class Sheet:
         if self.default_currency and same_currency(currency, self.default_currency):
             currency = self.default_currency
         if written and not currency_of(written) and self.currencies:
-            raise refuse(self._place(line, "currency"), _("'%(value)s' is no currency", value=written[:40]))
+            raise refuse(self._place(line, "currency"), _("'%(value)s' is not a currency", value=written[:40]))
         for name in ("amount", "debit", "credit"):
             figure = self.figure(line, cells, name)
             if figure and currency and not same_currency(figure.currency, currency):
                 raise refuse(
                     self._place(line, name),
                     _(
-                        "'%(value)s' is in %(currency)s, others are in %(currency2)s. Make a file of each currency",
+                        "'%(value)s' is in %(currency)s, but others are in %(currency2)s. Create a separate file "
+                        "for each currency",
                         value=self.cell(cells, name)[:40],
                         currency=figure.currency,
                         currency2=currency,

@@ -11,7 +11,7 @@ from govern.tables.days import day_of
 from govern.tables.decoding import one_byte, two_bytes
 
 LARGEST = 32 * 1024 * 1024
-TOO_MANY = _("The file holds too many transactions. Ask the bank for shorter periods.")
+TOO_MANY = _("The file contains too many transactions. Ask the bank for shorter periods.")
 _DECLARED = re.compile(rb"^\s*<\?xml[^>]*encoding=[\"']([A-Za-z0-9._-]+)[\"']")
 _CONTROL = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1b]")
 MONTHS = 12
@@ -45,14 +45,14 @@ def _strictly(content: bytes, encoding: str) -> str:
     try:
         return _no_control(content.decode(encoding).lstrip("\ufeff"))
     except UnicodeDecodeError:
-        raise InputError(_("The file is no readable text: its bytes are broken. Export it again.")) from None
+        raise InputError(_("The file is damaged and cannot be read as text. Export it again.")) from None
 
 
 def _no_control(text: str) -> str:
     found = _CONTROL.search(text)
     if found and found[0] == "\x00":
         line = text.count("\n", 0, found.start()) + 1
-        raise InputError(_("line %(line)s: a byte that is no text. Export the file again.", line=line))
+        raise InputError(_("line %(line)s: a byte cannot be read as text. Export the file again.", line=line))
     return text
 
 
@@ -79,8 +79,8 @@ def amount_of(text: str, currency: str | None, where: str) -> int:
     except InputError:
         pass
     if re.fullmatch(r"[+-]?\d*\.\d+", plain):
-        raise refuse(where, _("'%(value)s' has too many decimals", value=text.strip()[:40]))
-    raise refuse(where, _("'%(value)s' is no amount", value=text.strip()[:40]))
+        raise refuse(where, _("'%(value)s' has too many decimal places", value=text.strip()[:40]))
+    raise refuse(where, _("'%(value)s' is not an amount", value=text.strip()[:40]))
 
 
 def bank_day(year: int, month: int, day: int, where: str) -> tuple[date, bool]:

@@ -97,7 +97,7 @@ class _Builder:
     def doctype(self, *_parts: object) -> None:
         raise refuse(
             _("line %(line)s", line=self.parser.CurrentLineNumber),
-            _("a document type declaration; a bank file has none, so it is refused"),
+            _("a document type declaration; bank files do not have one, so the file was rejected"),
         )
 
 
@@ -109,10 +109,12 @@ def parse(content: bytes) -> Node:
         builder.parser.Parse(plain, True)  # noqa: FBT003 - the C signature
     except ExpatError as error:
         raise InputError(
-            _("line %(lineno)s: the XML is broken (%(error)s).", lineno=error.lineno, error=error)
+            _("line %(lineno)s: the XML is malformed (%(error)s).", lineno=error.lineno, error=error)
         ) from None
     except (LookupError, ValueError):
-        raise InputError(_("line 1: the file names an encoding nobody knows, or its bytes do not follow it.")) from None
+        raise InputError(
+            _("line 1: the file declares an unknown encoding, or one that does not match its contents.")
+        ) from None
     if builder.root is None:
-        raise InputError(_("The file has no element."))
+        raise InputError(_("The file contains no elements."))
     return builder.root

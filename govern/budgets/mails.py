@@ -62,9 +62,9 @@ def tell_overspent(cause: str, year: int, line: BudgetLine, usage: Usage, payers
 
 
 def write_statement_mail(statement: Statement, department: str, role: str) -> Words:
-    facts = [Fact(_("Department"), department, wraps=True), Fact(_("Costs until"), statement.to_on)]
+    facts = [Fact(_("Department"), department, wraps=True), Fact(_("Costs up to"), statement.to_on)]
     return Words(
         subject=_("How your department's money was used"),
-        text=[_("A new statement lists each cost with your share and its proofs."), Facts(facts)],
+        text=[_("A new statement lists each cost with your share and the supporting documents."), Facts(facts)],
         button=(_("See the statement"), link(f"/budgets/statements/{statement.id}", role)),
     )

@@ -30,7 +30,7 @@ def send_circular(actor: Actor, body: Body, *, subject: str, text: str, release_
             _("It mentions: %(words)s. Change the text, or say why competitors may read it.", words=sensitive)
         )
     if db.session.scalar(select(Circular.id).filter_by(**message).where(Circular.sent_at > clock.now() - TWICE_WITHIN)):
-        raise RuleBrokenError(_("This message was sent a moment ago. It is not sent twice."))
+        raise RuleBrokenError(_("This message was sent a moment ago. It will not be sent again."))
     recipients = list_recipients(actor, body)
     if not recipients.people and not any(member.addresses for member in recipients.others):
         raise RuleBrokenError(_("Nobody would get this message. Appoint people first."))

@@ -57,7 +57,7 @@ def new() -> Response:
     if sent:
         flash_message(_("The message is being sent."))
         if unreached := queries.list_recipients(actor(), sent.body).unreached:
-            flash_message(_("No email address is known for: %(names)s.", names=", ".join(unreached)), kind="warn")
+            flash_message(_("There is no email address for: %(names)s.", names=", ".join(unreached)), kind="warn")
         return redirect(url_for(".show", circular_id=sent.id), code=303)
     return page("circulars/new.html", form=form, held=sensitive_words(message["subject"], message["text"]))
 

@@ -33,10 +33,10 @@ LONGEST_LINE = 200
 MOST_COVERED = 100
 _LONG = Length(max=LONGEST, message=_l("This text is too long. Write at most %(max)d characters, or add a file."))
 _LINE = Length(max=LONGEST_LINE)
-_WRITTEN = InputRequired(_l("Write something here."))
+_WRITTEN = InputRequired(_l("Fill in this field."))
 _CHOSEN = InputRequired(_l("Choose an answer."))
 _DAY = InputRequired(_l("Enter a date."))
-_FILES = _l("Photos, PDF or Word, 8 MB in all. Send no medical records.")
+_FILES = _l("Photos, PDF or Word, up to 8 MB in total. Do not send medical records.")
 
 
 def _stripped(text: str | None) -> str:
@@ -65,7 +65,7 @@ class StepForm(EditForm):
     mark_name = "mark"
     largest = LARGEST
     has_doubts = False
-    checked = BooleanField(_l("I have checked this: it does not show who anybody is"))
+    checked = BooleanField(_l("I have checked that this does not identify anybody"))
 
     def values(self) -> dict[str, Any]:
         """InputError for a file that is not taken."""
@@ -76,7 +76,7 @@ class StepForm(EditForm):
         chosen = uploads(self["files"].data or [])
         if sum(len(each.content) for each in chosen) > LARGEST:
             raise InputError(
-                _("The files are larger than 8 MB together. Choose fewer now, and send the others in a message later.")
+                _("The files total more than 8 MB. Choose fewer now, and send the others in a message later.")
             )
         return [strip_metadata(check_upload(each.name, each.content)) for each in chosen]
 
@@ -109,14 +109,15 @@ class ComplaintForm(StepForm):
 class PublicComplaintForm(ComplaintForm):
     """The same from anybody."""
 
-    name = StringField(_l("Your name"), [_LINE], [_stripped], description=_l("Only the secretariat reads it."))
-    name_shown = BooleanField(_l("The organisation and the panel may know my name"))
+    name = StringField(_l("Your name"), [_LINE], [_stripped], description=_l("Only the secretariat will see this."))
+    name_shown = BooleanField(_l("My name can be shared with the organisation and the panel"))
     email = EmailField(
         _l("Your email address"),
         [Optional(), _LINE, an_email],
         [_stripped],
         description=_l(
-            "We send you your private link, and tell you when there is news. The organisation never sees it."
+            "We will send you your private link and tell you when there is an update. The "
+            "organisation will never see your address."
         ),
     )
 
@@ -144,7 +145,7 @@ class MessageForm(PapersForm):
 
 
 class LetterForm(PapersForm):
-    party = RadioField(_l("Who appeals?"), [_CHOSEN])
+    party = RadioField(_l("Who is appealing?"), [_CHOSEN])
 
 
 class ClausesForm(StepForm):
@@ -172,13 +173,13 @@ class CorrectForm(StepForm):
 
 
 class ExtendForm(ReasonForm):
-    day = DateField(_l("New last day"), [_DAY])
+    day = DateField(_l("New deadline"), [_DAY])
 
 
 class SeatForm(StepForm):
     """Holders of seats who are free."""
 
-    people = CheckboxList(_l("Who sits"), coerce=int)
+    people = CheckboxList(_l("Who sits on the panel"), coerce=int)
 
 
 class StandInForm(StepForm):
@@ -189,19 +190,21 @@ class StandInForm(StepForm):
 
 
 class ReplaceForm(ReasonForm):
-    user_id = RadioField(_l("Who leaves the panel?"), [_CHOSEN], coerce=int)
+    user_id = RadioField(_l("Who is leaving the panel?"), [_CHOSEN], coerce=int)
 
 
 class CoverForm(StepForm):
     words = _text(
-        _l("Words"), required=False, hint=_l("One word or passage on each line. Words inside files do not change.")
+        _l("Words"),
+        required=False,
+        hint=_l("One word or passage on each line. Words inside files will not be changed."),
     )
     file_ids = CheckboxList(_l("Files"), coerce=int)
 
     def values(self) -> dict[str, Any]:
         lines = [line.strip() for line in self.words.data.splitlines() if line.strip()]
         if len(lines) > MOST_COVERED:
-            raise InputError(_("Write at most %(most)s lines. A line can hold a whole passage.", most=MOST_COVERED))
+            raise InputError(_("Write at most %(most)s lines. A line can contain a whole passage.", most=MOST_COVERED))
         return super().values() | {"words": lines, "file_ids": self.file_ids.data or []}
 
 
@@ -212,7 +215,7 @@ class RemoveForm(CoverForm):
 class OwnDataForm(StepForm):
     """Only the secretariat is asked for the text."""
 
-    text = _text(_l("How do you know that the complainant wants this?"), hint=_l("Only the secretariat reads it."))
+    text = _text(_l("How do you know that the complainant wants this?"), hint=_l("Only the secretariat will see this."))
 
 
 class AddressForm(OwnDataForm):
@@ -225,7 +228,7 @@ class ConfirmForm(SeenForm):
         [_CHOSEN],
         choices=[SelectChoice("yes", _l("I agree")), SelectChoice("no", _l("I do not agree"))],
     )
-    text = _text(_l("Note"), required=False, hint=_l("Only the panel reads this."))
+    text = _text(_l("Note"), required=False, hint=_l("Only the panel will see this."))
 
     def values(self) -> dict[str, Any]:
         return super().values() | {"agrees": self.agrees.data == "yes"}
@@ -235,23 +238,23 @@ class VerdictForm(SeenForm):
     """A ruling on a sanction that was decided elsewhere."""
 
     rung = RadioField(_l("Ruling"), [_CHOSEN], coerce=int)
-    reasons = _text(_l("Reasons"), hint=_l("Both parties read them."))
+    reasons = _text(_l("Reasons"), hint=_l("Both parties will see them."))
 
 
 class RulingForm(VerdictForm):
     """A ruling on a complaint."""
 
     broken = CheckboxList(
-        _l("Which clauses were broken?"), description=_l("For each other clause, the finding is “No breach”.")
+        _l("Which clauses were breached?"), description=_l("For all other clauses, the finding is “No breach”.")
     )
     claimed = BooleanField(_l("The member claimed to comply with the clause"))
     remedy = _text(
-        _l("Undertaking: what the member must do, and how it proves that"),
+        _l("Undertaking: what the member must do, and how it must prove it"),
         required=False,
         hint=_l("No fine, no compensation, and no order to stop dealing with somebody."),
     )
-    remedy_by = DateField(_l("Last day of the undertaking"), [Optional()])
-    months = IntegerField(_l("Months without a vote"), [Optional()])
+    remedy_by = DateField(_l("Deadline for the undertaking"), [Optional()])
+    months = IntegerField(_l("Months the vote is suspended for"), [Optional()])
     departure = _text(_l("Reason for choosing a different measure"), required=False)
     stop = _text(
         _l("What must stop now because it is dangerous"),
@@ -271,14 +274,14 @@ def _days(label: str, least: int = 1) -> Any:
 class ByLawsForm(EditForm):
     """``rules.ByLaws``."""
 
-    complain_months = _days(_l("Months to complain"))
+    complain_months = _days(_l("Months allowed for making a complaint"))
     admit_days = _days(_l("Days to admit a complaint"))
-    talks_days = _days(_l("Days for two members to agree (0 leaves this step out)"), 0)
-    patient_days = _days(_l("Days for a patient and a member to agree (0 leaves this step out)"), 0)
-    answer_days = _days(_l("Days for the member's answer"))
-    panel_days = _days(_l("Days for the panel"))
+    talks_days = _days(_l("Days for two members to reach agreement (0 skips this step)"), 0)
+    patient_days = _days(_l("Days for a patient and a member to reach agreement (0 skips this step)"), 0)
+    answer_days = _days(_l("Days for the member to respond"))
+    panel_days = _days(_l("Days for the panel to rule"))
     appeal_days = _days(_l("Days to appeal against a ruling or a sanction"))
-    hearing_days = _days(_l("Days for the appeal panel"))
+    hearing_days = _days(_l("Days for the appeal panel to rule"))
     report_days = _days(_l("Days to write the report"))
     preview_days = _days(_l("Days for the parties to read the report"))
-    highest_rung = SelectField(_l("Strongest measure"), [_CHOSEN], coerce=int)
+    highest_rung = SelectField(_l("Most severe measure"), [_CHOSEN], coerce=int)

@@ -89,12 +89,12 @@ def _news(case: Case, *, waits: bool) -> News:
     It gives only the case's number, because everything else is confidential.
     """
     if not waits:
-        return News(_("Case %(number)s: there is news", number=case.number), _("There is news in this case."))
+        return News(_("Case %(number)s: there is an update", number=case.number), _("There is an update on this case."))
     if case.due_on and case.due_on < today_here():
         subject = _("Case %(number)s: your deadline has passed", number=case.number)
-        return News(subject, _("Your deadline has passed, and the case is still waiting for you."), case.due_on)
+        return News(subject, _("Your deadline has passed, and the case still needs your attention."), case.due_on)
     return News(
-        _("Case %(title)s is waiting for you", title=case.number), _("This case is waiting for you."), case.due_on
+        _("Case %(title)s needs your attention", title=case.number), _("This case needs your attention."), case.due_on
     )
 
 

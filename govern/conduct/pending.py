@@ -25,7 +25,9 @@ CASE = PendingKind(
     menu_entry="cases",
     icon="scale",
     action=_("Open the case"),
-    headline_for_many=lambda num: ngettext("%(num)s case is waiting for you", "%(num)s cases are waiting for you", num),
+    headline_for_many=lambda num: ngettext(
+        "%(num)s case needs your attention", "%(num)s cases need your attention", num
+    ),
     personal=True,
     confidential=True,
 )
@@ -44,13 +46,13 @@ def list_pending_items(actor: Actor, today: date) -> Iterator[PendingItem]:
     for own_case in fetch_rows(_select_own_turn(actor, today)):
         yield PendingItem(
             CASE,
-            headline=_("Case %(title)s is waiting for you", title=own_case.number),
+            headline=_("Case %(title)s needs your attention", title=own_case.number),
             link=link_to("conduct.show", case_id=own_case.id),
             due_on=own_case.due_on,
         )
     # Whoever has a conflict of interest must not handle the case, and learns only that somebody else has to.
     if actor.is_staff and fetch_rows(_select_without_handler(actor, today)):
-        yield PendingItem(CASE_WITHOUT_HANDLER, _("A case needs somebody else"), link_to("conduct.index"))
+        yield PendingItem(CASE_WITHOUT_HANDLER, _("A case needs somebody else to handle it"), link_to("conduct.index"))
 
 
 @build_once

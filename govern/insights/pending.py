@@ -18,7 +18,7 @@ from govern.kernel.messages import ngettext
 from govern.pending import PendingItem, PendingKind
 from govern.statements import build_once, fetch_rows
 
-MEMBERS_TO_CALL = PendingKind(name="engagement", menu_entry="members", icon="users", action=_("See whom to call"))
+MEMBERS_TO_CALL = PendingKind(name="engagement", menu_entry="members", icon="users", action=_("See who to call"))
 
 
 def list_pending_items(actor: Actor, today: date) -> Iterator[PendingItem]:
@@ -27,8 +27,8 @@ def list_pending_items(actor: Actor, today: date) -> Iterator[PendingItem]:
     [(count,)] = fetch_rows(_count_members_to_call(today))
     if count:
         headline = ngettext(
-            "%(num)s member takes part little, or less than before",
-            "%(num)s members take part little, or less than before",
+            "%(num)s member has low or falling participation",
+            "%(num)s members have low or falling participation",
             count,
         )
         yield PendingItem(MEMBERS_TO_CALL, headline, link_to("insights.members"))

@@ -95,7 +95,9 @@ def at_local(day: date, clock_time: time, zone: str) -> datetime:
     instant = datetime.combine(day, clock_time, zone_of(zone)).astimezone(UTC)
     if instant.astimezone(zone_of(zone)).time() != clock_time:
         hour = f"{clock_time:%H:%M}"
-        raise InputError(_("On %(day)s the clocks skip %(hour)s. Choose another time.", day=day, hour=hour))
+        raise InputError(
+            _("The clocks go forward on %(day)s, so %(hour)s does not exist. Choose another time.", day=day, hour=hour)
+        )
     return instant
 
 

@@ -32,11 +32,13 @@ def _read_key(text: str) -> Any:
     """Find the key in a key file, or in what was typed from paper: case, spaces and line breaks do not matter."""
     found = _KEY.search("".join(text.split()).upper())
     if found is None:
-        raise InputError(_("This is not a recovery key. It starts with AGE-SECRET-KEY-1 and has 74 characters."))
+        raise InputError(
+            _("This is not a recovery key. A recovery key starts with AGE-SECRET-KEY-1 and has 74 characters.")
+        )
     try:
         return pyrage.x25519.Identity.from_str(found.group())
     except pyrage.IdentityError:
-        raise InputError(_("The recovery key has a typing mistake. Compare it with the original.")) from None
+        raise InputError(_("The recovery key contains a typing error. Compare it with the original.")) from None
 
 
 def is_encrypted(path: Path) -> bool:
@@ -63,7 +65,10 @@ def decrypt_backup(source: Path, target: Path, recovery_key: str) -> None:
         except (pyrage.DecryptError, OSError) as error:
             if "No matching keys" in str(error):
                 raise InputError(
-                    _("This recovery key does not open this backup. Use the key that was valid when it was made.")
+                    _(
+                        "This recovery key does not open this backup. Use the key that was valid when the backup "
+                        "was created."
+                    )
                 ) from None
             raise InputError(_("This backup is damaged or incomplete. Use another copy of it.")) from None
 

@@ -16,12 +16,16 @@ def parse_major(text: str, currency: str) -> int:
     """Minor units of a plain amount such as ``"1234.50"``; InputError when it is no amount or has too many decimals."""
     found = _AMOUNT.fullmatch(text.strip())
     if found is None:
-        raise InputError(_("'%(text)s' is not an amount. Write digits with a dot, such as 1234.50.", text=text[:40]))
+        raise InputError(
+            _("'%(text)s' is not an amount. Use digits and a decimal point, such as 1234.50.", text=text[:40])
+        )
     sign, whole, decimals = found.groups(default="")
     places = exponent(currency)
     decimals = decimals.rstrip("0")
     if len(decimals) > places:
-        raise InputError(_("'%(text)s' has more decimals than %(currency)s has.", text=text[:40], currency=currency))
+        raise InputError(
+            _("'%(text)s' has more decimal places than %(currency)s allows.", text=text[:40], currency=currency)
+        )
     if len(whole) > LONGEST_WHOLE:
-        raise InputError(_("'%(text)s' is too much. Check the amount.", text=text[:40]))
+        raise InputError(_("'%(text)s' is too large. Check the amount.", text=text[:40]))
     return int(f"{sign}{whole or 0}{decimals.ljust(places, '0')}")

@@ -64,7 +64,7 @@ PROPOSAL = PendingKind(
     icon="message-square",
     action=_("Add to an agenda"),
     headline_for_many=lambda num: ngettext(
-        "%(num)s item is proposed for an agenda", "%(num)s items are proposed for an agenda", num
+        "%(num)s item has been proposed for an agenda", "%(num)s items have been proposed for an agenda", num
     ),
 )
 ITEM_ON_HOLD = PendingKind(

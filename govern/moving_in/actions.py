@@ -101,7 +101,7 @@ def undo_import(actor: Actor, upload: Upload) -> None:
 def mark_undone(actor: Actor, run: TableImport) -> None:
     db.session.refresh(run, with_for_update=True)
     if run.imported_at is None or run.undone_at is not None:
-        raise RuleBrokenError(_("This import does not exist, or was already undone."))
+        raise RuleBrokenError(_("This import does not exist, or has already been undone."))
     run.undone_at = clock.now()
     db.session.flush()
     record(actor, "table.undone", "table_import", run.id, after={"kind": run.kind, "file": run.file_name})

@@ -71,7 +71,7 @@ def count_imported() -> dict[str, int]:
 def waiting_content(run: TableImport) -> bytes:
     """Return the uploaded file; RuleBrokenError once it is imported or cancelled."""
     if run.content is None:
-        raise RuleBrokenError(_("This import is finished or cancelled. Upload the file again."))
+        raise RuleBrokenError(_("This import has finished or been cancelled. Upload the file again."))
     return run.content
 
 
@@ -141,7 +141,9 @@ def _check_columns_are_clear(upload: Upload, sheet: Sheet) -> None:
     questions: list[str] = []
     for key, names in _find_rivals(upload, sheet).items():
         label = upload.kind.labels[key]
-        questions.append(_("The columns %(names)s could each hold “%(label)s”. Choose one.", names=names, label=label))
+        questions.append(
+            _("The columns %(names)s could each contain “%(label)s”. Choose one.", names=names, label=label)
+        )
     if upload.kind.unread_advice and (unread := _list_unread(upload, sheet)):
         questions.append(_("Govern does not read these columns: %(names)s. Can they be left out?", names=unread))
         questions.append(upload.kind.unread_advice)

@@ -47,10 +47,10 @@ WAYS = [
 
 
 class LeavingForm(FlaskForm):
-    how = RadioField(_l("How it leaves"), choices=WAYS, validators=[Required()])
+    how = RadioField(_l("How it is leaving"), choices=WAYS, validators=[Required()])
     into = SelectField(_l("Successor"), default="")
-    on = DateField(_l("First day without membership"), validators=[Required()])
-    notice_on = DateField(_l("Day of the notice"), validators=[Optional()])
+    on = DateField(_l("First day as a non-member"), validators=[Required()])
+    notice_on = DateField(_l("Date of notice"), validators=[Optional()])
     reason = TextAreaField(_l("Reason"), validators=[Required(), Length(max=LONGEST_REASON)])
     document = StringField(_l("Document"), validators=[Optional(), Length(max=LONGEST_DOCUMENT)])
 
@@ -58,7 +58,7 @@ class LeavingForm(FlaskForm):
         is_merger = self.how.data == MERGED
         has_successor = bool(field.data)
         if is_merger != has_successor:
-            raise ValidationError(_("Choose a successor for a merger, and only for a merger."))
+            raise ValidationError(_("Choose a successor if this is a merger. Otherwise leave it empty."))
 
     def values(self, get_member: Callable[[int], Any]) -> dict[str, Any]:
         """Return the arguments of ``record_leaving``. ``get_member`` loads the successor by its id."""

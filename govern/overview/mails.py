@@ -56,8 +56,8 @@ GOOD = {"ok": True, "bad": False}
 """Whether an outcome with a tag of this kind is drawn as good news."""
 FOLLOWS = {
     DecisionState.IN_FORCE: _("The decision is in force."),
-    DecisionState.UNDER_REVIEW: _("The departments review it first. Until then it is not fully in force."),
-    DecisionState.OBJECTED: _("A department has objected. It is not fully in force."),
+    DecisionState.UNDER_REVIEW: _("The departments will review it first. Until then it is not fully in force."),
+    DecisionState.OBJECTED: _("A department has objected. The decision is not fully in force."),
     DecisionState.ANNULLED: _("The decision has since been annulled."),
 }
 
@@ -183,7 +183,7 @@ def _describe(user: User, result: Result, most_characters: int) -> tuple[Outcome
     """Return the outcome of one decision, whose text can serve as a subject, and the parts below it."""
     decision = result.decision
     if _is_kept_from(user, result):
-        return Outcome(str(_("Decision %(number)s was taken", number=decision.number))), []
+        return Outcome(str(_("Decision %(number)s has been taken", number=decision.number))), []
 
     count = loads(decision.result)
     details = []
@@ -204,7 +204,7 @@ def _quote_words(result: Result, most_characters: int) -> list[Part]:
     heading = _("What was decided") if result.decision.outcome == ADOPTED else _("What was put to the vote")
     if len(result.words) <= most_characters:
         return [Quote(result.words, heading)]
-    pointer = _("The whole text is on the decision's page.")
+    pointer = _("The full text is on the decision's page.")
     beginning, _break, _rest = result.words[:most_characters].rpartition("\n")
     if not beginning.strip():
         return [pointer]
@@ -238,7 +238,8 @@ def _queue_results(user: User, results: Sequence[Result], checkpoint: str) -> No
         text.append(link_accepts(invitation))
         button = accepting_button(invitation, f"/decisions/{first.number}")
     keep = _(
-        "Keep this email. With the lines below you can check at any time that nobody has changed the record: %(link)s",
+        "Keep this email. You can use the lines below at any time to check that nobody has "
+        "changed the record: %(link)s",
         link=config.address("/check"),
     )
     queue_mail(

@@ -79,7 +79,7 @@ class Numbers:
                 numbered = replace(decision, number=number)
                 holders.append(numbered)
                 return numbered
-        raise InputError(_("Too many decisions of this day have the same number, or none. Number them."))
+        raise InputError(_("Too many decisions on this date have the same number, or none. Number them."))
 
 
 MOST_NAMESAKES = 200
@@ -113,8 +113,8 @@ def _is_repeat(new: NewDecision, old: NewDecision) -> bool:
     if is_same_decision:
         raise InputError(
             _(
-                "Decision %(number)s of this body and date has been entered with other details. Give this one "
-                "another number, or undo the first record.",
+                "Decision %(number)s for this body and date has been entered with different details. Give"
+                " this one another number, or undo the first record.",
                 number=old.number,
             )
         )
@@ -129,8 +129,8 @@ def _belong_together(new: NewDecision, old: NewDecision) -> bool:
     if words.confidential or words.outcome not in TAKES_EFFECT:
         raise InputError(
             _(
-                "Decision %(number)s cannot put something in force and also be closed to others or not adopted. "
-                "Check the number.",
+                "Decision %(number)s cannot bring something into force if it is closed to others or was "
+                "not adopted. Check the number.",
                 number=old.number,
             )
         )

@@ -71,7 +71,7 @@ def _lock_without_result(patient_round: PatientRound) -> None:
     """Make others wait for this round, so that no answer slips in while it is added up or changed."""
     db.session.refresh(patient_round, with_for_update=True)
     if patient_round.result_at is not None:
-        raise RuleBrokenError(_("The result of this year has been released, so nothing in it can change."))
+        raise RuleBrokenError(_("The result for this year has been released, so it cannot be changed."))
 
 
 def give_answer(actor: Actor, patient_round: PatientRound, figures: Figures) -> None:
@@ -84,7 +84,9 @@ def give_answer(actor: Actor, patient_round: PatientRound, figures: Figures) -> 
     )
     has_other_markets = figures.markets and set(figures.markets) != set(patient_round.question.markets)
     if is_unasked or has_other_markets:
-        raise InputError(_("The question has changed since you opened this page. Check your figures and send again."))
+        raise InputError(
+            _("The question has changed since you opened this page. Check your figures and send them again.")
+        )
     check_figures(figures)
 
     answer = db.session.get(PatientAnswer, (patient_round.year, member_id))
@@ -111,11 +113,11 @@ def _check_may_answer(actor: Actor, patient_round: PatientRound, today: date) ->
     """Return the id of the member that the actor answers for."""
     member_id = find_own_member_id(actor, today)
     if member_id is None:
-        raise NotAllowedError(_("Secretariat staff cannot give or read a member's figures."))
+        raise NotAllowedError(_("Secretariat staff cannot submit or read a member's figures."))
     _lock_without_result(patient_round)
     if not patient_round.takes_answers(today):
         raise RuleBrokenError(
-            _("The last day to answer was %(day)s. Ask the secretariat for more time.", day=patient_round.closes_on)
+            _("The deadline for responses was %(day)s. Ask the secretariat for more time.", day=patient_round.closes_on)
         )
     return member_id
 
@@ -174,7 +176,7 @@ def _list_covered(answered: set[int], categories: frozenset[int], heirs: Mapping
 def add_note(actor: Actor, patient_round: PatientRound, text: str) -> None:
     rules.check_note(text)
     if db.session.scalar(select(PatientNote.id).filter_by(year=patient_round.year, text=text)):
-        raise RuleBrokenError(_("The result has this note already."))
+        raise RuleBrokenError(_("The result already has this note."))
     db.session.add(PatientNote(year=patient_round.year, text=text, written_on=today_here()))
     db.session.flush()
     record(actor, "patient_round.noted", "patient_round", patient_round.year)

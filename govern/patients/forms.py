@@ -21,7 +21,7 @@ class QuestionForm(EditForm):
     patient_categories = CheckboxList(_l("Who counts patients"), coerce=int)
     night_categories = CheckboxList(_l("Who counts nights (optional)"), coerce=int)
     markets = TextAreaField(_l("Main markets"), validators=[Length(max=2000)])
-    closes_on = DateField(_l("Last day to answer"), validators=[Required()])
+    closes_on = DateField(_l("Deadline for responses"), validators=[Required()])
     anyway = BooleanField(_l("Ask them anyway"))
 
     def question(self) -> Question:

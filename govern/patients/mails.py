@@ -45,7 +45,7 @@ def ask_members(patient_round: PatientRound, today: date) -> None:
         with translated_for(reader.user):
             text: list[Part] = [
                 _(
-                    "Please give the figures of %(member)s for %(year)s by %(day)s. It takes about two minutes.",
+                    "Please submit the %(year)s figures for %(member)s by %(day)s. It takes about two minutes.",
                     member=member.name,
                     year=year,
                     day=question.closes_on,
@@ -56,7 +56,7 @@ def ask_members(patient_round: PatientRound, today: date) -> None:
             if member.category_id in question.night_categories:
                 text.append(_("Nights: %(meaning)s", meaning=NIGHTS_MEAN))
             text.append(
-                _("Govern shows your figures to no other member, and not to the secretariat. It shows only sums.")
+                _("Govern does not show your figures to any other member or to the secretariat. It shows only totals.")
             )
             if reader.invitation:
                 text.append(link_accepts(reader.invitation))
@@ -65,7 +65,7 @@ def ask_members(patient_round: PatientRound, today: date) -> None:
                 to=reader.user.email,
                 subject=_("Your figures on patients from abroad in %(year)s", year=year),
                 text=text,
-                button=(_("Give your figures"), _link_to_answer(patient_round, reader)),
+                button=(_("Submit your figures"), _link_to_answer(patient_round, reader)),
                 user_id=reader.user.id,
                 secret=reader.invitation is not None,
             )
@@ -91,7 +91,10 @@ def tell_result(patient_round: PatientRound, today: date) -> None:
                 key=f"patients-result:{year}:{reader.user.id}",
                 to=reader.user.email,
                 subject=_("Patients from abroad in %(year)s: the result", year=year),
-                text=_("The result for %(year)s is ready. It shows every sum that gives no member away.", year=year),
+                text=_(
+                    "The result for %(year)s is ready. It shows every total that does not reveal a member's figures.",
+                    year=year,
+                ),
                 button=button,
                 user_id=reader.user.id,
                 secret=reader.invitation is not None,

@@ -17,7 +17,7 @@ from govern.pending import PendingItem, PendingKind
 from govern.people.members.models import Member
 from govern.statements import build_once, fetch_rows
 
-ANSWER = PendingKind(name="patient_figures", menu_entry="patients", icon="activity", action=_("Give your figures"))
+ANSWER = PendingKind(name="patient_figures", menu_entry="patients", icon="activity", action=_("Submit your figures"))
 RESULT = PendingKind(name="patient_result", menu_entry="patients", icon="activity", action=_("Add up the answers"))
 
 
@@ -41,7 +41,7 @@ def _list_answers_to_give(actor: Actor, today: date) -> Iterator[PendingItem]:
 def _list_results_to_show(today: date) -> Iterator[PendingItem]:
     for year, closes_on in fetch_rows(_select_without_result()):
         if first_day_of_result(year, closes_on) <= today:
-            headline = _("The result on patients from abroad in %(year)s can be released", year=str(year))
+            headline = _("The result for patients from abroad in %(year)s can be released", year=str(year))
             yield PendingItem(RESULT, headline, link_to("patients.show_round", patient_round_id=year))
 
 

@@ -184,7 +184,7 @@ def _switch(kind: Published, object_id: int, **words: Any) -> Response:
     if not wanted:
         done = _("It is no longer public.")
     elif face or kind is Published.FACE:
-        done = _("It is public now.")
+        done = _("It is now public.")
     else:
         done = _("It will be public once the public pages are switched on.")
     if submitted(form, lambda: set_public(actor(), kind, object_id, public=wanted), done):
@@ -197,9 +197,9 @@ def _switch(kind: Published, object_id: int, **words: Any) -> Response:
 @allow(may_publish)
 def switch_face() -> Response:
     lead = _(
-        "Anybody can read the standards in force, the members, and the decisions and reports that you"
-        " publish. Nothing about people, ballots or dues is shown. The form for complaints works in "
-        "any case."
+        "Anybody can see the standards in force, the members, and the decisions and reports that "
+        "you publish. Nothing about people, ballots or dues is shown. The complaints form works "
+        "either way."
     )
     back = url_for("conduct.index")
     seen = url_for("public.index")
@@ -214,7 +214,9 @@ def switch_decision(decision: VoteDetail) -> Response:
         Published.DECISION,
         decided.id,
         title=_("Publish decision %(number)s", number=decided.number),
-        lead=_("Anybody can read its title, text, day, result and state. Nobody sees who voted or how."),
+        lead=_(
+            "Anybody will be able to read its title, text, date, result and status. Nobody will see who voted or how."
+        ),
         back=url_for("overview.decision", decision_id=decided.number),
         seen=url_for("public.row", kind="decisions", key=decided.number),
         obstacle=obstacle_of(decision, decided),
@@ -227,10 +229,10 @@ def switch_consent(member: Member) -> Response:
     return _switch(
         Published.CONSENT,
         member.id,
-        title=_("Show our standards in public"),
+        title=_("Show our standards publicly"),
         lead=_(
-            "The public register names each standard that you keep in full and for which your evidence was accepted. "
-            "It shows no gap, no reason and no file."
+            "The public register lists each standard that you meet in full and for which your "
+            "evidence has been accepted. It does not show gaps, reasons or files."
         ),
         back=url_for("members.show", member_id=member.id),
         seen=url_for("public.row", kind="members", key=member.code),
@@ -243,10 +245,11 @@ def switch_patients() -> Response:
     return _switch(
         Published.PATIENTS,
         0,
-        title=_("Publish the figures on patients"),
+        title=_("Publish the patient figures"),
         lead=_(
-            "Anybody can read the results of all years, also those to come: the sums, how many members answered, "
-            "your notes, and what was spent on promotion. Nobody sees who answered or what."
+            "Anybody will be able to read the results for all years, including future years: the "
+            "totals, how many members responded, your notes, and what was spent on promotion. Nobody "
+            "will see who responded or what they said."
         ),
         back=url_for("patients.index"),
         seen=url_for("public.listed", kind="patients"),

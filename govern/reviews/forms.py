@@ -19,8 +19,8 @@ from govern.web.years import asked_year
 LONGEST = 4000
 ASK = "ask"
 GROUNDS = {
-    Ground.PUBLIC_MONEY: _l("Eligibility of public money"),
-    Ground.LICENCE_LAW: _l("Licence law"),
+    Ground.PUBLIC_MONEY: _l("Eligibility for public funding"),
+    Ground.LICENCE_LAW: _l("Licensing law"),
     Ground.COMPETITION_LAW: _l("Competition law"),
     Ground.EQUAL_ACCESS: _l("Equal access"),
     Ground.PROCEDURE: _l("Procedure"),

@@ -62,12 +62,15 @@ def _write_call(requests: Sequence[_Request], role: str, *, again: bool) -> Word
     values = {"title": first.decision_title, "number": first.number, "department": first.department, "day": day}
     if again:
         subject = _("Reminder: answer by %(day)s, decision %(number)s", **values)
-        lead = _("%(title)s (decision %(number)s) has no answer yet.", **values)
+        lead = _("%(title)s (decision %(number)s) is still waiting for an answer.", **values)
     else:
         subject = _("Answer by %(day)s: decision %(number)s", **values)
-        lead = _("%(title)s (decision %(number)s) was adopted.", **values)
-    facts = [Fact(_("Department"), first.department, wraps=True), Fact(_("Answer by"), day)]
-    rule = _("The department can answer until the end of that day. No answer counts as no objection.")
+        lead = _("%(title)s (decision %(number)s) has been adopted.", **values)
+    facts = [Fact(_("Department"), first.department, wraps=True), Fact(_("Answer due by"), day)]
+    rule = _(
+        "The department has until the end of that day to answer. If it does not respond, this "
+        "will count as no objection."
+    )
     items = []
     for line, in_conflict in requests:
         note = ""
@@ -99,7 +102,7 @@ def mail_question(line: ReviewLine, pause: ReviewPause, *, again: bool = False) 
         return Words(
             subject=subject,
             text=[
-                _("%(by)s asks about %(subject)s:", by=pause.asked_by, subject=line.review.subject_title),
+                _("%(by)s has asked about %(subject)s:", by=pause.asked_by, subject=line.review.subject_title),
                 Quote(pause.question),
                 Facts([Fact(_("Decision"), line.number), Fact(_("Reply by"), pause.due_on)]),
             ],
@@ -124,8 +127,8 @@ def mail_reply(line: ReviewLine, pause: ReviewPause) -> None:
             text=[
                 _("You asked about %(subject)s:", subject=line.review.subject_title),
                 Quote(pause.question),
-                Quote(pause.reply, _("The secretariat replies")),
-                Facts([Fact(_("Decision"), line.number), Fact(_("Answer by"), last_day)]),
+                Quote(pause.reply, _("The secretariat's reply")),
+                Facts([Fact(_("Decision"), line.number), Fact(_("Answer due by"), last_day)]),
             ],
             button=(_("Answer"), _link(line.id, role)),
         ),
@@ -165,8 +168,8 @@ def mail_objection_withdrawn(line: ReviewLine) -> None:
         lambda role: Words(
             subject=_("Objection to %(code)s withdrawn", code=line.review.subject_code),
             text=_(
-                "The %(department)s has corrected its answer on %(subject)s of decision %(number)s. "
-                "There is no objection any more.",
+                "The %(department)s has corrected its answer on %(subject)s of decision %(number)s. There"
+                " is no longer an objection.",
                 department=line.department,
                 subject=line.review.subject_title,
                 number=line.number,
@@ -184,12 +187,13 @@ def mail_deemed(line: ReviewLine) -> None:
         readers.values(),
         lambda role: Words(
             subject=_(
-                "No answer, counts as no objection: %(code)s of decision %(number)s",
+                "No answer, treated as no objection: %(code)s in decision %(number)s",
                 code=line.review.subject_code,
                 number=line.number,
             ),
             text=_(
-                "The %(department)s did not answer on %(subject)s before the deadline. This counts as no objection.",
+                "The %(department)s did not respond about %(subject)s before the deadline. This counts as"
+                " no objection.",
                 department=line.department,
                 subject=line.review.subject_title,
             ),
@@ -204,10 +208,10 @@ def mail_review_withdrawn(line: ReviewLine) -> None:
         f"review-withdrawn:{line.id}",
         liaisons_of(line.review.department_id),
         lambda role: Words(
-            subject=_("No answer needed: decision %(number)s was annulled", number=line.number),
+            subject=_("No answer needed: decision %(number)s has been annulled", number=line.number),
             text=_(
-                "%(title)s (decision %(number)s) was annulled. You do not need to answer on %(subject)s any "
-                "more.\n\nReason: %(reason)s",
+                "%(title)s (decision %(number)s) has been annulled. You no longer need to give an answer "
+                "on %(subject)s.\n\nReason: %(reason)s",
                 title=line.decision_title,
                 number=line.number,
                 subject=line.review.subject_title,
@@ -224,10 +228,10 @@ def mail_annulment(line: ReviewLine, reason: str) -> None:
         f"review-annulled:{line.id}",
         liaisons_of(line.review.department_id),
         lambda role: Words(
-            subject=_("Decision %(number)s was annulled", number=line.number),
+            subject=_("Decision %(number)s has been annulled", number=line.number),
             text=_(
-                "%(title)s (decision %(number)s) was annulled. No part of it is in force, whatever your department "
-                "answered.\n\nReason: %(reason)s",
+                "%(title)s (decision %(number)s) has been annulled. No part of it is in force, regardless"
+                " of your department's answer.\n\nReason: %(reason)s",
                 title=line.decision_title,
                 number=line.number,
                 reason=reason,

@@ -31,7 +31,7 @@ REVIEW = PendingKind(
     menu_entry="reviews",
     icon="hourglass",
     action=_("Answer"),
-    headline_for_many=lambda num: ngettext("%(num)s review to answer", "%(num)s reviews to answer", num),
+    headline_for_many=lambda num: ngettext("%(num)s review to respond to", "%(num)s reviews to respond to", num),
 )
 QUESTION = PendingKind(
     name="question",
@@ -48,7 +48,7 @@ NOBODY_ANSWERS = PendingKind(
     icon="user-plus",
     action=_("See why"),
     headline_for_many=lambda num: ngettext(
-        "Nobody can answer %(num)s review", "Nobody can answer %(num)s reviews", num
+        "Nobody can respond to %(num)s review", "Nobody can respond to %(num)s reviews", num
     ),
 )
 
@@ -63,7 +63,7 @@ def list_pending_items(actor: Actor, today: date) -> Iterator[PendingItem]:
             headline = _("Reply: %(title)s", title=review.subject_title)
             yield _item(QUESTION, headline, review, due_on=review.reply_by)
         for review in fetch_rows(_select_without_liaison(today)):
-            headline = _("Nobody can answer for the department: %(title)s", title=review.subject_title)
+            headline = _("Nobody can respond on behalf of the department: %(title)s", title=review.subject_title)
             yield _item(NOBODY_ANSWERS, headline, review, due_at=review.ends_at)
 
 

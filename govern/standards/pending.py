@@ -31,7 +31,7 @@ from govern.statements import build_once, fetch_rows
 from govern.tasks.rules import answers_for
 
 CLAUSES = PendingKind(name="commitments", menu_entry="standards", icon="badge-check", action=_("Answer"))
-CHECKS = PendingKind(name="checks", menu_entry="standards", icon="badge-check", action=_("See them"))
+CHECKS = PendingKind(name="checks", menu_entry="standards", icon="badge-check", action=_("View them"))
 AGREEMENT = PendingKind(
     name="agreement",
     menu_entry="standards",
@@ -45,7 +45,7 @@ AGREEMENT_LAPSED = PendingKind(
     icon="handshake",
     action=_("See why"),
     headline_for_many=lambda num: ngettext(
-        "%(num)s of your agreements does not count now", "%(num)s of your agreements do not count now", num
+        "%(num)s of your agreements does not currently count", "%(num)s of your agreements do not currently count", num
     ),
 )
 EVIDENCE_RETURNED = PendingKind(
@@ -54,16 +54,16 @@ EVIDENCE_RETURNED = PendingKind(
     icon="undo-2",
     action=_("See why"),
     headline_for_many=lambda num: ngettext(
-        "%(num)s piece of your evidence was returned", "%(num)s pieces of your evidence were returned", num
+        "%(num)s piece of your evidence has been returned", "%(num)s pieces of your evidence have been returned", num
     ),
 )
 LAW_CHANGES = PendingKind(
     name="law",
     menu_entry="standards",
     icon="scale",
-    action=_("See it"),
+    action=_("View"),
     headline_for_many=lambda num: ngettext(
-        "%(num)s change to the laws used in our standards", "%(num)s changes to the laws used in our standards", num
+        "%(num)s change to the laws cited in our standards", "%(num)s changes to the laws cited in our standards", num
     ),
 )
 
@@ -86,7 +86,7 @@ def _clauses_to_answer(member_id: int) -> Iterator[PendingItem]:
     yield PendingItem(
         CLAUSES,
         headline=ngettext(
-            "%(num)s clause of our standards to answer", "%(num)s clauses of our standards to answer", count
+            "%(num)s clause in our standards to respond to", "%(num)s clauses in our standards to respond to", count
         ),
         link=link_to("standards.commitments", member_id=member_id),
         due_on=first_due_on,
@@ -108,7 +108,7 @@ def _agreements(member_id: int, today: date) -> Iterator[PendingItem]:
             headline = _("Confirm an agreement with %(name)s", name=agreement.other_side)
             yield PendingItem(AGREEMENT, headline, link, detail=agreement.title)
         if agreement.lapse_told_to == member_id:
-            headline = _("Your agreement with %(name)s does not count now", name=agreement.other_side)
+            headline = _("Your agreement with %(name)s does not currently count", name=agreement.other_side)
             yield PendingItem(AGREEMENT_LAPSED, headline, link, detail=agreement.title)
 
 
@@ -135,7 +135,7 @@ def select_agreements(day: date) -> Select[*tuple[Any, ...]]:
 
 def _returned_evidence(member_id: int, today: date) -> Iterator[PendingItem]:
     for evidence in fetch_rows(_select_returned(today), member_id=member_id):
-        headline = _("Your evidence was returned: %(title)s", title=evidence.title)
+        headline = _("Your evidence has been returned: %(title)s", title=evidence.title)
         yield PendingItem(EVIDENCE_RETURNED, headline, link_to("standards.evidence", evidence_id=evidence.id))
 
 
@@ -160,7 +160,7 @@ def _changing_laws(member_id: int, today: date) -> Iterator[PendingItem]:
     for change in fetch_rows(_select_changing_laws(member_id, today)):
         yield PendingItem(
             LAW_CHANGES,
-            headline=_("A law used in our standards changes: %(name)s", name=change.name),
+            headline=_("A law cited in our standards is changing: %(name)s", name=change.name),
             link=link_to("standards.laws"),
             detail=change.note,
             due_on=change.from_on,
@@ -180,7 +180,7 @@ def _select_changing_laws(member_id: int, _today: date) -> Select[*tuple[Any, ..
 def _answers_to_check(actor: Actor, today: date) -> Iterator[PendingItem]:
     [(count,)] = fetch_rows(_count_unchecked(actor, today))
     if count:
-        headline = ngettext("%(num)s answer of a member to check", "%(num)s answers of members to check", count)
+        headline = ngettext("%(num)s answer from a member to check", "%(num)s answers from members to check", count)
         yield PendingItem(CHECKS, headline, link_to("standards.checks"), count=count)
 
 

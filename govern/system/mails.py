@@ -19,24 +19,28 @@ MOST_LISTED = 20
 
 def ask_for_key(actor: Actor, keepers: Iterable[User]) -> None:
     text = _(
-        "%(name)s asks you to make the recovery key. Downloaded backups open only with it, and the secretariat must "
-        "not have it. One auditor or chair is enough.",
+        "%(name)s has asked you to create the recovery key. Downloaded backups can be opened only"
+        " with this key, and the secretariat must not have it. Only one auditor or chair needs to"
+        " do this.",
         name=actor.signature,
     )
-    _tell(keepers, f"key-asked:{today_here()}", _("Make the recovery key for our backups"), text)
+    _tell(keepers, f"key-asked:{today_here()}", _("Create the recovery key for our backups"), text)
 
 
 def tell_new_key(actor: Actor, earlier: RecoveryKey | None) -> None:
     readers = _holders((*OVERSEERS, Role.ADMIN))
     text: list[Part] = [
         _(
-            "%(name)s has made a new recovery key. Backups downloaded from now on open only with it.",
+            "%(name)s has created a new recovery key. Backups downloaded from now on can be opened only with this key.",
             name=actor.signature,
         ),
-        _("A backup holds all ballots and complaints. If this person should not have the key, tell the board at once."),
+        _(
+            "A backup contains all ballots and complaints. If this person should not have the key, "
+            "tell the board at once."
+        ),
     ]
     if earlier is not None:
-        text.append(_("Keep the earlier key for as long as you keep backups that were downloaded before."))
+        text.append(_("Keep the previous key for as long as you keep backups downloaded before this change."))
         # Their office may have been ended just to get them out of the way.
         last_keeper = get_user(earlier.user_id)
         if last_keeper.active and last_keeper not in readers:
@@ -45,17 +49,17 @@ def tell_new_key(actor: Actor, earlier: RecoveryKey | None) -> None:
 
 
 def ask_to_accept(actor: Actor, faults: Collection[str], reason: str, readers: Iterable[User]) -> None:
-    text = _("%(name)s proposes to accept these errors in the record as they are.", name=actor.signature)
+    text = _("%(name)s proposes accepting these errors in the record as they are.", name=actor.signature)
     subject = _("Will you accept errors in the record?")
     _tell(readers, f"findings-proposed:{clock.now().isoformat()}", subject, [text, *_describe(faults, reason)])
 
 
 def tell_answer(actor: Actor, faults: Collection[str], reason: str, *, accepted: bool) -> None:
     if accepted:
-        subject = _("Errors in the record were accepted")
+        subject = _("Errors in the record have been accepted")
         text = _("%(name)s has agreed to accept these errors in the record.", name=actor.signature)
     else:
-        subject = _("Errors in the record were not accepted")
+        subject = _("Errors in the record have not been accepted")
         text = _("%(name)s has refused to accept these errors in the record.", name=actor.signature)
     readers = _holders((*OVERSEERS, Role.ADMIN))
     _tell(readers, f"findings-answered:{clock.now().isoformat()}", subject, [text, *_describe(faults, reason)])

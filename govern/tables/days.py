@@ -147,7 +147,7 @@ def order_of(days: Iterable[Day], given: str) -> str:
         if given not in ORDERS:
             raise InputError(
                 _(
-                    "The map says date_order '%(given)s'; it is one of %(orders)s.",
+                    "The mapping gives '%(given)s' as date_order; it must be one of %(orders)s.",
                     given=given,
                     orders=", ".join(ORDERS),
                 )
@@ -158,12 +158,14 @@ def order_of(days: Iterable[Day], given: str) -> str:
     first_over = any(first > MONTHS for first, _second, _year in undecided)
     second_over = any(second > MONTHS for _first, second, _year in undecided)
     if first_over and second_over:
-        raise InputError(_("The dates of the file do not follow one order: some put the day first, some the month."))
+        raise InputError(_("The dates in the file are inconsistent: some put the day first, some the month."))
     if first_over or all(first == second for first, second, _year in undecided):
         return "dmy"
     if second_over:
         return "mdy"
-    raise UndecidedError(_("No date in the file shows whether day or month comes first. Say which."))
+    raise UndecidedError(
+        _("The dates in the file do not show whether the day or the month comes first. Specify the order.")
+    )
 
 
 def resolve(day: Day, order: str, where: str) -> date:

@@ -98,7 +98,7 @@ def readings(content: bytes, encoding: str = "", country: str = "") -> list[str]
             return [printable(content.decode(encoding).removeprefix("\ufeff"))]
         except (LookupError, UnicodeDecodeError):
             raise InputError(
-                _("The file does not follow the encoding '%(encoding)s' of the map.", encoding=encoding)
+                _("The file does not use the encoding '%(encoding)s' given in the mapping.", encoding=encoding)
             ) from None
     if wide := two_bytes(content):
         return [printable(content.decode(wide, errors="replace"))]
@@ -116,6 +116,6 @@ def readings(content: bytes, encoding: str = "", country: str = "") -> list[str]
                 texts.append(content.decode(name))
     if not texts or "\x00" in texts[0]:
         raise InputError(
-            _("The file is neither CSV nor a spreadsheet, or is broken. Save it as CSV in UTF-8 and try again.")
+            _("The file is neither CSV nor a spreadsheet, or is damaged. Save it as CSV in UTF-8 and try again.")
         )
     return [printable(text) for text in texts]

@@ -75,11 +75,11 @@ def said_columns(headers: Sequence[str], fields: Collection[str], given: Mapping
             found[places[key_of(str(right))]] = left
         elif left in fields or right in fields:
             heading = right if left in fields else left
-            faults.append(_("The map names a column '%(heading)s' that the file does not have.", heading=heading))
+            faults.append(_("The mapping refers to a column '%(heading)s' that is not in the file.", heading=heading))
         else:
             faults.append(
                 _(
-                    "The map names '%(left)s' and '%(right)s'; fields are %(fields)s.",
+                    "The mapping refers to '%(left)s' and '%(right)s'; the available fields are %(fields)s.",
                     left=left,
                     right=right,
                     fields=", ".join(fields),
@@ -95,8 +95,10 @@ def check_map(given: Mapping[str, str], fields: Collection[str], many: Collectio
     named = [name for heading, name in given.items() if name and heading not in SETTINGS]
     twice = sorted({name for name in named if named.count(name) > 1} - set(many))
     if twice or not set(named) <= set(fields):
-        faults = [_("Two columns are said to hold the %(name)s. Choose one of them.", name=name) for name in twice]
-        raise InputError(faults or _("A column is said to hold something that no such table has."))
+        faults = [
+            _("Two columns are marked as containing the %(name)s. Choose one of them.", name=name) for name in twice
+        ]
+        raise InputError(faults or _("A column is assigned to a field that this type of table does not have."))
 
 
 def columns_by(headers: Sequence[str], words: Words, given: Mapping[str, Any]) -> dict[int, str]:

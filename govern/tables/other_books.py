@@ -46,7 +46,7 @@ def read_values(content: bytes, largest: int, most_rows: int, most_cells: int) -
     if done.returncode == -signal.SIGXCPU:
         raise too_slow
     if done.returncode == LOCKED:
-        raise InputError(_("The spreadsheet has a password. Save it without one."))
+        raise InputError(_("The spreadsheet is password-protected. Save it without a password."))
     if done.returncode and _NO_ROOM.search(done.stderr):
         raise InputError(_("The spreadsheet has too many cells. Delete anything far below or beside the table."))
     if done.returncode:

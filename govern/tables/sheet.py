@@ -81,7 +81,7 @@ def written_in(given: Mapping[str, Any]) -> Written:
     """Return what a map says of how the file is written."""
     skip = given.get("skip", 0)
     if not isinstance(skip, int) or skip < 0:
-        raise InputError(_("The map says skip; it is a number of lines."))
+        raise InputError(_("In the mapping, “skip” must be a number of lines."))
     return Written(
         encoding=str(given.get("encoding") or ""),
         delimiter=str(given.get("delimiter") or ""),
@@ -308,7 +308,7 @@ def _reader(lines: Iterable[str], delimiter: str, *, strict: bool = False) -> An
         return csv.reader(lines, delimiter=delimiter, strict=strict, skipinitialspace=delimiter != "\t")
     except TypeError:
         raise InputError(
-            _("The map says delimiter '%(delimiter)s'; it is one character.", delimiter=delimiter)
+            _("The mapping gives '%(delimiter)s' as the delimiter; it must be a single character.", delimiter=delimiter)
         ) from None
 
 
@@ -323,7 +323,11 @@ def _csv_rows(text: str, delimiter: str, first_rows: int, *, careless: bool, str
         if careless and "expected after" in str(error):
             return _csv_rows(text, delimiter, first_rows, careless=False, strict=False)
         raise InputError(
-            _("line %(line_num)s: %(error)s. Check the quotes in this line.", line_num=reader.line_num, error=error)
+            _(
+                "line %(line_num)s: %(error)s. Check the quotation marks on this line.",
+                line_num=reader.line_num,
+                error=error,
+            )
         ) from None
 
 
@@ -498,7 +502,7 @@ def find_left_out(rows: Sequence[Row]) -> tuple[LeftOut, ...]:
     for number, cells in rows:
         row = texts[number]
         if _is_sum(row, known):
-            left_out.append(LeftOut(number, row[0], _("it is a sum")))
+            left_out.append(LeftOut(number, row[0], _("it is a total")))
         elif may_have_groups and len(row) == 1:
             is_out_of_place = any(cells[place] != "" for place in figure_columns)
             if _is_loud(row[0]) or is_out_of_place:

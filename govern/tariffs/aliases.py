@@ -283,7 +283,7 @@ def _unknown(key: str, kind: str) -> str:
     near = get_close_matches(slug(key), SAME[kind], 1, 0.6)
     if near:
         return _("%(key)s is not known; did you mean %(near)s?", key=repr(key), near=repr(near[0]))
-    return _("%(key)s is not known; known here: %(names)s", key=repr(key), names=", ".join(sorted(KEYS[kind])))
+    return _("%(key)s is not known; the options are: %(names)s", key=repr(key), names=", ".join(sorted(KEYS[kind])))
 
 
 def _word(value: Any, kind: str) -> Any:
@@ -355,7 +355,7 @@ def _match(value: Any, place: str, faults: Faults) -> Node:
         name = {"membership_class": "class", "if": "when"}.get(slug(key), slug(key))
         listed = _as_list(wanted)
         if not listed or not all(isinstance(item, str | int) for item in listed):
-            faults.add(f"{place}.{key}", _("a text or a list of texts is expected"))
+            faults.add(f"{place}.{key}", _("a string or a list of strings is expected"))
         if name == "when":
             match[name] = wanted
         else:
@@ -374,7 +374,7 @@ def _condition(row: Node, place: str, faults: Faults) -> Node:
     """Move a ``when`` that is written inside ``for`` to beside it."""
     if "when" in row.get("for", {}):
         if "when" in row:
-            faults.add(place, _('"when" is there twice'))
+            faults.add(place, _('"when" appears twice'))
         row["when"] = row["for"].pop("when")
     return row
 

@@ -76,7 +76,7 @@ def _result(value: Fraction, at: int, *of: Number) -> Number:
         # Further digits mean nothing, and would grow with every operation.
         value = Fraction(round(value * WORKED), WORKED)
     if max(value.numerator.bit_length(), value.denominator.bit_length()) > LONGEST_NUMBER:
-        raise FormulaError(_("The numbers become too long"), at)
+        raise FormulaError(_("The calculation produces numbers that are too long"), at)
     return Number(value, rooted)
 
 
@@ -124,7 +124,7 @@ class _Evaluation:
         if isinstance(left, Number) and isinstance(right, Number):
             return bool(_COMPARE[sign](left.sure, right.sure))
         if type(left) is not type(right) or sign not in ("==", "!="):
-            raise FormulaError(_("Two things of different kinds cannot be compared so"), tree.at)
+            raise FormulaError(_("Values of different kinds cannot be compared in this way"), tree.at)
         if isinstance(left, str) and isinstance(right, str):
             return bool(_COMPARE[sign](left.casefold(), right.casefold()))
         return bool(_COMPARE[sign](left, right))
@@ -161,7 +161,7 @@ class _Evaluation:
         left, right = operands
         if tree.kind == "^":
             if right.rooted:
-                raise FormulaError(_("An exponent is a whole number or a fraction"), tree.at)
+                raise FormulaError(_("An exponent must be a whole number or a fraction"), tree.at)
             return _power(left, right.value, tree.at)
         if tree.kind == "+":
             value = left.value + right.value
@@ -176,7 +176,7 @@ class _Evaluation:
 
 def _inverse(number: Number, at: int) -> Fraction:
     if number.sure == 0:
-        raise FormulaError(_("Nothing is divided by 0"), at)
+        raise FormulaError(_("A number cannot be divided by 0"), at)
     return 1 / number.value
 
 
@@ -185,7 +185,7 @@ def _stepped(name: str, arguments: list[Number], at: int) -> Number:
     number, *rest = arguments
     step = rest[0] if rest else Number(Fraction(1))
     if step.value <= 0 or step.rooted:
-        raise FormulaError(_("A step is a number above 0"), at)
+        raise FormulaError(_("A step must be a number above 0"), at)
     if name == "round":
         return Number(Rounding("half_up", step.value).apply(number.sure))
     # Rounding is not used for these two: its up and down are away from and towards zero, also for negative numbers.
@@ -199,12 +199,12 @@ def _power(base: Number, exponent: Fraction, at: int) -> Number:
     power = abs(exponent.numerator)
     degree = exponent.denominator
     if max(power, degree) > LARGEST_POWER:
-        raise FormulaError(_("An exponent is a fraction of numbers up to %(most)s", most=LARGEST_POWER), at)
+        raise FormulaError(_("An exponent must be a fraction of numbers up to %(most)s", most=LARGEST_POWER), at)
     # The length is estimated first, because working out a number that is too long is what takes minutes.
     if max(base.value.numerator.bit_length(), base.value.denominator.bit_length()) * power > LONGEST_NUMBER:
-        raise FormulaError(_("The numbers become too long"), at)
+        raise FormulaError(_("The calculation produces numbers that are too long"), at)
     if degree > 1 and base.value < 0:
-        raise FormulaError(_("A negative number has no such power"), at)
+        raise FormulaError(_("A negative number cannot be raised to that power"), at)
     root = _root(base.value**power, degree)
     result = _result(root.value, at, root, base)
     if exponent < 0:

@@ -80,7 +80,7 @@ class Token:
 def parse(text: str) -> Node:
     """Return the tree of a formula. Raise FormulaError with the place of what cannot be read."""
     if len(text) > LONGEST:
-        raise FormulaError(_("A formula has at most %(most)s characters", most=LONGEST), LONGEST)
+        raise FormulaError(_("A formula can have at most %(most)s characters", most=LONGEST), LONGEST)
     return _Parser(_tokens(text), len(text)).whole()
 
 
@@ -137,7 +137,7 @@ class _Parser:
     def node(self, kind: str, at: int, value: Fraction | str | bool = "", parts: tuple[Node, ...] = ()) -> Node:  # noqa: FBT001 - a node's value
         self.nodes += 1
         if self.nodes > MOST_NODES:
-            raise FormulaError(_("A formula has at most %(most)s parts", most=MOST_NODES), at)
+            raise FormulaError(_("A formula can have at most %(most)s parts", most=MOST_NODES), at)
         return Node(kind, at, value, parts)
 
     def peek(self) -> str:
@@ -165,7 +165,7 @@ class _Parser:
         self.depth += 1
         if self.depth > DEEPEST:
             at = self.tokens[min(self.here, len(self.tokens) - 1)].at
-            raise FormulaError(_("A formula has at most %(most)s brackets in brackets", most=DEEPEST), at)
+            raise FormulaError(_("A formula can have at most %(most)s levels of brackets", most=DEEPEST), at)
         left = self.both()
         while found := self.take("or"):
             left = self.node("or", found.at, parts=(left, self.both()))
@@ -237,7 +237,7 @@ class _Parser:
         if found := self.take("^"):
             self.depth += 1
             if self.depth > DEEPEST:
-                raise FormulaError(_("A formula has at most %(most)s brackets in brackets", most=DEEPEST), found.at)
+                raise FormulaError(_("A formula can have at most %(most)s levels of brackets", most=DEEPEST), found.at)
             base = self.node("^", found.at, parts=(base, self.signed()))
             self.depth -= 1
         return base
@@ -272,7 +272,7 @@ class _Parser:
         name = token.text.lower()
         if name not in FUNCTIONS:
             known = ", ".join(sorted(FUNCTIONS))
-            fault = _("There is no function %(name)s; there are %(known)s", name=repr(token.text), known=known)
+            fault = _("There is no function %(name)s; the functions are %(known)s", name=repr(token.text), known=known)
             raise FormulaError(fault, token.at)
         parts = self.listed()
         least, most = FUNCTIONS[name]

@@ -73,7 +73,7 @@ def _counted(kind: str, row: Row, place: str, faults: Faults) -> Row:
     usual = "started" if "per" in row else "exact"
     started = row.pop("count", usual)
     if row.get("per", ONE) <= 0:
-        faults.add(place, _('"per" is a number above 0'))
+        faults.add(place, _('"per" must be a number above 0'))
         row.pop("per")
     return {"by": _pop_required(row, kind, place, faults), "started": started}
 
@@ -94,9 +94,9 @@ def _share(kind: str, row: Row, place: str, faults: Faults) -> Row:
     """Return the total of a part that members share, and note the terms that such a part cannot have."""
     total = _pop_required(row, kind, place, faults)
     if names_of(total.tree) - {"year"}:
-        faults.add(place, _("a total is one for all members: a number, or a formula of the year"))
+        faults.add(place, _("a total must be the same for all members: a number, or a formula based on the year"))
     if {"times", "cap", "floor", "rounding"} & set(row):
-        faults.add(place, _("the parts sum to the total, so a part has no rounding, cap or floor of its own"))
+        faults.add(place, _("the parts must add up to the total, so a part cannot have its own rounding, cap or floor"))
     return {"amount": total}
 
 
@@ -105,7 +105,9 @@ def _table(kind: str, row: Row, place: str, faults: Faults) -> Row:
     by = slug(row.pop(kind, ""))
     rows = row.pop("amounts", {})
     if not rows or not by:
-        faults.add(place, _('a table needs "table", the name of an attribute, and "amounts", value to amount'))
+        faults.add(
+            place, _('a table needs "table", the name of an attribute, and "amounts", with an amount for each value')
+        )
     return {
         "by": read_formula(by or "0", place, faults),
         "rows": {str(key).strip().casefold(): amount or ZERO for key, amount in rows.items()},
@@ -135,7 +137,7 @@ def _step(row: Row, place: str, faults: Faults) -> Step:
     if amount is None and rate is None:
         faults.add(place, _("%(key)s is missing", key=repr("amount")))
     if {"from", "above"} <= set(row) or {"to", "below"} <= set(row):
-        faults.add(place, _("a band has one lower and one upper end"))
+        faults.add(place, _("a band can have only one lower and one upper limit"))
     return Step(
         low=row.get("from", row.get("above")),
         low_in="from" in row,
@@ -164,7 +166,9 @@ def _join_bands(written: Sequence[Step], place: str, faults: Faults, *, slices: 
     bands = _fill_in_ends(bands)
     for band_place, (lower, upper) in zip(places[1:], pairwise(bands), strict=True):
         if not _follows(lower, upper):
-            faults.add(band_place, _("bands rise, and each begins where the one before it ends"))
+            faults.add(
+                band_place, _("bands must be in ascending order, and each must begin where the previous one ends")
+            )
     for band_place, band in zip(places, bands, strict=True):
         if band.low is not None and band.high is not None and band.low > band.high:
             faults.add(band_place, _("the band ends before it begins"))
@@ -229,15 +233,15 @@ def _rule(row: Row, place: str, faults: Faults) -> Rule:
     row.pop("source", "")
     rule = Rule(row.pop("name", ""), _whom(row), joining=row.pop("joining_fee", None), **row)
     if bool(rule.components) == bool(rule.exempt):
-        faults.add(place, _('a rule has either "components" or "exempt"'))
+        faults.add(place, _('a rule must have either "components" or "exempt"'))
     # Only plain numbers can be checked here. What a formula gives depends on the member.
     cap = rule.cap.number if rule.cap else None
     floor = rule.floor.number if rule.floor else None
     if cap is not None and floor is not None and cap < floor:
-        faults.add(f"{place}.cap", _("the cap lies below the floor"))
+        faults.add(f"{place}.cap", _("the cap is below the floor"))
     for name, limit in (("cap", cap), ("floor", floor)):
         if limit is not None and limit < 0:
-            faults.add(f"{place}.{name}", _("an amount is not negative"))
+            faults.add(f"{place}.{name}", _("an amount cannot be negative"))
     return rule
 
 
@@ -252,7 +256,7 @@ USUAL = {"Relief": _("Relief"), "Start-up relief": _("Start-up relief")}
 def _relief(row: Row, place: str, faults: Faults) -> Relief:
     """Return a relief. Its "share" holds for the fixed and the variable part, unless they have their own."""
     if not {"for", "when", "annual_fees", "months"} & set(row):
-        faults.add(place, _('a relief says for whom, "for" or "when", or for how long'))
+        faults.add(place, _('a relief must say who it is for, with "for" or "when", or how long it lasts'))
     row.pop("reason", "")
     share = row.pop("share", ONE)
     parts = {name: row.pop(name, share) for name in ("fixed", "variable")}
@@ -262,14 +266,14 @@ def _relief(row: Row, place: str, faults: Faults) -> Relief:
 
 def _exempt(row: Row, place: str, faults: Faults) -> Exempt:
     if not row.get("reason") or not row.get("approved_by"):
-        faults.add(place, _('who pays nothing needs a "reason" and "approved_by"'))
+        faults.add(place, _('an exemption needs a "reason" and "approved_by"'))
     return Exempt(row.get("as", "zero"), row.get("reason", ""), row.get("approved_by", ""))
 
 
 def _joining(row: Row, place: str, faults: Faults) -> Joining:
     fees = row.get("annual_fees", NONE) + row.get("percent", NONE) / 100
     if fees < 0:
-        faults.add(place, _("a joining fee is not negative"))
+        faults.add(place, _("a joining fee cannot be negative"))
     return Joining(fees, row.get("amount"), row.get("components", ()))
 
 
@@ -295,11 +299,11 @@ def _rise(row: Row, place: str, faults: Faults) -> Index:
     percent = row.get("percent")
     factor = row.get("factor")
     if year is None or (percent is None) == (factor is None):
-        faults.add(place, _('a rise has "from_year" and either "percent" or "factor", or a "table"'))
+        faults.add(place, _('a rise must have "from_year" and either "percent" or "factor", or a "table"'))
     if factor is None:
         factor = 1 + (percent or NONE) / 100
     if factor <= 0:
-        faults.add(place, _("a rise leaves something"))
+        faults.add(place, _("a rise cannot reduce amounts to 0 or less"))
     return Index(year or 1900, factor, row.get("every_year", False))
 
 
@@ -310,7 +314,7 @@ def _rise_by_table(row: Row, place: str, faults: Faults) -> Index:
             figures[int(year)] = figure
     base_year = row.get("base", min(figures, default=None))
     if len(figures) < len(row["table"]) or base_year not in figures:
-        fault = _("a table of year to index figure above 0 is expected, with the base year in it")
+        fault = _("the table must give an index figure above 0 for each year, including the base year")
         faults.add(f"{place}.table", fault)
         # Reading goes on with a stand-in, so that all faults of the file are reported at once.
         return Index(1900, ONE)
@@ -416,7 +420,7 @@ def _check_shares(tariff: Tariff, faults: Faults) -> None:
         if joining:
             elsewhere += joining.components
     if any(component.kind == SHARE for component in elsewhere):
-        faults.add("rules", _('%(key)s is possible in the "components" of a rule only', key=repr(SHARE)))
+        faults.add("rules", _('%(key)s is only allowed in the "components" of a rule', key=repr(SHARE)))
     totals_by_label: dict[str, str] = {}
     for number, rule in enumerate(tariff.rules, 1):
         for nth, component in enumerate(rule.components, 1):
@@ -427,17 +431,22 @@ def _check_shares(tariff: Tariff, faults: Faults) -> None:
             total = totals_by_label.setdefault(component.label.casefold(), component.amount.text)
             if total != component.amount.text:
                 label = repr(component.label)
-                faults.add(place, _("%(label)s is one total, and it is %(amount)s above", label=label, amount=total))
+                faults.add(
+                    place,
+                    _("%(label)s must have one total, and it is given as %(amount)s above", label=label, amount=total),
+                )
             _check_share(tariff, rule, component, place, faults)
 
 
 def _check_share(tariff: Tariff, rule: Rule, component: Component, place: str, faults: Faults) -> None:
     """Note the terms of a rule with which the members' parts of a shared total would not add up to it."""
     if rule.sites is not None:
-        faults.add(place, _('a total is shared once: count the sites in "by"'))
+        faults.add(place, _('a total can only be shared once: count the sites in "by"'))
     if not (rule.proration or tariff.proration).before_cap:
-        faults.add(place, _("a total is shared part by part, so the first year is shared before the cap"))
+        faults.add(place, _("with a shared total, the first year must be prorated before the cap"))
     # Votes that follow from the fee cannot also decide the fee.
     has_fixed_votes = rule.votes is not None and not names_of(rule.votes.tree) & {"paid", "fee", "dues", "amount"}
     if component.by is not None and "votes" in names_of(component.by.tree) and not has_fixed_votes:
-        faults.add(place, _('who shares by votes has them whatever it pays; say so in the rule, such as "votes": 1'))
+        faults.add(
+            place, _('sharing by votes requires a fixed number of votes; set it in the rule, for example "votes": 1')
+        )

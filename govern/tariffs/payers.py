@@ -123,7 +123,9 @@ class Facts:
         # "12.000" is twelve to some and twelve thousand to others. Of something counted whole, neither is guessed.
         if POINTS.fullmatch(text) and not is_attribute and not self.unit(key).fractions:
             values = {"text": repr(text), "units": self.unit(key).plural, "year": self.year, "remedy": WHERE_WRONG}
-            raise InputError(_("%(text)s can be two counts of %(units)s for %(year)s. %(remedy)s", **values))
+            raise InputError(
+                _("%(text)s could be read as two different numbers of %(units)s for %(year)s. %(remedy)s", **values)
+            )
         if NUMBER.fullmatch(text) and len(text) <= LONGEST_NUMBER:
             return self.possible(key, Fraction(text.replace(",", "")))
         # A number with a decimal comma must not pass as a text, which would silently fail every comparison.
@@ -144,7 +146,7 @@ class Facts:
 
     def no_count(self, key: str, text: Known) -> InputError:
         values = {"text": repr(text), "units": self.unit(key).plural, "year": self.year, "remedy": WHERE}
-        return InputError(_("%(text)s is no count of %(units)s for %(year)s. %(remedy)s", **values))
+        return InputError(_("%(text)s is not a valid number of %(units)s for %(year)s. %(remedy)s", **values))
 
     def missing(self, key: str, text: str) -> str:
         """Return the fault for a figure that is not declared. Real lists write -999 for unknown, and it says so."""
@@ -166,15 +168,15 @@ class Facts:
         if not unit.least <= number <= unit.most:
             what = unit.label if number == 1 else unit.plural
             values = {"number": plain(number), "what": what, "year": self.year, "remedy": WHERE_WRONG}
-            raise InputError(_("%(number)s %(what)s for %(year)s is not possible. %(remedy)s", **values))
+            raise InputError(_("%(number)s %(what)s for %(year)s is outside the permitted range. %(remedy)s", **values))
         return number
 
     def whole_only(self, key: str, number: Fraction) -> str:
         """Return the fault for a fraction of something that is counted whole."""
         values = {"count": plain(number), "units": self.unit(key).plural, "year": self.year, "unit": key}
         return _(
-            "%(count)s %(units)s for %(year)s is not possible, they are counted whole. Correct it, or allow "
-            '"fractions" for the unit %(unit)s in the tariff.',
+            '%(count)s %(units)s for %(year)s is not a whole number. Correct it, or allow "fractions"'
+            " for the unit %(unit)s in the tariff.",
             **values,
         )
 
@@ -206,7 +208,11 @@ class Facts:
     def age(self) -> Fraction:
         """Return the full years since the member was founded."""
         if self.payer.founded_on is None:
-            fault = _("no day of founding, which its age needs for %(year)s. %(remedy)s", year=self.year, remedy=WHERE)
+            fault = _(
+                "no founding date, which is needed to work out its age in %(year)s. %(remedy)s",
+                year=self.year,
+                remedy=WHERE,
+            )
             raise MissingFigureError(FOUNDED, fault)
         return Fraction(full_years(self.payer.founded_on, self.on))
 
@@ -214,7 +220,7 @@ class Facts:
         """Return a figure that follows from the day of joining."""
         payer = self.payer
         if payer.joined_on is None:
-            raise InputError(_("no day of joining for %(year)s. %(remedy)s", year=self.year, remedy=WHERE))
+            raise InputError(_("no joining date for %(year)s. %(remedy)s", year=self.year, remedy=WHERE))
         joined = fiscal_year(payer.joined_on, self.tariff)
         if key == "joined_year":
             return Fraction(joined)

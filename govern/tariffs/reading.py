@@ -37,7 +37,7 @@ def read_tariff(source: str | Mapping[str, Any], *, adopted: bool = False) -> Ta
         faults.add("format", _("%(format)s is expected, not %(found)s", format=repr(FORMAT), found=found))
     currency = str(document.get("currency", "EUR")).strip().upper()
     if len(currency) != LONGEST_CODE or not currency.isalpha():
-        faults.add("currency", _("three letters such as EUR are expected, not %(value)s", value=short(currency)))
+        faults.add("currency", _("use a three-letter code such as EUR, not %(value)s", value=short(currency)))
     step = Fraction(1, 10 ** exponent(currency))
     row = _Reader(faults, step).row(document, "tariff", "")
     row["currency"] = currency

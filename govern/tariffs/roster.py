@@ -21,10 +21,10 @@ def read_roster(content: bytes) -> tuple[list[Payer], tuple[str, ...]]:
     sheet = read_sheet(content, understood)
     names = [slug(heading) for heading in sheet.headers]
     if twice := sorted({name for name in names if names.count(name) > 1}):
-        raise InputError([_("The column %(name)s is there twice.", name=repr(name)) for name in twice])
+        raise InputError([_("The column %(name)s appears twice.", name=repr(name)) for name in twice])
     columns = columns_by(sheet.headers, COLUMNS, {})
     if not {"code", "name"} & set(columns.values()):
-        raise InputError(_('A column "code" or "name" is missing.'))
+        raise InputError(_('A "code" or "name" column is missing.'))
     order = order_in(cells[place] for _row, cells in sheet.rows for place, name in columns.items() if name in DAYS)
     payers = list[Payer]()
     seen = dict[str, int]()
@@ -40,14 +40,14 @@ def read_roster(content: bytes) -> tuple[list[Payer], tuple[str, ...]]:
         if first != row:
             faults.append(
                 _(
-                    "Line %(row)s: %(code)s is on line %(first)s already.",
+                    "Line %(row)s: %(code)s is already on line %(first)s.",
                     row=row,
                     code=payers[-1].code,
                     first=first,
                 )
             )
     if faults or not payers:
-        raise InputError(faults or _("The file names no member."))
+        raise InputError(faults or _("The file contains no members."))
     return payers, _left_out(sheet)
 
 

@@ -29,7 +29,7 @@ def votes_of(tariff: Tariff, fee: Fee, year: int, paid_minor: int | None = None)
         band = next((step for step in tariff.votes.bands if step.holds(paid)), None)
         if band is None:
             raise InputError(
-                _("%(who)s: a fee of %(paid)s lies in no band of the votes.", who=fee.payer.who, paid=paid)
+                _("%(who)s: a fee of %(paid)s does not fall in any voting band.", who=fee.payer.who, paid=paid)
             )
         votes = _whole(band.amount, facts)
     if tariff.votes.member_cap is not None:
@@ -45,7 +45,7 @@ def _whole(formula: Formula, facts: Facts) -> int:
     if number.denominator != 1 or not 0 <= number <= MOST_VOTES:
         raise InputError(
             _(
-                "%(who)s: %(number)s is no number of votes. Write ceil, floor or round around the formula.",
+                "%(who)s: %(number)s is not a valid number of votes. Put ceil, floor or round around the formula.",
                 who=facts.payer.who,
                 number=number,
             )

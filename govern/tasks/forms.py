@@ -84,7 +84,7 @@ def key_of(owner: Owner) -> str:
 
 
 class LongerForm(FlaskForm):
-    until = DayToCome(_l("New due date you need"), validators=[Required()])
+    until = DayToCome(_l("Requested due date"), validators=[Required()])
     note = TextAreaField(_l("Reason"), validators=[Length(max=LONGEST)])
 
 

@@ -33,7 +33,7 @@ def task_of_objection(actor: Actor, line: ReviewLine) -> None:
         return
     assign_task(
         actor,
-        title=_("Propose to the board how to answer the objection to %(code)s", code=review.subject_code),
+        title=_("Propose a response to the objection to %(code)s for the board to consider", code=review.subject_code),
         detail=review.remedy,
         due_on=today_here() + timedelta(days=PROPOSAL_DAYS),
         source_kind="review",
@@ -66,8 +66,8 @@ def task_of_vacancy(decision: Decision, vote: Vote, _profile: RuleProfile, _subj
         title = ngettext("Prepare a by-election: %(num)s seat", "Prepare a by-election: %(num)s seats", seats)
         if college:
             title = ngettext(
-                "Prepare a by-election: %(num)s seat of the college %(college)s",
-                "Prepare a by-election: %(num)s seats of the college %(college)s",
+                "Prepare a by-election: %(num)s seat for the college %(college)s",
+                "Prepare a by-election: %(num)s seats for the college %(college)s",
                 seats,
                 college=college,
             )

@@ -27,8 +27,10 @@ def list_holdings(member_id: int, _day: date) -> Iterator[Holding]:
         link = link_to("tasks.show", task_id=task.id)
         detail = task.source_label
         if task.parent_id is not None:
-            detail = _("Its part of a shared task. This is cancelled instead.")
+            detail = _("The member's part of a shared task. This will be cancelled instead.")
         elif is_repeating:
-            detail = _("It repeats. After a merger the later tasks go to the successor. Otherwise it stops.")
+            detail = _(
+                "This task repeats. After a merger, future tasks will go to the successor. Otherwise it will stop."
+            )
         due_on = task.due_on if task.state in TO_DO else None
         yield Holding("task", task.id, task.title, link, detail=detail, due_on=due_on)

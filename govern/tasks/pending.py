@@ -39,7 +39,7 @@ TASK_DECLINED = PendingKind(
     menu_entry="tasks",
     icon="list-checks",
     action=_("See why"),
-    headline_for_many=lambda num: ngettext("%(num)s task was declined", "%(num)s tasks were declined", num),
+    headline_for_many=lambda num: ngettext("%(num)s task has been declined", "%(num)s tasks have been declined", num),
 )
 MORE_TIME = PendingKind(
     name="task_longer",
@@ -52,8 +52,8 @@ GOAL = PendingKind(
     name="goal",
     menu_entry="tasks",
     icon="target",
-    action=_("Judge it"),
-    headline_for_many=lambda num: ngettext("%(num)s goal to judge", "%(num)s goals to judge", num),
+    action=_("Assess it"),
+    headline_for_many=lambda num: ngettext("%(num)s goal to assess", "%(num)s goals to assess", num),
 )
 
 
@@ -63,7 +63,7 @@ def list_pending_items(actor: Actor, today: date) -> Iterator[PendingItem]:
         return
     yield from _waiting_tasks(actor, today)
     for task in fetch_rows(_select_goals_to_judge(actor, today)):
-        yield _item(GOAL, _("Goal to judge: %(title)s", title=task.title), task)
+        yield _item(GOAL, _("Goal to assess: %(title)s", title=task.title), task)
 
 
 def _waiting_tasks(actor: Actor, today: date) -> Iterator[PendingItem]:

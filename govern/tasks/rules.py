@@ -191,10 +191,10 @@ def check_action(actor: Actor, task: StoredTask, state: TaskState, action: TaskA
         raise RuleBrokenError(_("The task has changed, so this is no longer possible. Reload the page."))
     if _cancelled_by_giver(actor, task, state, action):
         if task.chair_body_id is not None:
-            raise RuleBrokenError(_("This task is cancelled. Ask the chair to reopen it."))
+            raise RuleBrokenError(_("This task has been cancelled. Ask the chair to reopen it."))
         raise RuleBrokenError(_("The secretariat cancelled this task. Ask the secretariat to reopen it."))
     if action in NEEDS_REASON and not reason.strip():
-        raise RuleBrokenError(_("Give the reason. It stays in the history of the task."))
+        raise RuleBrokenError(_("Give a reason. It will stay in the task history."))
     return leads_to
 
 
@@ -268,13 +268,15 @@ def may_follow_task(actor: Actor, task: StoredTask) -> bool:
 def check_giving(actor: Actor, owner: Owner, terms: Terms) -> None:
     """Refuse a task that a chair gives outside its body, and a named person for a whole circle."""
     if terms.circle and terms.person_id is not None:
-        raise RuleBrokenError(_("A task for many owners cannot name one person. Leave the person empty."))
+        raise RuleBrokenError(
+            _("A task with several owners cannot be assigned to a named person. Leave the person field empty.")
+        )
     if actor.is_staff:
         return
     body_id = chaired_body_id(actor)
     is_within_body = terms.circle == f"seats:{body_id}" if terms.circle else owner == Owner(body_id=body_id)
     if body_id is None or not is_within_body:
-        raise NotAllowedError(_("A chair can give tasks only within their own body."))
+        raise NotAllowedError(_("A chair can assign tasks only within the body they chair."))
 
 
 def is_circle(key: str) -> bool:
@@ -297,7 +299,7 @@ def newcomer_due_on(due_on: date, today: date) -> date:
 def check_series_day(due_on: date, today: date) -> None:
     """Refuse to count a series from a past day, which would give all its missed occurrences at once."""
     if not today <= due_on <= today + FURTHEST_START:
-        raise RuleBrokenError(_("For a task that repeats, choose a due date from today and within 10 years."))
+        raise RuleBrokenError(_("For a repeating task, choose a due date between today and 10 years from now."))
 
 
 def occurrence_due_on(series: StoredSeries, number: int) -> date:
@@ -344,9 +346,9 @@ def may_report_on_task(actor: Actor, task: StoredTask) -> bool:
 def check_request_for_time(state: TaskState, due_on: date, until: date, today: date, reason: str) -> None:
     """Refuse a request for more time unless the task is still to do, the day is later, and there is a reason."""
     if state not in TO_DO:
-        raise RuleBrokenError(_("This task has ended. It needs no more time."))
+        raise RuleBrokenError(_("This task has ended, so no extension is needed."))
     if until <= max(due_on, today):
-        raise RuleBrokenError(_("Choose a day after the due date and after today."))
+        raise RuleBrokenError(_("Choose a future date that is after the due date."))
     if not reason.strip():
         raise RuleBrokenError(_("Say why you need more time."))
 
@@ -424,7 +426,7 @@ def check_goal(measure: str, owner: Owner, judge: Owner) -> None:
     if owner == SECRETARIAT:
         raise RuleBrokenError(_("Choose the member, body or department that owns the goal."))
     if judge == owner:
-        raise RuleBrokenError(_("The owner of a goal cannot judge it. Choose somebody else."))
+        raise RuleBrokenError(_("The owner of a goal cannot assess it. Choose somebody else."))
 
 
 def answers_for_judge(actor: Actor, judge: Owner) -> bool:
@@ -445,11 +447,11 @@ def check_judging(actor: Actor, judge: Owner, state: GoalState, finding: str, *,
     ``belongs`` says that the person also represents the owner of the goal, and so must leave it to a colleague.
     """
     if not answers_for_judge(actor, judge):
-        raise NotAllowedError(_("Only the judge of a goal can say whether it is reached."))
+        raise NotAllowedError(_("Only those chosen to assess a goal can say whether it has been reached."))
     if belongs:
-        raise RuleBrokenError(_("You also represent the owner of this goal. Somebody else must judge it."))
+        raise RuleBrokenError(_("You also represent the owner of this goal. Somebody else must assess it."))
     if state is not GoalState.TO_JUDGE:
-        raise RuleBrokenError(_("A goal can be judged when its owner has reported it, or after its due date."))
+        raise RuleBrokenError(_("A goal can be assessed once its owner has reported on it, or after its due date."))
     if not finding.strip():
         raise RuleBrokenError(_("Say what was measured."))
 
@@ -461,4 +463,4 @@ def check_closing(actor: Actor, state: GoalState, reason: str) -> None:
     if state is not GoalState.MISSED:
         raise RuleBrokenError(_("Only a missed goal can be closed."))
     if not reason.strip():
-        raise RuleBrokenError(_("Say why the goal is no longer followed up. Everybody can read it."))
+        raise RuleBrokenError(_("Say why the goal is no longer being pursued. Everybody will be able to read this."))

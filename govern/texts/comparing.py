@@ -61,7 +61,10 @@ def compare(old: str, new: str) -> list[Change]:
     """Return every passage of both texts, in the order of the later one. What is gone is listed where it was."""
     if max(len(old), len(new)) > LONGEST:
         raise InputError(
-            _("A text to compare can have at most %(most)s characters. Compare it chapter by chapter.", most=LONGEST)
+            _(
+                "To be compared, a text must be no longer than %(most)s characters. Compare it chapter by chapter.",
+                most=LONGEST,
+            )
         )
     earlier = read(old)
     later = read(new)

@@ -70,7 +70,7 @@ def _parts(content: bytes, longest: int) -> dict[str, list[Element]]:
         root = etree.fromstring(xml, etree.XMLParser(resolve_entities=False, remove_comments=True, remove_pis=True))
         # The reader is recursive, so it must not meet elements nested this deep.
         if root.xpath("boolean(" + "/*" * DEEPEST + ")"):
-            raise InputError(_("The tables or boxes of this Word file are too deeply nested. Paste its text instead."))
+            raise InputError(_("The tables or boxes in this Word file are too deeply nested. Paste its text instead."))
         if kind == "document":
             _check_length(root, longest)
         parts.setdefault(kind, []).append(_bare(root))

@@ -29,12 +29,14 @@ def read_file(content: bytes, longest: int = NO_LIMIT) -> Brought:
 
     # Word keeps a file with a password in its old binary format too.
     if content.startswith((_OLD_WORD, _RTF)):
-        raise InputError(_("This is an old Word file, or one with a password. Save it as .docx without a password."))
+        raise InputError(
+            _("This Word file is in an old format or is password-protected. Save it as .docx without a password.")
+        )
     if not content.startswith((_ZIP, _PDF)):
         return Brought(decode(content))
     if len(content) > LARGEST_DOCUMENT:
         most = LARGEST_DOCUMENT // MEGABYTE
-        raise InputError(_("A text can have at most %(most)s MB. Split it into chapters.", most=most))
+        raise InputError(_("A text must be no larger than %(most)s MB. Split it into chapters.", most=most))
     if content.startswith(_PDF):
         text, asides = read_pdf(content, longest)
     else:
@@ -47,7 +49,9 @@ def read_file(content: bytes, longest: int = NO_LIMIT) -> Brought:
 def decode(content: bytes) -> str:
     """Return the text of a file in whichever encoding it has. Refuse one that is not text, or is empty."""
     if len(content) > LARGEST:
-        raise InputError(_("A text can have at most %(most)s MB. Split it into chapters.", most=LARGEST // MEGABYTE))
+        raise InputError(
+            _("A text must be no larger than %(most)s MB. Split it into chapters.", most=LARGEST // MEGABYTE)
+        )
     wide = two_bytes(content)
     try:
         text = content.decode(wide) if wide else _narrow(content)

@@ -25,7 +25,7 @@ def read_pdf(content: bytes, longest: int = NO_LIMIT) -> Brought:
     """Return the text of a PDF. Refuse one that is damaged, only pictures, or has more than ``longest`` signs."""
     pages = _pages(content, longest)
     if not any(pages):
-        raise InputError(_("This PDF holds only pictures of pages. Use the file from which it was made."))
+        raise InputError(_("This PDF contains only images of pages. Use the file it was created from."))
     asides = [Aside(Why.PICTURE, str(number)) for number, lines in enumerate(pages, 1) if not lines]
     size = usual_size(pages)
     bodies = []

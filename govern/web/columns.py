@@ -51,7 +51,7 @@ def columns_page(
     figures = [str(cells[place]) for _row, cells in sheet.rows for place, name in taken.items() if name in AMOUNTS]
     choices = [
         (_l("Order of day and month"), "date_order", ORDERS, given.get("date_order") or order_in(days)),
-        (_l("Decimal sign"), "decimal", DECIMALS, given.get("decimal") or _decimal_in(figures)),
+        (_l("Decimal separator"), "decimal", DECIMALS, given.get("decimal") or _decimal_in(figures)),
         *shown.pop("choices", ()),
     ]
     if shown.get("keeps") or shown.get("has_file"):  # the file is here as it came

@@ -70,7 +70,9 @@ def _strip_trailing_slash() -> str:
 def _not_found(_error: Exception) -> Response:
     if meant := _strip_trailing_slash():
         return redirect(meant, code=308)
-    return _answer(404, _("Page not found"), _("Check the address. Or you may not have access to this page."))
+    return _answer(
+        404, _("Page not found"), _("Check the address. If it is correct, you may not have access to this page.")
+    )
 
 
 def _not_allowed(error: Exception) -> Response:
@@ -78,7 +80,10 @@ def _not_allowed(error: Exception) -> Response:
     if other is not None:
         address = under(request.full_path.rstrip("?"), other.key)
         return _answer(
-            403, _("Another of your roles"), _("This page belongs to: %(role)s.", role=other.label), role=address
+            403,
+            _("Another of your roles"),
+            _("This page is for the following role: %(role)s.", role=other.label),
+            role=address,
         )
     return _answer(
         403, _("You cannot do this"), str(error) or _("None of your roles allows this. Ask the secretariat.")
@@ -106,14 +111,14 @@ def _bad_input(error: Exception) -> Response:
 
 
 def _malformed(error: Exception) -> Response:
-    return _answer(400, _("This request cannot be read"), str(error))
+    return _answer(400, _("This request could not be read"), str(error))
 
 
 def _unstorable(_error: Exception) -> Response:
     return _answer(
         422,
         _("Please correct the errors below"),
-        _("A number is too large, a date is too far away, or a text contains a character that cannot be saved."),
+        _("A number is too large, a date is out of range, or some text contains a character that cannot be saved."),
     )
 
 
@@ -129,7 +134,7 @@ def _busy(error: Exception) -> Response:
 def _no_pdf(error: Exception) -> Response:
     log.error("no PDF", path=request.path, error=str(error))
     response = _answer(
-        503, _("The PDF file is not ready"), _("It is taking too long to create. Try again in a few minutes.")
+        503, _("The PDF file is not ready"), _("The file is taking too long to create. Try again in a few minutes.")
     )
     response.headers["Retry-After"] = "60"
     return response
@@ -147,7 +152,7 @@ def _session_over(status: int) -> Response:
     return _answer(
         status,
         _("Your session has ended"),
-        _("Sign in again and send the form again. This tab still has what you typed."),
+        _("Sign in again and resubmit the form. What you typed is still in this tab."),
         sign_in=url_for(current_app.config["SIGN_IN_ENDPOINT"], next=_came_from()),
     )
 
@@ -160,7 +165,7 @@ def _forged(_error: Exception) -> Response:
     return _answer(
         400,
         _("This page has expired"),
-        _("Go back, reload the page and send the form again. Your browser still has what you typed."),
+        _("Go back, reload the page and submit the form again. Your browser has kept what you typed."),
     )
 
 
@@ -174,13 +179,13 @@ def _http(error: HTTPException) -> Response:
         return _session_over(code)
     titles = {
         401: _("Sign in first"),
-        405: _("This address is only for forms"),
+        405: _("This address is only for submitting forms"),
         413: _("The file is too large"),
     }
-    advice = _("Go back and try again, or start from home.")
+    advice = _("Go back and try again, or start from the home page.")
     if code == HTTPStatus.REQUEST_ENTITY_TOO_LARGE and request.max_content_length:
         most = request.max_content_length // MEGABYTE
-        advice = _("You can send at most %(size)s MB at once. Go back and send fewer or smaller files.", size=most)
+        advice = _("You can upload up to %(size)s MB at a time. Go back and choose fewer or smaller files.", size=most)
     return _answer(code, titles.get(code, _("This did not work")), advice)
 
 
@@ -192,13 +197,14 @@ def _broken(error: Exception) -> Response:
             500,
             _("Your vote was not counted"),
             _(
-                "Govern could not save it. Wait a few minutes, open the vote and vote again. Your vote "
-                "counts when the page shows your receipt. If that does not help, tell the secretariat."
+                "Govern could not save your vote. Wait a few minutes, then go back and vote again. Your "
+                "vote counts once the page shows your receipt. If that does not work, tell the "
+                "secretariat."
             ),
         )
     return _answer(
         500,
-        _("Something went wrong here"),
+        _("Something went wrong"),
         _("Nothing was changed. Try again. If it happens again, tell the secretariat."),
     )
 

@@ -266,7 +266,7 @@ def flash_message(text: str, *, kind: str = "ok", href: str | None = None, href_
     """Put one message at the top of the next page; it stays until dismissed. ``kind``: ok, info, warn, bad."""
     if kind == "ok" and is_own_mail_waiting():
         kind = "warn"
-        text = _("%(done)s No email has gone out yet.", done=text)
+        text = _("%(done)s No email has been sent yet.", done=text)
     flash(dumps({"text": str(text), "href": href, "href_text": href_text}), kind)
 
 

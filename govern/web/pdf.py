@@ -35,7 +35,7 @@ STYLESHEET = ROOT / "static" / "css" / "document.css"
 LONGEST_SECONDS = 60
 IDLE_SECONDS = 20
 MISSING = _(
-    "PDF files cannot be made. On Debian, run: apt install libpango-1.0-0 libpangoft2-1.0-0 libharfbuzz-subset0"
+    "PDF files cannot be created. On Debian, run: apt install libpango-1.0-0 libpangoft2-1.0-0 libharfbuzz-subset0"
 )
 
 

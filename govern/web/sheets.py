@@ -103,7 +103,7 @@ def _add_sheet(book: Any, title: str, head: Sequence[str], rows: Iterable[Sequen
 def _fitted(text: str) -> str:
     """Return a text as a cell can hold it."""
     if len(text) > LONGEST_TEXT:
-        note = str(_("[Cut off here. The CSV file has the whole text.]"))
+        note = str(_("[Cut off here. The CSV file contains the full text.]"))
         return text[: LONGEST_TEXT - len(note)] + note
     if text.startswith("<r>") and text.endswith("</r>"):
         # XlsxWriter would take it for markup of its own, and copy it into the file unescaped.

@@ -108,8 +108,8 @@ def test_a_draft_that_breaks_a_limit_is_kept_and_refused_with_its_figures_until_
     sent = client.post("/budgets/2027/draft", data=typed(house, FIRST | REST, profile=rule))
     assert (sent.status_code, sent.location) == (303, "/budgets/2027/draft")
     said = seen(client.get("/budgets/2027/draft"))
-    assert "Department of Tourism: 75 % of line L2 (EUR 45,000.00 of EUR 60,000.00). At most 50 %" in said
-    assert "Public money: 52.13 % of all lines (EUR 98,000.00 of EUR 188,000.00). At most 50 %" in said
+    assert "Department of Tourism: 75 % of line L2 (EUR 45,000.00 of EUR 60,000.00). The maximum is 50 %" in said
+    assert "Public money: 52.13 % of all lines (EUR 98,000.00 of EUR 188,000.00). The maximum is 50 %" in said
     assert 'value="45,000.00"' in client.get("/budgets/2027/draft").text
 
     sent = client.post("/budgets/2027/draft", data=typed(house, SECOND | REST, profile=rule))
@@ -250,7 +250,7 @@ def test_the_vote_names_the_limit_of_the_year_that_its_lines_belong_to(house):
     given = {"title": "Changes of 2027", "text": "We change it.", "mover": "Board", "subjects": lines}
     vote = prepare_vote(house.staff, draft_motion(house.staff, **given), house.rule)
     db.session.commit()
-    assert "At most 40 % is allowed: Agreement 8" in seen(house.client.get(f"/votes/{vote.id}"))
+    assert "maximum allowed is 40 %: Agreement 8" in seen(house.client.get(f"/votes/{vote.id}"))
 
 
 def test_a_sponsor_in_a_sheet_gets_a_share_and_neither_a_review_nor_a_liaison(house):
@@ -322,7 +322,7 @@ def test_limits_hold_with_and_without_the_other_open_votes(house):
 
     cut = prepare(line("L1", 10))
     story.open_now(house, cut)
-    with pytest.raises(RuleBrokenError, match=r"54\.17 % of all lines.*open votes pass too: Change 2027"):
+    with pytest.raises(RuleBrokenError, match=r"54\.17 % of all lines.*open votes also pass: Change 2027"):
         prepare(line("L2", 50, {house.health: 80}))
     withdraw_vote(house.staff, cut, reason="Not needed")
     story.open_now(house, prepare(line("L1", 900)))
@@ -551,6 +551,6 @@ def test_saving_a_draft_says_that_its_rule_is_not_kept(house):
     db.session.commit()
     data = typed(house, SECOND | REST) | {"profile": house.rule.code}
     page = house.client.post("/budgets/2027/draft", data=data, follow_redirects=True)
-    assert "keep the rule" in page.text
+    assert "not saved with" in page.text
     assert sent_back(house.client, page).status_code == 303
-    assert "keep the rule" not in house.client.get("/budgets/2027/draft").text
+    assert "not saved with" not in house.client.get("/budgets/2027/draft").text

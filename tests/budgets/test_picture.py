@@ -20,8 +20,8 @@ def table_of(page, figure):
 @pytest.mark.parametrize(
     ("income", "cover"),
     [
-        ("800.00", {"Covered costs": "800.00", "Not covered": "100.00"}),
-        ("1,000.00", {"Covered costs": "900.00", "Left over": "100.00"}),
+        ("800.00", {"Costs covered": "800.00", "Not covered": "100.00"}),
+        ("1,000.00", {"Costs covered": "900.00", "Left over": "100.00"}),
     ],
 )
 def test_the_picture_sets_the_adopted_income_against_the_costs(app, house, income, cover):

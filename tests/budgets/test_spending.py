@@ -98,7 +98,13 @@ def test_more_than_is_left_is_refused_with_the_figures(app, house):
     booked(client, "5,000.00", "line:2026-L2")
     refused = order(client, amount="1,000.01")
     assert refused.status_code == 422
-    for figure in ("1,000.00 left on L2", "36,000.00 planned", "30,000.00 ordered", "5,000.00 spent", "0.01 too high"):
+    for figure in (
+        "1,000.00 left on L2",
+        "36,000.00 planned",
+        "30,000.00 ordered",
+        "5,000.00 spent",
+        "left by EUR\N{NO-BREAK SPACE}0.01",
+    ):
         assert figure in refused.text
     assert 'value="1,000.01"' in refused.text  # nothing typed is lost
     assert order(client, amount="1.000,00").status_code == 303  # as she writes it
@@ -240,7 +246,7 @@ def test_entry_cost_home_and_review_warn_of_what_is_amiss(app, house):
     reviews = db.session.execute(
         db.select(Review.subject_code, Review.id).filter_by(department_id=tourism).order_by(Review.id)
     ).all()
-    said = {code: "already spent or ordered" in liaison.get(f"/reviews/{key}").text for code, key in reviews}
+    said = {code: "already been spent or ordered" in liaison.get(f"/reviews/{key}").text for code, key in reviews}
     assert said == {"L2": True, "L6": False}
     client.post("/budgets/orders/1/end")
     assert warnings() == (1, False)

@@ -112,7 +112,7 @@ def test_a_witness_is_written_kept_up_to_date_and_compared(installation):
     db.session.remove()
     result = run(check, "--witness", witness)
     assert result.exit_code == 1
-    assert "the last ones were removed" in result.stderr
+    assert "the latest entries have been removed" in result.stderr
     assert witness.read_text() == newer
 
 

@@ -126,7 +126,7 @@ def test_every_result_of_then_is_shown_and_counts_the_same(old_app):
 
 
 def noted_on(client, address):
-    return unescape(client.get(address).text).count("count gives a different result")
+    return unescape(client.get(address).text).count("recount gives a different result")
 
 
 @pytest.mark.slow

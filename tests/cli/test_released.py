@@ -137,8 +137,8 @@ def test_its_invoices_are_fixed_without_the_mandate_that_was_recorded_after_them
     with running_app(folder, f"sqlite:///{folder / 'govern.db'}"):
         assert list_unfixed(DOCUMENT) == []
         before, after = (get_issued(DOCUMENT, invoice_id).wording for invoice_id in (5, 6))
-        assert "with your mandate M05-1. You do not need to pay." in before.parts["main"]
-        assert ("Pay to" in after.parts["main"], "You do not need to pay" in after.parts["main"]) == (True, False)
+        assert "under your mandate M05-1. You do not need to pay." in before.parts["main"]
+        assert ("Pay into" in after.parts["main"], "You do not need to pay" in after.parts["main"]) == (True, False)
         assert b"M06-1" not in after.files[0].content
 
 

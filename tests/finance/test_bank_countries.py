@@ -125,7 +125,7 @@ def test_the_account_decides_the_decimals_of_other_formats_too(content):
 def test_a_day_that_has_not_come_refuses_the_file(lite_app):
     cluster_in("EUR")
     assert imported(b"Date,Amount\n2027-05-03,+1.00\n").new_movements == 1
-    with pytest.raises(InputError, match="has not come yet"):
+    with pytest.raises(InputError, match="is in the future"):
         imported(b"Date,Amount\n2027-05-04,+1.00\n")
 
 

@@ -46,7 +46,7 @@ def test_a_table_without_headings_is_told_by_choosing_and_the_next_one_is_read_a
     fields = ["date", "reference", "value_date", "amount", "currency", ""]
     said = {"heading": [f"column {number}" for number in range(1, 7)], "field": fields, "name": "Raiffeisen"}
     wrong = client.post(f"{at}/columns", data=said | {"field": ["date", "date", "", "amount", "", ""]})
-    assert (wrong.status_code, "Two columns are said to hold the date" in wrong.text) == (422, True)
+    assert (wrong.status_code, "Two columns are marked as containing the date" in wrong.text) == (422, True)
     assert client.post(f"{at}/columns", data=said).status_code == 303
     confirm_signs(client, at)
     assert "Add 2 transactions" in client.get(at).text
@@ -76,7 +76,7 @@ def test_several_files_are_one_preview_and_each_is_taken_or_refused_by_its_name(
     at = client.post("/bank/imports", data=sent, content_type="multipart/form-data").location
     text = client.get(at).text
     assert figures_in(text, "refused")[0] == "1"
-    assert "other.csv: line 2, column &#39;Amount&#39;: &#39;12..3&#39; is no amount" in text
+    assert "other.csv: line 2, column &#39;Amount&#39;: &#39;12..3&#39; is not an amount" in text
     assert "Add 2 transactions" in text, "what stands in two of the files comes in once"
     client.post(f"{at}/confirm")
     assert db.session.scalars(select(BankMovement.booked_on)).all() == [date(2026, 3, 2), date(2026, 4, 2)]
@@ -95,7 +95,7 @@ def test_of_two_accounts_the_one_of_a_table_is_chosen_with_its_columns(client):
     fields = ["date", "reference", "value_date", "amount", "currency", ""]
     said = {"heading": [f"column {number}" for number in range(1, 7)], "field": fields}
     client.post(f"{at}/columns", data=said)
-    assert "The file names no account. Choose one of yours." in client.get(at).text
+    assert "The file does not specify an account. Choose one of yours." in client.get(at).text
     savings = db.session.scalars(select(BankAccount.id).where(BankAccount.name == "Savings")).one()
     client.post(f"{at}/columns", data=said | {"account": savings})
     confirm_signs(client, at)
@@ -123,7 +123,7 @@ def test_a_map_that_was_typed_and_kept_before_serves_on(client, kept, table):
 
 def test_days_and_decimals_that_the_file_leaves_open_are_chosen(client):
     at = send(client, b"Date,Text,Amount\n03/04/2026,Dues M001,+1.250\n").location
-    assert "whether day or month comes first" in client.get(at).text
+    assert "whether the day or the month comes first" in client.get(at).text
     said = {"heading": ["Date", "Text", "Amount"], "field": ["date", "reference", "amount"], "date_order": "dmy"}
     client.post(f"{at}/columns", data=said)
     assert "1.250" in figures_in(client.get(at), "unclear")

@@ -93,7 +93,7 @@ def test_a_reference_books_itself_and_the_account_is_remembered(app, at_d):
     (later,) = list_open()
     found = propose_bookings([later])[later.line.id]
     assert found.parts == ((members[0].id, 20_00),)
-    assert found.reasons == ("the member paid from this account before",)
+    assert found.reasons == ("the member has paid from this account before",)
     assert not found.certain
 
 
@@ -141,7 +141,7 @@ def test_too_much_stays_as_credit_and_parts_must_sum(app, at_d):
     members, _invoices, _account = billed(1)
     bring_in(camt(transaction("2000.00", "M001")))
     (row,) = list_open()
-    with pytest.raises(RuleBrokenError, match="not the whole payment"):
+    with pytest.raises(RuleBrokenError, match="do not add up to the full payment"):
         book_payment(SYSTEM, row.line, [(members[0].id, 1560_00)])
     book_payment(SYSTEM, row.line, [(members[0].id, 2000_00)])
     with pytest.raises(RuleBrokenError, match="already been booked"):
@@ -243,7 +243,9 @@ def test_the_money_of_our_direct_debits_is_one_line_alone(app, at_d, go_to):
     one, two = list_open()
     debits = propose_bookings([one])[one.line.id].debits
     assert len(book_collection(SYSTEM, one.line, debits)) == 2
-    with pytest.raises(RuleBrokenError, match="One of these direct debits was already booked with another transaction"):
+    with pytest.raises(
+        RuleBrokenError, match="One of these direct debits has already been booked with another transaction"
+    ):
         book_collection(SYSTEM, two.line, debits)
 
 
@@ -300,12 +302,12 @@ def test_an_import_is_undone_while_nothing_builds_on_it(app, at_d):
     undo_import(SYSTEM, second)
     (row,) = list_open()
     book_payment(SYSTEM, row.line, [(members[0].id, 1560_00)])
-    with pytest.raises(RuleBrokenError, match="are booked"):
+    with pytest.raises(RuleBrokenError, match="Booked transactions"):
         undo_import(SYSTEM, first)
     take_back(SYSTEM, row.line, on=TODAY)
     undo_import(SYSTEM, first)
     assert (count_open(), list_bank_days()) == (0, [("Main account", None)])
-    with pytest.raises(RuleBrokenError, match="This import does not exist, or was already undone"):
+    with pytest.raises(RuleBrokenError, match="This import does not exist, or has already been undone"):
         undo_import(SYSTEM, first)
 
 
@@ -314,7 +316,7 @@ def test_not_ours_charges_and_thrown_away_files(app, at_d):
     bring_in(camt(transaction("-4.50", "fees"), transaction("7.00", "books sold")))
     fee, sold = lines()
     book_charge(SYSTEM, fee)
-    with pytest.raises(RuleBrokenError, match="Only money out"):
+    with pytest.raises(RuleBrokenError, match="Only an outgoing payment"):
         book_charge(SYSTEM, sold)
     set_aside(SYSTEM, sold, reason="A sale")
     assert count_open() == 0

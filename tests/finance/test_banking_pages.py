@@ -63,13 +63,13 @@ def test_a_file_is_previewed_imported_and_undone(app, keys):
     assert client.post(f"/bank/imports/{run}/confirm").location == "/bank/queue"
     queue = client.get("/bank/queue").text
     assert "Book as proposed" in queue
-    assert "the payment reference is that of 2026-0001" in queue
+    assert "the payment reference matches 2026-0001" in queue
     assert client.get(f"/bank/imports/{run}").status_code == 200
     assert client.get(f"/bank/imports/{run}/undo").status_code == 200
     assert client.post(f"/bank/imports/{run}/undo").status_code == 303
     assert count_open() == 0
     again = client.post(f"/bank/imports/{run}/undo")
-    assert (again.status_code, "This import does not exist, or was already undone." in again.text) == (422, True)
+    assert (again.status_code, "This import does not exist, or has already been undone." in again.text) == (422, True)
     assert client.get("/bank/").status_code == 200
 
 
@@ -242,7 +242,7 @@ def test_past_payments_are_uploaded_mapped_checked_recorded_and_undone(app, keys
     assert has(client.get(at), "unclear")
     said = {"heading": ["Tag", "Wer", "Wert", "Note"], "field": ["date", "member", "amount", ""], "name": "Old books"}
     twice = client.post(f"{at}/columns", data=said | {"field": ["date", "date", "amount", ""]})
-    assert (twice.status_code, "Two columns are said to hold the date" in twice.text) == (422, True)
+    assert (twice.status_code, "Two columns are marked as containing the date" in twice.text) == (422, True)
     assert client.post(f"{at}/columns", data=said).status_code == 303
     assert "M404" in text_in(client.get(at), "refused")
     refused = client.post(f"{at}/record")
@@ -257,7 +257,8 @@ def test_past_payments_are_uploaded_mapped_checked_recorded_and_undone(app, keys
     assert not has(client.get(second), "refused")
     assert client.post(f"{second}/discard").status_code == 303
     assert "paid.csv" in client.get("/bank/past-payments").text
-    assert "1 payment is reversed" in client.get(f"{at}/undo").text
+    assert "1 payment will be" in client.get(f"{at}/undo").text
+    assert "will be reversed" in client.get(f"{at}/undo").text
     assert client.post(f"{at}/undo").status_code == 303
     assert db.session.scalars(select(Payment.reversed_on)).one() is not None
 
@@ -273,7 +274,7 @@ def test_a_grant_and_a_bill_go_into_the_books_from_their_lines(app, keys):
     wrong = client.post(f"/bank/lines/{bill}/other", data={"account": "1100", "fund": "dues"})
     assert figures(refusal(wrong)) == ["1100"]
     itself = client.post(f"/bank/lines/{bill}/other", data={"account": BANK, "fund": "dues"})
-    assert (itself.status_code, "the account of the bank itself" in itself.text) == (422, True)
+    assert (itself.status_code, "the bank account itself" in itself.text) == (422, True)
     assert client.post(f"/bank/lines/{bill}/other", data={"account": "6900", "fund": "dues"}).status_code == 303
     assert (balance_of("4200"), balance_of("6900"), count_open()) == (-16800_00, 30_00, 0)
     assert has(client.get(f"/bank/lines/{grant}"), "booked")
@@ -309,11 +310,11 @@ def test_the_bank_page_says_whether_the_books_agree(app, keys):
     assert client.post(f"/bank/lines/{second}/aside", data={"reason": "not ours"}).status_code == 303
     assert "ok" in tags(client.get("/bank/"), "accounts")
     said = [point.text for point in closing_points(date(2026, 3, 31)) if point.holds]
-    assert "Books and bank agree, apart from EUR\N{NO-BREAK SPACE}3.00 that is marked as not ours." in said
+    assert "The books agree with the bank, apart from EUR\N{NO-BREAK SPACE}3.00 marked as not ours." in said
     legs = [LegDraft("6900", 7_00), LegDraft(BANK, -7_00)]
     book_by_hand(SYSTEM, booked_on=date(2026, 3, 1), text="Stamps", document="Receipt 4", legs=legs)
     db.session.commit()
     assert "ok" not in tags(client.get("/bank/"), "accounts")
     assert figures(notices(client.get("/bank/"), "warn", "accounts"))[0] == "7.00"
     points = [point.text for point in closing_points(date(2026, 3, 31)) if not point.holds]
-    assert "Books and bank differ by EUR\N{NO-BREAK SPACE}7.00 on Sun 1 Mar 2026." in points
+    assert "The books and the bank differ by EUR\N{NO-BREAK SPACE}7.00 on Sun 1 Mar 2026." in points

@@ -100,12 +100,12 @@ def test_every_fund_balances_for_itself_in_the_rule_and_in_the_database(books):
         (
             {"legs": [LegDraft(RECEIVABLES, 5), LegDraft(BANK, -5)]},
             RuleBrokenError,
-            "Invoices and payments are booked on account",
+            "Invoices and payments are booked to account",
         ),
         ({"legs": [LegDraft("9999", 5), LegDraft(BANK, -5)]}, InputError, "no open account 9999"),
         ({"legs": [LegDraft(BANK, 5, fund="x"), LegDraft("4200", -5, fund="x")]}, InputError, "no open fund x"),
         ({"document": " "}, InputError, "Name the document"),
-        ({"text": ""}, InputError, "Say what is booked"),
+        ({"text": ""}, InputError, "Say what is being booked"),
     ],
 )
 def test_what_is_not_booked_by_hand(books, given, error, match):
@@ -122,7 +122,7 @@ def test_an_entry_by_hand_is_reversed_once_and_others_where_they_were_made(books
     with pytest.raises(RuleBrokenError, match="This entry has already been reversed"):
         reverse_by_hand(SYSTEM, entry, booked_on=DAY, reason="Again")
     other = post_entry(SYSTEM, booked_on=DAY, text="x", source="2026-0001", currency="EUR", legs=GRANT)
-    with pytest.raises(RuleBrokenError, match="not made by hand"):
+    with pytest.raises(RuleBrokenError, match="not a manual entry"):
         reverse_by_hand(SYSTEM, other, booked_on=DAY, reason="No")
 
 
@@ -142,7 +142,7 @@ def test_accounts_and_funds_are_closed_not_removed(books):
         book([LegDraft("6210", 5), LegDraft(BANK, -5)])
     savings = add_account(SYSTEM, code="1020", name="Savings", kind=AccountKind.ASSET, cash=True)
     book([LegDraft("1020", 5), LegDraft(BANK, -5)])
-    with pytest.raises(RuleBrokenError, match="Book it elsewhere first"):
+    with pytest.raises(RuleBrokenError, match="Transfer it first"):
         close_account(SYSTEM, savings, on=DAY)
     with pytest.raises(RuleBrokenError, match="cannot be closed"):
         close_account(SYSTEM, db.session.get(Account, BANK), on=DAY)
@@ -271,9 +271,9 @@ def test_what_stands_against_closing(books):
     entry = Entry(booked_on=DAY, text="x", source="x", recorded_at=factories.clock.now())
     db.session.add(entry)
     db.session.flush()
-    with pytest.raises(RuleBrokenError, match="Every entry is posted"):
+    with pytest.raises(RuleBrokenError, match="Every entry has been posted"):
         shut()
-    with pytest.raises(RuleBrokenError, match="You can close a period after its last day"):
+    with pytest.raises(RuleBrokenError, match="You can only close a period after its last day"):
         close_period(SYSTEM, name="x", last_on=TODAY, today=TODAY)
     with refused_by_database("every entry posted"):
         close_period(SYSTEM, name="x", last_on=END, today=TODAY)

@@ -108,7 +108,7 @@ def test_the_treasurer_posts_an_entry_of_many_legs_without_a_script(app, keys):
         (line(0, "6200", debit="10", credit="10"), "Line 1: choose an account and type one amount"),
         (line(0, "6200", debit="ten"), "Line 1:"),
         (line(0, "6200"), "Line 1: type an amount"),
-        (line(0, "1100", debit="5") | line(1, BANK, credit="5"), "Invoices and payments are booked on account"),
+        (line(0, "1100", debit="5") | line(1, BANK, credit="5"), "Invoices and payments are booked to account"),
     ],
 )
 def test_an_entry_that_cannot_be_posted_keeps_what_was_typed(app, keys, legs, sentence):
@@ -185,9 +185,9 @@ def test_accounts_and_funds_are_kept_on_their_pages(app, keys):
 
 def test_a_period_is_closed_by_one_and_reopened_by_two(app, keys):
     treasurer, staff = browse(app, keys["treasurer"]), browse(app, keys["staff"], "staff")
-    assert "Every entry is posted" in treasurer.get("/ledger/closings").text
+    assert "Every entry has been posted" in treasurer.get("/ledger/closings").text
     assert (
-        "You can close a period after its last day."
+        "You can only close a period after its last day."
         in treasurer.post("/ledger/closings", data={"last_on": "2027-12-31"}).text
     )
     close(treasurer, "2025-12-31")
@@ -198,7 +198,7 @@ def test_a_period_is_closed_by_one_and_reopened_by_two(app, keys):
     )
     assert "closed up to Wed 31 Dec 2025" in refused.text
     key = db.session.scalar(select(Closing.id))
-    assert "Another person decides" in treasurer.get(f"/ledger/closings/{key}/reopen").text
+    assert "person will decide" in treasurer.get(f"/ledger/closings/{key}/reopen").text
     assert treasurer.post(f"/ledger/closings/{key}/ask", data={}).status_code == 422
     assert treasurer.post(f"/ledger/closings/{key}/ask", data={"reason": "Forgot one"}).status_code == 303
     assert treasurer.post(f"/ledger/closings/{key}/reopen").status_code == 403
@@ -211,7 +211,7 @@ def test_a_period_is_closed_by_one_and_reopened_by_two(app, keys):
 def test_the_day_that_was_typed_is_checked_before_it_is_closed(app, keys):
     """An entry of 2026 does not make 2025 right; what is missing is said first, once for each day."""
     client = browse(app, keys["treasurer"])
-    missing = "No opening balances are booked"
+    missing = "No opening balances have been booked"
     assert missing in client.get("/ledger/closings").text
     legs = [LegDraft(BANK, 500_00)]
     book_opening(SYSTEM, booked_on=date(2026, 1, 1), document="Accounts of 2025", legs=legs)

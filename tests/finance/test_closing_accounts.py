@@ -44,7 +44,7 @@ def test_one_act_ends_all_that_a_person_holds(app, house):
     assert list_held(person, today()) == []
     assert own.get("/account").status_code in {302, 303}
     told = db.session.scalars(db.select(Mail.subject).where(Mail.user_id == person)).all()
-    assert any("was changed" in subject for subject in told)
+    assert any("has been changed" in subject for subject in told)
 
 
 def test_a_closed_account_gets_no_link_and_a_new_invitation_opens_it(app, house):

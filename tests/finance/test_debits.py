@@ -161,7 +161,7 @@ def test_only_letters_that_banks_take(typed, taken):
 
 @pytest.mark.parametrize("reference", ["/M01", "M01/", "M//7", "M_1"])
 def test_a_mandate_reference_that_banks_refuse_is_refused(keys, reference):
-    with pytest.raises(InputError, match="neither begins nor ends with /"):
+    with pytest.raises(InputError, match="must not begin or end with /"):
         mandate(keys, reference=reference)
 
 
@@ -176,14 +176,14 @@ def test_a_stored_reference_that_banks_refuse_stops_nobody_else_and_is_mended(ap
     key, client = bad.id, browse(app, keys["staff"])
     day = {"scheme": "CORE", "collect_on": str(COLLECT), "version": VERSIONS[0]}
     preview = client.get("/dues/debits/new", query_string=day).text
-    assert "Banks refuse the reference of its mandate, M_002/1." in preview
+    assert "Banks do not accept its mandate reference, M_002/1." in preview
     batch = client.post("/dues/debits/new", data=day)
     assert "M001-1" in (sent := client.get(f"{batch.location}/file").text)
     assert "M_002" not in sent
     assert "bad" in tags(client.get("/dues/mandates"), "mandates")
     assert client.post(f"/dues/mandates/{key}/reference").status_code == 303
     assert db.session.get(Mandate, key).reference == "M002-1"
-    assert name_of("mandate.renamed") == "Reference of a direct debit mandate changed"
+    assert name_of("mandate.renamed") == "Direct debit mandate reference changed"
     assert "M002-1" in client.get(client.post("/dues/debits/new", data=day).location).text
     client.post(f"/dues/mandates/{key}/reference")
     assert db.session.get(Mandate, key).reference == "M002-1", "a reference that banks know stays"
@@ -218,7 +218,7 @@ def test_each_is_told_in_the_own_language(keys):
 def test_an_instalment_is_in_one_running_batch(keys):
     batch = prepared(keys)
     assert not list_collectable(Scheme.CORE, COLLECT, TODAY)
-    with pytest.raises(RuleBrokenError, match="Nothing is to be collected"):
+    with pytest.raises(RuleBrokenError, match="There is nothing to collect"):
         prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=COLLECT)
     first = only_debit()
     twin = {
@@ -255,7 +255,7 @@ def test_the_contacts_of_all_members_are_looked_up_at_once(keys, monkeypatch):
 def test_booked_paid_returned_owed_again_with_charges(keys, go_to):
     batch = prepared(keys)
     go_to(COLLECT + timedelta(days=10))
-    with pytest.raises(RuleBrokenError, match="Only a batch that was sent"):
+    with pytest.raises(RuleBrokenError, match="Only a batch that has been sent"):
         book_batch(SYSTEM, batch, on=COLLECT)
     send_batch(SYSTEM, batch, on=TODAY)
     with pytest.raises(RuleBrokenError, match="already been sent or withdrawn"):

@@ -302,7 +302,7 @@ def test_without_the_libraries_the_page_to_print_says_so(lite_app, keys, monkeyp
     answer = client.get(f"/dues/invoices/{keys['invoice']}/pdf")
     assert answer.status_code == 303
     page = client.get(answer.location).text
-    assert "This server cannot make PDF files. Print this page instead." in page
+    assert "This server cannot create PDF files. Print this page instead." in page
     assert "1,560.00" in page
 
 

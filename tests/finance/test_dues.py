@@ -65,7 +65,7 @@ def test_an_impossible_unit_count_stops_the_opening_too(cluster):
     report.units = -5
     with pytest.raises(InputError, match=r"M01 .*-5 licensed beds for 2027 is not possible"):
         open_year(STAFF, 2027)
-    with pytest.raises(RuleBrokenError, match="not possible"):
+    with pytest.raises(RuleBrokenError, match="not valid"):
         report_units(STAFF, cluster[0]["M01"], year=2028, units=-1, reported_on=date(2026, 1, 1))
 
 
@@ -131,7 +131,8 @@ def test_standing_of_the_story(billed, at_d):
         f"The second 2026 instalment of {OWED} is 150 days late, and the vote is suspended after more than 90 days."
     )
     assert late.way_out == (
-        f"Pay {OWED} or ask for instalments or relief; the right to vote returns the day that is recorded or agreed."
+        f"Pay {OWED} or ask for instalments or relief; the right to vote will be restored "
+        "on the day the payment is recorded or the request is agreed."
     )
     assert (found["M11"].good, found["M11"].days_overdue) == (True, 65)
     assert (found["M12"].good, found["M12"].overdue_minor, found["M12"].owed_minor) == (True, 0, 40000)
@@ -181,7 +182,7 @@ def test_a_cancelled_invoice_is_answered_by_a_credit_note_and_reissued(billed):
     assert standing_of(member.id, date(2026, 11, 20)).overdue_minor == 8_000
     assert standing_of(member.id, date(2026, 3, 1)).owed_minor == 0
     assert sum(balances().values()) == 0
-    with pytest.raises(RuleBrokenError, match="already cancelled"):
+    with pytest.raises(RuleBrokenError, match="already been cancelled"):
         cancel_invoice(STAFF, wrong, reason="again", on=date(2026, 3, 3))
     states = {row.number: row.state for row in list_invoices(STAFF) if row.member_id == member.id}
     assert states == {wrong.number: "cancelled", "2026-0025": "credit_note", "2026-0026": "overdue"}

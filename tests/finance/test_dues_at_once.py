@@ -98,7 +98,7 @@ def test_a_payment_is_taken_back_once(books):
 
     take_back()
     (refused,) = meanwhile(books, take_back)()
-    assert "already been taken back" in str(refused)
+    assert "already been reversed" in str(refused)
     assert balance_of(RECEIVABLES, member_id=key) == balance_of(PREPAYMENTS, member_id=key) == 0
 
 

@@ -41,7 +41,7 @@ def test_the_ledger_shows_figures_ages_and_states(app, keys):
     assert "Clinic 001" not in first, "the ledger opens on what is open, whatever its year"
     text = browse(app, keys["staff"]).get("/dues/?year=2026").text
     assert "3,120.00" in text
-    assert "50.0% of invoiced" in text
+    assert "50.0% of the amount" in text
     assert "265 days late" in text
     assert "vote suspended" in text
     assert "Clinic 001" in text
@@ -236,11 +236,11 @@ def test_an_invoice_is_cancelled_and_issued_again(app, keys):
     assert client.post(f"{base}/cancel", data=typed).status_code == 303
     text = client.get(base).text
     assert "2026-0003" in text
-    assert "Issue again" in text
+    assert "Reissue" in text
     assert f'action="{base}/send"' not in text
-    assert "is cancelled" in client.post(f"{base}/send").text, "it would ask for money nobody owes"
+    assert "has been cancelled" in client.post(f"{base}/send").text, "it would ask for money nobody owes"
     assert issue_invoices(SYSTEM, 2026, issued_on=TODAY) == [], "it would ask for the wrong amount once more"
-    assert "Issue again" in client.get("/dues/years/2026").text
+    assert "Reissue" in client.get("/dues/years/2026").text
     assert first_unbilled(TODAY) == 2027
     note = db.session.scalar(select(Invoice.id).where(Invoice.number == "2026-0003"))
     assert f'href="{base}"' in client.get(f"/dues/invoices/{note}").text

@@ -113,7 +113,7 @@ def test_levels_follow_each_other_and_none_is_sent_twice(late):
     assert db.session.scalar(select(func.count()).select_from(DunningNotice)) == 1
     assert "Next reminder from" in why(TODAY + timedelta(days=3))
     assert due(TODAY + timedelta(days=14)) == [("M001", 2)]
-    with pytest.raises(RuleBrokenError, match="Nobody gets a reminder today"):
+    with pytest.raises(RuleBrokenError, match="Nobody is due a reminder today"):
         ask_sending(SYSTEM)
     item = db.session.scalars(select(DunningItem)).one()
     with pytest.raises(IntegrityError):

@@ -81,7 +81,7 @@ def test_it_is_credited_when_all_is_paid_in_time_and_taken_back_with_the_payment
         (-50_00, False),
     ]
     credit = next(one for one in list_payments(STAFF, member.id) if one.amount_minor == 50_00)
-    assert "for paying early" in render_print(RECEIPT, **receipt_paper(credit))
+    assert "Early payment discount" in render_print(RECEIPT, **receipt_paper(credit))
     with pytest.raises(RuleBrokenError, match="the payment that earned it"):
         reverse_payment(SYSTEM, credit, on=ON, reason="x")
     reverse_payment(SYSTEM, first, on=date(2026, 2, 5), reason="Returned by the bank")
@@ -105,19 +105,19 @@ def test_it_lapses_by_its_day_and_goes_with_its_invoice(billed):
 def test_invoice_and_pages_say_both_amounts(billed):
     member, invoice = billed
     paper = get_paper(invoice)
-    assert "EUR 950.00 settles it" in print_html(get_copy(invoice)).replace("\xa0", " ")
+    assert "need to pay EUR 950.00" in print_html(get_copy(invoice)).replace("\xa0", " ")
     assert paper.e_invoice.early == [(date(2026, 1, 31), 950_00)]
     contact = factories.delegate(member, role=Role.DUES_CONTACT)
     db.session.commit()
     own = current_app.test_client().as_user(contact, f"member:{member.id}")
-    assert "Discount" in text_in(own.get(f"/dues/invoices/{invoice.id}"), "facts")
+    assert "Early payment discount" in text_in(own.get(f"/dues/invoices/{invoice.id}"), "facts")
     assert own.get("/dues/mine").status_code == 200
 
 
 def test_a_payment_is_taken_back_on_the_day_it_came_in_at_the_earliest(billed):
     member, _invoice = billed
     payment = pay(member, "2026-03-10", 400_00)
-    with pytest.raises(RuleBrokenError, match="before it was received"):
+    with pytest.raises(RuleBrokenError, match="before the date it was received"):
         reverse_payment(SYSTEM, payment, on=date(2026, 3, 9), reason="Returned by the bank")
     assert owed(member) == (600_00, 0)
     reverse_payment(SYSTEM, payment, on=date(2026, 3, 10), reason="Returned by the bank")

@@ -50,15 +50,15 @@ def test_who_has_left_is_not_excluded_and_its_debt_is_not_forgotten(late):
     up_to_date()
     move_member(SYSTEM, late, MemberStatus.RESIGNED, on=TODAY, reason="Letter")
     propose_exclusions()
-    assert tasks() == [("Decide about the debt of Clinic Aurora", "open")]
+    assert tasks() == [("Decide what to do about the debt owed by Clinic Aurora", "open")]
 
 
 @pytest.mark.parametrize(
     ("left", "title"),
     [
-        (1, "Put before the board: 2 members whose dues are late"),
+        (1, "Put before the board: 2 members in arrears"),
         (2, "Put before the board: exclusion of {last}"),
-        (3, "Decide about the debts of 3 former members"),
+        (3, "Decide what to do about the debts of 3 former members"),
     ],
 )
 def test_former_members_among_many_are_named_but_not_for_exclusion(app, at_d, left, title):
@@ -91,7 +91,7 @@ def test_many_are_one_task_that_names_only_those_who_still_owe(app, at_d):
     members, _invoices, _account = billed(3)
     up_to_date()
     propose_exclusions()
-    assert tasks() == [("Put before the board: 3 members whose dues are late", "open")]
+    assert tasks() == [("Put before the board: 3 members in arrears", "open")]
     assert "Clinic Aurora (265 days)" in db.session.scalars(db.select(Task.detail)).one()
     for number, member in enumerate(members, 1):
         record_payment(SYSTEM, member, received_on=TODAY, amount_minor=1560_00)
@@ -107,5 +107,5 @@ def test_a_missing_statement_is_told_with_its_account(late):
     up_to_date()
     assert preview(TODAY, "EUR").stopped == ""
     add_account(SYSTEM, name="Savings", number="NL91ABNA0417164300", currency="EUR")
-    assert "There is no bank statement of Savings." in preview(TODAY, "EUR").stopped
+    assert "There are no bank statements for Savings." in preview(TODAY, "EUR").stopped
     assert "Bank statements are missing: Savings." in [point.text for point in closing_points(TODAY)]

@@ -17,7 +17,7 @@ from tests.support.dues import standing_after
 from tests.support.pages import is_empty, leads_to
 from tests.support.proxies import given, opened
 
-THEN = "On Fri 20 Nov 2026, when this vote opened, dues were 284 days late"
+THEN = "On Fri 20 Nov 2026, when this vote opened, {} dues were 284 days overdue"
 
 
 @pytest.fixture
@@ -39,7 +39,7 @@ def test_who_still_owes_is_shown_the_way_to_the_next_vote(app, late):
     house, vote = late
     address, (_able, owing, _staff) = f"/votes/{vote.id}", readers(app, house)
     page = owing.get(address).text
-    assert f"{THEN}, so you have no vote in it." in page
+    assert f"{THEN.format('your')}, so you cannot take part." in page
     assert leads_to(page, "/dues/restore")
 
 
@@ -53,10 +53,10 @@ def test_who_has_paid_since_is_not_asked_to_pay(app, late):
         with pytest.raises(NotAllowedError) as ballot:
             cast_ballot(house.delegate("M02"), vote, Choice.YES)
         page, roll = owing.get(address).text, staff.get(f"{address}/roll").text
-    assert "It has been paid or settled since. You can vote from the next vote on." in page
+    assert "The amount has since been paid or settled. You can take part from the next vote onwards." in page
     assert not leads_to(page, "/dues/restore")
     for told in (page, roll, str(proxy.value), str(ballot.value)):
-        assert THEN in told
+        assert any(THEN.format(whose) in told for whose in ("your", "the member's", "the member&#39;s"))
         assert "or ask for instalments or relief" not in told
 
 
@@ -75,4 +75,6 @@ def test_every_sentence_on_late_dues_is_told_as_of_its_day(what, paid, days):
     due_on = date(2026, 1, 1)
     found = standing_after([(what, due_on, 1000_00)], paid * 100, due_on + timedelta(days=days))
     told = explain_no_vote(f"{found.reason} {found.way_out}", date(2027, 3, 4))
-    assert told == f"On Thu 4 Mar 2027, when this vote opened, dues were {days} days late, so it has no vote in it."
+    assert told == (
+        f"On Thu 4 Mar 2027, when this vote opened, the member's dues were {days} days overdue, so it cannot take part."
+    )

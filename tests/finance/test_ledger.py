@@ -81,7 +81,7 @@ def test_the_chart_is_laid_out_once(books):
     [
         ([LegDraft(BANK, 5)], "An entry needs a debit and a credit."),
         ([LegDraft(BANK, 5), LegDraft(DUES_INCOME, -4)], "They differ by EUR"),
-        ([LegDraft(BANK, 0), LegDraft(DUES_INCOME, 0)], "Each amount must be above 0."),
+        ([LegDraft(BANK, 0), LegDraft(DUES_INCOME, 0)], "Each amount must be more than 0."),
     ],
 )
 def test_the_rule_refuses_what_does_not_balance(books, legs, match):

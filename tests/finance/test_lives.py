@@ -388,7 +388,7 @@ def compare_mails(life, addresses):
     for mail in notices:
         balance = life.model.balance(members[mail.to], life.told_of)
         if balance > 0:
-            mail.says(f"You owe {euros(balance)} in all.")
+            mail.says(f"You owe {euros(balance)} in total.")
         elif balance < 0:
             mail.says(f"{euros(-balance)} was paid in advance")
         else:

@@ -65,7 +65,7 @@ def test_a_payment_goes_to_the_member_whose_old_number_it_quotes(clinics):
 def test_the_proposal_says_when_an_older_debt_is_paid_first(clinics, quoted, warns):
     take_over(clinics, ("A", "R-17"))
     reasons = proposal_for(f"Invoice {quoted}", "Clinic Aurora").reasons
-    assert any("oldest debt first, so it goes to 2026-0001" in str(reason) for reason in reasons) is warns
+    assert any("oldest debt first, so it will go to 2026-0001" in str(reason) for reason in reasons) is warns
 
 
 def test_a_number_of_an_undone_import_means_only_the_corrected_invoice(clinics):
@@ -113,7 +113,7 @@ def test_a_number_that_fits_two_invoices_is_never_sure(clinics):
     assert (invoice.number, invoice.old_number) == ("2026-0003", "2026-0002")
     proposal = proposal_for("2026-0002", "Clinic Aurora")
     assert (proposal.first_member_id, proposal.certain) == (clinics[0].id, False)
-    assert "the number fits two invoices" in map(str, proposal.reasons)
+    assert "the number matches two invoices" in map(str, proposal.reasons)
     past = plan_of(b"invoice,date,amount\n2026-0002,2026-11-01,1500.00\n", {}, today=TODAY)
     assert "two members" in str(past.refused[0])
 

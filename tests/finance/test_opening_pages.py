@@ -74,7 +74,7 @@ def test_the_check_tells_five_facts_and_who_has_nobody_to_vote(lite_app, house):
     assert facts[0] == "3 members"
     assert facts[1].startswith("Tue 15 Dec 2026, 24:00")
     assert facts[2:] == [
-        "It passes if at least three quarters of those who vote say For.",
+        "It passes if at least three quarters of those voting are in favour.",
         "At least 2 of 3 members must vote.",
         "Not secret",
     ]

@@ -57,7 +57,7 @@ def test_rows_name_a_member_or_an_invoice_and_a_second_run_doubles_nothing(app, 
     assert undo_past(SYSTEM, run) == 2
     assert owed(member) == 1560_00
     assert standing_of(member.id, date(2026, 3, 15)).owed_minor == 1560_00
-    with pytest.raises(RuleBrokenError, match="already undone"):
+    with pytest.raises(RuleBrokenError, match="already been undone"):
         undo_past(SYSTEM, run)
     with pytest.raises(RuleBrokenError, match="no import"):
         last_past_import()
@@ -121,11 +121,11 @@ def test_any_refused_row_writes_nothing(app, at_d):
         put(bad)
     assert refused.value.faults == [
         "row 3, member: no member has the code 'M009'",
-        "row 3, date: Fri 1 Jan 2027 has not come yet",
-        "row 3, amount: the books are in EUR, the row is in USD",
+        "row 3, date: Fri 1 Jan 2027 is in the future",
+        "row 3, amount: the books are in EUR, but the row is in USD",
         "row 4, member: neither a member nor an invoice is named",
         "row 4, date: '03/04/2026' could be read as two different dates. Write it as 2026-05-31.",
-        "row 4, amount: 'x' is no amount",
+        "row 4, amount: 'x' is not an amount",
     ]
     assert owed(member) == 1560_00
     put(bad, skip_refused=True)
@@ -134,11 +134,11 @@ def test_any_refused_row_writes_nothing(app, at_d):
 
 def test_columns_are_mapped_and_missing_ones_named(app, at_d):
     (member,), _invoices, _account = billed(1)
-    with pytest.raises(InputError, match="No column has the amount"):
+    with pytest.raises(InputError, match="No column contains the amount"):
         put("Date,Code,Wert\n2026-03-01,M001,5.00\n")
     put("Tag,Wer,Wert\n2026-03-01,M001,5.00\n", {"date": "Tag", "member": "Wer", "amount": "Wert"})
     assert owed(member) == 1555_00
-    with pytest.raises(InputError, match="does not have"):
+    with pytest.raises(InputError, match="is not in the file"):
         put(TABLE, {"date": "Nope"})
     book = Workbook()
     for row in (["Date", "Code", "Amount"], [date(2026, 5, 1), "M001", 12.5]):
@@ -183,9 +183,9 @@ def test_a_payment_that_came_back_and_a_sum_are_left_out_and_told(app, at_d):
     plan = plan_of(text.encode(), {}, today=TODAY)
     assert [(one.row, one.member) for one in plan.created] == [(3, "M002"), (5, "M001")]
     assert [line["why"] for line in plan.left_out] == [
-        "'Summe' is left out: it is a sum",
+        "'Summe' is left out: it is a total",
         "it reverses row 2; both are left out",
     ]
     assert [(fault["row"], fault["why"]) for fault in plan.refused] == [
-        (6, "it reverses a payment that is in no earlier row")
+        (6, "it reverses a payment that is not in any earlier row")
     ]

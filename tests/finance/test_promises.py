@@ -65,13 +65,13 @@ def test_the_books_say_what_came_and_for_how_many_days_nothing_covered_it(house)
 
 def test_help_in_kind_is_marked_by_hand(house):
     (venue,) = promised(house, [(date(2026, 9, 1), 0)], fund="dues")
-    with pytest.raises(InputError, match="today or an earlier day"):
+    with pytest.raises(InputError, match="today or an earlier date"):
         note_delivery(SYSTEM, venue, on=date(2027, 3, 1), proof="", today=TODAY)
     note_delivery(SYSTEM, venue, on=date(2026, 9, 21), proof="Letter", today=TODAY)
     assert [one.uncovered for one in list_promises(SYSTEM, TODAY)] == [20]
-    with pytest.raises(RuleBrokenError, match="already received"):
+    with pytest.raises(RuleBrokenError, match="already been received"):
         note_delivery(SYSTEM, venue, on=TODAY, proof="", today=TODAY)
-    with pytest.raises(InputError, match="Name the day"):
+    with pytest.raises(InputError, match="Enter the date"):
         promised(house, [])
 
 
@@ -99,7 +99,7 @@ def test_board_and_liaison_see_it_and_another_department_does_not(app, house):
 def test_a_fund_stays_open_while_money_is_promised_for_it(house):
     fund = get_fund("grant")
     promised(house, PARTS[:1])
-    with pytest.raises(RuleBrokenError, match="still promised"):
+    with pytest.raises(RuleBrokenError, match="promised to this fund is still outstanding"):
         close_fund(SYSTEM, fund, on=TODAY)
     pay(date(2026, 9, 1), 16_800_00, account="6200")
     close_fund(SYSTEM, fund, on=TODAY)

@@ -101,7 +101,7 @@ def test_by_hand_it_is_a_recovery_up_to_the_loss_and_the_pages_say_so(app, lost)
     staff, key, number, invoice_id = browse(app, factories.staff().id), member.id, invoice.number, invoice.id
     form = {"member": number, "amount": "600.00", "received_on": TODAY.isoformat()}
     answer = staff.post("/dues/payments/new", data=form, follow_redirects=True)
-    assert "600.00 from Clinic Aurora pays a debt that was written off" in flashed(answer, "info")
+    assert "600.00 from Clinic Aurora goes towards a debt that was written off" in flashed(answer, "info")
     assert books(member) == (0, 0, 960_00)
     statement = staff.get(f"/dues/statements/{key}")
     assert f"Recovery of written-off invoice {number}" in text_in(statement, "moved")
@@ -139,7 +139,7 @@ def test_with_open_invoices_and_no_number_the_secretariat_is_asked_and_can_chang
     assert "300.00" in refusal(staff.post(address, data={"amount": "300.01"}))
     staff.post(address, data={"amount": "300.00"})
     assert books(member) == (500_00, 0, 1260_00)
-    Mailbox().take("account-notice")[-1].says("EUR 300.00 of your payment", "You owe EUR 500.00 in all.")
+    Mailbox().take("account-notice")[-1].says("EUR 300.00 of your payment", "You owe EUR 500.00 in total.")
     assert refusal(staff.post(address, data={"amount": "1.00"}))
     reverse_movement(SYSTEM, movement(MovementKind.RECOVERY), on=TODAY, reason="It was for the stand")
     assert books(member) == (200_00, 0, DUES)

@@ -85,7 +85,7 @@ def test_the_credit_over_the_rest_is_matched_once_the_debit_is_marked(app, membe
     assert leads_to(staff.get(f"/bank/lines/{line_id}"), page)
     assert leads_to(staff.get(page), mark)
     form = {"on": COLLECT.isoformat(), "reason": "AC04 account closed"}
-    assert "until today" in refusal(staff.post(mark, data=form | {"on": "2026-01-01"}))
+    assert "and today" in refusal(staff.post(mark, data=form | {"on": "2026-01-01"}))
     assert [staff.post(mark, data=form).status_code for _ in range(2)] == [303, 422]
     assert "3,120.00" in figures_in(staff.get(page), "next")
     assert [standing_of(key, COLLECT).overdue_minor for key in keys] == [0, 1560_00, 0]
@@ -116,9 +116,11 @@ def test_the_member_is_told_of_the_refusal_and_of_a_mistake(members):
     for _again in range(2):
         refuse_debit(SYSTEM, debit, on=TODAY, reason="AC04 account closed")
         mail = mailbox.one("account-notice", to=address)
-        mail.says("EUR 1,560.00", "2026-0001", "AC04 account closed", "The vote of Clinic Aurora is suspended")
+        mail.says("EUR 1,560.00", "2026-0001", "AC04 account closed", "Clinic Aurora has had its vote suspended")
         undo_refusal(SYSTEM, debit)
-        mailbox.one("account-notice", to=address).says("by mistake", "Do not pay it.", "Clinic Aurora can vote again")
+        mailbox.one("account-notice", to=address).says(
+            "by mistake", "Do not pay it yourself.", "Clinic Aurora can vote again"
+        )
 
 
 def test_a_batch_waits_on_home_until_it_is_sent(app, members):

@@ -56,7 +56,7 @@ def test_a_plan_restores_the_vote_once_two_persons_agreed(late):
     member, _asker = late
     record_payment(STAFF, member, received_on=date(2026, 11, 1), amount_minor=160_01)
     asked = ask_plan(late)
-    with pytest.raises(RuleBrokenError, match="not answered yet"):
+    with pytest.raises(RuleBrokenError, match="not been answered yet"):
         ask_plan(late)
     relief = take_up(STAFF, asked, member)
     assert (relief.kind, relief.parts, relief.amount_minor, relief.valid_to) == (
@@ -82,7 +82,7 @@ def test_a_plan_restores_the_vote_once_two_persons_agreed(late):
     assert standing_of(member.id, date(2027, 1, 1)).overdue_minor == 1333_33
     assert not standing_of(member.id, date(2027, 3, 2)).good
     assert find_last(member.id).state is RequestState.GRANTED
-    assert "is granted" in db.session.scalar(select(Mail.subject).order_by(Mail.id.desc()))
+    assert "has been granted" in db.session.scalar(select(Mail.subject).order_by(Mail.id.desc()))
 
 
 @pytest.mark.slow
@@ -120,14 +120,14 @@ def test_relief_ends_by_itself_and_what_was_relieved_is_owed_again(late):
 def test_no_says_why_and_nothing_changes(late):
     member, asker = late
     asked = ask_plan(late)
-    with pytest.raises(RuleBrokenError, match="Say why not"):
+    with pytest.raises(RuleBrokenError, match="Give a reason for declining"):
         decline_request(STAFF, asked, remark=" ")
     decline_request(STAFF, asked, remark="The board asks for half of it first.")
     assert find_last(member.id).state is RequestState.DECLINED
     mail = db.session.scalar(select(Mail).order_by(Mail.id.desc()))
     assert mail.to == get_user(asker.user_id).email
     assert "half of it first" in mail.text
-    with pytest.raises(RuleBrokenError, match="decided already"):
+    with pytest.raises(RuleBrokenError, match="already been decided"):
         take_up(STAFF, asked, member)
     again = take_up(STAFF, ask_plan(late), member)
     refuse_relief(OTHER, again)
@@ -135,7 +135,7 @@ def test_no_says_why_and_nothing_changes(late):
     third = ask_plan(late)
     relief = take_up(STAFF, third, member)
     withdraw_request(asker, third)
-    with pytest.raises(RuleBrokenError, match="already been answered"):
+    with pytest.raises(RuleBrokenError, match="decision has already been made"):
         approve_relief(OTHER, relief)
     assert not standing_of(member.id, ON).good
 
@@ -147,8 +147,8 @@ def test_no_says_why_and_nothing_changes(late):
         ({"parts": 13}, "2 to 12 monthly instalments"),
         ({"valid_from": date(2026, 11, 19)}, "due within 60 days"),
         ({"valid_from": date(2027, 2, 1)}, "due within 60 days"),
-        ({"reason": " "}, "Say why"),
-        ({"kind": ReliefKind.ZERO}, "Say why"),
+        ({"reason": " "}, "Give a reason"),
+        ({"kind": ReliefKind.ZERO}, "Give a reason"),
     ],
 )
 @pytest.mark.slow
@@ -162,9 +162,9 @@ def test_a_plan_whose_arrears_were_paid_meanwhile_is_not_approved(late):
     member, _asker = late
     relief = take_up(STAFF, ask_plan(late), member)
     record_payment(STAFF, member, received_on=ON, amount_minor=4160_00)
-    with pytest.raises(RuleBrokenError, match="Nothing is late any more"):
+    with pytest.raises(RuleBrokenError, match="Nothing is overdue any more"):
         approve_relief(OTHER, relief)
-    with pytest.raises(RuleBrokenError, match="Nothing is late"):
+    with pytest.raises(RuleBrokenError, match="Nothing is overdue"):
         ask_plan(late)
 
 
@@ -183,7 +183,7 @@ def test_one_button_leads_from_the_lock_to_the_answer(late):
     assert wrong_fields(wrong) == ["parts", "why"]
     plan = {"parts": "3", "first_on": "2026-12-01", "why": "Roof"}
     assert contact.post("/dues/restore/plan", data=plan).status_code == 303
-    assert "request is waiting" in contact.get("/dues/restore").text
+    assert "request is pending" in contact.get("/dues/restore").text
     assert need in staff.get("/").text
     asked = db.session.scalar(select(DuesRequest.id))
     assert "Roof" in staff.get("/dues/reliefs").text
@@ -194,12 +194,12 @@ def test_one_button_leads_from_the_lock_to_the_answer(late):
     relief = db.session.scalar(select(Relief.id))
     assert need in second.get("/").text
     assert second.post(f"/dues/reliefs/{relief}/approve").status_code == 303
-    assert "Nothing is late." in contact.get("/dues/restore").text
+    assert "Nothing is overdue." in contact.get("/dues/restore").text
     assert "None" not in text_in(contact.get("/"), "standing")
     waiver = {"percent": "50", "valid_to": "2027-03-31", "reason": "x"}
     refused = contact.post("/dues/restore/relief", data=waiver)
     assert refused.status_code == 422
-    assert "Nothing is late, so there is nothing to ask for." in refused.text
+    assert "Nothing is overdue, so there is nothing to request." in refused.text
     assert contact.post("/dues/restore/withdraw").status_code == 303
 
 

@@ -206,7 +206,7 @@ def test_somebody_chooses_mails_by_kind_on_its_page(app, house):
     person = house.delegates["M01"].id
     client = app.test_client().as_user(person, f"member:{house.members['M01'].id}")
     db.session.commit()
-    assert "the law demand" in client.get("/reminders").text
+    assert "required by law" in client.get("/reminders").text
     assert client.post("/reminders", data={"kinds": ["tasks", "results"]}).status_code == 303
     assert list_unwanted(person) == {MailKind.VOTES}
     page = client.get("/reminders").text

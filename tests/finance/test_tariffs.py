@@ -108,7 +108,7 @@ def test_an_annulled_decision_leaves_its_tariff_a_draft_unless_dues_rest_on_it(a
     adopt_tariffs(annulled, None, None, [tariff_subject(draft)])
     open_year(STAFF, 2027)
     (told,) = withdraw_tariffs(STAFF, annulled, "A mistake")
-    assert "It stays until another is adopted" in told
+    assert "It stays in force until another is adopted" in told
     assert find_tariff(2027).from_year == 2027
 
 
@@ -118,7 +118,7 @@ def test_a_wrong_tariff_is_replaced_until_dues_rest_on_it(at_d, cluster):
     put_in_force(STAFF, right, adopted_by="2026-014")
     assert (find_tariff(2027).name, wrong.tariff_id) == ("Tariff 2027", None)
     open_year(STAFF, 2027)
-    with pytest.raises(RuleBrokenError, match=r"Dues were calculated already .* later first year"):
+    with pytest.raises(RuleBrokenError, match=r"Dues have already been calculated .* later first year"):
         put_in_force(STAFF, wrong, adopted_by="2026-015")
 
 
@@ -188,7 +188,7 @@ def test_only_approved_figures_bill(at_d, cluster):
     open_year(STAFF, 2027)
     assert find_assessment(member.id, 2027).amount_minor == 4160_00
     approve_units(STAFF, made, on=ON)
-    with pytest.raises(RuleBrokenError, match="already been answered"):
+    with pytest.raises(RuleBrokenError, match="already been dealt with"):
         approve_units(STAFF, made, on=ON)
     later = declare_units(STAFF, member, year=2027, unit="licensed_bed", value="210", evidence="", on=ON)
     approve_units(STAFF, later, on=ON)
@@ -280,7 +280,7 @@ def test_the_pages(at_d, cluster):
     assert staff.post("/dues/units/record", data=known | {"evidence": "Letter"}).status_code == 303
     assert delegate.post("/dues/units/record", data=known).status_code == 403
     made = db.session.scalar(select(UnitDeclaration.id))
-    for said in ("Declared figure approved", "This figure has already been answered"):
+    for said in ("Declared figure approved", "This figure has already been dealt with"):
         assert staff.post(f"/dues/units/{made}/approve").status_code == 303
         assert said in staff.get("/dues/units").text
     assert staff.post("/dues/reliefs/1/approve").status_code == 303

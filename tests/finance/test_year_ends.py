@@ -62,7 +62,7 @@ def test_the_trial_balance_is_that_of_the_year(books):
         "Bank": (1300, 1600),
         "Payables": (0, -50),
         "Opening balances": (-1000, -1000),
-        "Results of earlier years": (-300, -300),
+        "Results from previous years": (-300, -300),
         "Grants": (0, -300),
         "Services bought": (0, 50),
     }
@@ -76,7 +76,7 @@ def test_the_balance_sheet_says_what_became_of_the_money(books):
         AccountKind.LIABILITY: [("Payables", 0, 50)],
         AccountKind.EQUITY: [
             ("Opening balances", 1000, 1000),
-            ("Results of earlier years", 300, 300),
+            ("Results from previous years", 300, 300),
             ("Result of 2026", 0, 250),
         ],
     }
@@ -85,11 +85,11 @@ def test_the_balance_sheet_says_what_became_of_the_money(books):
 def test_pages_and_files_show_the_year(app, books):
     client = app.test_client().as_user(factories.officer(Role.AUDITOR), "office")
     sheet = client.get("/ledger/balance-sheet?on=2026-12-31").text
-    assert "Result of 2026" in sheet
+    assert "Result for 2026" in sheet
     assert "1,600.00" in sheet
     assert "Nothing was booked" in client.get("/ledger/balance-sheet?on=2020-12-31").text
     first = client.get("/ledger/").text
-    assert "Results of earlier years" in first
+    assert "Results from previous years" in first
     assert "Income 2026 EUR 300.00 Expense 2026 EUR 50.00 Result EUR 250.00 Bank and cash EUR 1,600.00" in words(first)
     rows = list(csv.DictReader(io.StringIO(client.get("/ledger/exports/trial").data.decode("utf-8-sig"))))
     grants = next(row for row in rows if row["account"] == "4200")
@@ -112,13 +112,13 @@ def test_the_year_on_paper_holds_what_assembly_and_auditors_ask_for(app, books):
         "Aurel Coast Health Cluster",
         "Annual accounts 2026",
         "4200 Grants 300.00 500.00",
-        "All expense 50.00 200.00",
-        "Income less expense 262.00 300.00",
+        "Total expenditure 50.00 200.00",
+        "Income less expenditure 262.00 300.00",
         "1000 Bank 1,300.00 300.00 0.00 1,600.00",
-        "Result of 2026 0.00 262.00",
+        "Result for 2026 0.00 262.00",
         "Clinic Aurora 12.00",
         "50.00 1 Oct · 5 · Entry",
-        "Treasurer Name, day, signature",
+        "Treasurer Name, date, signature",
     ):
         assert part in said, part
     assert "1 Mar 2025" not in said

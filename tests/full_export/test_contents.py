@@ -149,7 +149,7 @@ def test_a_damaged_file_is_named_and_taking_a_paper_away_ends_the_export(app):
     db.session.execute(update(FileContent).values(content=b"fake"))
     end_transaction()
     assert "This file was altered" in export(secretary)["index.html"].decode()
-    assert "Some files could not be made" in text_in(secretary.get(EVERYTHING), "progress")
+    assert "Some files could not be created" in text_in(secretary.get(EVERYTHING), "progress")
     link = link_to_file(secretary)
     assert secretary.post(f"/papers/{paper_id}/take-away", data={"reason": "Names a patient"}).status_code == 303
     assert secretary.get(link).status_code == 404
@@ -211,7 +211,7 @@ def test_a_workbook_loses_nothing_without_saying_so(monkeypatch, tmp_path):
     sheets.write_xlsx(out, "t", ["a"], [["<r>&</r>"], ["x" * 40_000], [3], [4], [5]], scratch=str(tmp_path))
     first, *others = ([row[0] for row in sheet.values] for sheet in openpyxl.load_workbook(out))
     assert first[1].strip() == "<r>&</r>"
-    assert first[2].endswith("The CSV file has the whole text.]")
+    assert first[2].endswith("The CSV file contains the full text.]")
     assert others == [["a", 3, 4], ["a", 5]]
 
 

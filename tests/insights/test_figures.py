@@ -135,7 +135,7 @@ def test_two_amendments_that_add_the_same_line_cannot_both_be_adopted(app, house
     amendments.accept_amendment(house.staff, forum, first)
     number, staff = other.id, app.test_client().as_user(house.staff_user, "staff")
     said = staff.post(f"/votes/{forum.vote.id}/amendments/{number}/accept", follow_redirects=True).text
-    assert ("Two subjects have the code L3" in said, "The text is changed" in said) == (True, False)
+    assert ("Two subjects have the code L3" in said, "The text has been changed" in said) == (True, False)
     assert db.session.get(Amendment, number).state is AmendmentState.FALLEN
 
 

@@ -75,7 +75,7 @@ def test_the_demo_is_a_cluster_with_one_weak_point(demo_app):
 def test_a_task_on_an_objection_is_for_the_action_of_its_line(demo_app):
     """Tourism objected to L3, the trade fairs."""
     listed = client_of(demo_app, Role.SECRETARIAT).get("/how-we-stand/figures/tasks-promotion").text
-    assert re.search(r"Propose to the board how to answer the objection to L3<.*?>1<", listed, re.DOTALL)
+    assert re.search(r"Propose a response to the objection to L3 for the board to consider<.*?>1<", listed, re.DOTALL)
 
 
 def test_a_member_that_lost_its_vote_by_not_paying_missed_the_votes(demo_app):
@@ -121,10 +121,10 @@ def test_twelve_dental_clinics_that_advertise_are_told_that_they_are_no_cluster(
         said = text(tree_of(client.get("/how-we-stand/")))
     assert "This is a portal or an association, not a cluster." in said
     for why in (
-        "All members are of one category.",
-        "No department and no public body takes part.",
+        "All members are in the same category.",
+        "No department or public body takes part.",
         "No standard of care is in force.",
-        "Promotion gets more money than everything else together.",
+        "Promotion gets more money than everything else combined.",
     ):
         assert why in said
     assert "80 % (8,000.00 of 10,000.00)" in said
@@ -162,11 +162,11 @@ def test_a_member_that_falls_back_is_named_to_the_secretariat_until_somebody_tal
     """In the demo M19, which pays late and does not vote."""
     staff = client_of(demo_app, Role.SECRETARIAT)
     assert figures(to_do(staff.get("/"))["/how-we-stand/members"]) == ["1"]
-    assert "takes part less" not in client_of(demo_app, Role.CHAIR).get("/").text
+    assert "less involved" not in client_of(demo_app, Role.CHAIR).get("/").text
     assert db.session.get(Member, 19).name in staff.get("/how-we-stand/members").text
     assert staff.post("/how-we-stand/members/15").status_code == 404  # nobody reads the points of others
     staff.post("/how-we-stand/members/19")
-    assert "takes part less" not in staff.get("/").text
+    assert "less involved" not in staff.get("/").text
     db.session.get(Engagement, 19).talked_on = clock.today("Europe/Lisbon") - timedelta(days=181)
     db.session.commit()
     assert figures(to_do(staff.get("/"))["/how-we-stand/members"]) == ["1"]

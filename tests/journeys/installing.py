@@ -73,7 +73,7 @@ def bill(ada):
     ada.page.locator("#rules-1-fixed").fill("900")
     first_year = ada.page.locator("#from_year")
     first_year.fill(str(int(first_year.input_value()) + 1))
-    ada.press("Save and try it")
+    ada.press("Save and test")
     ada.page.get_by_label("Adopted by", exact=True).first.fill("General assembly")
     ada.press("Adopt the tariff")
     ada.press("Send invoices", role="link")
@@ -86,7 +86,7 @@ def bill(ada):
 def open_vote(ada):
     """The assembly is there from the founding on, with its ordinary rule; without colleges all vote together."""
     ada.goto("/votes/new")
-    ada.send(Question="Shall we buy a boat?", Text_to_be_decided="We buy a boat.")
+    ada.send(Question="Shall we buy a boat?", Text_to_be_voted_on="We buy a boat.")
     ada.press("Open", role="link")
     ada.send()
     ada.page.get_by_label("I confirm that nothing here").check()

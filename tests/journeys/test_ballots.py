@@ -96,7 +96,7 @@ def test_a_proxy_holder_casts_two_ballots_and_loses_no_mark(house, visitor, widt
         petra.goto(f"/votes/{vote}")
         petra.press("Enter a proxy given on paper", role="link")
         petra.page.get_by_label("Member", exact=True).select_option(label=member)
-        petra.page.get_by_label("Who votes for it").select_option(label="Miguel Sarmento, Sorriso Dental Centre")
+        petra.page.get_by_label("Who votes on its behalf").select_option(label="Miguel Sarmento, Sorriso Dental Centre")
         petra.page.get_by_label("Document").fill("Letter of 18 November")
         petra.press("Give the proxy")
     miguel.sign_in(MEMBER)

@@ -60,13 +60,13 @@ def test_a_patient_complains_and_the_public_reads_the_report(house, visitor):
     number = re.search(r"C-\d+-\d+", page.locator("h1").inner_text())[0]
 
     office = visitor().sign_in("Petra Lund")
-    office.press(f"Case {number} is waiting for you", role="link")
+    office.press(f"Case {number} needs your attention", role="link")
     case = office.page.url.removeprefix(house.address)
     step(office, "Admit the complaint").page.get_by_label("M-02").check()
     send(office)
     clinic = visitor(javascript=False).sign_in("Miguel Sarmento")
-    clinic.press(f"Case {number} is waiting for you", role="link")
-    send(step(clinic, "Answer the complaint", text="It was a slip of our agency."))
+    clinic.press(f"Case {number} needs your attention", role="link")
+    send(step(clinic, "Respond to the complaint", text="It was a slip of our agency."))
 
     page = step(office, "Appoint the panel").page
     assert f"{DENTIST} cannot sit" in page.locator("#step").inner_text()
@@ -75,12 +75,12 @@ def test_a_patient_complains_and_the_public_reads_the_report(house, visitor):
     sitter, day = visitor(javascript=False), str(clock.now().date() + timedelta(days=40))
     rule(sitter, case, (JUDGE, ADVOCATE, HOTELIER), "public reprimand", departure="It ran for a year.")
     send(step(clinic, "Appeal", text="It was the first time."))
-    send(step(patient, "Answer the appeal", text="It ran for a whole year."))
+    send(step(patient, "Respond to the appeal", text="It ran for a whole year."))
     send(step(office, "Check and pass on"))
     send(step(office, "Appoint the panel"))
     rule(sitter, case, list(BENCHES[1][3]), "Breach: undertaking", remedy="Change the advert.", remedy_by=day)
     send(step(clinic, "Send the proof", text="It is changed."))
-    send(step(office, "Confirm that it is put right"))
+    send(step(office, "Confirm that it has been put right"))
     send(step(office, "Write the report", report=REPORT))
     for party in (clinic, patient):
         send(step(party, "I have read the report"))

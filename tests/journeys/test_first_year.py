@@ -131,7 +131,7 @@ def bring_members(ada, house):
     """The messy list, a look at its columns, and everybody invited."""
     ada.tick("[value=standards]")
     ada.tick("[value=budgets]")
-    ada.press("We are new")
+    ada.press("We are a new association")
     ada.upload(("members.xlsx", member_list()))
     ada.press("Check the file")
     plan = ada.page.url.removeprefix(house.address)
@@ -190,7 +190,7 @@ def test_from_a_spreadsheet_to_the_first_year_on_paper(founded, ada):
 
     for at_rule, (_kind, amount) in enumerate(sorted(DUES.items()), 1):
         ada.page.locator(f"#rules-{at_rule}-fixed").fill(str(amount))
-    ada.press("Save and try it on every member")
+    ada.press("Save and test on all members")
     ada.fill("Adopted by", "General assembly")
     ada.press("Adopt the tariff")
     assert "40 invoices, EUR 55,500.00" in ada.page.get_by_role("main").inner_text().replace("\u00a0", " ")

@@ -76,7 +76,7 @@ def test_from_a_motion_to_a_ministrys_answer(house, visitor):
     idris.follow_mailed_link(house, SUSPENDED)
     idris.goto(f"/votes/{vote}")
     told = idris.page.get_by_role("main").inner_text()
-    assert re.search(r"dues were \d+ days late, so you have no vote in it", told)
+    assert re.search(r"dues were \d+ days overdue, so you cannot take part", told)
     assert idris.page.get_by_role("radio").count() == 0
 
     house.ahead = timedelta(days=15)
@@ -92,7 +92,7 @@ def test_from_a_motion_to_a_ministrys_answer(house, visitor):
     helena.page.get_by_label("Legal ground", exact=True).wait_for()
     helena.press("Cancel", role="link")
     helena.press("No objection")
-    assert "is saved" in helena.page.get_by_role("main").inner_text()
+    assert "has been saved" in helena.page.get_by_role("main").inner_text()
 
     miguel.sign_in(MEMBER)
     miguel.goto("/decisions")

@@ -42,7 +42,7 @@ def call(petra, house, day):
     petra.goto("/meetings/")
     petra.press("New meeting", role="link")
     page = petra.page
-    page.get_by_label("Who meets").select_option(label="General assembly")
+    page.get_by_label("Body that is meeting").select_option(label="General assembly")
     page.get_by_label("Title").fill(TITLE)
     page.get_by_label("Day").fill(day.isoformat())
     page.get_by_label("Starts at").fill("10:00")
@@ -109,7 +109,7 @@ def amend_from_the_floor(petra):
     petra.check()
     card.get_by_role("button", name="Propose an amendment").click()
     # The words have no "must", so only a person can say that they are still a duty.
-    card.get_by_text("may need another level").first.wait_for()
+    card.get_by_text("may need a different level").first.wait_for()
     card.locator("select[name$=level]").first.select_option("MUST")
     card.get_by_role("button", name="Propose an amendment").click()
 
@@ -215,7 +215,7 @@ def circulate_and_correct(petra, miguel, meeting):
     miguel.goto(f"/meetings/{meeting}/minutes")
     miguel.page.get_by_label("Which part").select_option(label="1. Accounts")
     miguel.page.get_by_label("What should be corrected").fill(WISH)
-    miguel.press("Send the correction")
+    miguel.press("Send correction request")
     petra.goto(f"/meetings/{meeting}/minutes")
     petra.press("Answer it", role="link")
     petra.page.get_by_role("radio", name=re.compile("^Accept")).check()
@@ -233,7 +233,7 @@ def approve(petra, irene, house, meeting, day):
     petra.sign_in("Petra Lund")
     petra.goto(f"/meetings/{meeting}/minutes")
     petra.page.get_by_text("Add something").click()
-    petra.page.get_by_label("What is to be added").fill(ADDENDUM)
+    petra.page.get_by_label("What should be added").fill(ADDENDUM)
     petra.press("Add")
     shown = main(petra)
     assert CORRECTED in shown
@@ -254,7 +254,7 @@ def extract(petra, meeting):
     petra.goto(f"/meetings/{meeting}/minutes/extract")
     petra.page.get_by_label("4. Election of the board").check()
     with petra.page.expect_download() as download:
-        petra.page.get_by_role("button", name="File to verify").click()
+        petra.page.get_by_role("button", name="Verification file").click()
     file = Path(download.value.path()).read_bytes()
     assert (verify(file).faults, assembly.COLLEAGUE.encode() in file, b"24 hours" in file) == ([], True, False)
 

@@ -218,7 +218,7 @@ def test_ten_years_move_in_without_a_vote_or_an_email(founded, movers):
     ada.clicks = rui.clicks = 0
     mails_before = house.mails()
 
-    ada.press("We already exist")
+    ada.press("We are an existing association")
     bring_tables(ada)
     bring_what_is_in_force(ada)
     rui.goto("/")

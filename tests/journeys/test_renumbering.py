@@ -35,7 +35,7 @@ def propose(member, vote, place, old, new):
     """The member rewrites a clause; returns the address of its amendment."""
     page = member.goto(f"{vote}/discussion")
     member.press(f"Propose an amendment for {place}", role="link", exact=True)
-    words = page.get_by_label("Row 1, Department of Health" if place == LINE else "Your wording of the clause")
+    words = page.get_by_label("Row 1, Department of Health" if place == LINE else "Your wording for the clause")
     assert old in words.input_value()
     words.fill(words.input_value().replace(old, new))
     page.get_by_label("Reason").fill("Our insurer asks for it.")
@@ -46,7 +46,7 @@ def propose(member, vote, place, old, new):
 
 def accept(petra, amendment):
     petra.goto(f"/votes/{amendment}")
-    petra.press("Accept for the proposer")
+    petra.press("Accept on the proposer's behalf")
 
 
 def test_an_amendment_survives_renumbering(house, visitor):

@@ -70,7 +70,11 @@ def links_of(mails, address, whom):
         for text in mails:
             mail = email.message_from_string(text, policy=email.policy.default)
             body = mail.get_body(("plain",)).get_content()
-            if address in mail["To"] and mail["Subject"].endswith(title) and f"You vote for: {name}" in body:
+            if (
+                address in mail["To"]
+                and mail["Subject"].endswith(title)
+                and f"You are voting on behalf of: {name}" in body
+            ):
                 found.append(re.search(r"/ballot-link/\S+", body).group(0))
     return found
 

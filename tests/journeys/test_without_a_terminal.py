@@ -40,7 +40,7 @@ def accept_invitation(browser, govern, mails, name):
 def found(ada, mails):
     """The cluster, and its mail server on the page that follows."""
     ada.send(
-        Name_of_the_cluster="Lake Health Cluster",
+        Cluster_name="Lake Health Cluster",
         Time_zone="Europe/Zurich",
         Currency="CHF",
         Your_name="Ada Keller",
@@ -82,7 +82,7 @@ def save_download(person, button, folder):
 
 def make_recovery_key(auditor, folder):
     auditor.goto("/settings/system")
-    auditor.press("Make the recovery key", role="link")
+    auditor.press("Create the recovery key", role="link")
     key = re.search(r"AGE-SECRET-KEY-1\w{58}", save_download(auditor, "Download the key", folder).read_text())[0]
     auditor.page.locator("#use-key textarea").fill(key)
     auditor.press("Use this key")

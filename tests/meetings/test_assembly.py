@@ -111,7 +111,7 @@ def test_the_notice_reaches_every_member_with_what_will_be_voted(hall):
     sent = {mail.to: mail.text for mail in mails("meeting-called")}
     assert (len(sent), {"new@ten.example", "desk@ten.example"} <= set(sent)) == (12, True)
     for text in sent.values():
-        assert all(words in text for words in ("It closes at five.", "- Bo Lind", "14:30", "Nothing is decided"))
+        assert all(words in text for words in ("It closes at five.", "- Bo Lind", "14:30", "Nothing will be decided"))
     assert sum(f"{hall.page}/proxies" in text for text in sent.values()) == 9
     hana = hall.client("hana")
     assert ("Bo Lind" in hall.get("~", hana).text, hall.get(f"/votes/{election}", hana).status_code) == (True, 200)
@@ -202,7 +202,7 @@ def test_from_the_second_call_to_an_extract_that_verifies(hall):
         True,
         True,
     )
-    assert all(words in part(minutes, "quorum") for words in ("second call", "Of 9 with a vote, 4 were"))
+    assert all(words in part(minutes, "quorum") for words in ("second call", "Of 9 entitled to vote, 4 were"))
     check_extract(hall)
     assert [fault for check in checks.receivers() for fault in check().faults] == []
 

@@ -72,7 +72,7 @@ def test_what_the_search_for_words_misses_goes_out_only_if_a_named_person_answer
     assert "checked" not in staff.get(call).text
     refused = staff.post(call)
     assert refused.status_code == 422
-    assert "Confirm that nothing here is for each competitor to decide alone." in refused.text
+    assert "Confirm that nothing here is a matter that competitors must decide independently." in refused.text
     assert get_meeting(meeting_id).called_at is None
 
     assert staff.post(call, data={"competition": "y"}).status_code == 303
@@ -85,7 +85,7 @@ def test_nobody_is_invited_to_fix_prices(house, sign_in):
     assert add(staff, meeting_id).status_code == 303
     page = staff.get(f"/meetings/{meeting_id}").text
     assert FIXING["title"] in page, "the item stays as it was typed"
-    assert "Needs a release" in page
+    assert "Needs to be" in page
     refused = staff.post(f"/meetings/{meeting_id}/call", data={"competition": "y"})
     assert refused.status_code == 422
     assert "Item 3 mentions “discount”" in refused.text
@@ -98,7 +98,7 @@ def test_nobody_is_invited_to_fix_prices(house, sign_in):
     assert auditor.get(release).status_code == 200
     bare = auditor.post(release)
     assert bare.status_code == 422
-    assert "Say why competitors may talk about it" in bare.text
+    assert "Say why competitors may discuss it" in bare.text
     assert sign_in("hana", f"seat:{house.seats['hana_seat']}").post(release).status_code == 403
     assert auditor.post(release, data={"reason": "Law 12 asks for published prices."}).status_code == 303
     assert f'href="{release}' not in auditor.get("/").text
@@ -151,7 +151,7 @@ def test_no_hand_is_raised_on_a_late_item_that_waits(house):
         given = {"title": "Room rates of the season", "kind": ItemKind.DECISION, "purpose": "Fix them."}
         item = add_item(house["staff"], meeting, **given, agreed_by="All present")
         proposal = FloorMotion(item.title, "Rates are 90.", profile)
-        with pytest.raises(RuleBrokenError, match="needs a release"):
+        with pytest.raises(RuleBrokenError, match="must be released"):
             put_to_vote(house["staff"], item, Room.HANDS, proposal)
 
 

@@ -86,12 +86,12 @@ def results(hall, tmp_path, votes=None):
 def test_hands_a_run_off_its_repeat_and_then_the_lot(hall, tmp_path):
     meet(hall, prepare(hall, ["Ada", "Bo", "Cy"], Terms(**STATUTES)))
     counting = hall.press(hall.block(3), "Put to the vote", "Show of hands")
-    counting = hall.press(counting, "Close with these numbers", marks1=4, marks2=3, marks3=1, blank=0)
+    counting = hall.press(counting, "Close with these totals", marks1=4, marks2=3, marks3=1, blank=0)
     assert "You counted 8 ballots, but 7" in counting
-    block = hall.press(counting, "Close with these numbers", marks1=3, marks2=2, marks3=1, blank=1)
+    block = hall.press(counting, "Close with these totals", marks1=3, marks2=2, marks3=1, blank=1)
     for _ballot in range(2):
         block = hall.press(
-            block, "Put to the vote", "Show of hands", "Close with these numbers", marks1=3, marks2=3, blank=0
+            block, "Put to the vote", "Show of hands", "Close with these totals", marks1=3, marks2=3, blank=0
         )
     key = hall.votes(3)[-1].id
     lot, labels = get_contest(key).tie_order, get_contest(key).paper.labels
@@ -134,7 +134,7 @@ def test_whoever_is_elected_while_a_colleague_still_sits_follows_that_colleague(
     vote = prepare(hall, options, Terms(), Method.APPROVAL, seats=2, body_id=house.board.id)
     meet(hall, vote)
     numbers = {"marks1": 6, "marks2": 5, "marks3": 1, "valid": 7, "blank": 0}
-    hall.press(hall.block(3), "Put to the vote", "Show of hands", "Close with these numbers", **numbers)
+    hall.press(hall.block(3), "Put to the vote", "Show of hands", "Close with these totals", **numbers)
     assert f"/votes/{vote}/seats" not in hall.get("/").text
     seated = list_seat_holders(seats, hall.now.date(), coming=True)
     assert [(user.name, post.seat_id, post.valid_from) for post, user in seated if user.name != "Colleague"] == [
@@ -147,9 +147,9 @@ def test_whoever_is_elected_while_a_colleague_still_sits_follows_that_colleague(
 def test_a_miscount_takes_its_run_off_along(hall):
     meet(hall, prepare(hall, ["Ada", "Bo", "Cy"], Terms(**STATUTES)))
     numbers = {"marks1": 3, "marks2": 2, "marks3": 2, "blank": 0}
-    block = hall.press(hall.block(3), "Put to the vote", "Show of hands", "Close with these numbers", **numbers)
+    block = hall.press(hall.block(3), "Put to the vote", "Show of hands", "Close with these totals", **numbers)
     counting = hall.press(block, "Miscounted?", "Show of hands", miscount="One hand was missed.")
-    hall.press(counting, "Close with these numbers", **numbers | {"marks1": 4, "marks3": 1})
+    hall.press(counting, "Close with these totals", **numbers | {"marks1": 4, "marks3": 1})
     assert [(bool(vote.annulled_at), get_vote_detail(vote.id).decision.outcome) for vote in hall.votes(3)] == [
         (True, "further_ballot"),
         (False, "elected"),
@@ -167,9 +167,9 @@ def test_a_secret_election_on_paper_takes_no_phone_and_needs_two_tellers(hall, t
     with hall.at(), pytest.raises(RuleBrokenError, match="on paper"):
         cast_content(hall.house["hana"], vote, {"choice": "yes"})
     numbers = {"marks1": 2, "against": 3, "blank": 1, "invalid": 1, "-teller": "Rui Paz"}
-    counting = hall.press(counting, "Close with these numbers", **numbers, second_teller="ada")
+    counting = hall.press(counting, "Close with these totals", **numbers, second_teller="ada")
     assert hall.votes(3)[0].declared_at is None
-    counted = hall.press(counting, "Close with these numbers", **numbers, second_teller="Eva Luz")
+    counted = hall.press(counting, "Close with these totals", **numbers, second_teller="Eva Luz")
     assert "Rui Paz; Eva Luz" in counted
     for page in ("count", "certificate"):
         assert "Left out as invalid: 1. Cast in all: 7." in hall.get(f"/votes/{vote}/{page}").text

@@ -108,14 +108,14 @@ def test_a_demanded_secret_ballot_keeps_rule_and_notice_and_holds_for_the_run_of
     assert 'value="hands"' not in secret
     marks = {"marks1": "3", "marks2": "3", "marks3": "2", "blank": "0", "invalid": "0"}
     second_marks = {"marks1": "3", "marks2": "4", "blank": "1", "invalid": "0"}
-    hall.press(secret, "On paper", "Close with these numbers", **marks, **TELLERS)
+    hall.press(secret, "On paper", "Close with these totals", **marks, **TELLERS)
     first, run_off = hall.votes(3)
     assert (terms_of(first).secrecy, run_off.made_secret) == ("secret", True)
     assert "by paper ballot. The ballot was secret, at the request of 1 voter." in hall.get("~/minutes").text
     assert "Yan, nominated from the floor" in lxml.html.fromstring(hall.get("~/minutes").text).text_content()
     assert "Yan is elected" not in hall.get("~/minutes").text
-    hall.press(hall.block(3), "Put to the vote", "On paper", "Close with these numbers", **second_marks, **TELLERS)
-    assert "Yan is elected, and had accepted" in hall.get("~/minutes").text
+    hall.press(hall.block(3), "Put to the vote", "On paper", "Close with these totals", **second_marks, **TELLERS)
+    assert "Yan was elected, having accepted" in hall.get("~/minutes").text
     assert [fault for check in CHECKS for fault in check().faults] == []
 
 
@@ -189,7 +189,7 @@ def test_a_paper_in_the_box_counts_when_its_voter_leaves_during_the_count(hall):
     counting = hall.press(step, "On paper")
     hall.at(5)
     hall.mark(NAMES[6], made=Mark.OUT)
-    hall.press(counting, "Close with these numbers", marks1=7, against=0, blank=0, invalid=0, **TELLERS)
+    hall.press(counting, "Close with these totals", marks1=7, against=0, blank=0, invalid=0, **TELLERS)
     hall.adopt_by_hands(hall.press(hall.block(4), "Put to the vote"))
     minutes = lxml.html.fromstring(hall.get("~/minutes").text)
     assert "7 of 9" in minutes.get_element_by_id(f"procedure-{hall.election}").text

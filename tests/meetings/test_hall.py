@@ -204,4 +204,4 @@ def test_a_suspension_a_part_of_a_name_and_a_text_that_was_never_combined(hall):
     for text in ("The first one wrote this.", "The second one wrote that."):
         typed = {f"minute{item}-minute": text, f"minute{item}-seen": text_mark("")}
         hall.post(f"/meetings/items/{item}/typed", **typed)
-    assert "Item 1: a text by Petra" in hall.get("~/circulate").text
+    assert "Item 1: text written by Petra" in hall.get("~/circulate").text

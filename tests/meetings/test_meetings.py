@@ -94,7 +94,7 @@ def test_the_assembly_invites_the_delegates_of_its_members_and_its_chair(house):
 
 def test_a_short_notice_needs_a_reason_that_is_kept(house, at_d):
     meeting = plan(house, start=at_d + timedelta(days=3))
-    with pytest.raises(RuleBrokenError, match="leaves 3"):
+    with pytest.raises(RuleBrokenError, match="gives 3"):
         call_meeting(house["staff"], meeting)
     call_meeting(house["staff"], meeting, short_notice="All holders agreed.")
     assert meeting.short_notice == "All holders agreed."
@@ -105,7 +105,7 @@ def test_a_short_notice_needs_a_reason_that_is_kept(house, at_d):
 
 def test_nobody_is_invited_to_a_time_that_has_passed(house):
     meeting = plan(house)
-    with clock.frozen_at(AFTER), pytest.raises(RuleBrokenError, match="should have begun already"):
+    with clock.frozen_at(AFTER), pytest.raises(RuleBrokenError, match="start time has passed"):
         call_meeting(house["staff"], meeting, short_notice="Forgotten.")
 
 
@@ -203,7 +203,7 @@ def test_a_correction_changes_the_text_and_keeps_both(house):
             ask_correction(house["grace"], meeting, text="I was not there", item=item)
         asked = ask_correction(house["hana_seat"], meeting, text="Offer B, not A.", item=item)
         assert len(mails("correction-asked")) == 1
-        with pytest.raises(RuleBrokenError, match="To change their text, answer a correction"):
+        with pytest.raises(RuleBrokenError, match="To change the text, respond to a correction"):
             write_minute(house["staff"], item, "Behind their backs.")
         with pytest.raises(RuleBrokenError, match="corrected text"):
             answer_correction(house["staff"], asked, accepted=True)
@@ -249,7 +249,7 @@ def test_approved_minutes_never_change(house):
     with clock.frozen_at(AFTER):
         meeting = circulated(house)
         asked = ask_correction(house["chair"], meeting, text="A word.", item=list_items(meeting.id)[0])
-        with pytest.raises(RuleBrokenError, match="Still open: 1"):
+        with pytest.raises(RuleBrokenError, match="Still unanswered: 1"):
             approve(house["staff"], meeting)
         answer_correction(house["staff"], asked, accepted=False, answer="The recording says otherwise.")
         with pytest.raises(RuleBrokenError, match="until Thu 10 Dec 2026"):

@@ -49,7 +49,7 @@ def test_a_second_press_at_the_same_place_never_meets_somebody_else(house, staff
 def test_what_hinders_a_call_is_said_before_the_press(house, staff):
     agenda = [("Prices", ItemKind.INFORMATION, ""), ("Budget", ItemKind.DECISION, "Adopt it.")]
     asked = staff.get(f"/meetings/{plan(house, agenda=agenda).id}/call").text
-    assert "Item 1 needs a release." in asked
+    assert "Item 1 needs to be released." in asked
     assert "Item 2 needs" not in asked
     assert "/bodies/" not in asked.partition('id="faults"')[2].partition("</section>")[0], "it has people to invite"
     empty = make.body("AFTER", "Aftercare", BodyKind.COMMITTEE)
@@ -81,7 +81,7 @@ def test_a_vote_in_the_room_waits_now_and_not_until_the_night(app, house):
         home = hana.get("/").text
     assert "Vote: Room for the secretariat" in home
     entry = home.partition("Vote: Room for the secretariat")[2].partition("</li>")[0]
-    assert "now, in the meeting" in entry
+    assert "now, at the meeting" in entry
     assert "1 Dec" not in entry
 
 

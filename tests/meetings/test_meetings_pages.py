@@ -102,7 +102,7 @@ def test_a_short_notice_asks_for_its_reason(house, sign_in, at_d):
     assert 'name="short_notice"' in staff.get(f"/meetings/{meeting}/call").text
     refused = staff.post(f"/meetings/{meeting}/call", data={"competition": "y"})
     assert refused.status_code == 422
-    assert "The by-laws require 7 days&#39; notice. This leaves 2" in refused.text
+    assert "The by-laws require 7 days&#39; notice. This date gives 2" in refused.text
     assert (
         staff.post(f"/meetings/{meeting}/call", data={"competition": "y", "short_notice": "All agreed."}).status_code
         == 303
@@ -150,7 +150,7 @@ def test_the_register_of_presence(house, sign_in):
         rui = added.id
         assert leads_to(staff.get(f"/meetings/attendance/{rui}"), f"/meetings/attendance/{rui}/remove")
         assert staff.post(f"/meetings/attendance/{rui}/duty", data={"duty": "minutes"}).status_code == 303
-        assert "Writes the minutes" in staff.get(screen).text
+        assert "Takes the minutes" in staff.get(screen).text
         assert 'name="minutes"' not in staff.get(screen).text
         assert "Minutes: Rui." in staff.get(f"/meetings/{meeting}/minutes").text
         assert staff.post(f"/meetings/attendance/{rui}/remove").status_code == 303
@@ -275,7 +275,7 @@ def test_corrections_and_approval(house, sign_in):
         assert holder.get(answer).status_code == 403
         assert "Minutes of Room for the secretariat." in staff.get(answer).text
         assert staff.post(answer, data={"answer": "x"}).status_code == 422
-        assert "Say why you refuse the correction" in staff.post(answer, data={"accepted": "no"}).text
+        assert "Say why you are refusing the correction" in staff.post(answer, data={"accepted": "no"}).text
         taken = {"accepted": "yes", "new_text": "Offer B was chosen.", "answer": "You are right."}
         taken["written_on"] = text_mark("Minutes of Room for the secretariat.")
         assert staff.post(answer, data=taken).status_code == 303
@@ -292,7 +292,7 @@ def test_corrections_and_approval(house, sign_in):
         assert chair.post(f"/meetings/{meeting}/approve").status_code == 303
         approved = db.session.get(Meeting, meeting)
         assert approved.minutes_state is MinutesState.APPROVED
-        assert "Approved on Fri 11 Dec 2026, 17:00 by Irene" in chair.get(page).text
+        assert "Approved by Irene on Fri 11 Dec 2026, 17:00" in chair.get(page).text
         assert staff.get(f"/meetings/{meeting}/minutes/edit").status_code == 409
         late = {f"minute{item}-minute": "Offer C."}
         swapped = staff.post(f"/meetings/items/{item}/minute", data=late, headers=SWAP)

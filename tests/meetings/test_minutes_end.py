@@ -168,7 +168,7 @@ def test_a_page_whose_sealed_text_was_altered_says_so_itself(house, petra, chang
     first = sent_out(house)
     with clock.frozen_at(LATER):
         approve(house["staff"], get_meeting(first))
-        warning = "This text was changed after its approval"
+        warning = "This text was changed after it was approved"
         assert warning not in petra.get(f"/meetings/{first}/minutes").text
         db.session.execute(text(change))
         db.session.commit()

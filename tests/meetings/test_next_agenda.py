@@ -187,7 +187,7 @@ def test_members_propose_and_the_secretariat_takes_over_by_one_press(house, sign
     assert (item.title, item.purpose) == ("Shared ambulance", "Talk.")
     item_id = item.id
     assert "<p>On an agenda</p>" in hana.get("/meetings/proposals").text, "which nobody reads before the notice"
-    assert "on the agenda of: Board meeting" in db.session.scalar(
+    assert "on the agenda for: Board meeting" in db.session.scalar(
         select(Mail.text).where(Mail.key.startswith("proposal"))
     )
     assert "already been answered" in staff.post("/meetings/proposals/1/take").text
@@ -206,7 +206,7 @@ def test_a_cancelled_meeting_is_planned_anew_with_its_whole_agenda(house, sign_i
     cancel_meeting(house["staff"], meeting, reason="Storm")
     key, staff = meeting.id, sign_in("petra")
     page = staff.get(f"/meetings/{key}").text
-    for button in ("Plan it again", "Plan a meeting"):
+    for button in ("Reschedule it", "Plan a meeting"):
         page = pressed(staff, page, button)
     again = get_meeting(key + 1)
     assert again.starts_at == START + timedelta(weeks=1)

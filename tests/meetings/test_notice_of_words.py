@@ -45,7 +45,7 @@ def test_words_changed_or_added_after_the_call_are_not_opened(hall):
     reword(hall)
     hall.prepare(3, "Article 9", "Article 9 is deleted.", hall.strict)
     for item in (3, 4):
-        assert "needs notice" in hall.press(hall.block(item), *OPEN)
+        assert "requires notice" in hall.press(hall.block(item), *OPEN)
 
 
 def test_from_the_floor_only_the_words_of_the_agenda_have_notice(hall):
@@ -54,7 +54,7 @@ def test_from_the_floor_only_the_words_of_the_agenda_have_notice(hall):
             motion = FloorMotion(words, words, get_profile(hall.strict))
             return put_to_vote(hall.house["staff"], hall.item(2), Room.HANDS, motion)
 
-    with pytest.raises(RuleBrokenError, match="needs notice"):
+    with pytest.raises(RuleBrokenError, match="requires notice"):
         move("The association is dissolved")
     db.session.rollback()
     assert move("Discharge of the board").opens_at
@@ -110,8 +110,8 @@ def test_the_agenda_marks_a_vote_under_another_rule_until_the_called_one_is_back
 
 
 def test_after_the_meeting_the_draft_minutes_say_that_a_vote_was_not_held(hall):
-    assert "not open yet" in hall.get("~/minutes").text
+    assert "not been opened" in hall.get("~/minutes").text
     hall.post("~/end")
     minutes = hall.get("~/minutes").text
     assert "was not held" in minutes
-    assert "not open yet" not in minutes
+    assert "not been opened" not in minutes

@@ -128,9 +128,9 @@ def test_a_pack_that_no_worker_could_make_is_offered_again(meeting, board):
     client, page = board("owen"), f"/meetings/{meeting}/pack"
     with clock.frozen_at(NOW):
         client.post(page)
-        assert "Make the PDF" not in client.get(page).text
+        assert "Create the PDF" not in client.get(page).text
     with clock.frozen_at(NOW + timedelta(days=1)):
-        assert "Make the PDF" in client.get(page).text
+        assert "Create the PDF" in client.get(page).text
 
 
 @pytest.mark.slow

@@ -58,7 +58,7 @@ def read(hall, address):
 
 
 def count(hall, step, dora, nora):
-    hall.press(step, "Close with these numbers", marks1=dora, marks2=nora, blank="1")
+    hall.press(step, "Close with these totals", marks1=dora, marks2=nora, blank="1")
 
 
 def test_minutes_and_certificate_give_the_proxy_the_blank_the_term_and_a_declined_seat(hall):
@@ -82,9 +82,9 @@ def test_the_true_winner_of_a_miscount_is_invited_and_the_minutes_tell_the_whole
     count(hall, hall.press(hall.block(3), "Miscounted?", "Show of hands", miscount="Swapped."), "1", "4")
     minutes = read(hall, "~/minutes")
     assert minutes.count("was stopped, and its ballots were not counted") == 1
-    assert "Miscounted in the meeting, and counted again: Swapped." in minutes
+    assert "Miscounted in the meeting and recounted: Swapped." in minutes
     assert "The term of Nora runs" in minutes
-    assert ("Nora is elected" in minutes, minutes.count(" is elected")) == (True, 1)
+    assert ("Nora was elected" in minutes, minutes.count(" was elected")) == (True, 1)
     assert "nora@example.org" in {mail.to for mail in mails("")}
     first = hall.votes(3)[0].id
     for days, kept in ((29, True), (31, False)):

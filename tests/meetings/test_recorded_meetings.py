@@ -34,11 +34,11 @@ def house(app, at_d):
 
 def test_a_meeting_that_was_held_is_recorded_and_found(app, house):
     staff, form = app.test_client().as_user(house.people["petra"]), FORM | {"body": house.assembly.id, "approved": "y"}
-    assert "Record it" in staff.get("/meetings/new").text
+    assert "place, record it" in staff.get("/meetings/new").text
     assert staff.get("/meetings/record").status_code == 200
     coming = staff.post("/meetings/record", data=form | {"day": "2027-03-01"})
     assert coming.status_code == 422
-    assert "Plan it instead" in coming.text
+    assert "Schedule it instead" in coming.text
     assert "the blue heron" in coming.text
     page = staff.post("/meetings/record", data=form).location
     minutes = staff.get(page).text
@@ -64,7 +64,7 @@ def test_minutes_that_were_never_approved_take_the_usual_way(app, house):
     assert get_meeting(key).minutes_state is MinutesState.DRAFT
     assert staff.get(f"/meetings/{key}/minutes/edit").status_code == 200
     neither = staff.post("/meetings/record", data=FORM | {"body": 1, "text": ""})
-    assert "Paste the minutes or choose their file" in neither.text
+    assert "Paste the minutes or choose a file" in neither.text
     file = (BytesIO(b"Founded by all."), "minutes.txt")
     data = FORM | {"body": 1, "text": "", "approved": "y", "files": file}
     page = staff.post("/meetings/record", data=data, content_type="multipart/form-data").location

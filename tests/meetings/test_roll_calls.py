@@ -34,7 +34,7 @@ def hall(app, at_d):
 def figures(hall, address="~/minutes"):
     """(present, of how many) for each moment in the head of the minutes."""
     head = lxml.html.fromstring(hall.get(address).text).get_element_by_id("quorum").text_content()
-    return [(int(here), int(of)) for of, here in re.findall(r"Of (\d+) with a vote, (\d+) were", head)]
+    return [(int(here), int(of)) for of, here in re.findall(r"Of (\d+) entitled to vote, (\d+) were", head)]
 
 
 def line_of(hall, name):
@@ -72,7 +72,7 @@ def test_late_comers_count_neither_for_the_opening_nor_for_the_second_call_nor_f
     assert figures(hall) == figures(hall, extract) == [(3, 9), (4, 9)]
     assert re.findall(r"at this vote: (\d of \d)", hall.get("~/minutes").text) == ["4 of 9", "9 of 9"]
     assert re.findall(r"at this vote: (\d of \d)", hall.get(extract).text) == ["4 of 9"]
-    assert hall.get("~/minutes").text.count("came at") == 7, "six delegates and the chair"
+    assert hall.get("~/minutes").text.count("arrived at") == 7, "six delegates and the chair"
 
     file = zipfile.ZipFile(io.BytesIO(hall.get("~/minutes/extract?item=2&form=file").data))
     parts = loads(file.read("extract.json"))["parts"]
@@ -115,10 +115,10 @@ def test_a_wrong_tick_and_a_forgotten_one_can_be_corrected(hall):
     hall.mark(NAMES[0], made=Mark.ABSENT)
     hall.mark(NAMES[5])
     assert figures(hall) == [(4, 9)]
-    assert "came at" in hall.get("~/minutes").text
+    assert "arrived at" in hall.get("~/minutes").text
     hall.post(f"/meetings/attendance/{line_of(hall, NAMES[5]).id}/from-start")
     assert figures(hall) == [(5, 9)]
-    assert "came at" not in hall.get("~/minutes").text
+    assert "arrived at" not in hall.get("~/minutes").text
 
 
 @pytest.mark.parametrize("hours", [3, 24])
@@ -158,4 +158,4 @@ def test_nobody_who_counts_for_the_opening_is_minuted_as_late(hall):
     hall.mark(*NAMES[:6])
     hall.at(20)
     hall.mark(NAMES[6])
-    assert hall.get("~/minutes").text.count("came at") == 1
+    assert hall.get("~/minutes").text.count("arrived at") == 1

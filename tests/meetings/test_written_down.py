@@ -76,7 +76,7 @@ def test_the_agenda_that_writes_itself(house):
     last = hold(house)
     with clock.frozen_at(START + timedelta(hours=3)), force_locale("pt_PT"):
         asked = first_items(get_meeting(last.id))[0]
-    assert asked.purpose == "Do they say what was said and agreed?"
+    assert asked.purpose == "Do they reflect what was said and agreed?"
 
 
 def test_what_is_put_right_in_circulated_minutes(house):
@@ -104,7 +104,7 @@ def test_a_mail_is_in_the_language_of_its_reader(house, petra):
     db.session.commit()
     assert petra.post("/meetings/proposals/1/take").status_code == 303
     mail = db.session.scalars(select(Mail).where(Mail.key.startswith("proposal:"))).one()
-    assert (mail.language, "It is on the agenda of: Board meeting." in mail.text) == ("en", True)
+    assert (mail.language, "It is on the agenda for: Board meeting." in mail.text) == ("en", True)
 
 
 def test_the_role_in_an_invitation(house, petra):
@@ -120,7 +120,7 @@ def test_what_has_changed_about_an_account(house):
     with force_locale("pt_PT"):
         stop_second_step(house["staff"], irene)
     told = db.session.scalars(select(Mail.text).where(Mail.key.startswith("account:"))).one()
-    assert told.startswith("Signing in no longer asks for a code")
+    assert told.startswith("You no longer need a code")
 
 
 def test_why_something_was_refused(app, at_d, house):

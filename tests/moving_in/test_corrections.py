@@ -8,7 +8,7 @@ from tests.support.pages import text_in
 def test_a_task_with_a_corrected_date_does_not_come_in_twice(secretary):
     bring_in(secretary, "tasks", "task,owner,due\nSend the licence,V01,2026-12-01\n")
     preview = upload(secretary, "tasks", "task,owner,due\nSend the licence,V01,2026-12-02\n")
-    assert "another due date" in text_in(secretary.get(preview), "faults")
+    assert "a different due date" in text_in(secretary.get(preview), "faults")
 
 
 def test_one_past_term_is_removed_and_imported_again(secretary):

@@ -61,7 +61,7 @@ def test_a_term_counts_from_its_real_first_day_and_is_renewed_at_its_end(app, se
     address = bring_in(secretary, "offices", OFFICES, document=MINUTES)
     invite_and_accept(app, secretary)
     assert [user.name for user in list_holders({Role.CHAIR}, TODAY)] == ["Nora Quist"]
-    assert "has been invited" in pages.refusal(secretary.post(f"{address}/undo"))
+    assert "has since been invited" in pages.refusal(secretary.post(f"{address}/undo"))
     with clock.frozen_at(datetime(2028, 5, 1, 9, tzinfo=UTC)):
         assert secretary.post("/bodies/2/terms", data={"document": "Decision 2028-003"}).status_code == 303
     days = [(term.first, term.ends) for term in list_terms(body_id=2)][:4]
@@ -121,7 +121,7 @@ def test_a_seat_needs_its_document(secretary):
         ("Ana Lind,Vice,Board,2026-06-01,,a@example.org", "has these seats"),
         ("Ana Lind,Chair,Board of directors,2026-06-01,,a@example.org", "no body called"),
         ("Ana Lind,admin,,2026-06-01,,a@example.org", "Name the body"),
-        ("Ana Lind,Scribe,Old committee,2016-06-01,2017-06-01,", "Nobody holds this seat today"),
+        ("Ana Lind,Scribe,Old committee,2016-06-01,2017-06-01,", "Nobody currently holds this seat"),
     ],
 )
 def test_a_running_office_is_checked_as_an_invitation_is(secretary, row, words):
@@ -150,6 +150,6 @@ Nora Quist,Diretora Presidente,Ethics committee,2025-05-20,,nora@example.org
 def test_a_title_that_may_be_the_chairs_is_asked_about(secretary):
     row = "Nora Quist,Executive Chair,Ethics committee,2025-05-20,,nora@example.org"
     address = upload(secretary, "offices", HEAD + row)
-    assert "Does this office chair the body?" in secretary.get(address).text
+    assert "Does the holder of this office chair the body?" in secretary.get(address).text
     bring_in(secretary, "offices", f"{HEAD.strip()},Chairs the body\n{row},yes", document=MINUTES)
     assert "Executive Chair" in [seat.label for seat in stored(Seat) if seat.is_chair]

@@ -69,7 +69,7 @@ def test_an_invoice_shows_its_own_date_or_none(secretary):
 def test_the_corrected_file_keeps_its_numbers_after_an_undo(secretary):
     address = bring_in(secretary, "opening", ITEMS, on=ON)
     corrected = ITEMS.replace("500,00", "600,00")
-    assert "another amount" in pages.text_in(secretary.get(upload(secretary, "opening", corrected)), "faults")
+    assert "a different amount" in pages.text_in(secretary.get(upload(secretary, "opening", corrected)), "faults")
     assert secretary.post(f"{address}/undo").status_code == 303
     assert balances() == [0, 0, 0]
     assert faults_of_check() == []
@@ -118,7 +118,7 @@ def test_a_credit_note_stops_the_undo(secretary):
 @pytest.mark.parametrize(
     ("table", "place", "words"),
     [
-        ("member,due,amount\nV01,2026-03-31,1.250\n", "unclear", "can be two amounts"),
+        ("member,due,amount\nV01,2026-03-31,1.250\n", "unclear", "can be read in two ways"),
         ("member,due,amount,outstanding\nV01,2026-03-31,100,40\n", "unclear", "Choose one"),
         ("member,due,amount\nV01,2026-03-31,150.00 CR\n", "faults", "is not an amount"),
         ("member,due,amount\nV01,2026-03-31,150.00 USD\n", "faults", "in EUR"),

@@ -56,14 +56,14 @@ def test_nothing_comes_in_twice_but_again_after_an_undo(secretary, kind, content
     assert secretary.post(f"{first}/undo").status_code == 303
     assert stored(model) == []
     assert secretary.post(second).status_code == 303
-    assert "already undone" in pages.refusal(secretary.post(f"{first}/undo"))
+    assert "already been undone" in pages.refusal(secretary.post(f"{first}/undo"))
     assert len(stored(model)) == 2
     assert faults_of_check() == []
 
 
 def test_a_day_that_could_be_two_is_asked(secretary):
     address = upload(secretary, "tasks", "Task,Owner,Due\nCall,V01,03/04/2027\n")
-    assert "day or month" in pages.text_in(secretary.get(address), "unclear")
+    assert "day or the month" in pages.text_in(secretary.get(address), "unclear")
     secretary.post(address)
     assert stored(Task) == []
     secretary.post(f"{address}/columns", data={"date_order": "mdy"})
@@ -81,7 +81,7 @@ def test_unknown_headings_are_asked(secretary):
 def test_faulty_rows_are_named_and_left_out_only_on_request(secretary):
     address = upload(secretary, "tasks", "Task,Owner,Due\nCall,Nobody,2027-03-04\nAsk,V01,soon\nGo,V01,2027-03-04\n")
     faults = pages.text_in(secretary.get(address), "faults")
-    assert "2 Owner 'Nobody' does not name" in faults
+    assert "2 Owner 'Nobody' does not match" in faults
     assert "3 Due 'soon' is not a date" in faults
     assert "2 rows have errors" in pages.refusal(secretary.post(address))
     secretary.post(address, data={"skip_faulty": "y"})

@@ -108,13 +108,13 @@ def test_an_only_rule_is_chosen_and_one_of_two_is_not(app, house):
 def test_each_save_leads_to_the_next_step(app, at_d):
     factories.cluster(extras="")
     secretary = app.test_client().as_user(factories.staff(), "staff")
-    assert "Choose what else" in text_in(secretary.get("/"), "setup")
+    assert "Choose other features" in text_in(secretary.get("/"), "setup")
     answer = secretary.post("/set-up/past/is_new", data={"asked": "extras", "extras": ["standards"]})
     assert answer.location == "/members/imports"
     assert leads_to(secretary.get("/"), "/standards/")
 
     preview = secretary.post("/members/imports", data={"file": (io.BytesIO(MEMBERS), "members.csv")}).location
-    assert secretary.get(preview).text.count("dues cannot be computed") == 1, "practices have no beds"
+    assert secretary.get(preview).text.count("dues cannot be calculated") == 1, "practices have no beds"
     assert secretary.post(f"{preview}/apply").location == "/members/invitations"
     assert "Next: Invite delegates" in flashed(secretary.get("/members/invitations"), "info")
     assert "of 7 done" in text_in(secretary.get("/"), "setup")

@@ -97,7 +97,7 @@ def test_a_stay_ends_by_itself_or_is_lifted(house, rule):
         ({"reason": " "}, "reason"),
         ({"by": "1999-001"}, "no decision"),
         ({"by": "own"}, "not of this one"),
-        ({"effective_on": -1}, "Choose the day of the decision"),
+        ({"effective_on": -1}, "Choose a date on or after the date of the decision"),
         ({"kind": ActKind.ENDED}, "Choose"),
     ],
 )

@@ -163,7 +163,7 @@ def test_the_weekly_summary_has_the_same_line_for_many(house, at_d):
     with clock.frozen_at(at_d + timedelta(days=3)):
         send_summaries()
     summary = db.session.scalars(select(Mail).where(Mail.key.startswith("summary:"))).one()
-    assert summary.subject == "This week: 200 things are waiting for you"
+    assert summary.subject == "This week: 200 items need your attention"
     assert "200 licences to renew" in summary.text
     assert "L-1" not in summary.text
 

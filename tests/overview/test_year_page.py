@@ -32,12 +32,12 @@ def row(page, title):
 def test_a_new_secretary_reads_what_is_due_and_where_it_is_done(app, keys):
     with clock.frozen_at(JANUARY):
         page = app.test_client().as_user(keys["staff"], "staff").get("/year").text
-        assert "All are declared" in row(page, "Figures for the dues of 2027")
+        assert "All have been declared" in row(page, "Figures for the 2027 dues")
         dues = row(page, "Dues 2027")
         assert 'href="/dues/years/2027"' in dues
         assert "0 of 4" in dues
         assert "Overdue" in dues
-        assert 'href="/ledger/closings"' in row(page, "Accounts of 2026")
+        assert 'href="/ledger/closings"' in row(page, "Accounts for 2026")
         assert 'href="/meetings/new"' in row(page, "General assembly")
         before = app.test_client().as_user(keys["staff"], "staff").get("/year?year=2026").text
         assert "Done" in row(before, "Dues 2026")
@@ -47,7 +47,7 @@ def test_who_has_no_figure_to_declare_is_not_missed(app, keys):
     make.member(make.category("GOV", "Public bodies", unit=""), "G01", "City")
     with clock.frozen_at(JANUARY):
         page = app.test_client().as_user(keys["staff"], "staff").get("/year").text
-        assert "All are declared" in row(page, "Figures for the dues of 2027")
+        assert "All have been declared" in row(page, "Figures for the 2027 dues")
         assert "0 of 5" in row(page, "Dues 2027")
 
 

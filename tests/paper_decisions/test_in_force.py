@@ -121,7 +121,7 @@ def test_a_rule_is_put_in_force_and_out_again(clerk, second):
 
     typed = fields_of(clerk.get("/votes/rules/new?code=ordinary")) | {"criteria-0-threshold": "2/3", "source": "Art. 9"}
     behind_the_present_one = typed | {"adoption": "paper", "in_force_from": "2001-01-01"}
-    assert "take the place" in refusal(clerk.post("/votes/rules/new", data=behind_the_present_one))
+    assert "would replace" in refusal(clerk.post("/votes/rules/new", data=behind_the_present_one))
     assert "kind=rule" in clerk.post("/votes/rules/new", data=typed | {"adoption": "recorded"}).location
     page = record(clerk, second, kind="rule", draft=stored(RuleProfile)[-1].id)
     assert majority() == "2/3"

@@ -94,7 +94,7 @@ def test_a_closed_decision_stays_with_its_body(app, clerk, second, member):
     other_chair = app.test_client().as_user(factories.seat_holder(seat, role=Role.CHAIR))
     director = factories.seat_holder(factories.seat(db.session.get(Body, board), 1, "Director")).email
     page = enter(clerk, body=board, decided_on="2026-11-20", confidential="y", minutes=b"Porto").location
-    assert "closed to you" in press(other_chair, page, "confirm")
+    assert "do not have access" in press(other_chair, page, "confirm")
     assert press(second, page, "confirm") == ""
     for address in (page, PAGE, "/decisions", "/search?q=seat", *(f"/papers/{one.id}" for one in stored(Attachment))):
         assert ["Porto" in who.get(address).text for who in (clerk, member, other_chair)] == [True, False, False]
@@ -148,9 +148,9 @@ def test_a_table_keeps_numbers_results_and_ends(clerk, second):
 @pytest.mark.parametrize(
     ("row", "why"),
     [
-        ("2,2026-11-20,GA,Today,adopted", "by itself"),
+        ("2,2026-11-20,GA,Today,adopted", "separately"),
         ("2,2019-05-14,Senate,Logo,adopted", "not one of your bodies"),
-        ("2,2019-05-14,GA,Logo,suspended", "would come in as in force"),
+        ("2,2019-05-14,GA,Logo,suspended", "would be imported as being in force"),
         ("2,2019-05-14,GA,Logo,", "adopted, rejected or elected"),
         ("1,2019-05-14,GA,Other words,adopted", "other details"),
     ],

@@ -124,7 +124,7 @@ def test_members_are_asked_and_everybody_reads_the_sums(house):
         )
         assert pages.leads_to(office(house).get("/"), "/patients/2025")
         office(house).post("/patients/2025")
-        assert "nothing in it can change" in pages.refusal(office(house).post("/patients/2025"))
+        assert "so it cannot be changed" in pages.refusal(office(house).post("/patients/2025"))
         result = delegate(house, 0).get("/patients/")
         Mailbox().one("patients-result", to=house.emails[0]).says("The result for 2025 is ready")
     assert "1,000" in pages.text_in(result, "result")
@@ -137,7 +137,7 @@ def test_members_are_asked_and_everybody_reads_the_sums(house):
 
 def test_the_secretariat_is_warned_where_too_few_could_answer(house):
     assert "could never be shown" in pages.refusal(ask(house, night_categories=house.hotels))
-    assert "once it is over" in pages.refusal(ask(house, 2026))
+    assert "once it has ended" in pages.refusal(ask(house, 2026))
     assert ask(house, night_categories=house.hotels, anyway="y").status_code == 303
     assert "already been asked" in pages.refusal(ask(house))
     assert send(delegate(house, 6), Nights="1,200").status_code == 303
@@ -156,13 +156,13 @@ def test_an_answer_is_checked_corrected_and_taken_back(house):
     assert "more than your 120" in pages.refusal(send(clinic, Total=120, Germany=60, Spain=61))
 
     doubted = send(clinic, Total=1200, Germany=60, Spain=0)
-    assert "ten times larger or smaller than the year before: Total number of patients." in pages.refusal(doubted)
+    assert "ten times larger or smaller than the previous year's: Total number of patients." in pages.refusal(doubted)
     (confirmed,) = html.fromstring(doubted.text).xpath("//input[@name='confirmed']/@value")
     assert send(clinic, Total=12000, Germany=60, Spain=0, confirmed=confirmed).status_code == 422
     assert send(clinic, Total=1200, Germany=60, Spain=0, confirmed=confirmed).status_code == 303
 
     change = {"patient_categories": house.clinics, "markets": "Germany", "closes_on": today_here()}
-    assert "cannot change" in pages.refusal(office(house).post("/patients/2025/edit", data=change))
+    assert "cannot be changed" in pages.refusal(office(house).post("/patients/2025/edit", data=change))
     assert "1 of 6" in pages.text_in(office(house).get("/patients/2025"), "asked")
     clinic.post("/patients/2025/answer/withdrawal")
     assert "0 of 6" in pages.text_in(office(house).get("/patients/2025"), "asked")
@@ -194,7 +194,7 @@ def test_a_secretary_who_acts_for_a_member_neither_reads_nor_gives_its_figures(h
     assert not pages.has(in_other_hat.get("/patients/"), "own-patients")
     assert not pages.leads_to(in_other_hat.get("/"), "/patients/2025/answer")
     for year in (2024, 2025):
-        assert "a colleague must give" in in_other_hat.get(f"/patients/{year}/answer").text
+        assert "a colleague must submit" in in_other_hat.get(f"/patients/{year}/answer").text
     in_other_hat.post("/patients/2025/answer", data={"patients": 5})
     assert "0 of 6" in pages.text_in(office(house).get("/patients/2025"), "asked")
 
@@ -280,7 +280,7 @@ def test_the_secretariat_hears_which_members_nobody_can_answer_for(house):
     factories.member(db.session.get(Category, house.clinics), name="Empty Clinic")
     question = {"year": 2025, "patient_categories": house.clinics, "closes_on": today_here()}
     opened = office(house).post("/patients/new", data=question, follow_redirects=True)
-    assert "No email went to Empty Clinic." in pages.flashed(opened, "warn")
+    assert "No email was sent to Empty Clinic." in pages.flashed(opened, "warn")
 
 
 def test_shares_are_rounded_to_the_nearest_tenth(house):

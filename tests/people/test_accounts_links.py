@@ -292,8 +292,8 @@ def test_somebody_known_accepts_one_more_capacity_and_gets_no_link(app, house):
     [
         ({"role": "delegate"}, "is already the delegate"),
         ({"document": ""}, "Name the document"),
-        ({"role": "liaison"}, "This role does not fit"),
-        ({"role": "auditor"}, "This role does not fit"),
+        ({"role": "liaison"}, "This role does not match"),
+        ({"role": "auditor"}, "This role does not match"),
         ({"role": "alternate", "target": ""}, "Choose who this role is for"),
         ({"email": "no address"}, "Enter an email address"),
         ({"role": "admin"}, "Not a valid choice"),

@@ -69,7 +69,7 @@ def test_two_people_and_a_day_take_the_second_step_away(app, house):
         client = app.test_client()
         assert sign_in(client, delegate.email).location == "/"
         assert is_in(client)
-        assert "no longer asks for a code" in newest_mail(delegate.email).text
+        assert "no longer need a code" in newest_mail(delegate.email).text
     told = db.session.scalars(select(AuditEntry.action).where(AuditEntry.action.like("second_step.%")))
     assert list(told) == ["second_step.rescue_asked", "second_step.rescue_confirmed", "second_step.stopped"]
 
@@ -80,7 +80,7 @@ def test_the_owner_stops_it_without_signing_in(app, house):
     confirm(app, second, delegate.id)
     path = LINK.search(newest_mail(delegate.email).text)[1]
     client = app.test_client()
-    assert "Stop it" in client.get(path).text
+    assert "Stop the request" in client.get(path).text
     assert post(client, path, page=path).status_code == 303
     assert client.get(path).status_code == 410
     assert client.get(path + "x").status_code == 404

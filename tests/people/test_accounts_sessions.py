@@ -101,7 +101,7 @@ def test_a_new_password_ends_other_sessions_and_open_links(app, house):
     assert db.session.scalar(select(func.count()).where(SignInLink.used_at.is_(None))) == 0
     assert sign_in(app.test_client(), delegate.email).status_code == 422
     assert sign_in(app.test_client(), delegate.email, "nine other harbours").status_code == 303
-    assert "was changed" in db.session.scalars(select(Mail).order_by(Mail.id.desc()).limit(1)).one().subject
+    assert "has been changed" in db.session.scalars(select(Mail).order_by(Mail.id.desc()).limit(1)).one().subject
 
 
 def test_a_stolen_session_cannot_guess_the_present_password(app, house):
@@ -131,7 +131,7 @@ def test_a_forgotten_password_is_replaced_after_a_sign_in_by_link(app, house):
     assert "Current password" not in client.get(page).text
     assert post(client, page, data, page=page).status_code == 303
     told = db.session.scalars(select(Mail.text).where(Mail.to == address).order_by(Mail.id.desc())).first()
-    assert "Your password was changed" in told
+    assert "Your password has been changed" in told
 
 
 def test_a_mailed_ballot_link_gives_nobody_the_account(app, house):

@@ -43,7 +43,7 @@ def test_the_right_password_opens_a_session(app, house):
 def test_every_refusal_reads_the_same(app, house, email):
     answer = sign_in(app.test_client(), house if email == "known" else email, "wrong password")
     assert answer.status_code == 422
-    assert "The address or the password is not right." in answer.text
+    assert "The email address or password is incorrect." in answer.text
     assert "wrong password" not in answer.text
 
 

@@ -103,7 +103,7 @@ def test_home_lists_what_waits_under_every_role(lite_app, house, vote, both):
     assert waiting == ["/votes/1", f"/votes/1?as={second}"]
     assert "for Member M01" in page
     assert "for Member M02" in page
-    assert "Voting for" in client.get(waiting[1].replace("&amp;", "&")).text
+    assert "Voting on behalf" in client.get(waiting[1].replace("&amp;", "&")).text
 
 
 def test_a_page_of_another_role_is_offered_in_that_role(lite_app, house):

@@ -105,13 +105,13 @@ def test_everybody_concerned_hears_of_a_replacement_once(app, house):
     people = {name: address_of(house[name]) for name in ("conor", "ana", "samir")}
     assert sorted(texts) == sorted([*people.values(), "nora@example.org"])
     assert len(to) == len(texts), "one mail each"
-    assert "Nora Vance is appointed in your place" in texts[people["conor"]]
-    assert "- St. Brannoc (administrator of a member)" in texts[people["conor"]]
+    assert "Nora Vance has been appointed in your place" in texts[people["conor"]]
+    assert "- St. Brannoc (member administrator)" in texts[people["conor"]]
     for reader in ("ana", "samir"):
         assert "Petra Lund, Secretariat has recorded" in texts[people[reader]]
         assert "Conor Hale no longer acts for St. Brannoc (delegate)" in texts[people[reader]]
         assert (
-            "Nora Vance is appointed for St. Brannoc (delegate). Document: Letter of 19 November"
+            "Nora Vance has been appointed for St. Brannoc (delegate). Document: Letter of 19 November"
             in texts[people[reader]]
         )
 
@@ -119,7 +119,7 @@ def test_everybody_concerned_hears_of_a_replacement_once(app, house):
 def test_the_replaced_cannot_replace_himself(app, house):
     _shown, answer = replace(app, house, email=address_of(house["conor"]), whose=str(house["conor"]))
     assert answer.status_code == 422
-    assert "has this role already" in answer.text
+    assert "already has this role" in answer.text
 
 
 @pytest.mark.parametrize("role", ["delegate", "alternate"])
@@ -131,12 +131,12 @@ def test_nobody_appoints_himself_to_a_vote(app, house, role):
         f"/appointments/{held(house['conor'], Role.DELEGATE, house['member'])}/end", data=LETTER
     )
     refused = own.post("/people/invite", data=me | {"target": f"member:{house['member']}"})
-    assert (refused.status_code, "You cannot appoint yourself to a vote" in refused.text) == (422, True)
+    assert (refused.status_code, "You cannot appoint yourself to a voting role" in refused.text) == (422, True)
     staff = browse(app, house["samir"])
     me |= {"email": address_of(house["samir"]), "name": "Samir Okoye", "valid_from": "2026-11-20"}
     for path in ("/people/invite", f"/members/{house['other']}/representatives/new"):
         refused = staff.post(path, data=me | {"target": f"member:{house['other']}"})
-        assert (refused.status_code, "You cannot appoint yourself to a vote" in refused.text) == (422, True)
+        assert (refused.status_code, "You cannot appoint yourself to a voting role" in refused.text) == (422, True)
     assert db.session.scalar(select(Appointment.id).filter_by(user_id=house["samir"], kind=Capacity.MEMBER)) is None
 
 
@@ -166,7 +166,7 @@ def shall_vote(app, house, **given):
 
 def test_a_colleague_votes_for_no_member_before_that_has_confirmed(app, house):
     told = shall_vote(app, house)
-    assert "the member is asked to confirm" in told.text
+    assert "the member will be asked to confirm" in told.text
     assert "warn" in tags(told, "people")
     question = f"/appointments/{held(house['samir'], Role.ALTERNATE, house['member'])}"
     samir = browse(app, house["samir"], f"member:{house['member']}")
@@ -213,7 +213,7 @@ def test_a_member_nobody_can_confirm_for_gets_no_delegate_of_the_secretariat(app
     member = factories.member(category, name="Bright Arch").id
     refused = shall_vote(app, house, target=f"member:{member}")
     assert refused.status_code == 422
-    assert "Invite an administrator of the member first" in refused.text
+    assert "Invite an administrator for the member first" in refused.text
 
 
 def test_members_are_told_once_of_votes_the_secretariat_holds_already(app, house):
@@ -224,7 +224,7 @@ def test_members_are_told_once_of_votes_the_secretariat_holds_already(app, house
     to, texts = mails()
     assert sorted(texts) == sorted(address_of(house[name]) for name in ("ana", "conor"))
     assert len(to) == len(texts)
-    assert "Samir Okoye of the secretariat can cast the vote of St. Brannoc" in texts[address_of(house["ana"])]
+    assert "Samir Okoye in the secretariat can vote on behalf of St. Brannoc" in texts[address_of(house["ana"])]
 
 
 def invite(client, email, name, member_id, **given):
@@ -312,7 +312,7 @@ def named(house, email="bruno@example.org"):
 
 def test_the_secretariat_sees_the_document_before_a_named_delegate_votes(app, house, clerk):
     told = invite(clerk, "bruno@example.org", "Bruno Dias", house["other"], role="delegate")
-    assert "The secretariat looks at the document first" in clerk.get(told.location).text
+    assert "The secretariat will check the document first" in clerk.get(told.location).text
     question = f"/appointments/{named(house)}"
     _to, texts = mails()
     assert "bruno@example.org" not in texts, "the person is asked once the document is seen"

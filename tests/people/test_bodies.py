@@ -48,7 +48,7 @@ def test_what_cannot_be_added(staff):
     who = secretariat(staff)
     board = actions.add_body(who, code="B", name="Board", kind=BodyKind.BOARD)
     actions.add_seat(who, board, position=1, label="Chair", is_chair=True)
-    with pytest.raises(InputError, match="taken"):
+    with pytest.raises(InputError, match="already in use"):
         actions.add_body(who, code="b", name="Another", kind=BodyKind.PANEL)
     with pytest.raises(InputError, match="The next free number is 2"):
         actions.add_seat(who, board, position=1, label="Again")

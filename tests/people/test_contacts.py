@@ -66,7 +66,7 @@ def test_the_preview_names_whom_a_list_brings_and_what_is_no_address(client):
     page = client.get(upload(client)).text
     for said in ("Ana Reis", "Eva Lind", "Rui Costa", "Ines Brandt", "+372 5"):
         assert said in page
-    assert "&#39;not-an-address&#39; is no email address" in page
+    assert "&#39;not-an-address&#39; is not an email address" in page
     assert db.session.scalar(select(func.count()).select_from(Contact)) == 0
 
 
@@ -167,7 +167,7 @@ def test_who_votes_already_is_not_replaced_by_a_list(client):
     press(client)
     written(client, "Organisation;Delegate\nLake Hospital;Tom Weber <tom@lake.example>\n")
     page = client.get("/members/invitations").text
-    assert "the list names Tom Weber, and Ana Reis votes today." in page
+    assert "the list names Tom Weber, but the current delegate is Ana Reis." in page
     press(client)
     assert ("Tom Weber", Role.DELEGATE) not in posts()
 

@@ -171,7 +171,7 @@ def test_files_that_cannot_be_read_are_refused_whole(cluster):
         (b"\xd0\xcf\x11\xe0rest", "not a readable ODS or XLS"),
         (b"PK\x03\x04rest", "not a readable XLSX"),
         (b"a\x00b,c\n", "neither CSV nor a spreadsheet"),
-        (b"town,web\nx,y\n", "No column holds the name"),
+        (b"town,web\nx,y\n", "No column contains the name"),
         (b"name,organisation\nx,y\n", "both mean name"),
         (b'name,tier\n"open,x\n', "line"),
         (b"name,tier\na,b,c\n", "more cells than the first row"),
@@ -184,7 +184,7 @@ def test_a_map_names_columns_either_way(cluster):
     text = "Trading as,Band\nAlpha,Gold\n"
     for given in ({"name": "Trading as", "category": "Band"}, {"Trading as": "name", "Band": "category"}):
         assert len(plan_of(text.encode(), given, today=TODAY).created) == 1
-    with pytest.raises(InputError, match="does not have"):
+    with pytest.raises(InputError, match="is not in the file"):
         plan_of(text.encode(), {"name": "Company"}, today=TODAY)
     with pytest.raises(InputError, match="fields are"):
         plan_of(text.encode(), {"colour": "Band"}, today=TODAY)
@@ -214,7 +214,7 @@ def test_an_import_is_undone_as_a_whole(cluster):
     ]
     assert db.session.scalars(select(Category.code)).all() == ["GOLD"]
     assert count(UnitReport) == 0
-    with pytest.raises(RuleBrokenError, match="already undone"):
+    with pytest.raises(RuleBrokenError, match="already been undone"):
         undo_import(SYSTEM, run)
     with pytest.raises(RuleBrokenError, match="no import"):
         last_run()
@@ -224,7 +224,7 @@ def test_what_builds_on_an_import_keeps_it(cluster):
     run, _plan = put(SMALL)
     member = db.session.scalar(select(Member).where(Member.name == "Beta Hospital"))
     appoint_representative(SYSTEM, member, factories.user(), role=Role.DELEGATE, valid_from=TODAY, document="Letter")
-    with pytest.raises(RuleBrokenError, match=r"In use since this import: Beta Hospital\."):
+    with pytest.raises(RuleBrokenError, match=r"came into use after it: Beta Hospital\."):
         undo_import(SYSTEM, run)
     assert count(Member) == 3
 
@@ -322,7 +322,7 @@ def test_the_command_names_faults_and_ends_with_1(command, tmp_path):
 def test_the_command_names_what_it_leaves_out(command, tmp_path):
     file = tmp_path / "members.csv"
     file.write_text("name,tier,beds\nAlpha,Gold,10\nTotal,,10\n", encoding="utf-8")
-    assert "row 3, name: 'Total' is left out: it is a sum" in command("members", file, "--dry-run").stdout
+    assert "row 3, name: 'Total' is left out: it is a total" in command("members", file, "--dry-run").stdout
 
 
 TIERS = ("Platinum", "Gold", "Silver", "Nonprofit", "Academic", "End User Supporter and Contributor")
@@ -372,7 +372,7 @@ def test_who_has_left_is_a_former_member_and_owes_only_for_its_last_year(lite_ap
     assert [(each.row, each.field) for each in plan.refused] == [(4, "left_on"), (5, "left_on")]
     assert [[row.code for row in list_payers(year)] for year in (2020, 2021)] == [["X1", "X2"], ["X2"]]
     assert put(text)[1].unchanged == 2
-    with pytest.raises(InputError, match="X2 is a member; record on its page that it left"):
+    with pytest.raises(InputError, match="X2 is a member; record its departure and the reason on its page"):
         put(text.replace("02-01,", "02-01,2026-01-01"))
 
 
@@ -382,8 +382,8 @@ def test_counts_grouped_by_points_and_years_of_joining_are_read_or_told(cluster)
     assert [change.units for change in plan.created] == [(2026, 1210), (2026, 1210), (2026, 5)]
     days = [change.values["joined_on"] for change in plan.created]
     assert days == [date(2018, 1, 1), date(2019, 3, 1), date(2019, 4, 1)]
-    assert plan.warned[0].why == "'2018' names no day; Mon 1 Jan 2018 is taken"
-    with pytest.raises(InputError, match=r'"12\.000" has two meanings'):
+    assert plan.warned[0].why == "'2018' does not specify a day; Mon 1 Jan 2018 will be used"
+    with pytest.raises(InputError, match=r"“12\.000” could be read in two ways"):
         put("name;category;beds\nDelta;Hospital;12.000\n")
 
 

@@ -63,7 +63,7 @@ def test_columns_are_named_by_hand_and_the_map_serves_the_next_file(app, house):
     said = {"heading": ["Establishment", "Kind", "Beds"], "field": ["name", "name", "units"]}
     refused = client.post(f"{at}/columns", data=said)
     assert refused.status_code == 422
-    assert "Two columns are said to hold the name" in refused.text
+    assert "Two columns are marked as containing the name" in refused.text
     said["field"] = ["name", "category", "units"]
     assert client.post(f"{at}/columns", data=said | {"name": "Hospital list"}).status_code == 303
     text = client.get(at).text

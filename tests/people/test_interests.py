@@ -97,7 +97,7 @@ def test_who_declares_for_whom():
     contact = factories.actor_of(house.delegates["M01"], Capacity.MEMBER, Role.DUES_CONTACT, member_id=own)
     with pytest.raises(NotAllowedError):
         actions.declare(contact, LINE, member_id=own)
-    with pytest.raises(NotAllowedError, match="You end your own"):
+    with pytest.raises(NotAllowedError, match="You can only end your own"):
         actions.end(house.delegate("M02"), mine)
     actions.end(house.delegate("M01"), mine)
     assert [holder for holder, *_tie in queries.list_interests_on(date(2026, 11, 20))] == [("member", other)]
@@ -106,7 +106,7 @@ def test_who_declares_for_whom():
 @pytest.mark.parametrize(
     ("changed", "said"),
     [
-        ({"code": ""}, "Give the code"),
+        ({"code": ""}, "Enter the code"),
         ({"counterparty": Counterparty.MEMBER}, "Choose the member"),
         ({"counterparty": Counterparty.DEPARTMENT}, "Choose the department"),
         ({"counterparty": Counterparty.OTHER, "name": ""}, "Name the counterparty"),

@@ -110,7 +110,7 @@ def test_one_press_answers_without_signing_in(app, house, called):
     nobody = app.test_client()
     assert "I am coming" in nobody.get(address).text
     assert nobody.post(address, data={"answer": "yes"}).status_code == 303
-    assert "You said: I am coming" in nobody.get(address).text
+    assert "Your reply: I am coming" in nobody.get(address).text
     assert nobody.get(address[:-2] + "xx").status_code == 404
     irene = app.test_client().as_user(house.people["irene"], f"seat:{house.seats['chair']}")
     page = irene.get(f"/meetings/{key}").text
@@ -238,7 +238,7 @@ def test_a_member_is_never_taken_for_the_seat_with_the_same_key(house, called):
 def test_no_answer_is_no_yes(app, house, called):
     address = f"/meetings/replies/{reply_token(called.id, house.people['hana'])}"
     refused = app.test_client().post(address)
-    assert (refused.status_code, "Press one of the answers below." in refused.text) == (422, True)
+    assert (refused.status_code, "Select one of the answers below." in refused.text) == (422, True)
 
 
 def test_whoever_is_at_the_door_stays_when_the_meeting_begins_later(house, called):
@@ -308,4 +308,4 @@ def test_the_secretariat_is_told_a_week_before_when_too_few_come(house, called):
         [mail] = mails("quorum-danger")
         assert mail.subject.startswith("Quorum at risk: Board meeting")
         text = db.session.scalar(select(Mail.text).where(Mail.key.startswith("quorum-danger")))
-        assert text.startswith("1 of 3 said yes, 2 are needed.")
+        assert text.startswith("1 of 3 have said they will attend, but 2 are needed.")

@@ -106,15 +106,15 @@ def test_left_empty_the_password_stays_but_never_goes_to_another_server(administ
     for changed in ({"host": "localhost"}, {"user": "other@example.org"}, {"port": inbox.port + 1}):
         answer = save(administrator, typed(inbox, password="") | changed)
         assert answer.status_code == 422
-        assert "Enter the password of" in answer.text
+        assert "Enter the password for" in answer.text
     assert len(inbox.got) == 2
 
 
 @pytest.mark.parametrize(
     ("changed", "told"),
     [
-        ({"password": "wrong"}, "refuses this user name or password"),
-        ({"port": "9"}, "does not answer"),
+        ({"password": "wrong"}, "has rejected this user name or password"),
+        ({"port": "9"}, "is not responding"),
         ({"host": "mail example"}, "Type only its name"),
         ({"sender": "office"}, "Enter an email address like"),
     ],
@@ -161,7 +161,7 @@ def test_only_an_administrator_chooses_where_mails_go(app, administrator):
 
 def test_the_settings_page_says_what_is_missing_on_the_server(administrator):
     page = administrator.get("/settings/").text
-    for told in ("No mail server is set", "The worker is not running", "There is no backup"):
+    for told in ("No mail server has been set up", "The worker is not running", "There is no backup"):
         assert told in page
 
 

@@ -79,7 +79,7 @@ def test_own_people_see_what_is_owed_and_others_the_state_alone(app, cluster):
     owing, other = owing.id, other.id
     own = browse(app, contact, f"member:{owing}").get(f"/members/{owing}").text
     assert "2,120.00" in own
-    assert "the right to vote returns the day that is recorded or agreed" in own
+    assert "the right to vote will be restored on the day the payment is recorded or the request is agreed" in own
     foreign = browse(app, stranger, f"member:{other}").get(f"/members/{owing}").text
     assert "Vote suspended" in foreign
     assert "2,120.00" not in foreign
@@ -115,7 +115,7 @@ def test_the_secretariat_adds_and_edits_a_member(app, cluster):
     answer = client.post("/members/new", data=typed)
     assert answer.status_code == 303
     member = db.session.scalar(select(Member.id).where(Member.code == "M05"))
-    assert "The code M05 is taken" in client.post("/members/new", data=typed).text
+    assert "The code M05 is already in use" in client.post("/members/new", data=typed).text
     assert client.get(f"/members/{member}/edit").status_code == 200
     client.post(f"/members/{member}/edit", data=typed | {"website": "https://lumen.example.org", "start_up": "y"})
     member = db.session.scalar(select(Member).where(Member.code == "M05"))
@@ -164,7 +164,7 @@ def test_units_licences_and_sites_are_kept_on_the_page(app, cluster):
 def test_a_licence_that_will_not_be_renewed_is_asked_for_no_more(app, cluster):
     client, base = browse(app, cluster["staff"]), f"/members/{cluster['first']}"
     client.post(f"{base}/licences/new", data={"number": "HF-0007", "valid_to": "2026-01-31"})
-    licence, waits = db.session.scalar(select(Licence.id)), "Licence ends: HF-0007"
+    licence, waits = db.session.scalar(select(Licence.id)), "Licence expiring: HF-0007"
     client.post(f"/members/licences/{licence}/end", data={"valid_to": "2026-01-30"})
     assert waits in client.get("/").text
     assert "HF-0007" in client.get("/members/licences").text
@@ -229,7 +229,7 @@ def test_nobody_represents_the_votes_of_two_members(cluster):
     person = factories.user("Miguel Sarmento")
     appoint_representative(SYSTEM, first, person, role=Role.DELEGATE, valid_from=TODAY, document="Letter")
     for role in (Role.DELEGATE, Role.ALTERNATE):
-        with pytest.raises(RuleBrokenError, match="already casts the vote of Port Aurel General Hospital"):
+        with pytest.raises(RuleBrokenError, match="already votes on behalf of Port Aurel General Hospital"):
             appoint_representative(SYSTEM, second, person, role=role, valid_from=TODAY, document="Letter")
     appoint_representative(SYSTEM, second, person, role=Role.DUES_CONTACT, valid_from=TODAY, document="Letter")
 

@@ -77,8 +77,8 @@ def test_an_application_is_admitted_by_the_boards_vote(app, house):
     key, answer_on = found.id, found.answer_on
     assert browse(app, house).post(f"/members/applications/{key}/answer", data={"reasons": ""}).status_code == 303
     received = db.session.scalar(select(Mail.text).where(Mail.key == f"application-received:{key}"))
-    assert f"Answer by: {day_text(answer_on)}" in received
-    assert "is admitted" in db.session.scalar(select(Mail.text).where(Mail.key == f"application-answered:{key}"))
+    assert f"Respond by: {day_text(answer_on)}" in received
+    assert "has been admitted" in db.session.scalar(select(Mail.text).where(Mail.key == f"application-answered:{key}"))
     assert "Membership begins" in visitor.get(address).text
 
 
@@ -104,7 +104,7 @@ def test_a_refusal_needs_reasons_and_can_be_appealed_in_time(app, house):
     assert [item.due_on for item in waiting_for(staff, "application")] == [None]
     conclude(SYSTEM, application, outcome="rejected", decision="2026-002", on=TODAY, appeal=True)
     answer = select(Mail).where(Mail.to == "noor@example.org").order_by(Mail.id.desc())
-    assert "The assembly upheld the refusal" in db.session.scalars(answer).first().text
+    assert "The assembly has upheld the refusal" in db.session.scalars(answer).first().text
 
 
 def test_reading_the_status_page_writes_nothing_and_a_wrong_link_leads_nowhere(app, house):
@@ -136,7 +136,7 @@ def test_a_guest_has_no_vote_and_a_restriction_ends(app, house):
     day = TODAY + timedelta(days=10)
     restrict_vote(SYSTEM, member(house, "South"), valid_from=TODAY, valid_to=day, reason="Case 3", document="2026-001")
     rows = on_roll()
-    assert why_no_vote(rows["North"]).startswith("Members of the class Guest")
+    assert why_no_vote(rows["North"]).startswith("Members in the class Guest")
     assert "Case 3" in why_no_vote(rows["South"])
     assert why_no_vote(rows["East"]) == ""
     assert why_no_vote(on_roll(day + timedelta(days=1))["South"]) == ""

@@ -62,7 +62,7 @@ def test_a_merger_moves_sites_and_licences_with_its_day_and_links_the_dues(app, 
     staff = app.test_client().as_user(house["staff"], "staff")
     text = staff.get(f"/members/{house['South']}/history").text
     assert leads_to(text, "/members/1#dues", "mergers")
-    assert "notice of" not in staff.get(f"/members/{house['North']}/history").text
+    assert "notice dated" not in staff.get(f"/members/{house['North']}/history").text
 
 
 def test_a_merger_taken_back_on_its_day_leaves_everything_where_it_was(house):

@@ -63,7 +63,7 @@ def test_two_people_erase_and_the_record_stays(app, house):
     key = db.session.scalar(select(Erasure.id))
     alone = staff(app, house).post(f"/people/erasures/{key}/confirm")
     assert alone.status_code == 422
-    assert "A second person" in alone.text
+    assert "so a second person" in alone.text
     assert staff(app, house, "second").post(f"/people/erasures/{key}/confirm").status_code == 303
     person = db.session.get(User, house["person"])
     gone = (f"Former person {person.id}", f"erased-{person.id}@erased.invalid", "", False)

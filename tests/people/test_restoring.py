@@ -65,7 +65,7 @@ def test_an_invoice_number_that_went_out_after_the_backup_is_not_given_again(lit
     restore = backed_up()
     assert bill_new_member("Alder") == "2026-0003"
     restore()
-    with pytest.raises(RuleBrokenError, match="no new numbers"):
+    with pytest.raises(RuleBrokenError, match="not issue new numbers"):
         bill_new_member("Birch")
     db.session.rollback()
 
@@ -88,8 +88,8 @@ def test_numbers_that_cannot_be_true_confirm_nothing(lite_app, at_d):
         ({"used": None}, "Say whether"),
         ({"invoice_2026": ""}, "fill this in"),
         ({"invoice_2026": "1"}, "already has 2026-0002"),
-        ({"invoice_2026": "2025-0009"}, "not a number of 2026"),
-        ({"invoice_2026": "20260009"}, "not a number like"),
+        ({"invoice_2026": "2025-0009"}, "not a number from 2026"),
+        ({"invoice_2026": "20260009"}, "not a number in the format"),
         ({"used": "no", "invoice_2026": "3"}, "something was done after the backup"),
     ):
         assert reason in refusal(ada.post(PAGE, data=LOST | {"invoice_2026": "2"} | typed))

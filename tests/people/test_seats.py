@@ -176,7 +176,7 @@ def test_one_organisation_has_no_more_seats_than_the_body_allows(house, lite_app
     staff = lite_app.test_client().as_user(house.staff_user, "staff")
     assert staff.post(f"/bodies/{board}/limit", data={"most": "-1"}).status_code == 422
     assert staff.post(f"/bodies/{board}/limit", data={"most": "1"}).status_code == 303
-    why = "Member M01 has Board: Member M01 already. In this body an organisation has at most 1 seat"
+    why = "Member M01 already has Board: Member M01. An organisation can have at most 1 seat on this body"
     owned = {"position": "5", "label": "Another", "member": member, "college": "0", "votes": "y"}
     for address in (f"/bodies/{board}/seats/new", f"/bodies/seats/{seat}"):
         refused = staff.post(address, data=owned)

@@ -199,7 +199,7 @@ def test_the_same_people_are_given_another_term(app, two_years):
         assert staff.post(f"{page}/terms", data={"document": "Decision 2028-011"}).status_code == 303
         assert not leads_to(home_of(app, two_years["staff"], "staff"), page)
         assert "until Thu 9 Jan 2031" in staff.get(f"{page}?on=2029-01-10").text
-        assert "No term of office ends soon" in staff.post(f"{page}/terms", data={"document": "Again"}).text
+        assert "No terms of office are ending soon" in staff.post(f"{page}/terms", data={"document": "Again"}).text
     with on(2029, 1, 10):
         assert sits(app, two_years, "Ada Reis")
         assert sits(app, two_years, "Irene Sol")

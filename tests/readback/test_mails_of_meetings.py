@@ -73,7 +73,7 @@ def test_a_notice_and_what_follows_it(house):
     given = {"ends_at": later + timedelta(hours=2), "place": "Town hall", "mode": meeting.mode}
     move_meeting(house["staff"], meeting, starts_at=later, **given)
     now = MEETING | {"When": "Wed 2 Dec 2026, 15:00 (Lisbon)", "Place": "Town hall"}
-    assert box.one("meeting-moved", to=house.to["hana"]).facts == now | {"Was planned for": WHEN}
+    assert box.one("meeting-moved", to=house.to["hana"]).facts == now | {"Previously scheduled for": WHEN}
 
     cancel_meeting(house["staff"], meeting, reason="The hall is flooded")
     mail = box.one("meeting-cancelled", to=house.to["hana"])
@@ -95,7 +95,7 @@ def test_who_comes(house):
         warn_of_quorum()
         mail = box.one("quorum-danger")
         assert mail.subject == f"Quorum at risk: Board meeting, {WHEN}"
-        mail.says("1 of 3 said yes, 2 are needed")
+        mail.says("1 of 3 have said they will attend, but 2 are needed")
 
         seat = db.session.scalars(db.select(Appointment).filter_by(seat_id=house.seats["owen_seat"])).one()
         end_appointment(house["staff"], seat)
@@ -122,7 +122,7 @@ def test_minutes(house):
         minutes.circulate(house["staff"], meeting)
         mail = box.one("minutes-circulated", to=house.to["hana"])
         assert meeting.corrections_until == date(2026, 12, 10)
-        assert mail.facts == {"Meeting": "Board meeting", "Corrections until": "Thu 10 Dec 2026"}
+        assert mail.facts == {"Meeting": "Board meeting", "Deadline for corrections": "Thu 10 Dec 2026"}
         assert mail.items == ["- 2026-001 Admit X: adopted", "- Sign the lease, by Fri 18 Dec 2026"]
 
         correction = ask_correction(house["hana_seat"], meeting, text="It was 1,200, not 2,100.", item=item)
@@ -145,7 +145,7 @@ def test_proposals_and_messages(house):
     box = Mailbox()
     plan(house)
     take_over(house["staff"], propose("chair", house.board, "Shared ambulance"))
-    box.one("proposal", to=house.to["irene"]).says("Shared ambulance", "on the agenda of: Board meeting")
+    box.one("proposal", to=house.to["irene"]).says("Shared ambulance", "on the agenda for: Board meeting")
     turn_down(house["staff"], propose("chair", house.board, "A yacht"), reason="No.")
     box.one("proposal", to=house.to["irene"]).says("A yacht", "No.")
 
@@ -173,7 +173,7 @@ def test_tasks(house):
     task = tasks_actions.assign_task(house["staff"], member_id=member_id, source_label="Audit 2026", **given)
     mail = box.one("task-assigned", to=hana)
     due = {"Last day": "Fri 27 Nov 2026"}
-    assert mail.facts == due | {"Given by": "Petra Lund, Secretariat", "Comes from": "Audit 2026"}
+    assert mail.facts == due | {"Assigned by": "Petra Lund, Secretariat", "Source": "Audit 2026"}
     mail.says("Send report 17", "All 12 pages.")
 
     ask_for_time(house["hana"], task, until=date(2026, 12, 2), reason="The lab is closed.")
@@ -190,7 +190,7 @@ def test_tasks(house):
     with clock.frozen_at(D + timedelta(days=17)):  # a Monday
         remind_of_tasks()
         mail = box.one("task-reminder", to=hana)
-        assert (mail.subject, mail.items) == ("1 task is late", ["- Send report 17"])
+        assert (mail.subject, mail.items) == ("1 task is overdue", ["- Send report 17"])
         mail.says("Wed 2 Dec 2026")
         mail = box.one("goal-to-judge", to=house.to["owen"])
         assert mail.facts == {"Measured by": "Under 14 days", "Last day": "Tue 1 Dec 2026"}
@@ -199,7 +199,7 @@ def test_tasks(house):
         choose_summary(house.people["hana"], wanted=True)
         send_summaries()
         mail = box.one("summary", to=hana)
-    assert mail.subject == "This week: 1 thing is waiting for you"
+    assert mail.subject == "This week: 1 item needs your attention"
     assert len(mail.items) == 1
     mail.says("Send report 17", "Wed 2 Dec 2026")
 
@@ -210,7 +210,9 @@ def test_a_shared_task_that_is_edited_and_reminded_of(house):
     task = give_task(house["staff"], Terms("all"), title="Send licence 9", due_on=date(2026, 12, 4))
     box.one("task-assigned", to=hana).says("Send licence 9", "Fri 4 Dec 2026")
     edit_task(house["staff"], task, Wording("Send licence 10", "", date(2026, 12, 11), None))
-    box.one("task-event", to=hana).says("Task changed: Send licence 10", "Before: Send licence 9, due Fri 4 Dec 2026.")
+    box.one("task-event", to=hana).says(
+        "Task changed: Send licence 10", "Previously: Send licence 9, due Fri 4 Dec 2026."
+    )
     remind_the_rest(house["staff"], task)
     mail = box.one("task-event", to=hana)
     assert mail.subject == "Reminder: Send licence 10"

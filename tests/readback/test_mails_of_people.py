@@ -72,7 +72,9 @@ def test_an_appointment_from_its_beginning_to_its_end(house):
     days = "from Fri 20 Nov 2026 to Wed 31 Mar 2027"
     box.one("invitation", to=NIA).says("Petra Lund", "dues contact", "Member M01", days)
     mail = box.one("posts", to=house.marta.email)
-    assert mail.items == [f"- Nia Brook is appointed for Member M01 (dues contact), {days}. Document: Letter 7/26"]
+    assert mail.items == [
+        f"- Nia Brook has been appointed for Member M01 (dues contact), {days}. Document: Letter 7/26"
+    ]
     agree(factories.actor_of(post.user), post)
     box.one("appointed", to=NIA).says("Member M01 (dues contact)", "Wed 31 Mar 2027")
     dismiss(house.staff, post)
@@ -82,7 +84,7 @@ def test_an_appointment_from_its_beginning_to_its_end(house):
     known.password_hash = "set"
     asked = appoint(house, Role.MEMBER_ADMIN, email=known.email, name=known.name)
     mail = box.one("accept", to=known.email)
-    mail.says("Petra Lund", "administrator of a member (Member M01)")
+    mail.says("Petra Lund", "member administrator (Member M01)")
     assert mail.button.endswith(f"/appointments/{asked.id}")
 
 
@@ -138,9 +140,9 @@ def test_an_account(lite_app, house):
     ask_address(house.marta, "new@clinic.example")
     box.one("address", to="new@clinic.example").says("Delegate M01", f"new@clinic.example instead of {marta}")
     fetch_data(house.staff, house.marta)
-    box.one("data", to=marta).says("Petra Lund", "has downloaded the file")
+    box.one("data", to=marta).says("Petra Lund", "has downloaded a file")
     closing.sign_out_everywhere(house.staff, house.marta)
-    box.one("account", to=marta).says("signed out everywhere by Petra Lund")
+    box.one("account", to=marta).says("signed out on all devices by Petra Lund")
 
     browser = lite_app.test_client()
     browser.post("/sign-in/link", data={"email": marta})
@@ -183,19 +185,19 @@ def test_an_application(house):
     box = Mailbox()
     application = apply("Bright Arch", NIA)
     facts = {"Application": "A-2026-001", "Organisation": "Bright Arch"}
-    assert box.one("application-received", to=NIA).facts == facts | {"Answer by": "Sat 20 Feb 2027"}
+    assert box.one("application-received", to=NIA).facts == facts | {"Respond by": "Sat 20 Feb 2027"}
     apply("Bright Arch", "rival@example.org")
     box.one("application-again", to=NIA).says("Bright Arch", "A-2026-001")
 
     decide(application, "rejected")
     applications.tell_applicant(house.staff, application, reasons="No licence was shown.", link="")
     mail = box.one("application-answered", to=NIA)
-    assert mail.outcomes == ["The application of Bright Arch was refused."]
+    assert mail.outcomes == ["The application from Bright Arch has been refused."]
     assert application.appeal_on == date(2026, 12, 20)
     mail.says("No licence was shown.", "until Sun 20 Dec 2026")
     decide(application, "rejected", appeal=True)
     mail = box.one("application-appeal", to=NIA)
-    assert (mail.outcomes, mail.facts) == (["The assembly upheld the refusal. This is final."], facts)
+    assert (mail.outcomes, mail.facts) == (["The assembly has upheld the refusal. This is final."], facts)
 
 
 @pytest.mark.reads_back("mail:licence", "mail:leaving", "mail:staying", "mail:composition")
@@ -232,9 +234,9 @@ def test_the_installation(house, monkeypatch):
     seal_all()
     monkeypatch.setattr(witnesses, "_ask", lambda *_arguments: Fault.OTHER_PAST)
     witnesses.send_heads()
-    box.one("witness", to=admin).says("notary.example refuses to sign", "another past")
+    box.one("witness", to=admin).says("notary.example is refusing to sign", "a different history")
     witnesses.remove_witness(house.staff, witness)
-    box.one("witness-removed", to=admin).says("notary.example was removed", "Petra Lund")
+    box.one("witness-removed", to=admin).says("notary.example has been removed", "Petra Lund")
 
     @contextmanager
     def server(*_arguments):

@@ -36,14 +36,14 @@ def test_a_department_that_stays_silent(world):
         with on_day(day):
             remind_departments()
             mail = box.one(kind, to=world["to"]["tomas"])
-        assert mail.facts == {"Department": "Department of Health", "Answer by": LAST_DAY}
+        assert mail.facts == {"Department": "Department of Health", "Respond by": LAST_DAY}
         assert mail.items == ["- L5 Line L5", "- L6 Line L6", "- L7 Line L7"]
         mail.says("Budget 2027 (decision 2026-001)")
     with on_day(16):
         record_deemings()
         deemed = box.take("review-deemed", to=world["to"]["tomas"])
     for mail, code in zip(deemed, ("L5", "L6", "L7"), strict=True):
-        assert mail.subject.endswith(f"{code} of decision 2026-001")
+        assert mail.subject.endswith(f"{code} in decision 2026-001")
         mail.says("Department of Health", f"Line {code}")
 
 
@@ -69,7 +69,7 @@ def test_a_department_that_asks_and_objects(world):
     with on_day(5):
         reply_to_question(world["staff"], pause, "Three fairs at 6,000.")
         mail = box.one("review-replied", to=helena)
-        assert mail.facts == {"Decision": "2026-001", "Answer by": "Tue 10 Nov 2026"}, "the clock stood for three days"
+        assert mail.facts == {"Decision": "2026-001", "Respond by": "Tue 10 Nov 2026"}, "the clock stood for three days"
         mail.says("Line L2", "Why EUR 18,000?", "Three fairs at 6,000.")
 
         objection = {"ground": next(iter(Ground)), "remark": "Too much.", "remedy": "Lower it to 9,500."}
@@ -104,7 +104,7 @@ def test_what_is_spent_of_a_departments_money(lite_app):
 
         treasurer.post(f"/budgets/departments/{tourism}/next", data={"cost": "1"})
         mail = box.one("use", to=helena)
-        assert mail.facts == {"Department": "Department of Tourism", "Costs until": "Sun 8 Nov 2026"}
+        assert mail.facts == {"Department": "Department of Tourism", "Costs up to": "Sun 8 Nov 2026"}
         assert mail.button.endswith(f"/budgets/statements/1?as=liaison:{tourism}")
 
         spending.change(line("L6", 100, {tourism: 200}))

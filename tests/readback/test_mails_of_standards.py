@@ -63,7 +63,7 @@ def test_what_a_member_has_to_show(world):  # noqa: F811
     lumen, staff, to_lumen = client_of(world, "lumen"), staff_of(world), address_of(world, "lumen")
     say(lumen, world, "lumen", "C-05", "exception", until="2026-12-10", reason="The device comes later.")
     staff.post("/standards/requests/1", data={"verdict": "accepted", "note": "Once only."})
-    box.one("request", to=to_lumen).says("C-05 is granted", "Petra Lund", "Once only.")
+    box.one("request", to=to_lumen).says("C-05 has been granted", "Petra Lund", "Once only.")
 
     say(lumen, world, "lumen", "C-09")
     page = add(lumen, world, "lumen", "C-09", files=file(), title="Call sheet", covers_to="2026-12-30").location
@@ -100,10 +100,10 @@ def test_a_complaint(lite_app, at_d):
     due_on = case.admit().row.due_on
     facts = {"Case": number, "Last day": f"{due_on:%a} {due_on.day} {due_on:%b %Y}"}
     assert box.one("case", to=clinic).facts == facts
-    assert "there is news" in box.one("case", to="pat@example.org").subject
+    assert "there is an update" in box.one("case", to="pat@example.org").subject
     with on(*due_on.timetuple()[:3]):
         mail = box.one("case-soon", to=clinic)
-    assert (mail.subject, mail.facts) == (f"Case {number} is waiting for you", facts)
+    assert (mail.subject, mail.facts) == (f"Case {number} needs your attention", facts)
     with on(*(due_on + timedelta(days=1)).timetuple()[:3]):
         mail = box.one("case-late", to=clinic)
     assert (mail.subject, mail.facts) == (f"Case {number}: your deadline has passed", facts)
@@ -112,7 +112,7 @@ def test_a_complaint(lite_app, at_d):
     get_user(cluster.people["judge"]).active = False
     box.take()
     with on(2026, 11, 23):
-        assert box.one("case", to=office).subject == f"Case {other.row.number} is waiting for you"
+        assert box.one("case", to=office).subject == f"Case {other.row.number} needs your attention"
         get_user(cluster.people["judge"]).active = True
         other.seat(["judge"]).rule(3, **undertaking(60)).accept().do("office", "report", report="A cure was promised.")
     box.take()

@@ -114,7 +114,7 @@ def test_while_a_vote_is_open(house):
             remind_due()
             mail = box.one("vote", to=house.to["M01"])
         assert mail.subject.startswith(subject)
-        assert mail.facts == {"You vote for": "Member M01", "Closes": CLOSES, "Proposed by": "Board"}
+        assert mail.facts == {"You are voting on behalf of": "Member M01", "Closes": CLOSES, "Proposed by": "Board"}
         mail.says(TITLE, WORDS)
 
     member = house.members["M02"]
@@ -124,7 +124,7 @@ def test_while_a_vote_is_open(house):
     )
     db.session.commit()
     run_due()
-    box.one("cast-for", to=house.to["M02"]).says("Nia Brook has cast the vote of Member M02", TITLE, CLOSES)
+    box.one("cast-for", to=house.to["M02"]).says("Nia Brook has voted on behalf of Member M02", TITLE, CLOSES)
 
     extend_vote(house.staff, vote, closes_at=D + timedelta(days=16), reason="A storm")
     mail = box.one("vote-extended", to=house.to["M01"])
@@ -143,9 +143,9 @@ def test_a_proxy(house):
     vote = story.open_now(house, prepare(house))
     given = {"member_id": house.members["M01"].id, "holder": house.delegates["M02"], "document": "Letter"}
     proxy = grant_proxy(house.delegate("M01"), vote, **given)
-    box.one("proxy", to=house.to["M02"]).says("Member M01 asks you to vote for it", TITLE, CLOSES)
+    box.one("proxy", to=house.to["M02"]).says("Member M01 has asked you to vote on its behalf", TITLE, CLOSES)
     answer_proxy(house.delegate("M02"), proxy, accept=True)
-    box.one("proxy-answer", to=house.to["M01"]).says("Delegate M02 votes for Member M01", TITLE)
+    box.one("proxy-answer", to=house.to["M01"]).says("Delegate M02 will vote on behalf of Member M01", TITLE)
     revoke_proxy(house.delegate("M01"), proxy)
     box.one("proxy-revoked", to=house.to["M02"]).says("Member M01 has revoked its proxy", TITLE)
 
@@ -163,13 +163,13 @@ def test_a_result_says_what_was_decided_to_those_who_may_read_it(house):
     for part in (mail.text, mail.page.find_class("small")[0].text_content()):
         assert read_checkpoint(part.encode()).root == head.root
     recused = told[house.to["M17"]]
-    assert recused.outcomes == ["Decision 2026-001 was taken"]
+    assert recused.outcomes == ["Decision 2026-001 has been taken"]
     recused.never_says("164,000", "12,000")
 
     with clock.frozen_at(D + timedelta(days=15)):
         annul_decision(house.staff, decision, reason="The notice was too short")
         mail = box.one("vote-annulled", to=house.to["M01"])
-    assert mail.outcomes == ["Decision 2026-001 is annulled."]
+    assert mail.outcomes == ["Decision 2026-001 has been annulled."]
     mail.says(TITLE, "The notice was too short")
 
 
@@ -181,7 +181,11 @@ def test_rejected_closed_and_long_words_in_one_mail(house):
     clauses = [f"{number}. Each member pays EUR 1,000,000.00." for number in range(1, LONGEST_WORDS // 20)]
     decide(house, story.open_now(house, prepare(house, title="Long", text="\n".join(clauses))))
     mail = results(Mailbox())[house.to["M01"]]
-    assert mail.outcomes == [f"Rejected: {TITLE} (2026-001)", "Decision 2026-002 was taken", "Adopted: Long (2026-003)"]
+    assert mail.outcomes == [
+        f"Rejected: {TITLE} (2026-001)",
+        "Decision 2026-002 has been taken",
+        "Adopted: Long (2026-003)",
+    ]
     mail.says(f"What was put to the vote {WORDS}", "EUR 1,000,000.00. … The whole text is on the decision")
     mail.never_says("Dismissal", "director", clauses[-1])
 

@@ -53,7 +53,7 @@ def test_the_deputy_answers_where_the_liaison_has_an_interest(world, app):
         lambda: answer_review(world["tourism"], line, answer=Answer.NO_OBJECTION),
         lambda: ask_question(world["tourism"], line, "Who bids?"),
     ):
-        with pytest.raises(RuleBrokenError, match="These can answer: Marc Olin"):
+        with pytest.raises(RuleBrokenError, match="These people can answer: Marc Olin"):
             act()
     assert ("review", "Line L4") not in needs(world["tourism"])
     assert "L4" not in {each.review.subject_code for each in list_waiting(world["tourism"])}
@@ -73,7 +73,7 @@ def test_an_interest_in_whoever_supplies_the_line_counts_as_well(world):
     draft = InterestDraft(InterestKind.SUPPLIER, Counterparty.SUBJECT, "Line L4", SINCE, code="l4")
     declare(delegate, draft, member_id=supplier.id)
     tie(world["tourism"], kind=InterestKind.FAMILY, counterparty=Counterparty.MEMBER, member_id=supplier.id)
-    with pytest.raises(RuleBrokenError, match="These can answer: Marc Olin"):
+    with pytest.raises(RuleBrokenError, match="These people can answer: Marc Olin"):
         answer_review(world["tourism"], review(world, "tourism", "L4"), answer=Answer.NO_OBJECTION)
 
 

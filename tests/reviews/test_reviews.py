@@ -101,7 +101,7 @@ def test_a_question_stops_the_clock_and_moves_its_end(world):
     with on_day(6):
         pause = ask_question(world["health"], line, "Which nurses staff the line?")
         assert state(world, "health", "L6") is ReviewState.PAUSED
-        with pytest.raises(RuleBrokenError, match="not answered yet"):
+        with pytest.raises(RuleBrokenError, match="not been answered yet"):
             ask_question(world["health"], line, "And on which licence?")
     with on_day(13):
         with pytest.raises(NotAllowedError):
@@ -245,7 +245,7 @@ def test_pages_of_the_secretariat_and_the_certificate(world, app):
         assert "deadline has passed" in text_in(liaison.get(f"/reviews/{l2}"), "until-when")
         data = {"answer": "objected", "ground": "procedure", "remedy": "x", "remark": "We object"}
         assert liaison.post(f"/reviews/{l2}/answer", data=data).status_code == 303
-        assert "They change nothing" in liaison.get(f"/reviews/{l2}").text
+        assert "have no effect" in liaison.get(f"/reviews/{l2}").text
         assert liaison.post(f"/reviews/{l2}/answer", data={"answer": "ask", "remark": "?"}).status_code == 422
 
 

@@ -50,7 +50,7 @@ def test_half_way_and_two_days_before_the_end_and_never_twice(world):
     last = db.session.scalars(select(Mail).where(Mail.key.startswith("review-reminded")).order_by(Mail.id.desc()))
     mail = last.first()
     assert "Sat 7 Nov 2026" in mail.subject
-    assert "No answer counts as no objection" in mail.text
+    assert "If it does not respond, this will count as no objection" in mail.text
 
 
 def test_a_worker_that_was_down_for_days_reminds_once(world):

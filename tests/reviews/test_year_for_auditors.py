@@ -72,10 +72,10 @@ def test_the_sheet_has_each_decision_line_amount_answer_and_date(year):
     ]
     objection = rows[1]
     assert (objection["Decided"], objection["Answered by"]) == ("2026-10-23", "Helena Voss, Department of Tourism")
-    assert objection["Legal ground"] == "Eligibility of public money"
+    assert objection["Legal ground"] == "Eligibility for public funding"
     assert objection["What would remove the objection"] == "Put it out to tender"
     assert "Three agencies." in rows[2]["Questions and late answers"]
-    assert "without effect: Objection" in rows[3]["Questions and late answers"]
+    assert "with no effect: Objection" in rows[3]["Questions and late answers"]
     assert read_sheet(client, address.replace("2026", "2025") + "/export") == []
 
 
@@ -89,8 +89,8 @@ def test_the_pdf_says_the_same(year, needs_pdf):
         "Decision 2026-001: Budget 2027 Decided on Fri 23 Oct 2026",
         "Last day: Sat 7 Nov 2026 18,000.00 No objection, Sun 25 Oct 2026",
         "12,000.00 Objected, Sun 25 Oct 2026 Helena Voss",
-        "Legal ground: Eligibility of public money What would remove it: Put it out to tender",
-        "5,000.00 No answer in time, Tue 10 Nov 2026 Question of Sun 25 Oct 2026: Who bids?",
+        "Legal ground: Eligibility for public funding What would resolve it: Put it out to tender",
+        "5,000.00 No answer in time, Tue 10 Nov 2026 Question asked on Sun 25 Oct 2026: Who bids?",
         "Decided on Wed 28 Oct 2026 · Annulled",
     ):
         assert said in text

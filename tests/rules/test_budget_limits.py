@@ -49,9 +49,9 @@ def test_the_first_draft_is_three_quarters_of_a_line_and_more_than_half_of_all()
     said = [breach.say("EUR").replace(NO_BREAK, " ") for breach in find_breaches(list(draft.values()), AGREED)]
     assert said == [
         "Tourism: 75 % of line L2 (EUR 45,000.00 of EUR 60,000.00)."
-        " At most 50 % is allowed, here EUR 30,000.00: Agreement 7.",
+        " The maximum is 50 %, in this case EUR 30,000.00: Agreement 7.",
         "Public money: 52.13 % of all lines (EUR 98,000.00 of EUR 188,000.00)."
-        " At most 50 % is allowed, here EUR 94,000.00: Agreement 7.",
+        " The maximum is 50 %, in this case EUR 94,000.00: Agreement 7.",
     ]
     assert find_breaches(list(BUDGET.values()), AGREED) == []
 
@@ -82,7 +82,10 @@ def test_three_quarters_or_an_amount_whichever_is_less(whole, allowed):
 
 
 def test_a_share_and_a_ceiling_are_said_as_two_limits():
-    assert limit(share=HALF, ceiling=1_000).terms("EUR").replace(NO_BREAK, " ") == "50 % and at most EUR 1,000.00"
+    assert (
+        limit(share=HALF, ceiling=1_000).terms("EUR").replace(NO_BREAK, " ")
+        == "50 % or EUR 1,000.00, whichever is lower"
+    )
 
 
 def test_all_departments_together_are_limited_on_lines_that_several_pay():

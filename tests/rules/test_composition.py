@@ -120,7 +120,7 @@ def test_appeal_is_in_time_on_the_last_day():
 
 def test_guest_members_have_no_vote():
     said = why_no_vote_by_rights(Rights("Guest member", votes=False), suspended=False, college="I", category="Clinics")
-    assert said.startswith("Members of the class Guest")
+    assert said.startswith("Members in the class Guest")
     assert why_no_vote_by_rights(Rights(), suspended=False, college="I", category="Clinics") == ""
 
 

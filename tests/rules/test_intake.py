@@ -84,7 +84,7 @@ def test_a_sum_is_left_out_with_a_word():
     found = plan("Name,Type,Beds\nLakeside Clinic,Clinic,40\nTotal,,40\n")
     assert (len(found.created), [(each.row, each.why) for each in found.warned]) == (
         1,
-        [(3, "'Total' is left out: it is a sum")],
+        [(3, "'Total' is left out: it is a total")],
     )
 
 

@@ -23,7 +23,7 @@ from govern.kernel.money import parse_major
 )
 def test_plain_amounts(typed, currency, minor):
     if minor is None:
-        with pytest.raises(InputError, match="more decimals"):
+        with pytest.raises(InputError, match="more decimal places"):
             parse_major(typed, currency)
     else:
         assert parse_major(typed, currency) == minor

@@ -131,7 +131,7 @@ def test_pasted_cells_are_matched_by_name_and_the_rest_is_named(cells):
         ("Total\t1400\t1500", "two columns"),
         ("Total\t9\nTotal\t8", "twice"),
         ("Total\t9\nAustria\t", "no whole number"),
-        ("Spain\t9", "No pasted name fits"),
+        ("Spain\t9", "None of the pasted names matches"),
     ],
 )
 def test_cells_whose_meaning_is_not_proved_are_refused(cells, why):

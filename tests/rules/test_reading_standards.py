@@ -240,9 +240,9 @@ def _pages(number):
         (lambda: _packed({"word/document.xml": b"<tbl>" * 70 + b"</tbl>" * 70}), "deeply nested"),
         (lambda: _packed({"word/document.xml": b'<!DOCTYPE d [<!ENTITY e "x">]><d>&e;</d>'}), "damaged"),
         (lambda: _packed({"xl/workbook.xml": b"<w/>"}), "not a Word file"),
-        (lambda: b"\xd0\xcf\x11\xe0", "old Word file"),
+        (lambda: b"\xd0\xcf\x11\xe0", "Word file is in an old format"),
         (lambda: _pages(201), "200 pages"),
-        (lambda: _pages(1), "only pictures"),
+        (lambda: _pages(1), "only images"),
     ],
 )
 def test_what_is_beyond_the_limits_is_refused_with_the_reason(make, told):

@@ -139,7 +139,7 @@ def test_a_code_is_read_as_the_sheet_shows_it():
 def test_a_sum_is_no_row_and_is_told(word):
     found = read_sheet(f"Name,Beds,Member since\nLakeside Clinic,40,2019\n{word},1 240.50,\n".encode())
     assert [cells[0] for _row, cells in found.rows] == ["Lakeside Clinic"]
-    assert [(each.row, each.text, each.why) for each in found.left_out] == [(3, word, "it is a sum")]
+    assert [(each.row, each.text, each.why) for each in found.left_out] == [(3, word, "it is a total")]
 
 
 def test_the_sum_of_a_group_is_no_row():
@@ -193,7 +193,7 @@ def test_headings_repeated_on_every_page_are_no_rows():
 
 
 def test_a_quote_that_never_ends_is_named_before_it_swallows_rows():
-    with pytest.raises(InputError, match="Check the quotes"):
+    with pytest.raises(InputError, match="Check the quotation marks"):
         read_sheet(b'Name,Beds\n"Lakeside Clinic,40\nHotel Aurora,90\n')
 
 

@@ -75,7 +75,7 @@ def test_an_altered_column_is_named(entries):
     found = {fault.entry_id: fault.text for fault in verify_log().faults}
     assert found.keys() == set(entries)
     for entry, (name, _value) in changes.items():
-        assert f"altered: not as recorded: {name}" in found[entry]
+        assert f"altered. These fields are not as recorded: {name}" in found[entry]
 
 
 @pytest.mark.usefixtures("log")
@@ -110,7 +110,7 @@ def test_a_payload_altered_together_with_its_seal_is_named(entry):
         connection.execute(f"UPDATE audit_seal SET leaf_hash = {mark} WHERE entry_id = {entry}", (leaf,))
     report = verify_log()
     assert named(report) == {entry}
-    assert "does not fit" in texts(report)
+    assert "does not match" in texts(report)
 
 
 @pytest.mark.usefixtures("log")
@@ -139,7 +139,7 @@ def test_an_entry_deleted_and_the_seals_moved_up_is_named():
     )
     report = verify_log()
     assert "Entry 5 is missing" in texts(report)
-    assert "The signed head of 8 entries does not fit" in texts(report)
+    assert "The signed head covering 8 entries does not match" in texts(report)
 
 
 @pytest.mark.usefixtures("log")
@@ -183,7 +183,7 @@ def test_a_row_slipped_in_between_with_a_seal_of_its_own_is_named(position):
         connection.execute(f"INSERT INTO audit_seal VALUES ({position}, 77, {mark})", (leaf_hash(payload),))
     report = verify_log()
     assert 77 in named(report)
-    assert "does not fit" in texts(report)
+    assert "does not match" in texts(report)
 
 
 @pytest.mark.usefixtures("log")
@@ -212,7 +212,7 @@ def test_two_entries_that_changed_places_are_named():
 @pytest.mark.usefixtures("log")
 def test_an_altered_head_is_named():
     tamper("UPDATE audit_head SET signed_at = '2026-01-01 10:00:00.000000' WHERE size = 8")
-    assert "signed head of 8 entries was altered" in texts(verify_log())
+    assert "signed head covering 8 entries was altered" in texts(verify_log())
 
 
 @pytest.mark.usefixtures("log")

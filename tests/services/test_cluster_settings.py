@@ -81,7 +81,7 @@ def test_the_currency_is_fixed_once_there_are_amounts(app):
     with pytest.raises(RuleBrokenError, match="The books are in EUR"):
         change_profile(actor, cluster, **given, currency="CHF", locale="en", help_email="")
     client = app.test_client().as_user(person)
-    assert "cannot change: the tariff" in client.get("/settings/profile").text
+    assert "cannot be changed: the tariff" in client.get("/settings/profile").text
 
 
 def test_holidays_are_added_pasted_and_removed(petra):
@@ -169,7 +169,7 @@ def test_a_department_ends_once(app):
     with pytest.raises(RuleBrokenError, match="Say why"):
         end_department(actor, department, on=date(2026, 11, 20), reason=" ")
     end_department(actor, department, on=date(2026, 11, 20), reason="Merged")
-    with pytest.raises(RuleBrokenError, match="This department ended on Fri 20 Nov 2026"):
+    with pytest.raises(RuleBrokenError, match="This department's role ended on Fri 20 Nov 2026"):
         end_department(actor, department, on=date(2026, 11, 21), reason="Merged")
 
 

@@ -46,9 +46,9 @@ def test_the_logo_is_uploaded_shown_and_removed(client):
 @pytest.mark.parametrize(
     ("data", "told"),
     [
-        (b"", "Choose a PNG picture"),
-        (b"GIF89a", "Choose a PNG picture"),
-        (png(width=4000), "at most 2,000 pixels"),
+        (b"", "Choose a PNG image"),
+        (b"GIF89a", "Choose a PNG image"),
+        (png(width=4000), "no more than 2,000 pixels"),
         (png() + bytes(300_000), "too large"),
     ],
 )

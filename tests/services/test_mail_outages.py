@@ -173,7 +173,7 @@ def test_without_a_mail_server_no_page_claims_to_have_sent_anything(lite_app, ad
 
     task = {"title": "Count the beds", "owner": member_id, "due_on": "2026-12-20"}
     given = ada.post("/tasks/new", data=task, follow_redirects=True)
-    assert (flashed(given), "No email has gone out yet" in flashed(given, "warn")) == ("", True)
+    assert (flashed(given), "No email has been sent yet" in flashed(given, "warn")) == ("", True)
     asked = lite_app.test_client().post("/sign-in/link", data={"email": email}, follow_redirects=True)
     assert has(asked, "no-link")
 

@@ -144,7 +144,7 @@ def send(*names, after=timedelta(), **given):
 def assert_paused(client, told):
     """Home and the settings say why, and no mail or recipient is held against."""
     home = client.get("/").text
-    assert ("No email is going out" in home, "not work" in home) == (True, False)
+    assert ("Emails are not being sent" in home, "not work" in home) == (True, False)
     for page in ("/undelivered", "/settings/", "/settings/mail"):
         assert told in client.get(page).text
     assert "Send again" not in client.get("/undelivered").text
@@ -162,7 +162,7 @@ def test_microsoft_gets_a_token_that_is_kept_until_it_ends(administrator, provid
     assert administrator.post("/settings/mail/microsoft", data=APPLICATION | {"secret": ""}).status_code == 303
     other = administrator.post("/settings/mail/microsoft", data=APPLICATION | {"secret": "", "tenant": "theirs"})
     assert "Enter the client secret" in other.text
-    assert "Enter the password of" in save(administrator, provider, password="").text, "a secret is no password"
+    assert "Enter the password for" in save(administrator, provider, password="").text, "a secret is no password"
 
 
 def test_microsoft_without_passwords_is_told_from_a_wrong_password():
@@ -224,17 +224,17 @@ def test_a_sender_that_cannot_work_is_refused_and_blames_nobody(lite_app, admini
     assert provider.got[0]["Message-ID"].endswith("@xn--mller-kva.example>")
     config.store(lite_app.config["GOVERN"].instance, {"GOVERN_MAIL_FROM": "secretaría@example.org"})
     assert send("a") == 0
-    assert_paused(administrator, "cannot be sent from this sender")
+    assert_paused(administrator, "cannot be sent from this address")
 
 
 @pytest.mark.parametrize(
     ("step", "answer", "told"),
     [
-        ("DATA", "550 5.4.5 Daily user sending limit exceeded.", "limit of its provider"),
-        ("RCPT", "454 Throttling failure: Daily message quota exceeded", "limit of its provider"),
-        ("DATA", "554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException", "limit of its provider"),
-        ("RCPT", "553 5.7.1 Sender address rejected: not owned by user", "from this sender"),
-        ("MAIL", "550 not from you", "from this sender"),
+        ("DATA", "550 5.4.5 Daily user sending limit exceeded.", "provider&#39;s limit"),
+        ("RCPT", "454 Throttling failure: Daily message quota exceeded", "provider&#39;s limit"),
+        ("DATA", "554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException", "provider&#39;s limit"),
+        ("RCPT", "553 5.7.1 Sender address rejected: not owned by user", "from this address"),
+        ("MAIL", "550 not from you", "from this address"),
     ],
 )
 @pytest.mark.slow

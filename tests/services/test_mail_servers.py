@@ -240,7 +240,7 @@ def test_a_mail_server_that_takes_nothing_for_hours_is_shown(app, post, inbox):
     with clock.frozen_at(start + timedelta(hours=5)):
         assert "1 email is waiting" in to_do(client.get("/"))["/undelivered"]
         page = client.get("/undelivered").text
-        assert ("does not answer" in page, "rep@example.org" in page) == (True, False)
+        assert ("is not responding" in page, "rep@example.org" in page) == (True, False)
         (sign,) = mail_signs(app)
         assert "ConnectionRefusedError" in sign.text
         db.session.rollback()

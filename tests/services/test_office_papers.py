@@ -106,7 +106,7 @@ def test_several_files_are_added_at_once_and_read_by_the_board(staff, reader, it
 def test_what_cannot_be_taken_is_named_and_the_rest_is_kept(staff, item):
     faulty = {
         "empty.pdf": (b"", "is empty"),
-        "locked.pdf": (pdf(password="secret"), "needs a password"),
+        "locked.pdf": (pdf(password="secret"), "is password-protected"),
         "torn.pdf": (b"%PDF-1.7\nhalf a file", "is damaged"),
         "tool.exe": (b"MZ\x90\x00\x03", "not a type of file"),
         "page.html": (b"<script>alert(1)</script>", "not a type of file"),
@@ -187,7 +187,7 @@ def test_papers_are_fixed_with_the_approved_minutes(app, house, staff):
     with clock.frozen_at(material.START + timedelta(days=20)):
         staff.post(f"/meetings/{key}/approve")
         late = send(staff, item, ("More.pdf", pdf(2)))
-        assert (late.status_code, "minutes are approved" in late.text) == (422, True)
+        assert (late.status_code, "minutes have been approved" in late.text) == (422, True)
         assert staff.get("/papers/1/edit").status_code == 409
 
 

@@ -163,7 +163,7 @@ def test_an_upload_with_anything_but_signatures_is_refused_with_the_reason(hall)
             sign(another_behind(pdf, hall.get(CERTIFICATE).data), "Irene Sol"),
             signed + b"Point 19 was rejected.",
         ],
-        "outside the space": [
+        "outside the signature area": [
             sign(pdf, "Irene Sol", place=(0, (left, bottom, right, top))),
             sign(pdf, "Irene Sol", place=(page, (left, bottom, right, top + 60))),
         ],
@@ -218,7 +218,7 @@ def test_a_seal_that_would_not_work_is_refused(hall, stamps, tmp_path):
         ({"file": b"A picture of a seal"}, "not a PKCS#12 file"),
         ({"file": expired}, "expired on"),
         ({"address": "stamps.example"}, "in full"),
-        ({"address": stamps.address}, "no valid time stamp"),
+        ({"address": stamps.address}, "did not return a valid time stamp"),
     ):
         assert reason in pages.refusal(set_seal(hall, admin, **given))
     assert not (tmp_path / "seal.key").exists()

@@ -120,7 +120,7 @@ def test_every_form_that_sends_a_file_is_read_before_the_lock_is_taken(lite_app)
 
 def test_form_list_and_refusal_state_the_same_sizes(room):
     address = f"/papers/on/motion-{room.motion}"
-    assert "up to 25 MB each, 50 MB together" in room.staff.get(address).text
+    assert "up to 25 MB each, 50 MB in total" in room.staff.get(address).text
     add_papers(room.clerk, find_place("motion", room.motion), [Upload("long.txt", b"word " * (5 * MEGABYTE))])
     assert "TXT, 25.0 MB" in room.staff.get(address).text
     announced = {"CONTENT_LENGTH": str(9 * MEGABYTE)}

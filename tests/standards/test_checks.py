@@ -52,7 +52,10 @@ def test_no_member_grants_itself_an_exception_or_that_a_clause_does_not_apply(wo
     staff.post("/standards/requests/2", data={"verdict": "returned", "note": "Patients are at risk."})
     assert [state(world, "lumen", code) for code in ("A-01", "C-05")] == ["exempt", "refused"]
     assert "Lumen" not in staff.get("/standards/network").text
-    assert mails(world["people"]["lumen"]) == ["Your request on A-01 is granted", "Your request on C-05 is refused"]
+    assert mails(world["people"]["lumen"]) == [
+        "Your request about A-01 has been granted",
+        "Your request about C-05 has been refused",
+    ]
     assert figures(to_do(lumen.get("/"))[f"/standards/commitments/{world['lumen']}"]) == ["3"]
     say(lumen, world, "lumen", "C-05")
     assert staff.post("/standards/requests/2", data={"verdict": "accepted"}).status_code == 403

@@ -41,11 +41,11 @@ def test_an_exception_needs_a_day_to_come_and_a_reason_and_asks_again_after_it(w
     client = client_of(world, "lumen")
     refused = say(client, world, "lumen", "C-05", "exception", reason="The new device comes in March.")
     assert refused.status_code == 422
-    assert "Choose a day after today" in refused.text
+    assert "Choose a date after today" in refused.text
     assert "The new device comes in March." in refused.text
-    assert say(client, world, "lumen", "C-05", "exception").text.count("Say why.") == 1  # both faults at once
+    assert say(client, world, "lumen", "C-05", "exception").text.count("Give a reason.") == 1  # both faults at once
     last = TODAY + timedelta(days=30)
-    assert "Say why" in say(client, world, "lumen", "C-05", "exception", until=last.isoformat()).text
+    assert "Give a reason" in say(client, world, "lumen", "C-05", "exception", until=last.isoformat()).text
     said = say(client, world, "lumen", "C-05", "exception", until=last.isoformat(), reason="The device comes later.")
     assert said.status_code == 303
     page = f"/standards/commitments/{world['lumen']}"

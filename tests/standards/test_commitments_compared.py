@@ -43,9 +43,9 @@ def test_others_tell_shown_from_says_so_and_not_yet_and_read_no_reason(answered)
     say(client_of(answered, "lumen"), answered, "lumen", "A-01")  # no agreement before the other side says so
     say(client_of(answered, "general"), answered, "general", "C-09")
     piece = add(client_of(answered, "general"), answered, "general", "C-09", files=file()).location
-    assert row(liaison, general)["C-09"] == "Says so"
+    assert row(liaison, general)["C-09"] == "Self-declared"
     staff_of(answered).post(f"{piece}/verdict", data={"verdict": "accepted"})
-    told = {"C-01": "Not yet", "C-05": "Not yet", "C-09": "Says so", "A-01": "Not yet"}
+    told = {"C-01": "Not yet", "C-05": "Not yet", "C-09": "Self-declared", "A-01": "Not yet"}
     for client in (client_of(answered, "sorriso"), liaison):
         assert row(client, lumen) == told
         assert row(client, general) == {"C-01": "Not yet", "C-05": "", "C-09": "Shown", "A-01": ""}
@@ -81,7 +81,7 @@ def test_a_month_before_an_exception_or_a_proof_ends_its_member_is_warned_once(a
     last = TODAY + timedelta(days=40)
     add(client, answered, "lumen", "C-09", files=file(), title="Call sheet", covers_to=last.isoformat())
     follow(0)
-    assert mails(lumen)[1:] == ["Your exception from C-05 ends on Thu 10 Dec 2026"]
+    assert mails(lumen)[1:] == ["Your exception to C-05 ends on Thu 10 Dec 2026"]
     follow(9)
     assert len(mails(lumen)) == 2
     follow(10)
@@ -95,7 +95,7 @@ def test_what_is_followed_by_another_proof_warns_nobody(answered):
     add(client, answered, "lumen", "C-09", files=file(), covers_to=last.isoformat())
     add(client, answered, "lumen", "C-09", files=file(), covers_from=last.isoformat())
     follow(0)
-    assert mails(lumen)[1:] == ["Your exception from C-05 ends on Thu 10 Dec 2026"]
+    assert mails(lumen)[1:] == ["Your exception to C-05 ends on Thu 10 Dec 2026"]
 
 
 def test_after_ninety_days_a_member_is_reminded_and_two_weeks_later_the_board_hears_of_it_once(answered):

@@ -106,7 +106,7 @@ def test_the_notice_waits_for_the_source_of_each_duty(demo_app):
     sourced, motion = text.replace("tested.", "tested. [restates: FLR art. 5]"), get_motion(key)
     revise_motion(staff, motion, title=title, text=sourced, mover="", subjects=subjects_of(key))
     assert client.post(address, data={}).status_code == 303
-    assert "In discussion" in client.get("/standards/CARE").text
+    assert "Under discussion" in client.get("/standards/CARE").text
 
 
 @pytest.mark.slow
@@ -164,7 +164,7 @@ def test_whoever_acts_for_a_member_is_led_to_its_seat_in_the_committee(demo_app)
     draft = _staff(demo_app)[1].post("/standards/CARE/drafts").location
     client = _seat(demo_app, "STD")
     member = re.search(r'value="(member:\d+)"', client.get("/account").text)[1]
-    assert "What comes next" in client.get(f"/standards/?as={member}").text
+    assert "What happens next" in client.get(f"/standards/?as={member}").text
     page = client.get(f"/standards/CARE?as={member}").text
     assert "/standards/CARE/drafts" not in page
     seat = re.search(r"/standards/CARE\?as=(seat:\d+)", page)[1]

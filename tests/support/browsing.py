@@ -9,7 +9,7 @@ BUTTONS = {
     "delegate": ", delegate",
     "alternate": ", deputy",
     "dues_contact": ", dues contact",
-    "seat": ", holder of a seat",
+    "seat": ", seat holder",
     "chair": ", chair",
     "secretariat": ", secretariat",
     "treasurer": ", treasurer",

@@ -104,9 +104,9 @@ def test_a_worker_that_stops_leaves_its_task_to_the_next_and_one_that_was_killed
 @pytest.mark.reads_back("mail:system-key-asked", "mail:system-key-made", "export:system.download")
 def test_a_download_opens_with_the_auditors_key_which_the_server_never_keeps(house, tmp_path_factory):
     box = Mailbox()
-    assert "must make the recovery key" in refusal(house.secretary.post(f"{SYSTEM}/download"))
+    assert "must create the recovery key" in refusal(house.secretary.post(f"{SYSTEM}/download"))
     press(house.secretary, "key/request")
-    box.one("system-key-asked", to=house.users["auditor"].email).says("Petra Lund", "make the recovery key")
+    box.one("system-key-asked", to=house.users["auditor"].email).says("Petra Lund", "create the recovery key")
     key = make_key(house.auditor)
     for role in ("chair", "admin"):
         box.one("system-key-made", to=house.users[role].email).says("Otto Reiss", "a new recovery key")
@@ -131,7 +131,10 @@ def test_a_download_opens_with_the_auditors_key_which_the_server_never_keeps(hou
 @pytest.mark.reads_back("export:system.key_file")
 def test_the_key_counts_only_once_it_was_saved_and_pasted_back(house):
     key = shown_key(house.chair)
-    for typed, reason in ((make_recovery_key(), "not the key on this page"), ("age1abc", "not a recovery key")):
+    for typed, reason in (
+        (make_recovery_key(), "does not match the key on this page"),
+        ("age1abc", "not a recovery key"),
+    ):
         answer = house.chair.post(f"{SYSTEM}/key", data={"shown": key, "typed": typed})
         assert (reason in refusal(answer), key in answer.text, find_recovery_key()) == (True, True, None)
     saved = house.chair.post(f"{SYSTEM}/key/file", data={"shown": key}).text
@@ -151,7 +154,7 @@ def test_the_secretariat_cannot_put_in_a_key_of_its_own(house):
     with clock.frozen_at(D + timedelta(days=60)):
         db.session.execute(update(Appointment).where(Appointment.role == Role.CHAIR).values(ended_at=clock.now()))
         straw_man = signed_in(factories.officer(Role.AUDITOR, "Sam Straw"))
-        assert "newly appointed" in refusal(straw_man.post(f"{SYSTEM}/key", data=own))
+        assert "appointed only recently" in refusal(straw_man.post(f"{SYSTEM}/key", data=own))
     assert find_recovery_key() is None
 
 
@@ -192,6 +195,6 @@ def test_a_prepared_download_goes_after(house, cause):
         content_erased.send()
         db.session.commit()
     with clock.frozen_at(D + timedelta(hours=25 if cause == "a day" else 1)):
-        assert "no longer there" in refusal(house.secretary.post(f"{SYSTEM}/download/file"))
+        assert "no longer available" in refusal(house.secretary.post(f"{SYSTEM}/download/file"))
         work()
     assert list(get_download_folder().iterdir()) == []

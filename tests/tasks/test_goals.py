@@ -65,7 +65,7 @@ def test_a_goal_without_measure_or_owner_is_refused(world, missing, says):
 
 def test_nobody_judges_its_own_goal(world):
     own = Owner(member_id=world["owner"].member_id)
-    with pytest.raises(RuleBrokenError, match="cannot judge it"):
+    with pytest.raises(RuleBrokenError, match="cannot assess it"):
         set_goal(world, judge=own)
     task = set_goal(world)
     complete_task(world["owner"], task, note="512 requests")
@@ -100,7 +100,7 @@ def test_everything_that_a_new_goal_lacks_is_said_at_once(app, world):
 
 def test_a_goal_is_not_handed_to_its_judge_or_to_nobody(world):
     task, judge = set_goal(world), Owner(body_id=world["panel"].id)
-    for owner, says in ((judge, "cannot judge it"), (Owner(), "owns the goal")):
+    for owner, says in ((judge, "cannot assess it"), (Owner(), "owns the goal")):
         with pytest.raises(RuleBrokenError, match=says):
             reassign_task(world["staff"], task, due_on=task.due_on, **owner._asdict())
         with pytest.raises(RuleBrokenError, match=says):
@@ -112,12 +112,12 @@ def test_a_goal_is_judged_when_it_is_reported(world):
     assert stands(task) is GoalState.ASKED
     accept_task(world["owner"], task)
     assert stands(task) is GoalState.RUNNING
-    with pytest.raises(RuleBrokenError, match="when its owner has reported"):
+    with pytest.raises(RuleBrokenError, match="once its owner has reported"):
         judge_goal(world["judge"], task, met=True, finding="512 requests")
     complete_task(world["owner"], task, note="512 requests")
     assert [need.kind.name for need in list_pending(world["judge"])] == ["goal"]
     assert db.session.scalars(select(Mail.subject).where(Mail.user_id == world["judge"].user_id)).all() == [
-        "Is this goal reached? More patients from abroad find us"
+        "Has this goal been reached? More patients from abroad find us"
     ]
     judge_goal(world["judge"], task, met=True, finding="The page counted 512 requests.")
     assert stands(task) is GoalState.MET
@@ -142,7 +142,7 @@ def test_what_was_missed_stays_on_the_agenda_until_it_is_closed(world):
         assert item.title == "Goals that were missed"
         assert "More patients from abroad find us" in item.purpose
         assert "312 requests came." in item.purpose
-        with pytest.raises(RuleBrokenError, match="already been judged"):
+        with pytest.raises(RuleBrokenError, match="already been assessed"):
             reopen_task(world["owner"], task, reason="Give us a month")
         with pytest.raises(RuleBrokenError, match="Say why"):
             close_missed_goal(world["staff"], task, reason=" ")

@@ -51,7 +51,7 @@ def test_the_secretariat_takes_over_an_open_task_once_and_the_pages_say_so(world
     merge(world)
     repeat_tasks()
     repeat_tasks()
-    [mail] = mails("The secretariat takes over: Report")
+    [mail] = mails("The secretariat has taken over: Report")
     assert (mail.user_id, MERGED in mail.text) == (world["petra"], True)
     petra = app.test_client().as_user(world["petra"])
     page = petra.get(f"/tasks/{key}")
@@ -73,7 +73,7 @@ def test_a_series_is_announced_before_a_merger_and_when_it_passes_on(world):
     first = give_task(world["staff"], Terms(months=1), title="Report", due_on=TODAY, member_id=world["lumen"])
     complete_task(world["owner"], first)
     [holding] = list_holdings(world["lumen"], TODAY)
-    assert "the later tasks go to the successor" in str(holding.detail)
+    assert "future tasks will go to the successor" in str(holding.detail)
     merge(world)
     with clock.frozen_at(clock.at_local(date(2027, 1, 5), time(9), "Europe/Lisbon")):
         repeat_tasks()
@@ -116,7 +116,7 @@ def test_the_part_of_a_leaver_is_cancelled_by_name_and_is_not_late_whichever_job
     merge(world)
     with clock.frozen_at(clock.now() + timedelta(days=5)):
         remind_of_tasks()
-    assert [mail.user_id for mail in mails("1 task is late")] == [world["sofia"]]
+    assert [mail.user_id for mail in mails("1 task is overdue")] == [world["sofia"]]
     assert [mail.subject for mail in mails("Task cancelled")] == [
         "Task cancelled: Send your licence (Lumen Eye Clinic)"
     ]

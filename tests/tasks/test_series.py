@@ -78,7 +78,7 @@ def test_29_february_comes_back_in_a_leap_year(world):
 
 @pytest.mark.parametrize("due_on", [TODAY - timedelta(days=1), date.max])
 def test_a_series_begins_neither_in_the_past_nor_in_a_mistyped_year(world, due_on):
-    with pytest.raises(RuleBrokenError, match="For a task that repeats"):
+    with pytest.raises(RuleBrokenError, match="For a repeating task"):
         repeat(world, due_on)
 
 

@@ -100,7 +100,7 @@ def test_the_giver_sees_one_row_and_reminds_the_rest_once_a_day(world, app):
     assert [leads_to(listed, f"/tasks/{part}") for part in parts] == [False, False]
     assert leads_to(petra.get(f"/tasks/?owner=all&of={world['chamber']}"), f"/tasks/{parts[1]}")
     row = petra.post(f"/tasks/{key}/remind", data={"list": ""}, headers={"HX-Request": "true"})
-    assert "1 owner gets a reminder" in row.text
+    assert "1 owner will get a reminder" in row.text
     assert "already been reminded" in flashed(petra.post(f"/tasks/{key}/remind", follow_redirects=True), "warn")
     assert mailed("Reminder") == [world["sofia"]]
 
@@ -168,7 +168,7 @@ def test_a_named_person_stands_beside_the_owner_and_alone_gets_the_mails(world, 
     assert "does not act for the owner" in str(
         refusal(petra.post("/tasks/new", data=given | {"person": world["sofia"]}))
     )
-    assert "cannot name one person" in str(
+    assert "cannot be assigned to a named person" in str(
         refusal(petra.post("/tasks/new", data=NEW | {"owner": "all", "person": dora}))
     )
     page = petra.post("/tasks/new", data=given | {"person": dora}).location

@@ -129,7 +129,7 @@ def test_pages(world, app):
     assert has(client.get(f"/tasks/{of_the_office}"), "read-only")
     refused = client.post(f"/tasks/{task}/decline", data={"decline-note": " "})
     assert refused.status_code == 422
-    assert "Give the reason" in refused.text
+    assert "Give a reason" in refused.text
     answered = client.post(f"/tasks/{task}/decline", data={"decline-note": "We hold no such data"})
     assert answered.status_code == 303
     assert "We hold no such data" in client.get(f"/tasks/{task}").text

@@ -44,7 +44,7 @@ def test_an_owner_is_reminded_before_the_day_after_it_and_then_weekly(world):
     told = {days: reminded(world, due + timedelta(days=days)) for days in range(-9, 17)}
     assert {days for days, mails in told.items() if mails} == {-3, 1, 8, 15}
     assert told[-3] == {"hana": "1 task is due soon"}
-    assert told[1] == told[8] == {"hana": "1 task is late"}
+    assert told[1] == told[8] == {"hana": "1 task is overdue"}
 
 
 def test_all_tasks_of_a_reader_stand_in_one_mail(world):
@@ -52,24 +52,24 @@ def test_all_tasks_of_a_reader_stand_in_one_mail(world):
         assign(world, days=days, title=f"Due in {days}")
     assign(world, days=30, title="Much later")
     first = reminded(world, TODAY + timedelta(days=13))
-    assert first == {"hana": "3 tasks are late"}
+    assert first == {"hana": "3 tasks are overdue"}
     text = db.session.scalars(select(Mail.text).order_by(Mail.id.desc())).first()
     assert [f"Due in {days}" in text for days in (10, 11, 12)] == [True] * 3
     assert "Much later" not in text
     assert [reminded(world, TODAY + timedelta(days=days)) for days in range(14, 20)] == [{}] * 6
-    assert reminded(world, TODAY + timedelta(days=20)) == {"hana": "3 tasks are late"}
+    assert reminded(world, TODAY + timedelta(days=20)) == {"hana": "3 tasks are overdue"}
 
 
 def test_the_subject_counts_every_task_that_the_mail_lists(world):
     for days in (10, 13):
         assign(world, days=days, title=f"Due in {days}")
-    assert reminded(world, TODAY + timedelta(days=11)) == {"hana": "1 task is late, 1 task is due soon"}
+    assert reminded(world, TODAY + timedelta(days=11)) == {"hana": "1 task is overdue, 1 task is due soon"}
 
 
 def test_a_day_on_which_the_worker_did_not_run_is_made_up_for(world):
     assign(world, days=10)
     assert reminded(world, TODAY + timedelta(days=9)) == {"hana": "1 task is due soon"}
-    assert reminded(world, TODAY + timedelta(days=14)) == {"hana": "1 task is late"}
+    assert reminded(world, TODAY + timedelta(days=14)) == {"hana": "1 task is overdue"}
 
 
 def test_what_is_done_or_was_just_given_reminds_nobody(world):
@@ -89,7 +89,7 @@ def test_more_time_is_asked_for_and_given_by_one_press(world, app):
     assert asked.user_id == world["petra"], "who gave the task"
     assert "Extension requested until: Sun 20 Dec 2026" in asked.text
     assert "More time requested: Send the hygiene report" in petra.get("/").text
-    assert "Give time until Sun 20 Dec 2026" in petra.get(f"/tasks/{task}").text
+    assert "Extend to Sun 20 Dec 2026" in petra.get(f"/tasks/{task}").text
     assert petra.post(f"/tasks/{task}/longer/answer", data={"grant": "y"}).status_code == 303
     assert "Sun 20 Dec 2026" in text_in(hana.get(f"/tasks/{task}"), "history")
     found = db.session.get(Task, task)
@@ -103,7 +103,7 @@ def test_keeping_the_day_needs_a_reason(world, app):
     task = assign(world)
     ask_for_time(world["owner"], task, until=TODAY + timedelta(days=30), reason="Holidays")
     petra, key = app.test_client().as_user(world["petra"]), task.id
-    assert "Say why the due date does not change" in petra.post(f"/tasks/{key}/longer/answer").text
+    assert "Say why the due date will not change" in petra.post(f"/tasks/{key}/longer/answer").text
     assert petra.post(f"/tasks/{key}/longer/answer", data={"answer-note": "The fair opens then"}).status_code == 303
     assert db.session.get(Task, key).due_on == TODAY + timedelta(days=7)
 
@@ -170,4 +170,4 @@ def test_a_department_reads_and_answers_for_its_tasks_alone(world, app):
 def test_the_secretariat_is_reminded_of_what_nobody_answers_for(world):
     department = make.department()
     assign(world, days=10, member_id=None, department_id=department.id)
-    assert reminded(world, TODAY + timedelta(days=11)) == {"petra": "1 task is late"}
+    assert reminded(world, TODAY + timedelta(days=11)) == {"petra": "1 task is overdue"}

@@ -42,5 +42,5 @@ def test_the_owner_hears_what_the_secretariat_does_to_its_task(world):
     assert told(world) == [
         ("hana", "Task cancelled: Send the hygiene report"),
         ("hana", "Task reopened: Send the hygiene report"),
-        ("hana", "Task given to somebody else: Send the hygiene report"),
+        ("hana", "Task reassigned: Send the hygiene report"),
     ]

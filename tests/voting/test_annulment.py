@@ -100,7 +100,7 @@ def test_tasks_are_cancelled_with_the_reason(house):
     done = assign_task(house.staff, title="Tell the press", due_on=due, **source)
     done.state = TaskState.DONE
     other = assign_task(house.staff, title="Something else", due_on=due)
-    assert "The task Call for offers is cancelled." in annul(house, decision)
+    assert "The task Call for offers has been cancelled." in annul(house, decision)
     assert [task.state for task in (open_one, done, other)] == [TaskState.CANCELLED, TaskState.DONE, TaskState.OPEN]
     mail = db.session.query(Mail).filter(Mail.subject == "Task cancelled: Call for offers").one()
     assert mail.to == house.delegates["M01"].email
@@ -181,5 +181,5 @@ def test_who_was_to_take_a_seat_later_does_not(house):
         day = clock.local_day(decision.declared_at, "Europe/Lisbon")
         places = seat_elected(house.staff, decision, on=day + timedelta(days=20))
     told = annul(house, decision)
-    assert told.count("does not take the seat") == len(places) == 2
+    assert told.count("will not take the seat") == len(places) == 2
     assert not list_seat_holders([place.seat.id for place in places], day + timedelta(days=20))

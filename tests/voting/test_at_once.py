@@ -95,7 +95,7 @@ def open_it(house):
 def test_a_text_is_not_revised_while_its_vote_opens(app, house):
     open_it(house)
     refused = meanwhile(app, lambda: revise(house))()
-    assert "it can no longer change" in refused[0]
+    assert "the text can no longer be changed" in refused[0]
     vote, motion = db.session.get_one(Vote, house.vote), db.session.get_one(Motion, house.motion)
     assert vote.text == motion.text
 
@@ -129,7 +129,7 @@ def test_a_rule_is_not_changed_while_the_vote_opens(app, house):
         vote, profile = db.session.get_one(Vote, house.vote), db.session.get_one(RuleProfile, other)
         change_profile(house.actor, vote, profile)
 
-    assert "Its rule can no longer change" in meanwhile(app, change)()[0]
+    assert "Its rule can no longer be changed" in meanwhile(app, change)()[0]
 
 
 def invited(actor, member, email, role=Role.DELEGATE):
@@ -167,7 +167,7 @@ def test_one_person_is_not_invited_by_two_members_at_once(app, register):
     actor, first, second = register
     invited(actor, first, "ana@example.org")
     refused = meanwhile(app, lambda: invited(actor, second, "ana@example.org", Role.ALTERNATE))()
-    assert "already casts the vote of" in refused[0]
+    assert "already votes on behalf of" in refused[0]
 
 
 def test_an_invitation_waits_for_an_appointment_of_the_register(app, register):
@@ -192,7 +192,7 @@ def apply(key):
 
 def test_an_import_is_applied_once(app, run):
     apply(run)
-    assert "This import is finished" in meanwhile(app, lambda: apply(run))()[0]
+    assert "This import has finished" in meanwhile(app, lambda: apply(run))()[0]
     assert db.session.scalar(select(func.count()).select_from(Member)) == 1
 
 
@@ -204,7 +204,7 @@ def test_an_import_is_undone_once(app, run):
         undo_import(SYSTEM, db.session.get_one(ImportRun, run))
 
     undo()
-    assert "already undone" in meanwhile(app, undo)()[0]
+    assert "already been undone" in meanwhile(app, undo)()[0]
     assert db.session.scalar(select(func.count()).select_from(Member)) == 0
 
 

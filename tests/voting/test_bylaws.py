@@ -157,7 +157,7 @@ def test_the_preview_says_what_it_takes_and_writes_nothing(client, house):
     assert "With today's voters" in whole.text
     assert db.session.scalars(db.select(RuleProfile)).all() == []
     broken = client.post("/votes/rules/preview", data=filled(house) | {"criteria-0-threshold": "often"}, headers=htmx)
-    assert "Condition 1, Majority: Give a share such as 2/3" in broken.text
+    assert "Condition 1, Majority: Enter a share such as 2/3" in broken.text
 
 
 def saved(client, house, **given):
@@ -282,7 +282,7 @@ def test_a_rule_for_elections_says_what_elections_use(client, house):
 
 def test_a_secret_rule_by_weight_is_refused_before_anybody_relies_on_it(client, house):
     refused = client.post("/votes/rules/new", data=filled(house, counting="weight", secrecy="secret"))
-    assert (refused.status_code, "In a secret vote each ballot counts the same" in refused.text) == (
+    assert (refused.status_code, "In a secret vote each ballot must carry the same weight" in refused.text) == (
         422,
         True,
     )
@@ -302,14 +302,17 @@ def test_the_preview_of_an_election_tells_its_quorum_and_no_majority(client, hou
 @pytest.mark.parametrize(
     ("change", "said"),
     [
-        ({"criteria-0-threshold": "often"}, "Give a share such as 2/3 or 75 %."),
-        ({"criteria-0-threshold": "50 % + 1"}, "choose &#34;more than&#34; and give 1/2."),
-        ({"criteria-0-threshold": "0 %", "criteria-0-comparison": "at_most"}, "Give a share above 0"),
-        ({"criteria-0-threshold": "100 %", "criteria-0-comparison": "more_than"}, "No vote can have more than all."),
-        ({"criteria-0-threshold": "75"}, "75 is more than the whole. Do you mean 75 per cent?"),
+        ({"criteria-0-threshold": "often"}, "Enter a share such as 2/3 or 75 %."),
+        ({"criteria-0-threshold": "50 % + 1"}, "choose “more than” and enter 1/2."),
+        ({"criteria-0-threshold": "0 %", "criteria-0-comparison": "at_most"}, "Enter a share above 0"),
+        (
+            {"criteria-0-threshold": "100 %", "criteria-0-comparison": "more_than"},
+            "A vote cannot require more than all the votes.",
+        ),
+        ({"criteria-0-threshold": "75"}, "75 would be more than the total. Did you mean 75 per cent?"),
         ({"method": "irv", "seats": "3"}, "This method fills one seat"),
         ({"method": "stv-scottish", "seats": "3", "reserve_II": "1"}, "Seats can be reserved with plurality"),
-        ({"criteria-0-threshold": ""}, "Give the majority that is needed."),
+        ({"criteria-0-threshold": ""}, "Enter the majority required."),
         ({"least_days": "20", "most_days": "10"}, "at least 20 and at most 10"),
         ({"source": ""}, "Enter where this rule was adopted"),
         ({"seats": "3"}, "Choose a method of election"),
@@ -402,6 +405,6 @@ def test_figures_of_a_part_that_is_off_are_not_dropped_silently(client, house, f
     off = {"has_second_call": "", "second_call_opening_days": "14", "second_call_quorum-0-share": ""}
     typed = filled(house, colleges_threshold="1/2", **off)
     refused = client.post("/votes/rules/new", data=typed | figure)
-    assert (refused.status_code, "These fields count only with" in refused.text) == (422, True)
+    assert (refused.status_code, "These fields apply only when" in refused.text) == (422, True)
     assert client.post("/votes/rules/new", data=typed).status_code == 303
     assert terms_of(find_newest_profile("statutes")).second_call is None

@@ -84,6 +84,6 @@ def test_the_check_says_who_has_no_vote_for_arrears_and_how_far_the_bank_is_read
     file = factories.add(BankImport(file_name="a.sta", file_hash="0", at=at_d, user_id=1, imported_at=at_d))
     factories.add(BankStatement(import_id=file.id, account_id=account.id, last_day=date(2026, 3, 3)))
     shown.append(staff.post(f"/votes/{vote}/check", data={"closes_on": "2026-12-04"}).text)
-    assert all("1 member cannot vote: dues are late" in text for text in shown)
+    assert all("1 member cannot vote: dues are overdue" in text for text in shown)
     assert "No bank statement has been imported" in shown[0]
     assert "Tue 3 Mar 2026" in notices(shown[1], "warn")

@@ -84,7 +84,7 @@ def test_the_form_prepares_an_election_and_the_candidates_answer(lite_app, house
     assert (saved.status_code, figures(flashed(saved, "warn"))) == (200, ["1"]), "one seat stays vacant"
     alike = {"options-0-label": "Zo\u00eb Lund", "options-0-person": "", "options-1-label": "Zoe\u0308 Lund "}
     refused = client.post(f"/votes/{vote_id}/options", data=sent | alike)
-    assert (refused.status_code, "is entered twice" in refused.text) == (422, True)
+    assert (refused.status_code, "has been entered twice" in refused.text) == (422, True)
     first, second = (option.id for option in list_options(vote_id))
     assert leads_to(candidate.get(f"/votes/nominations/{first}"), f"/votes/nominations/{first}", "answer")
     assert stranger.get(f"/votes/nominations/{first}").status_code == 403

@@ -106,7 +106,7 @@ def test_nobody_votes_for_two_electors(house):
     vote = material.opened(house, material.board_election(house))
     mark(house, vote, "M13", MARSH)
     house.delegates["M14"] = house.delegates["M13"]
-    with pytest.raises(RuleBrokenError, match="already voted for Member M13"):
+    with pytest.raises(RuleBrokenError, match="already voted on behalf of Member M13"):
         mark(house, vote, "M14", MARSH)
 
 
@@ -140,7 +140,7 @@ def test_no_figure_leaves_before_closing(house):
 def test_everybody_nominated_answers_before_opening(house):
     vote = material.prepare(house, material.board_election(house), answered=False)
     first, second, third = list_options(vote.id)
-    with pytest.raises(RuleBrokenError, match="Elena Marsh, Jonas Feld, and Ruta Vale have not answered"):
+    with pytest.raises(RuleBrokenError, match="Elena Marsh, Jonas Feld, and Ruta Vale have not responded"):
         story.open_now(house, vote)
     answer_nomination(house.delegate("M13"), first, Standing.ACCEPTED)
     answer_nomination(house.staff, second, Standing.DECLINED, note="by letter")
@@ -271,15 +271,15 @@ def test_a_by_law_for_elections_binds_method_seats_and_reserved_seats(house):
     profile = story.adopt(house, story.simple(), code="by-law", terms=law)
     motion = draft_motion(house.staff, title="Seats", text="Two.", mover="Board", subjects=[])
     for given, said in (
-        ({"method": Method.SCORE, "reserved": {}}, "the method is: Approval"),
-        ({"seats": 3}, "the number of seats is 2"),
+        ({"method": Method.SCORE, "reserved": {}}, "the method must be: Approval"),
+        ({"seats": 3}, "the number of seats must be 2"),
         ({"reserved": {"II": 1}}, "reserved for college II are 2"),
     ):
         with pytest.raises(RuleBrokenError, match=said):
             prepare_contest(house.staff, motion, profile, material.board_election(house, **given))
     vote = material.prepare(house, material.board_election(house, seats=3))
     change_profile(house.staff, vote, profile)
-    with pytest.raises(RuleBrokenError, match="the number of seats is 2"):
+    with pytest.raises(RuleBrokenError, match="the number of seats must be 2"):
         story.open_now(house, vote)
 
 

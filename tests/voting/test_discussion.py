@@ -55,7 +55,7 @@ def test_no_vote_opens_while_a_comment_lacks_its_disposition(house):
     with clock.frozen_at(day_61):
         late = discussion.write_comment(speaker(house, "M02"), forum, text="Me too.")
         assert late.late
-        with pytest.raises(RuleBrokenError, match="1 comment has no answer"):
+        with pytest.raises(RuleBrokenError, match="1 comment has not been answered"):
             story.open_now(house, forum.vote)
         with pytest.raises(InputError):
             discussion.dispose_comment(house.staff, forum, said, disposition=Disposition.REJECTED, reason="")
@@ -80,7 +80,7 @@ def test_a_comment_is_changed_for_a_quarter_of_an_hour_and_keeps_its_wordings(ho
     said = discussion.write_comment(me, forum, text="Frist.")
     discussion.edit_comment(me, forum, said, text="First.")
     assert (said.text, [w.text for w in list_wordings(said.id)]) == ("First.", ["Frist."])
-    with pytest.raises(RuleBrokenError, match="Only its author"):
+    with pytest.raises(RuleBrokenError, match="can only be changed by its author"):
         discussion.edit_comment(speaker(house, "M02"), forum, said, text="Mine.")
     with clock.frozen_at(said.written_at + timedelta(minutes=15)), pytest.raises(RuleBrokenError, match="15 minutes"):
         discussion.edit_comment(me, forum, said, text="Second.")
@@ -98,7 +98,7 @@ def test_replies_stand_one_level_deep(house):
 def test_an_accepted_amendment_makes_the_next_version_and_the_notice_stands(house):
     forum = announced(house)
     made = propose(house, forum, YEAR.replace("every year", "every quarter"))
-    with pytest.raises(RuleBrokenError, match="1 amendment is not decided"):
+    with pytest.raises(RuleBrokenError, match="1 amendment has not been decided"):
         story.open_now(house, forum.vote)
     with pytest.raises(NotAllowedError):
         amendments.accept_amendment(speaker(house, "M02"), forum, made)
@@ -161,7 +161,7 @@ def test_the_furthest_is_voted_first_and_its_words_are_taken_over(house):
     forum = announced(house)
     near = propose(house, forum, YEAR.replace("year", "month"))
     far = propose(house, forum, YEAR.replace("every year", "whenever a member asks"), code="M02")
-    with pytest.raises(RuleBrokenError, match=f"Amendment {far.id} changes more"):
+    with pytest.raises(RuleBrokenError, match=f"Amendment {far.id} makes wider changes"):
         amendments.put_amendment_to_vote(house.staff, forum, near)
     vote = amendments.put_amendment_to_vote(house.staff, forum, far)
     story.open_now(house, vote)
@@ -343,9 +343,9 @@ def test_what_is_written_on_a_clause_stays_off_the_one_that_took_its_place_meanw
     seen = texts.split(DUTIES)[2].hash
     revise(house, forum, DUTIES.replace("medication log", "guest book"))
     announce_vote(house.staff, forum.vote)
-    with pytest.raises(InputError, match="changed or deleted while you wrote"):
+    with pytest.raises(InputError, match="changed or deleted while you were writing"):
         discussion.write_comment(speaker(house, "M03"), forum, text="On the log.", clause_key="/3", seen=seen)
-    with pytest.raises(InputError, match="changed or deleted while you wrote"):
+    with pytest.raises(InputError, match="changed or deleted while you were writing"):
         amendments.propose_amendment(
             speaker(house, "M03"), forum, clause_key="/3", seen=seen, new_text="3. Five years.", reason="Our insurer"
         )

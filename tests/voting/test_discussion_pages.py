@@ -142,7 +142,7 @@ def test_what_was_written_on_a_clause_that_changed_meanwhile_is_not_lost(lite_ap
     for kind, form in forms.items():
         refused = member.post(f"/votes/{key}/{kind}/new", data=dict(form.form_values()) | said[kind])
         assert refused.status_code == 422
-        assert "changed or deleted while you wrote" in refused.text
+        assert "changed or deleted while you were writing" in refused.text
         assert "Too seldom." in refused.text
         assert "We dance." not in refused.text
 
@@ -184,7 +184,7 @@ def test_the_last_day_for_comments_is_set_on_its_page(lite_app, house):
     assert staff.get(f"/votes/{key}/comments-until").status_code == 200
     assert staff.post(f"/votes/{key}/comments-until", data={"last_day": past, "grace_days": "0"}).status_code == 422
     assert staff.post(f"/votes/{key}/comments-until", data={"last_day": soon, "grace_days": "5"}).status_code == 303
-    assert "Departments until" in staff.get(f"/votes/{key}/discussion").text
+    assert "Deadline for departments" in staff.get(f"/votes/{key}/discussion").text
     shown = edits.opened(staff, f"/votes/{key}/comments-until")
     assert dict(shown.form_values()).items() >= {"last_day": soon, "grace_days": "5"}.items()
 

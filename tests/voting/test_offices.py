@@ -120,7 +120,7 @@ def test_ordinary_seats_are_no_offices(board):
 
 
 def test_an_office_is_one_seat(board):
-    with pytest.raises(InputError, match="An office is one seat"):
+    with pytest.raises(InputError, match="An office has only one seat"):
         board.prepare("Chair", "Ada", "Bo", seats=2)
 
 
@@ -211,7 +211,7 @@ def test_an_office_is_not_filled_again_while_its_winner_waits(board):
 def test_a_winner_begins_earlier_if_the_holder_has_left(board):
     holder = board.sit("Bo", "Chair", days_left=300)
     decision = board.elect("Chair", "Ada", "Cy")
-    with pytest.raises(RuleBrokenError, match="Ada takes the seat Chair"):
+    with pytest.raises(RuleBrokenError, match="Ada is due to take the seat Chair"):
         board.open(board.prepare("Chair", "Abe", "Cy"))
     end_appointment(board.staff, holder)
     seat_one(board.staff, decision, "Ada", seat_id=None)
@@ -280,7 +280,7 @@ def test_the_form_names_the_office(lite_app, board):
     address = staff.post("/votes/options/new", data=typed).location
     prepared = staff.get(address).text
     assert "Office to fill: Chair (Board)." in prepared
-    assert "after that of Cy" in prepared
+    assert "after Cy&#39;s term ends" in prepared
 
 
 @pytest.mark.slow
@@ -293,6 +293,6 @@ def test_ballot_result_and_certificate_name_the_office(lite_app, board):
     db.session.commit()
     ballot = voter.get(f"/votes/{running}").text
     assert "Office to fill: Chair (Board)." in ballot
-    assert "If elected, Bo gives up the seat Treasurer." in ballot
+    assert "If elected, Bo will give up the seat Treasurer." in ballot
     for page in ("", "/certificate"):
         assert "Office to fill: Treasurer (Board)." in voter.get(f"/votes/{decided}{page}").text

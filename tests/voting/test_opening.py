@@ -89,7 +89,7 @@ def test_columns_days_and_decimals_are_chosen_where_the_file_leaves_them_open(ap
     client = browse(app, house)
     text = "who,when,what,note\nM01,03/04/2026,1.250,Old fee\n"
     asked = check(client, text)
-    assert (asked.status_code, "No column holds" in asked.text, "Old fee" in asked.text) == (200, True, True)
+    assert (asked.status_code, "No column contains" in asked.text, "Old fee" in asked.text) == (200, True, True)
     said = {
         "step": "map",
         "on": "2026-11-20",
@@ -100,7 +100,7 @@ def test_columns_days_and_decimals_are_chosen_where_the_file_leaves_them_open(ap
         "decimal": ",",
     }
     twice = client.post("/dues/opening", data=said | {"field": ["member", "member", "amount", ""]})
-    assert (twice.status_code, "Two columns are said to hold the member" in twice.text) == (422, True)
+    assert (twice.status_code, "Two columns are marked as containing the member" in twice.text) == (422, True)
     shown = client.post("/dues/opening", data=said).text
     assert ("EUR\u00a01,250.00" in shown, "3 Apr 2026" in shown) == (True, True)
     kept = unescape(re.search(r'name="mapping" value="([^"]+)"', shown)[1])

@@ -90,7 +90,7 @@ def test_the_principals_own_ballot_replaces_the_proxys_and_not_the_other_way_rou
     cast_by_proxy(house.delegate("M02"), vote.id, proxy, NO)
     cast_by_proxy(house.delegate("M02"), vote.id, proxy, ABSTAIN)
     cast_ballot(house.delegate("M01"), vote, YES)
-    with pytest.raises(RuleBrokenError, match="has voted itself"):
+    with pytest.raises(RuleBrokenError, match="has voted directly"):
         cast_by_proxy(house.delegate("M02"), vote.id, proxy, NO)
     assert ballots(vote) == {"M01": YES}
 
@@ -100,7 +100,7 @@ def test_the_cap_names_which_and_how_many():
     house = story.found(members=["M01", "M02", "M03"], weights=False)
     vote = opened(house, cap=1)
     given(house, vote, "M01", "M03")
-    with pytest.raises(RuleBrokenError, match="Delegate M03 already has a proxy of: M01"):
+    with pytest.raises(RuleBrokenError, match="Delegate M03 already holds a proxy for: M01"):
         given(house, vote, "M02", "M03")
     none = opened(house, cap=0)
     with pytest.raises(RuleBrokenError, match="does not allow proxies"):
@@ -118,13 +118,16 @@ def test_the_cap_counts_what_was_accepted_before_whatever_was_given_first(app):
     cast_by_proxy(holder, votes[1].id, second, YES)
     with clock.frozen_at(clock.now() + timedelta(minutes=1)):
         answer_proxy(holder, first, accept=True)
-        with pytest.raises(RuleBrokenError, match="has a proxy of: M02"):
+        with pytest.raises(RuleBrokenError, match="holds a proxy for: M02"):
             cast_by_proxy(holder, votes[1].id, first, YES)
         cast_by_proxy(holder, votes[0].id, first, YES)
     assert ballots(votes[1]) == {"M02": YES}
     addresses = [f"/votes/{vote.id}" for vote in votes]
     page = app.test_client().as_user(holder.user_id, f"member:{holder.member_id}").get
-    told = ["You cannot vote for this member: you already vote for M02" in page(address).text for address in addresses]
+    told = [
+        "You cannot vote on behalf of this member: you are already voting on behalf of M02" in page(address).text
+        for address in addresses
+    ]
     assert told == [False, True]
 
 
@@ -148,7 +151,7 @@ def test_what_stands_under_a_revoked_proxy_counts_against_the_cap(monkeypatch):
     for vote, cast in casts.items():
         cast(first)
         revoke_proxy(house.delegate("M13"), first)
-        with pytest.raises(RuleBrokenError, match="has a proxy of: M13"):
+        with pytest.raises(RuleBrokenError, match="holds a proxy for: M13"):
             given(house, vote, "M16", "M17")
         # The member may put its vote into the same hands again.
         first = given(house, vote, "M13", "M17", whole_meeting=True)
@@ -160,7 +163,7 @@ def test_what_stands_under_a_revoked_proxy_counts_against_the_cap(monkeypatch):
     answer_proxy(holder, second, accept=True)
     casts.pop(named)(second)
     for cast in casts.values():
-        with pytest.raises(RuleBrokenError, match="has a proxy of: M13"):
+        with pytest.raises(RuleBrokenError, match="holds a proxy for: M13"):
             cast(second)
 
 
@@ -313,7 +316,7 @@ def test_between_options_as_on_motions():
         lines = {elector.code: holder for elector, _text, holder in list_named_contents(vote)}
     assert lines == {"M13": "Delegate M16", "M16": None, "M17": None}
     contests.mark(house, vote, "M13", "Elena Marsh")
-    with pytest.raises(RuleBrokenError, match="has voted itself"):
+    with pytest.raises(RuleBrokenError, match="has voted directly"):
         mark_by_proxy(holder, vote.id, proxy, first)
 
 
@@ -359,7 +362,7 @@ def test_roll_result_dossier_certificate_and_export_say_who_carried_the_vote(app
         dossier = reader.get(f"/decisions/{number}").text
         assert "Member M01 through Delegate M02" in dossier
         assert "<bdi>Member M03</bdi> (<bdi>supplier of the hall</bdi>)" in dossier
-        assert "voted by Delegate M02" in reader.get(f"/votes/{key}/certificate").text
+        assert "cast by Delegate M02" in reader.get(f"/votes/{key}/certificate").text
         while seal():
             db.session.commit()
         data = build_bundle([get_decision_by_number(number)], in_folders=False)

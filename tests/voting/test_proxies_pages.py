@@ -53,7 +53,7 @@ def test_the_pages_give_accept_and_vote_by_proxy(app):
     assert holder.get(address).text.count("You voted") == 2
     # The member may still vote itself, and its proxy then stands behind it.
     assert giver.post(f"{address}/ballots", data={"choice": "abstain"}).status_code == 303
-    assert "The member has voted itself" in holder.get(address).text
+    assert "The member has voted directly" in holder.get(address).text
     assert holder.post(f"{address}/proxies/1/ballots", data={"choice": "no"}).status_code == 409
     rows = db.session.execute(db.select(Elector.code, Ballot.choice).join(Ballot)).all()
     assert dict(map(tuple, rows)) == {"M01": ABSTAIN, "M02": YES}
@@ -64,7 +64,7 @@ def test_a_proxy_for_a_vote_that_was_withdrawn_asks_for_no_answer(app):
     vote = opened(house)
     given(house, vote, "M01", "M02")
     holder = app.test_client().as_user(house.delegates["M02"].id, f"member:{house.members['M02'].id}")
-    asked = ("/", "asks you to vote by proxy"), ("/votes/proxies", 'value="accept"')
+    asked = ("/", "has asked you to vote as its proxy"), ("/votes/proxies", 'value="accept"')
     assert all(said in holder.get(page).text for page, said in asked)
     withdraw_vote(SYSTEM, db.session.merge(vote))
     db.session.commit()
@@ -114,7 +114,7 @@ def test_the_page_fills_in_the_ballot_of_another_member_between_options(app):
     )
     way = f"{address}/carried-ballot?proxy={proxy}"
     assert way in holder.get(address).text
-    assert "Ballot of Member M13" in holder.get(way).text
+    assert "Ballot for Member M13" in holder.get(way).text
     assert other.get(way).status_code == 403
     fields = {"mark": str(known["Ruta Vale"]), "proxy": str(proxy)}
     too_many = fields | {"mark": [str(number) for number in known.values()]}
@@ -124,7 +124,7 @@ def test_the_page_fills_in_the_ballot_of_another_member_between_options(app):
     assert f'name="proxy" value="{proxy}"' in review
     assert other.post(f"{address}/marks", data=fields).status_code == 403
     assert holder.post(f"{address}/marks", data=fields).location == address
-    assert "It has voted" in holder.get(address).text
+    assert "The member has voted" in holder.get(address).text
     assert db.session.get(OptionBallot, elector).rank == PROXY
 
 
@@ -165,7 +165,7 @@ def test_marks_on_the_other_ballot_survive_and_it_is_told_that_it_is_not_cast(ap
     page = holder.get(address).text
     assert 'id="uncast"' not in page
     for name in ("Member M01", "Member M02"):
-        assert re.search(rf"(Cast 1 vote|Cast the secret vote) of {name}</button>", page)
+        assert re.search(rf"(Cast 1 vote|Cast a secret vote) on behalf of {name}</button>", page)
     both = {"all": "1", "choice": "no", "reason": "Too dear.", f"proxy-{proxy}-choice": "yes"}
     after = holder.post(carried, data=both)
     assert (after.status_code, figures_in(after, "uncast")) == (200, ["1"])
@@ -182,6 +182,6 @@ def test_a_carried_ballot_without_an_answer_keeps_the_own_one(app, monkeypatch):
     holder, address, proxy = two_ballots(app, monkeypatch)
     again = holder.post(f"{address}/proxies/{proxy}/ballots", data={"all": "1", "choice": "no", "reason": "Too dear."})
     assert (again.status_code, marked(again.text)) == (422, {"choice": "no"})
-    for told in ("Too dear.", "The vote of Member M01 was not cast", "Choose For, Against or Abstain."):
+    for told in ("Too dear.", "The vote on behalf of Member M01 was not cast", "Choose For, Against or Abstain."):
         assert told in again.text
     assert db.session.scalars(db.select(Ballot)).all() == []

@@ -70,6 +70,4 @@ def test_why_a_membership_changed_is_for_the_member_the_secretariat_and_the_audi
 def test_forms_say_who_reads_what_is_written(house):
     clients, key = house
     for form in ("status", "class", "restrict", "leaving"):
-        assert (
-            "Read by the member, the secretariat and the auditor" in clients["staff"].get(f"/members/{key}/{form}").text
-        )
+        assert "member, the secretariat and the auditor" in clients["staff"].get(f"/members/{key}/{form}").text

@@ -85,10 +85,10 @@ def test_contested_before_opening_and_ruled_on():
     tie(house, "M22", InterestKind.CONTRACTOR, code="L4")
     vote = prepared(house, L4)
     assert [mail.to for mail in db.session.scalars(db.select(Mail))] == [house.delegates["M22"].email]
-    with pytest.raises(NotAllowedError, match="You have no conflict of interest"):
+    with pytest.raises(NotAllowedError, match="No conflict of interest is recorded for you"):
         contest(house.delegate("M01"), vote, "M22", reason="No")
     contest(house.delegate("M22"), vote, "M22", reason="The contract has ended")
-    with pytest.raises(RuleBrokenError, match="The chair must first decide"):
+    with pytest.raises(RuleBrokenError, match="The chair must first rule"):
         story.open_now(house, vote)
     with pytest.raises(NotAllowedError):
         rule_on(house.delegate("M22"), vote, "M22", lifted=True, reason="I say so")
@@ -149,7 +149,7 @@ def test_a_chair_does_not_rule_on_the_objection_of_a_member_it_acts_for_under_an
     vote = prepared(house, L3)
     contest(house.delegate("M17"), vote, "M17", reason="The contract ended")
     chair = replace(house.seat("chair"), members=frozenset({house.members["M17"].id}))
-    with pytest.raises(NotAllowedError, match="not on its own"):
+    with pytest.raises(NotAllowedError, match="cannot rule on their own"):
         rule_on(chair, vote, "M17", lifted=True, reason="So it did")
     assert rule_on(house.seat("chair"), vote, "M17", lifted=True, reason="So it did").lifted
 
@@ -164,7 +164,7 @@ def test_the_page_shows_the_proposal_to_those_concerned_and_takes_objection_and_
     )
     staff = app.test_client().as_user(house.staff_user.id, "staff")
     assert other.get(address).status_code == 403
-    assert "Object for Member M22" in own.get(address).text
+    assert "Object on behalf of Member M22" in own.get(address).text
     assert own.post(f"{address}/contest", data={"code": "M22", "reason": ""}).status_code == 422
     assert own.post(f"{address}/contest", data={"code": "M22", "reason": "It ended"}).status_code == 303
     assert tags(own.get(address), "recusals") == ["warn"], "it waits for the chair"

@@ -83,14 +83,14 @@ def test_a_ballot_is_replaced_until_closing_and_counted_once(house):
 def test_nothing_can_be_counted_or_declared_while_the_box_is_sealed(house):
     vote = secret.opened(house)
     cast_all(house, vote)
-    with pytest.raises(RuleBrokenError, match="can be opened once it has closed"):
+    with pytest.raises(RuleBrokenError, match="can only be opened once it has closed"):
         give(vote, house.staff)
     with story.after_closing(vote):
         assert declare_due() == 0
         for read in (result_of, count_file, groups_of):
-            with pytest.raises(RuleBrokenError, match="not open yet"):
+            with pytest.raises(RuleBrokenError, match="not been opened yet"):
                 read(vote)
-        with pytest.raises(RuleBrokenError, match="not open yet"):
+        with pytest.raises(RuleBrokenError, match="not been opened yet"):
             declare(house.staff, vote)
 
 
@@ -140,7 +140,7 @@ def test_without_its_passphrases_a_vote_is_withdrawn_until_its_ballots_are_opene
         with pytest.raises(RuleBrokenError, match="can no longer be withdrawn"):
             withdraw_vote(house.staff, known, reason="The result is not liked.")
         withdraw_vote(house.staff, lost, reason="The passphrase is lost.")
-        with pytest.raises(RuleBrokenError, match="can be opened once it has closed"):
+        with pytest.raises(RuleBrokenError, match="can only be opened once it has closed"):
             give(lost, house.staff)
         db.session.commit()
         assert destroy_remains() == 2
@@ -179,9 +179,9 @@ def test_naming_holders_again_keeps_who_is_ready(house):
 @pytest.mark.parametrize(
     ("rule", "given", "why"),
     [
-        (story.BUDGET, {"counting": "weight"}, "each ballot counts the same"),
-        (story.STANDARD, {}, "colleges are counted apart"),
-        (story.simple(tie="casting_vote"), {"body": "board"}, "which a secret vote cannot show"),
+        (story.BUDGET, {"counting": "weight"}, "each ballot must carry the same weight"),
+        (story.STANDARD, {}, "colleges are counted separately"),
+        (story.simple(tie="casting_vote"), {"body": "board"}, "a secret ballot cannot show"),
     ],
 )
 def test_what_a_secret_ballot_cannot_say_is_refused_at_opening(house, rule, given, why):
@@ -201,7 +201,7 @@ def test_one_person_does_not_vote_for_two_electors_and_who_has_no_vote_is_told(h
     vote = secret.opened(house, body=house.board)
     cast(house, vote, "M01", "yes")
     house.holders["M03"] = house.holders["M01"]
-    with pytest.raises(RuleBrokenError, match="One person can vote only once"):
+    with pytest.raises(RuleBrokenError, match="Each person can vote only once"):
         cast(house, vote, "M03", "yes")
     with pytest.raises(NotAllowedError):
         seal_ballot(house.delegate("M20"), vote.id, {"choice": "yes"})

@@ -71,7 +71,7 @@ def test_secret_motion_from_the_key_to_the_result_through_the_pages(lite_app, ho
     at(303, staff.post(f"{here}/passphrase", data={"passphrase": PASSPHRASE, "again": PASSPHRASE}))
     at(303, staff.post(f"{here}/open", data={"competition": "y", "closes_on": "2026-12-04"}))
     voter = member(lite_app, doors, "M01")
-    assert "Secret: nobody sees your vote" in voter.get(here).text
+    assert "Secret: nobody can see how you vote" in voter.get(here).text
     at(422, voter.post(f"{here}/sealed-ballots", data={}))
     at(409, voter.post(f"{here}/ballots", data={"choice": "yes"}))
     at(303, voter.post(f"{here}/sealed-ballots", data={"choice": "no"}))
@@ -82,7 +82,7 @@ def test_secret_motion_from_the_key_to_the_result_through_the_pages(lite_app, ho
     assert TOKEN.sub("", voter.get(here).text) == after_no
     at(303, member(lite_app, doors, "M02").post(f"{here}/sealed-ballots", data={"choice": "yes"}))
     with clock.frozen_at(get_vote(vote_id).closes_at):
-        assert "not open yet" in voter.get(here).text
+        assert "not been opened" in voter.get(here).text
         assert "Open the ballots" in staff.get("/").text
         at(403, voter.get(f"{here}/ceremony"))
         assert "Only 2 ballots were cast" in staff.get(f"{here}/ceremony").text
@@ -145,7 +145,7 @@ def test_an_election_is_marked_looked_back_at_and_sealed(lite_app, house, doors,
     known = contests_material.numbers(vote)
     vote_id, here = vote.id, f"/votes/{vote.id}"
     voter = member(lite_app, doors, "M13")
-    assert "Secret: nobody sees your vote" in voter.get(here).text
+    assert "Secret: nobody can see how you vote" in voter.get(here).text
     marks = {"mark": [str(known["Elena Marsh"])]}
     assert "Elena Marsh" in voter.post(f"{here}/marks/check", data=marks).text
     at(303, voter.post(f"{here}/marks", data=marks))

@@ -46,7 +46,7 @@ def test_one_person_raises_one_hand(app, house):
         mark_rest(house["staff"], db.session.get(Meeting, room.meeting), Presence.PRESENT)
         db.session.commit()
     hands = room.opened()
-    assert "Hana already votes for Clinic M01. Somebody else must vote here" in hands
+    assert "Hana is already voting on behalf of Clinic M01. Somebody else must vote here" in hands
     room.post("/close", hands)
     result = loads(room.decision().result)
     assert (result["criteria"][0]["yes"], result["quorum"][0]["took_part"]) == ("2", "3")

@@ -87,7 +87,7 @@ def test_every_mail_about_a_vote_names_the_question_and_has_a_button(house):
         "You cannot vote (conflict of interest)",
         "Your comment has been answered",
         "Vote open",
-        "Member M01 asks you to vote for it",
+        "Member M01 has asked you to vote on its behalf",
         "Vote extended",
         "Annulled",
         "Vote withdrawn",
@@ -100,7 +100,7 @@ def test_every_mail_about_a_vote_names_the_question_and_has_a_button(house):
         assert not re.search(r"(?<![\w/])/votes/", mail.text), "an address nobody can open"
     told = [(mail.to, mail.subject, mail.text) for mail in mails]
     assert len(told) == len(set(told)), "nobody gets the same thing twice"
-    for word in ("asks you", "extended"):
+    for word in ("has asked you", "extended"):
         assert "Closes: " in to(house.delegates["M02"], word)[0].text
     assert open_until in to(house.delegates["M02"], "extended")[0].text
 
@@ -137,7 +137,7 @@ def test_who_takes_over_is_told_for_whom_and_gets_its_ballots(app, house):
         assert "as delegate (Member M02)" in asked.text
         assert asked.text.count("ballot-link") == 1
         (gone,) = to(old, "no longer")
-        assert "Nia Brook is appointed in your place" in gone.text
+        assert "Nia Brook has been appointed in your place" in gone.text
         email, page = new.email, f"/votes/{open_vote.id}"
         factories.accept(app, email)
         (mail,) = db.session.scalars(db.select(Mail).where(Mail.to == email, Mail.subject.contains("You now act")))
@@ -161,7 +161,7 @@ def test_an_alternate_is_told_without_ballots_and_a_later_day_is_named(app, hous
     (mail,) = to(first, "You now act")
     assert "ballot-link" not in mail.text
     (mail,) = to(second, "From Mon")
-    assert mail.subject == "From Mon 4 Jan 2027 you act for Member M02 (dues contact)"
+    assert mail.subject == "From Mon 4 Jan 2027 you will act for Member M02 (dues contact)"
 
 
 def test_who_is_recused_by_hand_can_be_told_before_the_vote_opens(app, house):
@@ -187,7 +187,7 @@ def test_who_is_recused_by_hand_is_told_and_who_knew_is_not_told_again(house):
     story.open_now(house, vote, recusals={"M02": "sells the land"})
     (mail,) = to(house.delegates["M02"])
     assert mail.subject == f"You cannot vote (conflict of interest): {TITLE}"
-    assert "Member M02 cannot vote on this: conflict of interest. The reason: sells the land." in mail.text
+    assert "Member M02 cannot vote on this: conflict of interest. Reason: sells the land." in mail.text
     assert "help@example.org" in mail.text
     assert [mail.subject for mail in to(house.delegates["M17"])] == [f"You cannot vote (conflict of interest): {TITLE}"]
     assert to(house.delegates["M01"]) == []
@@ -214,8 +214,8 @@ def test_both_sides_hear_what_becomes_of_a_proxy(house):
         proxy = grant_proxy(delegate, vote, member_id=member, holder=holder, document="Letter")
         answer_proxy(house.delegate("M02"), proxy, accept=accept)
     declined, accepted = to(house.delegates["M01"], "Your proxy")
-    assert f"{holder.name} will not vote for Member M01" in declined.text
-    assert f"{holder.name} votes for Member M01" in accepted.text
+    assert f"{holder.name} will not vote on behalf of Member M01" in declined.text
+    assert f"{holder.name} will vote on behalf of Member M01" in accepted.text
     revoke_proxy(delegate, proxy)
     (mail,) = to(holder, "revoked its proxy")
     assert mail.subject == f"Member M01 has revoked its proxy: {TITLE}"
@@ -234,7 +234,7 @@ def test_a_delegate_hears_once_who_else_has_cast_its_vote(app, house):
         assert cast.status_code == 303
         run_due()
     (mail,) = db.session.scalars(db.select(Mail).where(Mail.to == email, Mail.subject.contains("has cast")))
-    assert "Nia Brook has cast the vote of Member M02." in mail.text
+    assert "Nia Brook has voted on behalf of Member M02." in mail.text
     assert not re.search(r"\b(for|against)\b", mail.text, re.I), "never how"
     app.test_client().as_user(own, f"member:{member}").post(f"/votes/{vote}/ballots", data={"choice": "yes"})
     assert run_due() == 0, "the own ballot is no news"

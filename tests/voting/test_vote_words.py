@@ -62,9 +62,9 @@ def test_a_secret_vote_of_very_few_warns_before_it_opens_and_on_the_ballot(lite_
     vote = sealing.locked_up(house, sealing.prepared(house))
     staff, member = browsers(lite_app, house)
     address = f"/votes/{vote.id}"
-    assert "Only 3 can vote here" in staff.post(f"{address}/check", data={"closes_on": "2026-12-04"}).text
+    assert "Only 3 voters" in staff.post(f"{address}/check", data={"closes_on": "2026-12-04"}).text
     assert staff.post(f"{address}/open", data={"competition": "y", "closes_on": "2026-12-04"}).status_code == 303
-    assert "Only 3 can vote here" in member.get(address).text
+    assert "Only 3 voters" in member.get(address).text
 
 
 def test_home_lists_what_closes_first_above_the_rest(lite_app, house):

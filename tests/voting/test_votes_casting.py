@@ -90,7 +90,7 @@ def test_one_person_votes_for_one_member():
     vote = opened(house)
     cast_ballot(house.delegate("M01"), vote, YES)
     house.delegates["M02"] = house.delegates["M01"]
-    with pytest.raises(RuleBrokenError, match="already voted for Member M01"):
+    with pytest.raises(RuleBrokenError, match="already voted on behalf of Member M01"):
         cast_ballot(house.delegate("M02"), vote, YES)
     cast_ballot(house.delegate("M01"), vote, NO)
     assert ballots(vote) == {"M01": NO}

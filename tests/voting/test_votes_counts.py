@@ -212,7 +212,7 @@ def test_the_roll_freezes_who_may_vote_and_why_not():
         "M30": False,
     }
     assert "suspended" in roll["M19"].reason
-    assert "belongs to no college yet" in roll["M30"].reason
+    assert "does not belong to a college yet" in roll["M30"].reason
     category = db.session.scalars(db.select(Category).where(Category.code == "NEW")).one()
     category.college_id = db.session.scalars(
         db.select(Category.college_id).join(Member).where(Member.code == "M01")
@@ -223,7 +223,7 @@ def test_the_roll_freezes_who_may_vote_and_why_not():
 
 def test_nobody_entitled_cannot_open():
     house = story.found(members=["M19"], weights=False)
-    with pytest.raises(RuleBrokenError, match=r"nobody is entitled .* The membership is suspended"):
+    with pytest.raises(RuleBrokenError, match=r"nobody is entitled .* The member is suspended"):
         story.open_now(house, story.prepare(house, story.adopt(house, story.simple())))
 
 
@@ -242,7 +242,8 @@ def test_f04d_a_public_member_needs_time_for_its_mandate():
     profile = story.adopt(house, story.simple(), mandate_days=30)
     vote = story.prepare(house, profile)
     with pytest.raises(
-        RuleBrokenError, match="at least 30 days, because members need a resolution of their own organ: M20"
+        RuleBrokenError,
+        match="at least 30 days, because these members need a resolution of their own governing body: M20",
     ):
         story.open_now(house, vote, days=10)
     story.open_now(house, vote, days=30)
@@ -264,7 +265,7 @@ def test_vacant_and_silent_seats_have_no_vote():
     roll = db.session.scalars(db.select(Elector).where(Elector.vote_id == vote.id).order_by(Elector.seat_id)).all()
     assert [line.entitled for line in roll] == [True] * 9 + [False] * 2
     assert [line.casting for line in roll] == [True] + [False] * 10
-    assert "without a vote" in roll[9].reason
+    assert "non-voting seat" in roll[9].reason
     assert "This seat is vacant" in roll[10].reason
 
 
@@ -337,7 +338,7 @@ def test_text_is_fixed_once_a_vote_on_it_has_opened():
     assert motion.text == "Line\nend"
     story.open_now(house, vote)
     assert (vote.text, vote.text_hash) == (motion.text, sha256_hex(b"Line\nend"))
-    with pytest.raises(RuleBrokenError, match="can no longer change"):
+    with pytest.raises(RuleBrokenError, match="can no longer be changed"):
         revise_motion(house.staff, motion, title="A", text="B", mover="C", subjects=[])
 
 

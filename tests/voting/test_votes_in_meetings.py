@@ -220,13 +220,13 @@ def test_a_rule_that_needs_days_says_how_to_proceed(room):
         db.session.commit()
     refused = room.post("", room.get().text, room="hands")
     assert refused.status_code == 422
-    assert "is open at least 7 days, so it cannot be decided in the meeting. Open it on its own page" in refused.text
+    assert "open for at least 7 days, so it cannot be decided in the meeting. Open it from its own page" in refused.text
     assert "Choose between two offers." in refused.text
     assert db.session.scalar(db.select(db.func.count()).select_from(Vote)) == 0
 
 
 @pytest.mark.parametrize(
-    ("days", "late", "refused"), [(10, False, ""), (11, False, "The rule needs 11 days"), (10, True, "notice")]
+    ("days", "late", "refused"), [(10, False, ""), (11, False, "The rule requires 11 days"), (10, True, "notice")]
 )
 def test_the_call_of_the_meeting_gives_notice_of_what_stood_in_it(room, days, late, refused):
     """The meeting was called ten days before; an item that came up in the room had no notice at all."""

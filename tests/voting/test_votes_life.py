@@ -100,7 +100,7 @@ def test_one_changed_character_makes_it_a_new_first_call(house):
         planned = further_call(vote).vote_id
         same = draft_motion(house.staff, text=first.text, **again)
         opened = story.open_now(house, prepare_vote(house.staff, same, profile))
-        assert find_withdrawal(planned) == f"It was opened by hand as vote {opened.id}."
+        assert find_withdrawal(planned) == f"It was opened manually as vote {opened.id}."
         assert json.loads(opened.rule)["quorum"][0]["share"] == "1/3"
         other = draft_motion(house.staff, text=first.text + "!", **again)
         opened = story.open_now(house, prepare_vote(house.staff, other, profile))
@@ -125,7 +125,7 @@ def test_a_planned_call_whose_words_were_changed_waits_for_the_secretariat(house
     revise_motion(house.staff, second, **changed)
     with clock.frozen_at(call.opens_at):
         open_due_calls()
-        assert "The text was changed" in find_call(call.vote_id).trouble
+        assert "The text has changed" in find_call(call.vote_id).trouble
         opened = story.open_now(house, get_vote(call.vote_id))
         assert json.loads(opened.rule)["quorum"][0]["share"] == "2/3"
 
@@ -150,14 +150,15 @@ def mandated(house, **given):
 def test_a_statutes_vote_of_ten_days_is_refused_because_M20_needs_thirty(house):
     vote = story.prepare(house, mandated(house))
     with pytest.raises(
-        RuleBrokenError, match="at least 30 days, because members need a resolution of their own organ: M20"
+        RuleBrokenError,
+        match="at least 30 days, because these members need a resolution of their own governing body: M20",
     ):
         story.open_now(house, vote, days=10)
 
 
 def test_its_ballot_needs_the_number_of_the_resolution(house):
     vote = story.open_now(house, story.prepare(house, mandated(house)), days=30)
-    with pytest.raises(InputError, match="resolution of its own organ"):
+    with pytest.raises(InputError, match="resolution of its own governing body"):
         cast_ballot(house.delegate("M20"), vote, YES)
     cast_ballot(house.delegate("M20"), vote, YES, mandate="2026/118")
     cast_ballot(house.delegate("M20"), vote, NO)  # replacing keeps the number
@@ -193,7 +194,7 @@ def test_a_vote_opened_before_the_amendment_is_counted_by_the_rule_it_froze(hous
 def test_an_extension_is_logged_and_everybody_is_told(house):
     vote = story.open_now(house, story.prepare(house, story.adopt(house, story.simple())))
     before, later = vote.closes_at, vote.closes_at + timedelta(days=3)
-    with pytest.raises(InputError, match="Choose a later time"):
+    with pytest.raises(InputError, match="Choose a time after"):
         extend_vote(house.staff, vote, closes_at=before, reason="Storm")
     with pytest.raises(InputError, match="reason"):
         extend_vote(house.staff, vote, closes_at=later, reason=" ")
@@ -223,7 +224,7 @@ def test_a_vote_not_opened_in_time_expires(house):
 def test_notice_and_bounds_count_the_days_the_rule_names(house):
     days = terms(notice_days=5, day_kind="working", least_days=3, most_days=8)
     vote = story.prepare(house, story.adopt(house, story.simple(), terms=days))
-    with pytest.raises(RuleBrokenError, match="needs notice"):
+    with pytest.raises(RuleBrokenError, match="requires notice"):
         story.open_now(house, vote)
     announce_vote(house.staff, vote)  # a Friday
     now = clock.now()

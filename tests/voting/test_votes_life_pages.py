@@ -104,7 +104,7 @@ def test_days_for_a_resolution_are_proposed_and_no_slip(lite_app, house):
     house.members["M20"].needs_mandate = True
     profile = story.adopt(house, story.simple(), mandate_days=30)
     key, client = story.prepare(house, profile).id, sign_in(lite_app, house, "staff")
-    assert "The rule proposes 30 days." in client.get(f"/votes/{key}/opening").text
+    assert "The rule suggests 30 days." in client.get(f"/votes/{key}/opening").text
     last = clock.now().date() + timedelta(days=30)
     assert "The vote would be open for" not in client.post(f"/votes/{key}/check", data={"closes_on": str(last)}).text
 
@@ -114,7 +114,7 @@ def test_notice_opens_the_discussion_and_a_date_ends_it(lite_app, house):
     client, key = sign_in(lite_app, house, "staff"), vote.id
     assert client.get(f"/votes/{key}/notice").status_code == 200
     assert client.post(f"/votes/{key}/notice", data={"expires_on": "2026-11-30"}).status_code == 303
-    assert "In discussion" in client.get(f"/votes/{key}").text
+    assert "Under discussion" in client.get(f"/votes/{key}").text
     with clock.frozen_at(clock.now() + timedelta(days=30)):
         shown = client.get(f"/votes/{key}").text
         assert "Mon 30 Nov 2026, 24:00" in text_in(shown, "expired")
@@ -218,16 +218,16 @@ def test_an_election_without_quorum_is_held_again_and_what_hinders_it_is_told(li
         assert declare(office, vote).outcome == "no_quorum"
         call = find_call_after(vote.id)
         further, opens_at = call.vote_id, call.opens_at
-        assert "It opens automatically" in staff.get(f"/votes/{further}").text
+        assert "will open automatically" in staff.get(f"/votes/{further}").text
     draft = get_contest(further).draft
     assert [option.label for option in draft.options] == list(contests.CANDIDATES)
     revise_contest(office, get_vote(further), replace(draft, seats=1))
     db.session.commit()
     with clock.frozen_at(opens_at):
         open_due_calls()
-        assert "The options were changed" in staff.get(f"/votes/{further}").text
+        assert "The options have changed" in staff.get(f"/votes/{further}").text
         assert f"/votes/{further}" in to_do(staff.get("/"))
-        with pytest.raises(RuleBrokenError, match="needs notice"):
+        with pytest.raises(RuleBrokenError, match="requires notice"):
             story.open_now(attached(house), get_vote(further))
         revise_contest(office, get_vote(further), draft)
         opened = story.open_now(attached(house), get_vote(further))

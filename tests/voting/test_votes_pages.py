@@ -128,7 +128,7 @@ def test_locked_ballots_say_the_cause_and_the_way_out(lite_app, house):
     late = factories.delegate(joined)
     told = {
         "Ask the secretariat": door(house, "M19"),
-        "Only the delegate or a deputy votes": (contact.id, f"member:{house.members['M01'].id}"),
+        "Only the delegate or a deputy can vote": (contact.id, f"member:{house.members['M01'].id}"),
         "on the day this vote opened": (late.id, f"member:{joined.id}"),
         "You cannot vote here. Only": (chair.id, f"seat:{seat.id}"),
     }
@@ -284,7 +284,7 @@ def test_from_draft_to_decision(lite_app, house):
     check = client.post(f"{address}/check", data=opening).text
     assert "Fri 4 Dec 2026, 24:00" in check
     assert "supplier for line L3" in check
-    assert "The membership is suspended" in check
+    assert "The member is suspended" in check
     assert db.session.scalars(db.select(Elector)).all() == []
     too_early = opening | {"competition": "y", "closes_on": "2026-11-01"}
     assert client.post(f"{address}/open", data=too_early).status_code == 422

@@ -124,7 +124,7 @@ def test_a_vote_prepared_by_an_earlier_version_does_not_open_where_it_has_drifte
     reread(house)
     sheet = get_vote_detail(newest(Vote).id)
     words, sheet.motion.text = sheet.motion.text, "The assembly decides by three quarters."
-    with pytest.raises(RuleBrokenError, match="not what would come into force"):
+    with pytest.raises(RuleBrokenError, match="does not match what would come into force"):
         story.open_now(house, sheet.vote)
     sheet.motion.text = words
     change_profile(house.staff, sheet.vote, find_profile_in_force("ordinary", LATER))
@@ -287,7 +287,7 @@ def test_a_new_vote_on_an_adopted_tariff_does_not_pass_for_one_that_changes_it(h
     ]
     clerk.post("/votes/new", data={"follows": tariff_vote, "profile": "ordinary", "title": "Dues", "text": "700."})
     checked = clerk.post(f"/votes/{newest(Vote).id}/check", data={"closes_on": "2026-12-20", "recusals": ""})
-    assert "changes no rule and no tariff" in checked.text
+    assert "will not change any rule or tariff" in checked.text
 
 
 def test_the_first_draft_of_a_tariff_can_be_found_again(house, clerk):
@@ -311,7 +311,7 @@ def test_an_admission_is_not_reworded_into_another(house, admission):
     with pytest.raises(RuleBrokenError, match="cannot be changed"):
         revise_motion(house.staff, motion, **other, subjects=subjects_of(motion.id))
     keep_version(house.staff, motion, other["text"], reason="By an earlier version of Govern")
-    with pytest.raises(RuleBrokenError, match="not what would come into force"):
+    with pytest.raises(RuleBrokenError, match="does not match what would come into force"):
         story.open_now(house, get_vote(admission))
 
 

@@ -91,7 +91,7 @@ def test_a_restarted_postgresql_costs_no_request_and_while_it_is_away_voters_are
     assert answer.status_code == 500
     check_html(answer.text)
     assert "Your vote was not counted" in answer.text
-    assert "open the vote and vote again" in answer.text
+    assert "go back and vote again" in answer.text
 
 
 @pytest.mark.parametrize("engine_name", ["postgresql"])

@@ -119,6 +119,6 @@ def test_two_versions_show_what_differs_and_fold_the_rest(lite_app, at_d):
     revise_motion(house.staff, motion, title=motion.title, text=changed, mover="", subjects=[])
     reader = lite_app.test_client().as_user(house.staff_user.id, "staff")
     sides = lxml.html.fromstring(reader.get(f"/votes/{vote.id}/versions").text).get_element_by_id("comparison")
-    assert [each.text_content() for each in sides.iter("summary")] == ["7 parts without changes"]
+    assert [each.text_content() for each in sides.iter("summary")] == ["7 unchanged parts"]
     told = ["".join(each.xpath("text()")) for each in sides.iter("ins", "del")]
     assert told == ["A new duty.", "never "]

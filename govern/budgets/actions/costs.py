@@ -46,7 +46,7 @@ def assign_cost(actor: Actor, leg_id: int, use: Use) -> Booking:
         raise InputError(_("Only an expense can have a budget line. Choose an expense account."))
     reversed_by = select(COSTS.c.id).where(COSTS.c.reverses_id == cost.entry_id)
     if cost.reverses_id is not None or db.session.scalar(reversed_by.limit(1)) is not None:
-        raise RuleBrokenError(_("This cost was reversed."))
+        raise RuleBrokenError(_("This cost has been reversed."))
     if is_in_statement(leg_id):
         raise RuleBrokenError(
             _("This cost is already in a statement to a department. Reverse the entry and book it again.")
@@ -57,7 +57,7 @@ def assign_cost(actor: Actor, leg_id: int, use: Use) -> Booking:
     if fund.department_id is not None and fund.department_id not in line.shares:
         names = {"fund": fund.name, "code": line.code}
         raise RuleBrokenError(
-            _("The payer of the fund %(fund)s has no share in %(code)s. Choose another fund or line.", **names)
+            _("The payer for the fund %(fund)s has no share in %(code)s. Choose another fund or line.", **names)
         )
     before = list_usage(place.year, [line])[line.code]
     # The money is paid already, so a line on hold cannot refuse it. The payment is marked and reported instead.

@@ -49,7 +49,7 @@ def save_draft(  # noqa: PLR0913 - the fields of a motion
     )
     reason: str = REVISED
     if refused:
-        reason = in_cluster_language(_("The version before was refused. %(why)s", why=refused))
+        reason = in_cluster_language(_("The previous version was rejected. %(why)s", why=refused))
     return revise_motion(
         actor, draft, title=title or draft.title, text=text, mover=mover, subjects=subjects, reason=reason
     )

@@ -26,7 +26,7 @@ def add_limit(  # noqa: PLR0913 - the fields of a limit
 ) -> Limit:
     """Record what an agreement allows from a year on, in place of an earlier limit. ``share`` is as typed."""
     if not share.strip() and ceiling_minor is None:
-        raise InputError(_("Give a share, an amount or both."))
+        raise InputError(_("Enter a share, an amount or both."))
     if ceiling_minor is not None and ceiling_minor < 0:
         raise InputError(_("An amount cannot be negative."))
     limit = Limit(

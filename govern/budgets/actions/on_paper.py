@@ -56,7 +56,7 @@ def _check_undo(entry: PaperDecision) -> None:
         )
     year = fetch(Budget, entry.draft_id).year
     if any(motion.vote_id for motion in list_undecided(year)):
-        raise RuleBrokenError(_("This cannot be undone: a change of this budget has been put to the vote."))
+        raise RuleBrokenError(_("This cannot be undone: a change to this budget has been put to the vote."))
     codes = [line.code for line in lines_of(entry.draft_id)]
     for use in (Booking, Order):
         if code := db.session.scalar(select(use.line).where(use.year == year, use.line.in_(codes)).limit(1)):

@@ -182,7 +182,7 @@ def read_grid(
         if not title and not has_amount:
             continue
         if not title or max(len(title), len(group)) > LONGEST_TITLE:
-            faults[number, "title"] = _("Give a title of at most %(most)s characters.", most=LONGEST_TITLE)
+            faults[number, "title"] = _("Enter a title of up to %(most)s characters.", most=LONGEST_TITLE)
         elif not has_amount:
             faults[number, OWN] = _("Say who pays how much.")
         own_minor = paid.pop(OWN)

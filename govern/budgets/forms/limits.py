@@ -24,20 +24,20 @@ class LimitForm(FlaskForm):
 
     payer = SelectField(_l("Who pays"), coerce=int)
     on_total = SelectField(
-        _l("Measured on"),
-        choices=[SelectChoice("", _l("each line")), SelectChoice("1", _l("all lines together"))],
+        _l("Measured against"),
+        choices=[SelectChoice("", _l("each line")), SelectChoice("1", _l("all lines combined"))],
     )
     cost = SelectField(_l("Kind of cost"), default="")
     new_cost = StringField(_l("Or a new kind of cost"), [Length(max=SHORT)])
-    share = StringField(_l("At most this share"), [Length(max=SHORT)])
-    ceiling = StringField(_l("At most this amount"), [Length(max=SHORT)])
+    share = StringField(_l("Maximum share"), [Length(max=SHORT)])
+    ceiling = StringField(_l("Maximum amount"), [Length(max=SHORT)])
     document = StringField(_l("Document"), [InputRequired(_l("Name the agreement or decision.")), Length(max=LONGEST)])
     proofs = CheckboxList(
-        _l("Documents it asks for"),
+        _l("Required documents"),
         choices=[SelectChoice(key, PROOF_NAMES[key]) for key in PROOFS],
         default=sorted(USUAL),
     )
-    from_year = IntegerField(_l("From the budget of"), [Required(), NumberRange(*YEARS)])
+    from_year = IntegerField(_l("Applies from budget year"), [Required(), NumberRange(*YEARS)])
 
     def offer(self, departments: Sequence[tuple[int, str]], kinds: Sequence[str]) -> "LimitForm":
         """Fill the lists; 0 stands for all public payers together."""
@@ -46,7 +46,7 @@ class LimitForm(FlaskForm):
             *(SelectChoice(kind, str(name_of_kind(kind))) for kind in kinds),
         ]
         self.payer.choices = [
-            SelectChoice(0, _l("All public payers together")),
+            SelectChoice(0, _l("All public payers combined")),
             *(SelectChoice(key, name) for key, name in departments),
         ]
         return self
@@ -54,4 +54,4 @@ class LimitForm(FlaskForm):
 
 class PayerForm(FlaskForm):
     name = StringField(_l("Name"), [Required(), Length(max=LONGEST)])
-    public = BooleanField(_l("Its money is public money"))
+    public = BooleanField(_l("It pays with public money"))

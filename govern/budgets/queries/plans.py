@@ -195,7 +195,7 @@ def explain_hold(line: BudgetLine) -> Hold:
     if line.agreed:
         usable = Money(line.usable, get_cluster().currency)
         return Hold(
-            _("The change of %(code)s is not agreed yet.", code=line.code),
+            _("The change to %(code)s has not been agreed yet.", code=line.code),
             _("Until the change is agreed, %(amount)s can be used.", amount=usable),
         )
     at = line.held_until or line.effect.at
@@ -203,15 +203,15 @@ def explain_hold(line: BudgetLine) -> Hold:
     if line.effect.state is EffectState.OBJECTED:
         return Hold(
             _("A department objected to %(code)s on %(day)s.", code=line.code, day=day),
-            _("You can order after a new decision on this budget line and its review."),
+            _("You can place an order once a new decision on this budget line has been made and reviewed."),
         )
     if day:
         return Hold(
             _("%(code)s is under review.", code=line.code),
-            _("The review ends on %(day)s. Order after that.", day=day),
+            _("The review ends on %(day)s. Place the order after that date.", day=day),
         )
     # The clock of a review stops while a department's question is unanswered, so its end is not known.
     return Hold(
         _("%(code)s is under review. A department is waiting for a reply.", code=line.code),
-        _("The review continues after the reply."),
+        _("The review will continue after the reply."),
     )

@@ -166,7 +166,7 @@ def _begin_income(drafting: Drafting, form: DraftForm) -> None:
     income = find_adopted_income(drafting.year)
     if income is None and (dues := find_dues(drafting.year)):
         income = dues.minor
-        form.income.description = _("These are the dues of %(year)s. Add any other income.", year=str(dues.year))
+        form.income.description = _("These are the dues for %(year)s. Add any other income.", year=str(dues.year))
     form.fill_in_income(income, currency)
 
 
@@ -185,9 +185,9 @@ def _first_words(drafting: Drafting) -> tuple[messages.Message, messages.Message
     year = str(drafting.year)
     if drafting.plan:
         title = messages.gettext("Change to the %(year)s budget", year=year)
-        return title, messages.gettext("The budget %(year)s is changed as follows.", year=year)
+        return title, messages.gettext("The %(year)s budget is amended as follows.", year=year)
     title = messages.gettext("Budget %(year)s", year=year)
-    return title, messages.gettext("The budget %(year)s is adopted as follows.", year=year)
+    return title, messages.gettext("The %(year)s budget is adopted as follows.", year=year)
 
 
 @bp.post(f"/{YEAR}/draft")
@@ -217,9 +217,11 @@ def save_draft(year: int) -> Response:
     elif "on_paper" in request.form and may_manage_votes(actor()):
         return redirect(url_for("paper_votes.new", kind="budget", draft=motion.id), code=303)
     elif "propose" not in request.form:
-        flash_message(_("The draft is saved."))
+        flash_message(_("The draft has been saved."))
     elif breaches_of(motion, subjects_of(motion.id)):
-        flash_message(_("The draft is saved. It cannot be put to the vote, because it breaks a limit."), kind="warn")
+        flash_message(
+            _("The draft has been saved. It cannot be put to the vote, because it exceeds a limit."), kind="warn"
+        )
     else:
         vote = attempt(form, lambda: prepare_vote(actor(), motion, chosen_rule(form.profile.data)))
         if vote is None:
@@ -228,7 +230,9 @@ def save_draft(year: int) -> Response:
     # A rule is stored with a vote, and a draft has none yet.
     is_own_choice = len(offered_rules()) > 1 and form.profile.data not in {"", _usual_rule_code()}
     if vote is None and is_own_choice:
-        flash_message(_("A draft does not keep the rule. Choose it again when you put it to the vote."), kind="warn")
+        flash_message(
+            _("The rule is not saved with a draft. Choose it again when you put the draft to the vote."), kind="warn"
+        )
     return redirect(_draft_address(year), code=303)
 
 
@@ -257,7 +261,7 @@ def _find_prepared_vote(motion: Motion | None) -> Vote | None:
 
 def _to_opening(vote: Vote, year: int) -> Response:
     if not may_manage_votes(actor()):
-        flash_message(_("The vote is prepared. The secretariat checks and opens it."))
+        flash_message(_("The vote has been prepared. The secretariat will check and open it."))
         return redirect(url_for("budgets.show", year=year), code=303)
     return to_opening(vote)
 
@@ -275,7 +279,7 @@ def _save(drafting: Drafting, form: DraftForm, grid: Grid) -> Motion:
     motion = _find_named_motion(drafting.year) or find_draft(drafting.year)
     _guard(form, motion or find_begun(drafting.year)).check_seen()
     if not grid.check():
-        raise InputError(_("Write at least one line."))
+        raise InputError(_("Enter at least one line."))
     currency = current_user.cluster.currency
     income, fault = form.read_income(currency)
     if fault:
@@ -374,7 +378,7 @@ def _rows_in(form: DraftForm, content: bytes, setting: Setting) -> Rows:
 def _add_payers(new: Sequence[columns.Column]) -> dict[str, str]:
     """Add a payer for each of these columns, and return their roles from now on."""
     if not all(column.heading for column in new):
-        raise InputError(_("Write the name of the new payer above its column."))
+        raise InputError(_("Enter the new payer's name above its column."))
     start_writing()
     roles = {}
     for column in new:
@@ -391,7 +395,7 @@ def _roles(drafting: Drafting) -> dict[str, str]:
         columns.TITLE: _("Title"),
         columns.GROUP: _("Group"),
         columns.COST: _("Kind of cost"),
-        columns.TOTAL: _("Total of the line"),
+        columns.TOTAL: _("Line total"),
         columns.PART: _("Part of the amount"),
         **drafting.columns,
         columns.OWN: _("Own share"),

@@ -32,7 +32,9 @@ def limits(year: int) -> Response:
 @allow(may_manage_budgets)
 def add_limit(year: int) -> Response:
     form = _offer(LimitForm(), year)
-    if submitted(form, lambda: _add(form), _("The limit is saved. Drafts and amendments are checked against it.")):
+    if submitted(
+        form, lambda: _add(form), _("The limit has been saved. Drafts and amendments will be checked against it.")
+    ):
         return redirect(url_for("budgets.limits", year=form.from_year.data), code=303)
     return _limits_page(year, form)
 
@@ -88,6 +90,6 @@ def new_payer(year: int) -> Response:
     def act() -> None:
         cluster_actions.add_payer(actor(), name=text_value(form.name), public=form.public.data)
 
-    if submitted(form, act, _("The payer is added. It has a column in every draft.")):
+    if submitted(form, act, _("The payer has been added. It has a column in every draft.")):
         return redirect(url_for("budgets.limits", year=year), code=303)
     return page("budgets/new_payer.html", form=form, year=year)

@@ -65,7 +65,7 @@ def _line_page(place: Place, form: OrderForm) -> Response:
 @allow(may_manage_budgets, line=spending.get_place)
 def place_order(line: Place) -> Response:
     form = OrderForm()
-    if submitted(form, lambda: _order(line, form), _("The order is recorded. Choose it when you book the bill.")):
+    if submitted(form, lambda: _order(line, form), _("The order has been recorded. Choose it when you book the bill.")):
         return redirect(url_for(".line", line_id=line.id), code=303)
     return _line_page(spending.get_place(line.id), form)
 
@@ -83,7 +83,7 @@ def end_order(order: Order) -> Response:
     place = f"{order.year}-{order.line}"
     run_and_flash(
         lambda: orders.end_order(actor(), order),
-        _("The order is closed. Money that was not billed is available again."),
+        _("The order has been closed. Money that was not billed is available again."),
     )
     return redirect(url_for(".line", line_id=place), code=303)
 
@@ -140,13 +140,13 @@ def _warnings(costs: Sequence[Row[Any]]) -> list[tuple[str, str]]:
         path = url_for("budgets.line", line_id=f"{booking.year}-{booking.line}")
         if cost.id in twice:
             sentence = _(
-                "The invoice %(number)s is booked twice. If it is the same bill, reverse one entry.",
+                "Invoice %(number)s has been booked twice. If it is the same bill, reverse one entry.",
                 number=booking.invoice,
             )
             warnings.append((sentence, path))
         if usage.over:
             over = formats.current().money(usage.over, cost.currency)
-            warnings.append((_("The line %(code)s is %(amount)s over budget.", code=booking.line, amount=over), path))
+            warnings.append((_("Line %(code)s is %(amount)s over budget.", code=booking.line, amount=over), path))
     return list(dict.fromkeys(warnings))
 
 
@@ -156,7 +156,9 @@ def assign_cost(cost: Row[Any]) -> Response:
     form = _cost_form(cost.Booking)
     key = cost.id
     use = Use(text_value(form.use), text_value(form.supplier), text_value(form.invoice))
-    if submitted(form, lambda: costs_actions.assign_cost(actor(), key, use), _("The cost belongs to this line now.")):
+    if submitted(
+        form, lambda: costs_actions.assign_cost(actor(), key, use), _("The cost has been assigned to this line.")
+    ):
         return redirect(url_for(".cost", cost_id=key), code=303)
     return _cost_page(spending.get_cost(key), form)
 
@@ -177,7 +179,7 @@ def held(cost: HeldPayment) -> Response:
 def _why_fixed(proof: Proof) -> str:
     """Return why the paper of a proof can no longer be removed, or ""."""
     if is_in_statement(proof.cost.id) and papers_of("proof", proof_key(proof.cost.id, proof.kind)):
-        return str(_("This proof is part of a statement to a department. It cannot be removed."))
+        return str(_("This supporting document is part of a statement to a department. It cannot be removed."))
     return ""
 
 

@@ -75,7 +75,7 @@ def send(department: Department) -> Response:
     form = PlainForm()
     key = department.id
     chosen = {int(cost) for cost in request.form.getlist("cost") if cost.isdecimal()}
-    done = _("The statement is sent. Costs you left out are proposed again next time.")
+    done = _("The statement has been sent. Costs you left out will be suggested again next time.")
     if submitted(form, lambda: send_statement(actor(), key, until=today_here(), chosen=chosen), done):
         return redirect(url_for(".account", department_id=key), code=303)
     return _next_statement_page(key, form)

@@ -273,7 +273,7 @@ def describe_limits(line: ReviewLine) -> list[tuple[str, str]]:
     plan = {earlier.code: earlier for earlier in earlier_lines}
     remarks = []
     if line.review.subject_code in _find_cut_below_use(budget.year, decided, plan):
-        remarks.append(("warn", _("This is less than is already spent or ordered.")))
+        remarks.append(("warn", _("This is less than has already been spent or ordered.")))
     currency = get_cluster().currency
     for use in measure_reviewed(line, budget.year, decided):
         tone = "bad" if use.is_broken else "ok"

@@ -178,12 +178,12 @@ def _find_possible_shares(whole: Figures, others: Sequence[Figures], payers: Seq
 
 def _ask_amounts(candidates: Sequence[Figures], chosen: Marks) -> Question:
     options = {each.column.key: each.name for each in candidates}
-    options[PART] = _("All of them, added up")
-    return ask(AMOUNTS, _("Which column holds the amounts?"), options, chosen)
+    options[PART] = _("The sum of all of them")
+    return ask(AMOUNTS, _("Which column contains the amounts?"), options, chosen)
 
 
 def _ask_shares(shares: Sequence[Figures], chosen: Marks) -> Question:
     names = [each.name for each in shares]
     text = _("Do these columns say who pays a share: %(names)s?", names=names)
-    options = {SKIP: _("No, leave them out"), PAYERS: _("Yes, I will say who")}
+    options = {SKIP: _("No, leave them out"), PAYERS: _("Yes, I will say who pays")}
     return ask(SHARES, text, options, chosen)

@@ -142,7 +142,7 @@ class RowReader:
                 amounts[column.role] = amounts.get(column.role, 0) + self.read_amount(cell)
         if is_line:
             if any(fractions.values()) and TOTAL not in amounts:
-                raise InputError(_("Percentages need a column with the total of the line."))
+                raise InputError(_("Percentages need a column for the line total."))
             for role, fraction in fractions.items():
                 amounts[role] = round(fraction * amounts.get(TOTAL, 0))
         amounts.setdefault(TOTAL, sum(amounts.values()))
@@ -196,5 +196,5 @@ class RowReader:
             added = Money(to_minor(item.total - rest), self.setting.currency)
             raise InputError(_("Its total is %(total)s, but its shares add up to %(sum)s.", total=total, sum=added))
         if not item.title:
-            raise InputError(_("Give a title."))
+            raise InputError(_("Enter a title."))
         return replace(item, amounts=shares | {TOTAL: item.total})

@@ -74,7 +74,7 @@ class AgreedLimit:
         ceiling = Money(self.ceiling_minor, currency)
         if not share:
             return shown(ceiling)
-        return _("%(share)s and at most %(amount)s", share=share, amount=ceiling)
+        return _("%(share)s or %(amount)s, whichever is lower", share=share, amount=ceiling)
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,10 +106,12 @@ class Use:
         sentence = self._figures(currency)
         if self.unsorted:
             values = {"said": sentence, "codes": ", ".join(self.unsorted), "cost": name_of_kind(self.limit.cost)}
-            sentence = _("%(said)s Without a kind of cost from the list, %(codes)s counts as %(cost)s.", **values)
+            sentence = _("%(said)s As it has no kind of cost from the list, %(codes)s counts as %(cost)s.", **values)
         if self.beside:
             titles = ", ".join(self.beside)
-            sentence = _("%(said)s This is so if these open votes pass too: %(titles)s.", said=sentence, titles=titles)
+            sentence = _(
+                "%(said)s This applies if these open votes also pass: %(titles)s.", said=sentence, titles=titles
+            )
         return sentence
 
     def _figures(self, currency: str) -> str:
@@ -121,8 +123,8 @@ class Use:
         else:
             lines = _("all lines")
         return _(
-            "%(payer)s: %(share)s of %(lines)s (%(paid)s of %(whole)s). "
-            "At most %(most)s is allowed, here %(allowed)s: %(document)s.",
+            "%(payer)s: %(share)s of %(lines)s (%(paid)s of %(whole)s). The maximum is %(most)s, in "
+            "this case %(allowed)s: %(document)s.",
             payer=limit.name,
             share=percent(Fraction(self.paid, self.whole)),
             lines=lines,

@@ -166,7 +166,7 @@ def _ask_kind(section: Section, lines: Sequence[Item], chosen: Marks, currency: 
     if len(lines) == 1:
         text = _("Row %(first)s, “%(name)s”, %(amount)s: income or cost?", **figures)
     else:
-        text = _("Rows %(first)s to %(last)s, “%(name)s”, together %(amount)s: income or cost?", **figures)
+        text = _("Rows %(first)s to %(last)s, “%(name)s”, totalling %(amount)s: income or cost?", **figures)
     options = {marks.INCOME: _("Income"), marks.COST: _("Cost"), marks.OUT: _("Leave it out")}
     return ask(section.key, text, options, chosen)
 

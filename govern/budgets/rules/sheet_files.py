@@ -98,7 +98,9 @@ def fit_rows(rows: Sequence[Row]) -> Rows:
     width = max(place for _number, cells in rows for place, cell in enumerate(cells, 1) if cell)
     if len(rows) > MOST_ROWS or width > MOST_COLUMNS:
         most = {"rows": MOST_ROWS, "columns": MOST_COLUMNS}
-        raise InputError(_("A budget can have %(rows)s rows and %(columns)s columns. Copy only its table.", **most))
+        raise InputError(
+            _("A budget can have up to %(rows)s rows and %(columns)s columns. Copy only the budget table.", **most)
+        )
     fitted = []
     for number, cells in rows:
         texts = [_plain(str(cell)) for cell in cells[:width]]

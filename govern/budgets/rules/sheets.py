@@ -157,7 +157,7 @@ def _column_faults(columns: Sequence[Column]) -> Iterator[str]:
         yield _("A budget needs a column of titles and a column of amounts.")
     for role, same in names.items():
         if len(same) > 1 and role not in {UNDECIDED, SKIP, PART}:
-            yield _("These columns mean the same: %(same)s. Keep one of them.", same=same)
+            yield _("These columns mean the same thing: %(same)s. Keep one of them.", same=same)
 
 
 def _read_items(reading: Reading, reader: RowReader, heading_row: int, chosen: Marks) -> Iterator[Item]:
@@ -194,7 +194,7 @@ def _take_lines(reading: Reading, all_items: Sequence[Item], reader: RowReader, 
     earned = _without_minus(_of_kind(marks.INCOME, ticked, reading), reading)
     shared = _share_lines(costs, reader, reading)
     if not costs:
-        reading.faults.append(_("No line of costs was found in the sheet."))
+        reading.faults.append(_("No cost lines were found in the sheet."))
     if reading.faults:
         return
     _compare_results(reading, results, layout.lines, currency)
@@ -281,7 +281,7 @@ def _without_minus(lines: Sequence[Item], reading: Reading) -> list[Item]:
         lines = [replace(line, amounts={role: -fine for role, fine in line.amounts.items()}) for line in lines]
     for line in lines:
         if any(amount < 0 for amount in line.amounts.values()):
-            fault = _("A line cannot be negative. Take it off the line that it lowers.")
+            fault = _("A line cannot be negative. Subtract the amount from the line it reduces.")
             reading.faults.append(_in_row(line.row, fault))
     return list(lines)
 
@@ -339,7 +339,7 @@ def _take_income(reading: Reading, earned: Sequence[Item], costs: Sequence[Item]
         reading.income = whole - in_payers_columns
         return
     figures = {"income": Money(whole, currency), "shares": Money(shares, currency)}
-    text = _("Does the income of %(income)s include the %(shares)s that the payers give?", **figures)
+    text = _("Does the income of %(income)s include the %(shares)s that the payers contribute?", **figures)
     question = ask(WITH_SHARES, text, {"yes": _("Yes"), "no": _("No")}, chosen)
     reading.questions.append(question)
     reading.income = whole - shares if question.answer == "yes" else whole

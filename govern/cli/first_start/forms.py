@@ -14,7 +14,7 @@ from govern.web.forms import Required, text_value
 
 
 class FoundingForm(FlaskForm):
-    cluster = StringField(_l("Name of the cluster"), [Required(), Length(max=LONG)])
+    cluster = StringField(_l("Cluster name"), [Required(), Length(max=LONG)])
     zone = StringField(_l("Time zone"), [Required(), a_zone])
     currency = StringField(_l("Currency"), [Required(), a_currency])
     locale = SelectField(_l("Language"))

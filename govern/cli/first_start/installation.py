@@ -128,7 +128,7 @@ class Installation:
             self._start()
         except (GovernError, config.SettingsError) as error:
             raise RuleBrokenError(
-                _("The backup is restored, but Govern cannot start with it. %(reason)s", reason=str(error))
+                _("The backup has been restored, but Govern cannot start with it. %(reason)s", reason=str(error))
             ) from error
         if self.settings.origin != opened_at:
             click.echo(f"Its emails lead to {self.settings.origin}, as before. For another address, set GOVERN_ORIGIN.")

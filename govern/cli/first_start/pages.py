@@ -177,7 +177,7 @@ def restore() -> Response:
         try:
             restore_upload(installation, form.file.data, secret(form.recovery_key), accept_flaws=form.accept_flaws.data)
         except FlawedCopyError as flawed:
-            form.form_errors = [_("This backup does not pass the check. Nothing was restored.")]
+            form.form_errors = [_("This backup failed the check. Nothing was restored.")]
             return _restore_page(form, flaws=flawed.faults[1:])
         except InputError as refused:
             form.form_errors = [_("Nothing was restored."), *refused.faults]

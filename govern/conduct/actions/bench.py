@@ -25,12 +25,12 @@ def why_cannot_sit(case: Case, person: Person) -> str:
     """Return the reason why the person cannot sit on the panel that has the case, or "" if they can."""
     sides = {sitter.side for sitter in case.sitters if sitter.user_id == person.user.id}
     if person.conflict or person.has_complained:
-        return _("competes with the member, or is tied to a party")
+        return _("competes with the member, or has ties to a party")
     if person.is_staff or Side.OFFICE in sides:
-        return _("prepares the case")
+        return _("is preparing the case")
     # Nobody hears the appeal against their own ruling.
     if sides - {BENCHES[case.state]}:
-        return _("has sat on the other panel of this case")
+        return _("has sat on the other panel in this case")
     return ""
 
 
@@ -48,7 +48,7 @@ def stand_in(move: StepInProgress, *, name: str, email: str) -> None:
         return
     # Only open accounts were searched above, so one that is found here is closed.
     if find_person(email.lower(), name) is not None:
-        raise RuleBrokenError(_("The account of %(name)s is closed. Use another email address.", name=name))
+        raise RuleBrokenError(_("The account for %(name)s has been closed. Use another email address.", name=name))
     user = add_user(SYSTEM, email=email, name=name)
     _appoint(move, list_people(move.case, User.id == user.id))
 
@@ -61,9 +61,9 @@ def _appoint(move: StepInProgress, people: Sequence[Person]) -> None:
         raise InputError(_("Choose at least one person, or appoint a stand-in."))
     bench = dict(list_bench(case, side))
     for person in people:
-        reason = _("sits already") if person in bench.values() else why_cannot_sit(case, person)
+        reason = _("is already on the panel") if person in bench.values() else why_cannot_sit(case, person)
         if reason:
-            raise RuleBrokenError(_("%(name)s cannot sit: %(why)s.", name=person.user.name, why=reason))
+            raise RuleBrokenError(_("%(name)s cannot sit on the panel: %(why)s.", name=person.user.name, why=reason))
     check_bench([person.independent for person in (*bench.values(), *people)])
 
     holders = list_seat_holders(case, side)

@@ -66,7 +66,7 @@ def complain(author: Author, complaint: Complaint, source: Source, complainant_i
         case = db.session.get_one(Case, known)
         # The old form must not lead to a link that has replaced the first.
         if any(entry.ended_link for entry in case.entries):
-            raise InputError(_("The complaint has the number %(number)s.", number=case.number))
+            raise InputError(_("The complaint number is %(number)s.", number=case.number))
         return case
     case = new_case(
         source,
@@ -104,7 +104,7 @@ def new_case(source: Source, state: State, **facts: Any) -> Case:
 
 def _check_day(day: date) -> None:
     if day > today_here():
-        raise InputError(_("This date is in the future. Enter the date when it happened."))
+        raise InputError(_("This date is in the future. Enter the date it happened."))
 
 
 def doubts_of(case: Case) -> list[str]:
@@ -137,7 +137,7 @@ def admit(move: StepInProgress, *, clause: Sequence[str], danger: bool = False, 
     _set_clauses(move, clause)
     # A complaint that came late, or is about what competitors must decide alone, needs a reason.
     if doubts_of(case) and not move.entry.text:
-        raise InputError(_("Give the reason why you admit this complaint."))
+        raise InputError(_("Give your reason for admitting this complaint."))
     release(move, seen)
     case.told = True
 
@@ -153,7 +153,7 @@ def change_clauses(move: StepInProgress, *, clause: Sequence[str]) -> None:
     before = case.charges
     _set_clauses(move, clause)
     if case.charges == before:
-        raise InputError(_("These are the clauses of the case already. Tick others, or cancel."))
+        raise InputError(_("The case already covers these clauses. Tick others, or cancel."))
     drop_draft(case)
     # After talks the member's days are still to come.
     if case.state is not State.TALKS:

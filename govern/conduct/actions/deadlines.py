@@ -18,7 +18,7 @@ from govern.services.cluster.queries import today_here
 def extend(move: StepInProgress, *, day: date) -> None:
     """Give more time in a case: move its last day to a later one, or to the next working day after that."""
     if day <= (move.case.due_on or day) or day < today_here():
-        raise InputError(_("Choose a day after %(day)s.", day=max(move.case.due_on or day, today_here())))
+        raise InputError(_("Choose a date after %(day)s.", day=max(move.case.due_on or day, today_here())))
     move.case.due_on = move.entry.day = last_day(0, day)
 
 

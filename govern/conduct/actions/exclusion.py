@@ -55,7 +55,7 @@ def propose_exclusion(move: StepInProgress) -> None:
     if statements and (words := find_name_parts(case, statements[-1])):
         move.doubts.append(
             _(
-                "The member's statement has %(words)s in it. Ask the member for one that names nobody at all.",
+                "The member's statement contains %(words)s. Ask the member for one that does not name anybody.",
                 words=words,
             )
         )
@@ -64,12 +64,12 @@ def propose_exclusion(move: StepInProgress) -> None:
         title = gettext("Exclusion of %(names)s", names=case.party.name)
         mover = gettext("Complaints panel")
         parts = [
-            gettext("%(name)s is excluded from the cluster. The reason is the report of case %(number)s:", **named),
+            gettext("%(name)s is excluded from the cluster on the basis of the report on case %(number)s:", **named),
             case.report_text,
             gettext("The member may speak before the vote, and does not vote."),
         ]
         if statements:
-            parts += [gettext("The statement of the member:"), statements[-1]]
+            parts += [gettext("The member's statement:"), statements[-1]]
     # The case's number in the subject is how the vote later finds the case, and recuses the member.
     subject = SubjectDraft("other", case.number, case.party.name)
     motion = draft_motion(SYSTEM, title=title, text="\n\n".join(parts), mover=mover, subjects=[subject])

@@ -51,7 +51,7 @@ def _check_names(move: StepInProgress, report: str) -> None:
     words += find_name_parts(case, report)
     words += find_words(report, case.covered_words)
     if words:
-        move.doubts.append(_("These words may show who somebody is: %(words)s.", words=list(dict.fromkeys(words))))
+        move.doubts.append(_("These words may identify somebody: %(words)s.", words=list(dict.fromkeys(words))))
 
 
 def note_seen(move: StepInProgress) -> None:

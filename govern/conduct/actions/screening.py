@@ -49,7 +49,7 @@ def check_withheld(move: StepInProgress, papers: Sequence[Paper]) -> None:
     case = move.case
     if case.is_withheld and any(names_in(paper.text, [case.name, case.email]) for paper in papers):
         raise InputError(
-            _("The member must not learn who complained. Black out the name and address, or leave them out.")
+            _("The member must not find out who complained. Black out the name and address, or leave them out.")
         )
     move.doubts.extend(list_warnings(case, papers))
 

@@ -46,7 +46,7 @@ def approve(move: StepInProgress, *, seen: int) -> None:
     """Take the step that somebody else of the secretariat has asked for."""
     case = move.case
     if move.author.user_id == case.asked_by:
-        raise RuleBrokenError(_("You asked for this yourself. Another person must confirm it."))
+        raise RuleBrokenError(_("You requested this yourself. Another person must confirm it."))
     step, given = answer_request(move, seen=seen)
     check_step(position_of(case), step, Side.OFFICE)
     entry = add_entry(case, Author(Side.OFFICE), step)

@@ -67,7 +67,7 @@ def list_warnings(case: Case, papers: Sequence[Paper]) -> list[str]:
     warnings: list[str] = []
     text = "\n".join(paper.text for paper in papers)
     if parts := find_name_parts(case, text):
-        warnings.append(_("The text has parts of the complainant's name or address: %(words)s.", words=parts))
+        warnings.append(_("The text contains parts of the complainant's name or address: %(words)s.", words=parts))
     if numbers := find_long_numbers(text):
         warnings.append(_("These numbers could identify the complainant: %(numbers)s.", numbers=numbers))
     files = {file.id: file for paper in papers for file in paper.files}
@@ -80,7 +80,7 @@ def list_warnings(case: Case, papers: Sequence[Paper]) -> list[str]:
         if parts := find_name_parts(case, read_plain_words(content)):
             name = name_file(case, files[key])
             warnings.append(
-                _("%(file)s has parts of the complainant's name or address: %(words)s.", file=name, words=parts)
+                _("%(file)s contains parts of the complainant's name or address: %(words)s.", file=name, words=parts)
             )
     warnings.append(_("Open each file. Govern cannot see a name or a face in a picture or a PDF."))
     return warnings

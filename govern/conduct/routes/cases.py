@@ -166,7 +166,7 @@ def _take(form: StepForm, author: Author, case: Case, step: Step) -> None:
     is_new_link = case.token not in {None, old_token}
     if is_new_link and author.side is Side.OFFICE and not case.email:
         link = address(f"/complaint/{case.token}")
-        flash_message(_("Give the complainant this link. It is shown only now: %(link)s", link=link), kind="info")
+        flash_message(_("Give the complainant this link. It will not be shown again: %(link)s", link=link), kind="info")
 
 
 def _back(case: Case, where: dict[str, Any]) -> Response:

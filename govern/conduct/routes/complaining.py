@@ -131,7 +131,7 @@ def new() -> Response:
     """Let a member or the secretariat complain in its own name."""
     form = _offered(ComplaintForm())
     if form.validate_on_submit() and (case := attempt(form, lambda: _file(_complaint(form)))):
-        flash_message(_("The complaint has the number %(number)s.", number=case.number))
+        flash_message(_("The complaint number is %(number)s.", number=case.number))
         # Somebody of the secretariat with a conflict of interest may not read even the case that they entered.
         reads = may_read_case(actor(), case)
         return redirect(url_for("conduct.show", case_id=case.id) if reads else url_for("conduct.index"), code=303)

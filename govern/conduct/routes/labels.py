@@ -30,196 +30,224 @@ OFFERS = {
         _("Admit the complaint"),
         _("Complaint admitted"),
         forms.AdmitForm,
-        _("From then on the member reads the complaint."),
+        _("From then on, the member can read the complaint."),
         usual=True,
     ),
     Step.REFUSE: Offer(
         _("Refuse the complaint"),
         _("Complaint refused"),
         _REASON,
-        _("The complainant reads the reason. Say who else could help."),
+        _("The complainant will see the reason. Say who else could help."),
         usual=True,
     ),
-    Step.CORRECT: Offer(_("Correct the member or the day"), _("Member or day corrected"), forms.CorrectForm),
+    Step.CORRECT: Offer(_("Correct the member or the date"), _("Member or date corrected"), forms.CorrectForm),
     Step.SETTLE: Offer(
         _("We have agreed"),
         _("Agreement confirmed"),
         _NOTE,
-        _("The case closes when both parties say so. Nothing is published."),
+        _("The case will close when both parties confirm this. Nothing will be published."),
         usual=True,
     ),
     Step.DISAGREE: Offer(
-        _("We have not agreed"), _("No agreement"), _NOTE, _("The case goes on, and a panel decides."), usual=True
+        _("We have not agreed"),
+        _("No agreement"),
+        _NOTE,
+        _("The case will continue, and a panel will decide."),
+        usual=True,
     ),
     Step.ANSWER: Offer(
-        _("Answer the complaint"),
+        _("Respond to the complaint"),
         _("The member's answer"),
         _PAPERS,
-        _("The complainant and the panel read your answer."),
+        _("The complainant and the panel will see your answer."),
         usual=True,
     ),
     Step.REPLY: Offer(
-        _("Answer the appeal"),
-        _("Answer to the appeal"),
+        _("Respond to the appeal"),
+        _("Response to the appeal"),
         _PAPERS,
-        _("The appeal panel reads this before it rules."),
+        _("The appeal panel will read this before it rules."),
         usual=True,
     ),
     Step.CLAUSES: Offer(
         _("Change the clauses"),
         _("Clauses changed"),
         forms.ClausesForm,
-        _("The member gets a new deadline to answer. Any draft of the ruling is deleted."),
+        _("The member will get a new deadline to respond. Any draft ruling will be deleted."),
     ),
     Step.LINK: Offer(
         _("Link with another case"),
         _("Linked cases changed"),
         forms.LinkForm,
-        _("Nobody who is tied to a party of one case sits on the other. The parties do not see the link."),
+        _(
+            "Nobody with ties to a party in one case can sit on the panel for the other. The parties "
+            "will not see the link."
+        ),
     ),
     Step.TAKE_OVER: Offer(
-        _("Take the case over"),
-        _("The secretariat has taken the case over"),
+        _("Take over the case"),
+        _("The secretariat has taken over the case"),
         _REASON,
-        _("The case goes on in the secretariat's name. The complainant can no longer withdraw it or appeal."),
+        _(
+            "The case will continue in the secretariat's name. The complainant will no longer be able"
+            " to withdraw it or appeal."
+        ),
     ),
     Step.PASS_ON: Offer(_("Check and pass on"), _("Passed on to the member and the panel"), forms.SeenForm, usual=True),
     Step.COVER: Offer(
-        _("Black out words or hold back a file"),
-        _("Changed what is blacked out or held back"),
+        _("Black out words or withhold a file"),
+        _("Blacked-out or withheld material changed"),
         forms.CoverForm,
-        _("The member and the panel do not get these words and files. You and the complainant still do."),
+        _("The member and the panel will not see these words and files. You and the complainant still will."),
     ),
     Step.REMOVE: Offer(
         _("Delete words or a file"),
         _("Words or files deleted"),
         forms.RemoveForm,
-        _("They are deleted for good from what the complainant and the secretariat have sent."),
+        _("They will be permanently deleted from what the complainant and the secretariat have sent."),
     ),
     Step.ADDRESS: Offer(
         _("Correct or add the email address"),
         _("New email address and new private link"),
         forms.AddressForm,
-        _("A new private link goes to this address. The old link stops working."),
+        _("A new private link will be sent to this address. The old link will stop working."),
     ),
     Step.NEW_LINK: Offer(
-        _("Replace the private link"), _("Private link replaced"), forms.OwnDataForm, _("The old link stops working.")
+        _("Replace the private link"),
+        _("Private link replaced"),
+        forms.OwnDataForm,
+        _("The old link will stop working."),
     ),
     Step.ERASE: Offer(
         _("Erase the complainant's data"),
-        _("The complainant's data are erased"),
+        _("The complainant's data has been erased"),
         forms.OwnDataForm,
         _(
-            "Name, address, private link, texts and files are deleted for good. An undecided complaint or appeal is "
-            "withdrawn. If the case goes on, what the member has already read stays until it closes."
+            "The name, address, private link, texts and files will be permanently deleted. Any "
+            "undecided complaint or appeal will be withdrawn. If the case continues, what the member "
+            "has already read will be kept until it closes."
         ),
     ),
     Step.APPROVE: Offer(_("Confirm the request"), _("Request confirmed"), forms.SeenForm, usual=True),
-    Step.DECLINE: Offer(_("Turn the request down"), _("Request turned down"), forms.SeenForm),
+    Step.DECLINE: Offer(_("Turn down the request"), _("Request turned down"), forms.SeenForm),
     Step.GO_ON: Offer(
-        _("Go on without waiting"),
+        _("Continue without waiting"),
         _("The deadline has passed: the case continues"),
         _PLAIN,
-        _("Silence is not a breach. The panel rules on the documents that it has."),
+        _("Failure to answer is not a breach. The panel will rule on the documents it has."),
         usual=True,
     ),
     Step.SEAT: Offer(
         _("Appoint the panel"),
         _("Appointed to the panel"),
         forms.SeatForm,
-        _("Three people sit. At least two of them act for no member."),
+        _("Three people sit on the panel. At least two of them must not act for any member."),
         usual=True,
     ),
     Step.STAND_IN: Offer(
         _("Appoint a stand-in"),
         _("Stand-in appointed"),
         forms.StandInForm,
-        _("For this case only. Ask the person first about any tie to a party. They get an email, and need no seat."),
+        _(
+            "For this case only. First ask the person about any ties to a party. They will get an "
+            "email and do not need a seat."
+        ),
         usual=True,
     ),
     Step.CONFIRM: Offer(
         _("Respond to the draft"),
         _("Responded to the draft"),
         forms.ConfirmForm,
-        _("The parties get the ruling when all three have answered and two agree."),
+        _("The parties will get the ruling when all three panel members have responded and two agree."),
         usual=True,
     ),
     Step.DRAFT: Offer(
         _("Write the ruling"),
         _("Ruling drafted"),
         forms.RulingForm,
-        _("The complainant must show that a breach is more likely than not. The other two respond to your draft."),
+        _(
+            "The complainant must show that a breach is more likely than not. The other two panel "
+            "members will respond to your draft."
+        ),
         usual=True,
     ),
     Step.ACCEPT: Offer(
         _("Accept the ruling"),
         _("Ruling accepted"),
         _PLAIN,
-        _("It is final when all parties accept it, or after the last day to appeal."),
+        _("It becomes final when all parties accept it, or after the appeal deadline."),
         usual=True,
     ),
     Step.APPEAL: Offer(
         _("Appeal"),
         _("Appeal received"),
         _PAPERS,
-        _("Say what is wrong. Three other people decide, and their ruling is final."),
+        _("Say what is wrong. Three other people will decide, and their ruling will be final."),
         usual=True,
     ),
     Step.PROVE: Offer(
         _("Send the proof"),
-        _("Proof of the undertaking"),
+        _("Proof sent for the undertaking"),
         _PAPERS,
-        _("Show that you did what the ruling asks. The complainant does not read this."),
+        _("Show that you have done what the ruling requires. The complainant will not see this."),
         usual=True,
     ),
-    Step.KEPT: Offer(_("Confirm that it is put right"), _("The undertaking is kept"), _NOTE, usual=True),
+    Step.KEPT: Offer(
+        _("Confirm that it has been put right"), _("The undertaking has been fulfilled"), _NOTE, usual=True
+    ),
     Step.NOT_KEPT: Offer(
         _("Ask for better proof"),
-        _("The proof is not enough"),
+        _("The proof is insufficient"),
         _REASON,
-        _("The complainant does not read this."),
+        _("The complainant will not see this."),
         usual=True,
     ),
     Step.PUBLISH: Offer(
         _("Publish the report"),
         _("Report published"),
         _PLAIN,
-        _("All members can read it then, and everybody if the public pages are on."),
+        _("All members will then be able to read it, as will everybody else if the public pages are on."),
         usual=True,
     ),
     Step.REPORT: Offer(
         _("Write the report"),
         _("Report shown to the parties"),
         forms.ReportForm,
-        _("Say what happened and what others can learn. Name nobody. The parties read it before it is published."),
+        _(
+            "Say what happened and what others can learn. Do not name anybody. The parties will see "
+            "the report before it is published."
+        ),
         usual=True,
     ),
     Step.SEEN: Offer(
         _("I have read the report"),
         _("Report read"),
         _NOTE,
-        _("If something in it is wrong or shows who you are, write a message instead."),
+        _("If something in it is wrong or identifies you, write a message instead."),
         usual=True,
     ),
     Step.PLEAD: Offer(
         _("Write to the assembly"),
         _("Statement for the assembly"),
         forms.StatementForm,
-        _("Your statement becomes part of the motion, which all members read."),
+        _("Your statement will become part of the motion, which all members will see."),
         usual=True,
     ),
     Step.PROPOSE: Offer(
         _("Propose the exclusion to the assembly"),
         _("Exclusion proposed"),
         _PLAIN,
-        _("Govern prepares a vote with the report and the member's statement. Then announce it as any other vote."),
+        _(
+            "Govern will prepare a vote with the report and the member's statement. Then announce it "
+            "like any other vote."
+        ),
         usual=True,
     ),
     Step.EXCLUDE: Offer(
         _("Record the exclusion"),
         _("Member excluded"),
         _PLAIN,
-        _("The assembly has decided it. The member leaves the cluster today."),
+        _("The assembly has decided on exclusion. The member will leave the cluster today."),
         usual=True,
     ),
     Step.RESUME: Offer(_("End the pause"), _("The pause has ended"), _NOTE, usual=True),
@@ -227,36 +255,42 @@ OFFERS = {
         _("Write a message"),
         _("Message"),
         forms.MessageForm,
-        _("Everybody in the case reads it, unless you tick the box."),
+        _("Everybody involved in the case will see this unless you tick the box."),
     ),
     Step.NAME: Offer(_("Show my name to the member and the panel"), _("The complainant's name is shown"), _PLAIN),
     Step.WITHDRAW: Offer(
-        _("Withdraw the complaint"), _("Complaint withdrawn"), _NOTE, _("The case closes. It can be opened again.")
+        _("Withdraw the complaint"), _("Complaint withdrawn"), _NOTE, _("The case will be closed. It can be reopened.")
     ),
-    Step.REOPEN: Offer(_("Open the case again"), _("Case opened again"), _REASON),
+    Step.REOPEN: Offer(_("Reopen the case"), _("Case reopened"), _REASON),
     Step.REPLACE: Offer(_("Take somebody off the panel"), _("Taken off the panel"), forms.ReplaceForm),
     Step.STEP_DOWN: Offer(
         _("Leave the panel"),
         _("Has left the panel"),
         _REASON,
-        _("Leave if you have any tie to a party, or no time. You can no longer read the case then."),
+        _("Leave if you have any ties to a party or do not have time. You will no longer be able to read the case."),
     ),
     Step.DROP_APPEAL: Offer(_("Withdraw the appeal"), _("Appeal withdrawn"), _NOTE),
     Step.LETTER: Offer(
         _("Enter an appeal that came by letter"),
         _("Appeal received by letter"),
         forms.LetterForm,
-        _("If it came late, say why you accept it. What is in effect stays so until the appeal is decided."),
+        _(
+            "If it arrived late, say why you are accepting it. Anything already in effect remains so "
+            "until the appeal is decided."
+        ),
     ),
     Step.BACK: Offer(
         _("Send a broken undertaking back to the panel"),
         _("Back to the panel: was the undertaking broken?"),
         _REASON,
     ),
-    Step.KEEP_BACK: Offer(_("Hold back or withdraw the report"), _("No report is published"), _REASON),
+    Step.KEEP_BACK: Offer(_("Withhold or withdraw the report"), _("No report will be published"), _REASON),
     Step.EXTEND: Offer(_("Give more time"), _("More time given"), forms.ExtendForm),
     Step.PAUSE: Offer(
-        _("Pause for a court"), _("Paused for a court"), _REASON, _("Deadlines do not run during the pause.")
+        _("Pause for court proceedings"),
+        _("Paused for court proceedings"),
+        _REASON,
+        _("Deadlines do not run during the pause."),
     ),
     Step.END: Offer(_("Close the case early"), _("Closed early"), _REASON),
 }
@@ -267,19 +301,19 @@ SAYS_WHO_READS = frozenset(
 DONE = {step: offer.done for step, offer in OFFERS.items()} | {
     Step.COMPLAIN: _("Complaint"),
     Step.SANCTION: _("Decision against the member"),
-    Step.FALL: _("Two do not agree: write another draft"),
+    Step.FALL: _("Two panel members disagree with the draft: write another draft"),
     Step.RULE: _("Ruling sent to the parties"),
-    Step.ASK: _("Time to answer given"),
+    Step.ASK: _("Time given to respond"),
     Step.SUCCEED: _("The party is now"),
     Step.UNSEAT: _("Can no longer sit"),
-    Step.REQUEST: _("A second person is asked to confirm"),
+    Step.REQUEST: _("A second person has been asked to confirm"),
     Step.NOTICE: _("Result published"),
     Step.FINAL: _("The ruling is final"),
 }
 STATES = {
     State.RECEIVED: _("Received"),
     State.TALKS: _("Between the parties"),
-    State.ANSWER: _("Answer awaited"),
+    State.ANSWER: _("Awaiting answer"),
     State.PANEL: _("With the panel"),
     State.RULED: _("Open to appeal"),
     State.APPEAL: _("On appeal"),
@@ -288,13 +322,13 @@ STATES = {
 }
 MEANINGS = {
     State.RECEIVED: _("The secretariat checks whether the complaint is about a clause of the standards."),
-    State.TALKS: _("The parties try to agree. They can write to each other here."),
-    State.ANSWER: _("The member answers the complaint. Then a panel decides."),
+    State.TALKS: _("The parties try to reach an agreement. They can write to each other here."),
+    State.ANSWER: _("The member responds to the complaint. Then a panel decides."),
     State.PANEL: _("Three people who do not compete with the member read the documents and decide."),
-    State.RULED: _("Each party accepts the ruling, or appeals. Without an appeal it is final after the last day."),
+    State.RULED: _("Each party accepts the ruling or appeals. If nobody appeals, it becomes final after the deadline."),
     State.APPEAL: _("Three other people decide. Their ruling is final."),
-    State.REMEDY: _("The member does what the ruling asks and proves it. The secretariat confirms that."),
-    State.CLOSED: _("The case is closed. Its documents and personal data are deleted after twelve months."),
+    State.REMEDY: _("The member does what the ruling requires and provides proof. The secretariat then confirms this."),
+    State.CLOSED: _("The case is closed. Its documents and personal data will be deleted after twelve months."),
 }
 OUTCOMES = {
     Outcome.REFUSED: _("Refused"),
@@ -304,7 +338,7 @@ OUTCOMES = {
     Outcome.NO_BREACH: _("No breach"),
     Outcome.BREACH: _("Breach"),
     Outcome.STANDS: _("The decision stands"),
-    Outcome.OVERTURNED: _("The decision is overturned"),
+    Outcome.OVERTURNED: _("The decision has been overturned"),
 }
 RUNGS = {
     Rung.NONE: _("No breach"),
@@ -330,9 +364,9 @@ CIRCLES = {
     Circle.APPEAL: _("Only for the panel"),
 }
 PROMISES = {
-    Promise.KEPT: _("The member had said that it complies."),
-    Promise.OPEN: _("The clause bound the member. It had not said that it complies."),
+    Promise.KEPT: _("The member had said that it complied."),
+    Promise.OPEN: _("The clause was binding on the member, which had not said that it complied."),
     Promise.NOT_IN_FORCE: _("The clause was not yet in force."),
-    Promise.EXCEPTION: _("The member had an exception."),
+    Promise.EXCEPTION: _("The member had been granted an exception."),
     Promise.DISSENT: _("The member had answered “We do not agree”."),
 }

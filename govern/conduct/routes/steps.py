@@ -89,7 +89,7 @@ def _admit(form: StepForm, reading: CaseReading, at: Position) -> Notes:
     admitted = {(charge.standard_id, charge.question) for charge in reading.case.charges}
     ticked = []
     for key, (question, in_force) in list_clauses(reading.case).items():
-        later = "" if in_force else " " + _("(not yet in force on that day)")
+        later = "" if in_force else " " + _("(not yet in force on that date)")
         names[key] = f"{question.adopted.standard.title}, {question.clause.code}{later}: {question.clause.words}"
         if (question.adopted.standard.id, question.key) in admitted:
             ticked.append(key)
@@ -97,7 +97,9 @@ def _admit(form: StepForm, reading: CaseReading, at: Position) -> Notes:
     if not form.is_submitted():
         form.clause.data = ticked
     no_clause = (
-        [] if names else [_("No clause binds this member. Refuse the complaint, or first enter your standards.")]
+        []
+        if names
+        else [_("No clause is binding on this member. Refuse the complaint, or enter your standards first.")]
     )
     return [*doubts_of(reading.case), *no_clause] if at.state is State.RECEIVED else []
 
@@ -137,14 +139,18 @@ def _seat(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
         form.people.data = proposed
     barred = [holder for holder in others if holder not in free]
     notes = [
-        _("%(name)s cannot sit: %(why)s.", name=holder.user.name, why=why_cannot_sit(case, holder)) for holder in barred
+        _("%(name)s cannot sit on the panel: %(why)s.", name=holder.user.name, why=why_cannot_sit(case, holder))
+        for holder in barred
     ]
     if case.matter:
         notes.append(
-            _("This case is linked. Whoever sits on both reads what this member cannot answer, so choose other people.")
+            _(
+                "This case is linked to another. Anybody who sits on the panels of both cases will see "
+                "material that this member cannot respond to, so choose other people."
+            )
         )
     if len(bench) + len(proposed) < BENCH:
-        notes.append(_("Fewer than three are free. Appoint a stand-in for each place that is left."))
+        notes.append(_("Fewer than three people are available. Appoint a stand-in for each remaining place."))
     return notes
 
 
@@ -172,7 +178,8 @@ def _draft(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
             clauses = "; ".join(charge.clause for charge in list_repeated(earlier, case.charges))
             notes.append(
                 _(
-                    "This counts the earlier breach of %(clauses)s. It does not count if you find no breach of that.",
+                    "This takes into account the earlier breach of %(clauses)s, which does not count unless "
+                    "you find the same breach again.",
                     clauses=clauses,
                 )
             )
@@ -180,7 +187,7 @@ def _draft(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
         del form.broken
     # A later round begins when an undertaking is said to be broken.
     if case.round:
-        notes.append(_("You decide only whether the undertaking was broken. The first ruling stays."))
+        notes.append(_("You decide only whether the undertaking was broken. The first ruling stands."))
     return notes
 
 
@@ -197,7 +204,7 @@ def _write(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
 def _link(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
     names = {"": _("Choose an answer.")}
     if reading.case.matter:
-        names["0"] = _("None: end the links of this case")
+        names["0"] = _("None: unlink this case")
     for other in list_linkable(actor(), reading.case):
         names[str(other.id)] = f"{other.number} · {other.member.name}"
     offer(form.other_id, names)

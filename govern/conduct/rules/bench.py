@@ -14,7 +14,7 @@ def check_bench(independent: Sequence[bool]) -> None:
     ``independent`` says of each person who would sit whether they act for no member.
     """
     if len(independent) > BENCH:
-        raise RuleBrokenError(_("A panel has three people. Choose fewer."))
+        raise RuleBrokenError(_("A panel consists of three people. Choose fewer."))
     if independent.count(False) > BENCH // 2:
         raise RuleBrokenError(_("Only one of the three may act for a member. Choose an independent person."))
 

@@ -344,11 +344,11 @@ def check_step(at: Position, step: Step, side: Side) -> None:
     if may_take_step(at, step, side):
         return
     if step is Step.APPEAL and at.appeal_by is not None and at.appeal_by < at.today:
-        raise RuleBrokenError(_("The last day to appeal was %(day)s. Write to the secretariat.", day=at.appeal_by))
+        raise RuleBrokenError(_("The appeal deadline was %(day)s. Write to the secretariat.", day=at.appeal_by))
     if step in {Step.DRAFT, Step.CONFIRM} and at.held:
         raise RuleBrokenError(
             _("The secretariat has yet to pass on something from the complainant. The panel can rule after that.")
         )
     if step in {Step.DRAFT, Step.CONFIRM} and at.awaited:
-        raise RuleBrokenError(_("A party still has its turn to answer. The panel can rule after that."))
+        raise RuleBrokenError(_("One of the parties still has time to respond. The panel can rule after that."))
     raise RuleBrokenError(_("This step is no longer possible, because the case has moved on. Nothing was saved."))

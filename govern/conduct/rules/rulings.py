@@ -49,32 +49,37 @@ def check_terms(terms: Terms, *, proposed: int, highest: int, shielded: bool, to
     """
     faults = []
     if terms.rung > highest:
-        faults.append(_("The by-laws do not allow this measure. Choose a milder one."))
+        faults.append(_("The by-laws do not allow this measure. Choose a less severe one."))
 
     # Any measure can come with an undertaking.
     undertakes = terms.rung == Rung.UNDERTAKING or terms.remedy or terms.remedy_by
     if terms.rung == Rung.NONE:
         if undertakes or terms.stop:
-            faults.append(_("Without a breach the member has to do nothing. Empty the undertaking and what must stop."))
+            faults.append(
+                _(
+                    "If there is no breach, the member does not have to do anything. Clear the fields for the"
+                    " undertaking and what must stop."
+                )
+            )
     else:
         if shielded and not terms.claimed:
             faults.append(
                 _(
-                    "The clause did not bind the member on that day. "
-                    "It is a breach only if the member claimed to comply."
+                    "The clause was not binding on the member on that date. It is a breach only if the member"
+                    " claimed to comply."
                 )
             )
         if terms.rung != proposed and not terms.departure:
             faults.append(_("Say why you are not choosing the proposed measure."))
         is_complete = terms.remedy and terms.remedy_by and terms.remedy_by > today
         if undertakes and not is_complete:
-            faults.append(_("An undertaking says what the member must do, and has a last day after today."))
+            faults.append(_("An undertaking must say what the member has to do, and have a deadline after today."))
 
     if terms.rung == Rung.SUSPENSION:
         if not 1 <= (terms.months or 0) <= LONGEST_SUSPENSION:
-            faults.append(_("A vote is suspended for 1 to 12 months. Enter the months."))
+            faults.append(_("A vote can be suspended for 1 to 12 months. Enter the number of months."))
     elif terms.months:
-        faults.append(_("Months are only for a suspended vote. Clear that field."))
+        faults.append(_("The number of months applies only if a vote is suspended. Clear that field."))
     if faults:
         raise InputError(faults)
 
@@ -82,6 +87,6 @@ def check_terms(terms: Terms, *, proposed: int, highest: int, shielded: bool, to
 def check_findings(rung: int, broken: int) -> None:
     """Refuse a ruling whose measure contradicts the number of clauses that it finds ``broken``."""
     if rung and not broken:
-        raise InputError(_("Tick each clause that was broken, or choose “No breach”."))
+        raise InputError(_("Tick each clause that was breached, or choose “No breach”."))
     if broken and not rung:
-        raise InputError(_("You have ticked a broken clause. Choose a measure, or untick the clause."))
+        raise InputError(_("You have ticked a clause as breached. Choose a measure, or untick the clause."))

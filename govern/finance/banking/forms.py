@@ -30,7 +30,7 @@ class StatementForm(FlaskForm):
 
 
 def account_names(accounts: Iterable[Any]) -> dict[int, str]:
-    return {0: _("As the file says")} | {account.id: f"{account.name}, {account.number}" for account in accounts}
+    return {0: _("As stated in the file")} | {account.id: f"{account.name}, {account.number}" for account in accounts}
 
 
 BANK_FIELDS = {
@@ -40,13 +40,13 @@ BANK_FIELDS = {
     "debit": _l("Money out"),
     "mark": _l("Credit or debit"),
     "currency": _l("Currency"),
-    "name": _l("Sender or receiver"),
+    "name": _l("Sender or recipient"),
     "reference": _l("Reference"),
-    "counter_account": _l("Account of the sender or receiver"),
+    "counter_account": _l("Sender's or recipient's account"),
     "balance": _l("Balance"),
     "fee": _l("Fee"),
     "gross": _l("Amount before the fee"),
-    "kind": _l("Kind of transaction"),
+    "kind": _l("Transaction type"),
     "status": _l("Status"),
     "value_date": _l("Value date"),
     "account": _l("Our account"),
@@ -69,7 +69,7 @@ class PastForm(FlaskForm):
 
 
 class ImportForm(FlaskForm):
-    with_alike = BooleanField(_l("These are other payments: add them too"))
+    with_alike = BooleanField(_l("These are different payments: add them too"))
 
 
 def directions_form(questions: Sequence[Question], **options: Any) -> FlaskForm:
@@ -101,7 +101,7 @@ class LineForm(FlaskForm):
     kept = StringField(_l("Bank charges deducted"), [Length(max=40)])
     withheld = StringField(_l("Tax withheld by the payer"), [Length(max=40)])
     parts = TextAreaField(_l("Several members"), [Length(max=4000)])
-    another = BooleanField(_l("This is another payment"))
+    another = BooleanField(_l("This is a different payment"))
 
     def read_parts(self, currency: str) -> list[tuple[str, int]]:
         """Return (member, minor units) for each line such as "M05 225.00". Refuse the lines of another shape."""
@@ -140,5 +140,5 @@ class OtherForm(FlaskForm):
 
 
 class ReturnForm(FlaskForm):
-    payment = IntegerField(_l("Payment"), [InputRequired(_l("Choose the payment that came back."))])
+    payment = IntegerField(_l("Payment"), [InputRequired(_l("Choose the payment that was returned."))])
     reason = StringField(_l("Reason"), [Length(max=LONG)])

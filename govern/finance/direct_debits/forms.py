@@ -15,7 +15,7 @@ SCHEMES = [SelectChoice("CORE", _l("CORE")), SelectChoice("B2B", _l("B2B, betwee
 
 
 class MandateForm(FlaskForm):
-    member = StringField(_l("Member"), [InputRequired(_l("Enter the name or the code of the member."))])
+    member = StringField(_l("Member"), [InputRequired(_l("Enter the member's name or code."))])
     scheme = RadioField(_l("Scheme"), choices=SCHEMES, default="CORE", validators=[Required()])
     iban = StringField(_l("IBAN"), [InputRequired(_l("Enter the account to collect from.")), Length(max=LONG)])
     bic = StringField(_l("BIC"), [Length(max=LONG)])
@@ -46,7 +46,7 @@ class DayForm(FlaskForm):
 
 
 class RefusalForm(DayForm):
-    reason = StringField(_l("Reason"), [InputRequired(_l("Enter the reason the bank gives.")), Length(max=LONG)])
+    reason = StringField(_l("Reason"), [InputRequired(_l("Enter the reason given by the bank.")), Length(max=LONG)])
 
 
 class ReturnForm(RefusalForm):

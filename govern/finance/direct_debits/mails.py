@@ -53,8 +53,8 @@ def _announcement(debit: Debit, sender: Sender, told_before: Collection[int]) ->
     amount = Money(debit.amount_minor, EURO)
     day = debit.batch.collect_on
     sentence = _(
-        "On %(day)s we collect %(amount)s for invoice %(number)s from the account ending in %(ending)s. "
-        "You need not do anything.",
+        "On %(day)s we will collect %(amount)s for invoice %(number)s from the account ending in "
+        "%(ending)s. You do not need to do anything.",
         day=day,
         amount=amount,
         number=debit.invoice.number,
@@ -62,7 +62,7 @@ def _announcement(debit: Debit, sender: Sender, told_before: Collection[int]) ->
     )
     facts = [
         Fact(_("Amount"), amount),
-        Fact(_("Collected on"), day),
+        Fact(_("Collection date"), day),
         Fact(_("Mandate"), debit.mandate.reference),
         Fact(_("Creditor identifier"), sender.creditor_id),
         Fact(_("Reference"), reference_of(debit.invoice.number)),
@@ -96,9 +96,9 @@ def rewrite_withdrawal(key: Sequence[str]) -> Words:
 
 def _withdrawal(batch: DebitBatch, member_id: int) -> Words:
     today = today_here()
-    sentence = _("The direct debit that we announced for %(day)s is withdrawn.", day=batch.collect_on)
+    sentence = _("The direct debit that we announced for %(day)s has been withdrawn.", day=batch.collect_on)
     return {
-        "subject": _("The direct debit of %(day)s is withdrawn", day=batch.collect_on),
+        "subject": _("The direct debit for %(day)s has been withdrawn", day=batch.collect_on),
         "text": [sentence, *account_parts(member_id, standing_of(member_id, today), today)],
     }
 
@@ -107,8 +107,8 @@ def debit_not_paid(debit: Debit, on: date, *, charges: Invoice | None = None) ->
     """Say that the bank returned or refused a debit. ``charges``: the invoice for that, which is enclosed."""
     amount = Money(debit.amount_minor, EURO)
     text = _(
-        "The bank did not pay our direct debit of %(amount)s for invoice %(number)s, or took it back. "
-        "Its reason: %(reason)s",
+        "The bank either reversed or did not pay our direct debit of %(amount)s for invoice "
+        "%(number)s. The reason given: %(reason)s",
         amount=amount,
         number=debit.invoice.number,
         reason=debit.end_reason,
@@ -117,7 +117,7 @@ def debit_not_paid(debit: Debit, on: date, *, charges: Invoice | None = None) ->
     if charges is not None:
         enclosure = f"{ENCLOSURE}:{charges.id}"
         text = _(
-            "%(text)s\n\nWe invoice you %(amount)s for the bank's charges. Invoice %(number)s is enclosed.",
+            "%(text)s\n\nWe are invoicing you %(amount)s for the bank's charges. Invoice %(number)s is attached.",
             text=text,
             amount=Money(charges.amount_minor, EURO),
             number=charges.number,
@@ -134,8 +134,8 @@ def refusal_taken_back(debit: Debit, on: date) -> Change:
     amount = Money(debit.amount_minor, EURO)
     subject = _("The direct debit of %(amount)s has not failed after all", amount=amount)
     text = _(
-        "We told you by mistake that our direct debit of %(amount)s for invoice %(number)s had failed. "
-        "It is collected as announced, for %(day)s.",
+        "We told you by mistake that our direct debit of %(amount)s for invoice %(number)s had "
+        "failed. Our notice of collection for %(day)s still applies.",
         amount=amount,
         number=debit.invoice.number,
         day=debit.batch.collect_on,

@@ -29,27 +29,31 @@ def invoice_words(invoice: Invoice, billed: str, asked: PaymentRequest, *, corre
     open_minor = asked.figures.owed_minor
     text: list[Part] = [_("%(member)s: %(text)s", member=billed, text=invoice.title)]
     if invoice.kind == CHARGE and asks_refund_back(invoice):
-        text.append(_("We refunded this amount to you, but the credit behind the refund no longer exists."))
+        text.append(_("We refunded this amount to you, but the credit it was based on no longer exists."))
     if asked.member_id != invoice.member_id:
-        text.append(_("You took this invoice over when %(member)s merged into you.", member=billed))
+        text.append(_("You took over this invoice when %(member)s merged into your organisation.", member=billed))
     if not open_minor:
-        text.append(_("The invoice is for %(amount)s. None of it is open, so you need not pay.", amount=whole))
+        text.append(
+            _("The invoice is for %(amount)s. Nothing is outstanding, so you do not need to pay.", amount=whole)
+        )
     elif open_minor != invoice.amount_minor:
         text.append(
-            _("The invoice is for %(amount)s. Of that, %(rest)s is open.", amount=whole, rest=_money(open_minor))
+            _("The invoice is for %(amount)s, of which %(rest)s is outstanding.", amount=whole, rest=_money(open_minor))
         )
     if correction:
         text.append(correction)
     text += payment_parts(asked)
     if asked.others_minor:
         others = _money(asked.others_minor)
-        text.append(_("Other invoices ask for %(amount)s. A payment pays the oldest invoice first.", amount=others))
+        text.append(
+            _("You owe %(amount)s on other invoices. Payments go towards the oldest invoice first.", amount=others)
+        )
     role = capacity_key(Capacity.MEMBER, asked.member_id)
     return {
         "subject": _invoice_subject(invoice, asked.to_pay_minor),
         "text": text,
         "button": (_("See the invoice"), link(f"/dues/invoices/{invoice.id}", role)),
-        "small": _("The enclosed invoice is as it was issued. This email says what is open today."),
+        "small": _("The attached invoice is as originally issued. This email shows what is outstanding today."),
     }
 
 
@@ -67,7 +71,7 @@ def moved_invoice_words(invoice: Invoice) -> Words:
     return {
         "subject": _invoice_subject(invoice, to_pay_minor=0),
         "text": _(
-            "Another member now owes what is open of invoice %(number)s. You do not need to pay.", number=invoice.number
+            "Another member now owes the balance of invoice %(number)s. You do not need to pay.", number=invoice.number
         ),
     }
 
@@ -76,7 +80,7 @@ def cancelled_invoice_words(invoice: Invoice) -> Words:
     """Write the email of an invoice that was cancelled while the email waited. Its credit note follows it."""
     return {
         "subject": _invoice_subject(invoice, to_pay_minor=0),
-        "text": _("Invoice %(number)s is cancelled. You do not need to pay.", number=invoice.number),
+        "text": _("Invoice %(number)s has been cancelled. You do not need to pay.", number=invoice.number),
     }
 
 
@@ -93,7 +97,7 @@ def notice_words(notice: AccountNotice, today: date) -> Words:
     standing = standing_of(notice.member_id, day)
     text: list[Part] = [notice.text]
     if day > today:
-        text.append(_("This is how your account will stand on %(day)s, unless you pay before then.", day=day))
+        text.append(_("This is how your account will stand on %(day)s unless you pay before then.", day=day))
     text += _vote_parts(notice, standing, is_ahead=day > today)
     text += account_parts(notice.member_id, standing, day)
     return {"subject": notice.subject, "text": text, "button": dues_button(notice.member_id)}
@@ -110,12 +114,12 @@ def invited_words(notice: AccountNotice, today: date) -> Words | None:
     if standing.good == notice.had_vote or not outcomes:
         return None
     result = outcomes[0].text
-    why = _("You are invited to be its delegate. Accept your invitation, and you can read why under Our dues.")
+    why = _("You have been invited to be its delegate. Once you accept, you can read the reason under Our dues.")
     return {"subject": result, "text": [Outcome(result, good=standing.good), why]}
 
 
 def dues_button(member_id: int) -> tuple[str, str]:
-    return _("Open your dues"), link("/dues/mine", capacity_key(Capacity.MEMBER, member_id))
+    return _("See your dues"), link("/dues/mine", capacity_key(Capacity.MEMBER, member_id))
 
 
 def _vote_parts(notice: AccountNotice, standing: Standing, *, is_ahead: bool) -> list[Part]:
@@ -137,11 +141,11 @@ def _vote_parts(notice: AccountNotice, standing: Standing, *, is_ahead: bool) ->
             result = _("%(member)s can vote again from %(day)s", member=name, day=notice.on)
         return [Outcome(result, standing.way_out, good=True)]
     if not notice.had_vote:
-        result = _("The vote of %(member)s stays suspended", member=name)
+        result = _("Voting rights for %(member)s remain suspended", member=name)
     elif is_ahead:
-        result = _("The vote of %(member)s will be suspended on %(day)s", member=name, day=notice.on)
+        result = _("Voting rights for %(member)s will be suspended on %(day)s", member=name, day=notice.on)
     else:
-        result = _("The vote of %(member)s is suspended", member=name)
+        result = _("%(member)s has had its vote suspended", member=name)
     return [Outcome(result, f"{standing.reason} {standing.way_out}", good=False)]
 
 
@@ -149,7 +153,7 @@ def account_parts(member_id: int, standing: Standing, on: date) -> list[Part]:
     """Say what a member owes in all, and what it is asked to pay next."""
     if standing is MOVED or not standing.owed_minor:
         return [standing.reason]
-    owed = _("You owe %(amount)s in all.", amount=_money(standing.owed_minor))
+    owed = _("You owe %(amount)s in total.", amount=_money(standing.owed_minor))
     return [owed, *payment_parts(ask_account(member_id, on))]
 
 
@@ -166,7 +170,11 @@ def payment_parts(asked: PaymentRequest) -> list[Part]:
     if figures.under_way_minor:
         amount = _money(figures.under_way_minor)
         parts.append(
-            _("We collect %(amount)s by direct debit on %(day)s. Do not pay it.", amount=amount, day=figures.collect_on)
+            _(
+                "We will collect %(amount)s by direct debit on %(day)s. Do not pay it yourself.",
+                amount=amount,
+                day=figures.collect_on,
+            )
         )
     payment = asked.payment
     if payment is None:
@@ -175,7 +183,9 @@ def payment_parts(asked: PaymentRequest) -> list[Part]:
     # The amount has a discount for paying early taken off, so the full instalments are listed as the alternative.
     if payment.offer is not None:
         discount = _money(payment.offer.minor)
-        heading = _("A discount of %(amount)s is taken off. If you pay later, this is due:", amount=discount)
+        heading = _(
+            "A discount of %(amount)s has been deducted. If you pay later, the amount due will be:", amount=discount
+        )
         parts.append(Listing([_due(day, minor) for day, minor in asked.parts], heading))
         return parts
     # These are the instalments that the next payment does not cover.
@@ -194,7 +204,7 @@ def next_payment_parts(payment: NextPayment) -> list[Part]:
     amount = Fact(_("Amount"), _money(payment.minor))
     if payment.debit is not None:
         facts = [amount, Fact(_("Due on"), payment.due_on), Fact(_("Mandate"), payment.debit.mandate)]
-        return [_("We collect the amount from your account. You do not need to pay."), Facts(facts)]
+        return [_("We will collect the amount from your account. You do not need to pay."), Facts(facts)]
     if payment.offer is not None:
         day = Fact(_("Pay by"), payment.offer.until_on)
     elif payment.is_late:

@@ -27,7 +27,7 @@ from govern.statements import build_once, fetch_rows
 
 PAYMENT = PendingKind(name="invoice", menu_entry="dues", icon="wallet", action=_("See how to pay"))
 DIRECT_DEBIT = PendingKind(name="collected", menu_entry="dues", icon="wallet", action=_("See the invoice"))
-UNBILLED_YEAR = PendingKind(name="year", menu_entry="dues", icon="receipt-text", action=_("See them"))
+UNBILLED_YEAR = PendingKind(name="year", menu_entry="dues", icon="receipt-text", action=_("View them"))
 FIRST_INVOICE = PendingKind(
     name="joiner",
     menu_entry="dues",
@@ -43,7 +43,7 @@ RELIEF = PendingKind(
     icon="handshake",
     action=_("Answer"),
     headline_for_many=lambda num: ngettext(
-        "%(num)s relief or write-off to answer", "%(num)s reliefs or write-offs to answer", num
+        "%(num)s relief or write-off to decide on", "%(num)s reliefs or write-offs to decide on", num
     ),
 )
 

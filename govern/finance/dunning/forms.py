@@ -21,8 +21,8 @@ LINE = re.compile(r"(\d{1,4})(?:\s+(\S+))?")
 class TermsForm(EditForm):
     levels = TextAreaField(_l("Levels"), [InputRequired(_l("Write each level on its own line."))])
     tolerance = StringField(_l("No reminder for this amount or less"))
-    bank_days = IntegerField(_l("Newest bank statement at most this many days old"), [Optional(), NumberRange(0, 90)])
-    gap_days = IntegerField(_l("Days between two reminders"), [Required(), NumberRange(0, 365)])
+    bank_days = IntegerField(_l("Maximum age of the latest bank statement, in days"), [Optional(), NumberRange(0, 90)])
+    gap_days = IntegerField(_l("Days between reminders"), [Required(), NumberRange(0, 365)])
 
     def show(self, terms: Terms, currency: str) -> "TermsForm":
         self.levels.data = "\n".join(
@@ -41,7 +41,9 @@ class TermsForm(EditForm):
         for number, line in enumerate(text_value(self.levels).splitlines(), 1):
             found = LINE.fullmatch(line.strip())
             if found is None:
-                faults.append(_("Line %(number)s must be days and a fee, such as 45 or 75 10.00.", number=number))
+                faults.append(
+                    _("Line %(number)s must be a number of days and any fee, such as 45 or 75 10.00.", number=number)
+                )
                 continue
             levels.append(Level(int(found[1]), minor_typed(found[2], currency) if found[2] else 0))
         if faults:

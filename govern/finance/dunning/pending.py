@@ -12,7 +12,7 @@ from govern.kernel.messages import ngettext
 from govern.pending import PendingItem, PendingKind
 from govern.services.cluster.queries import get_cluster
 
-REMINDERS = PendingKind(name="reminders", menu_entry="dues", icon="bell", action=_("See them"))
+REMINDERS = PendingKind(name="reminders", menu_entry="dues", icon="bell", action=_("View them"))
 
 
 def list_pending_items(actor: Actor, today: date) -> Iterator[PendingItem]:
@@ -24,5 +24,5 @@ def list_pending_items(actor: Actor, today: date) -> Iterator[PendingItem]:
         return
     found = preview(today, get_cluster().currency, cases)
     if found.due:
-        headline = ngettext("Remind %(num)s member of late dues", "Remind %(num)s members of late dues", len(found.due))
+        headline = ngettext("Remind %(num)s member in arrears", "Remind %(num)s members in arrears", len(found.due))
         yield PendingItem(REMINDERS, headline, link_to("dunning.index"), detail=found.stopped)

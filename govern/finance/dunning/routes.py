@@ -201,7 +201,7 @@ def hold(member: Card) -> Response:
         reason = text_value(form.reason)
         terms_actions.pause_reminders(actor(), member.member, until_on=until, reason=reason, today=today_here())
 
-    if submitted(form, act, _("Reminders are paused until then.")):
+    if submitted(form, act, _("Reminders have been paused until then.")):
         return redirect(url_for("dunning.member", member_id=member.member.id), code=303)
     return _member(member, _override_of(member.member.id), form, form)
 
@@ -209,5 +209,5 @@ def hold(member: Card) -> Response:
 @bp.post("/holds/<int:hold_id>/lift")
 @allow(may_remind, hold=queries.get_hold)
 def lift(hold: DunningHold) -> Response:
-    run_and_flash(lambda: terms_actions.end_pause(actor(), hold), _("Reminders are sent again."))
+    run_and_flash(lambda: terms_actions.end_pause(actor(), hold), _("Reminders have been resumed."))
     return redirect(url_for("dunning.member", member_id=hold.member_id), code=303)

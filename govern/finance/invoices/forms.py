@@ -41,9 +41,9 @@ class SenderForm(FlaskForm):
     exemption = StringField(
         _l("Why no VAT is charged"), [Length(max=LONG)], default=_l("Membership dues are outside the scope of VAT.")
     )
-    tax_name = StringField(_l("Name of the tax"), [Length(max=20)])
+    tax_name = StringField(_l("Tax name"), [Length(max=20)])
     tax_rate = StringField(
-        _l("Rate in per cent"),
+        _l("Percentage rate"),
         [Optional(), Regexp(r"\s*\d\d?([.,]\d\d?)?\s*%?\s*$", message=_l("Enter the rate, such as 18."))],
     )
     vat_id = StringField(_l("Tax number"), [Length(max=LONG)])

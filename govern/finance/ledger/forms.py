@@ -48,7 +48,7 @@ KINDS = {
 }
 FUND_KINDS = {
     FundKind.GENERAL: _l("General"),
-    FundKind.GRANT: _l("Grant of a department"),
+    FundKind.GRANT: _l("Grant from a department"),
     FundKind.JOINT: _l("Joint campaign"),
 }
 
@@ -83,11 +83,11 @@ class EntryForm(OnceForm):
     """An entry written by hand; empty lines are left out."""
 
     booked_on = DateField(_l("Booked on"), [Required()])
-    text = StringField(_l("What is booked"), [Length(max=LONG)])
+    text = StringField(_l("What is being booked"), [Length(max=LONG)])
     document = StringField(_l("Document"), [Length(max=LONG)])
     supplier = StringField(_l("Supplier"), [Length(max=LONG)])
     invoice = StringField(_l("Invoice number"), [Length(max=LONG)])
-    file = FileField(_l("File of the document"))
+    file = FileField(_l("Document file"))
     lines = FieldList(FormField(LineForm), min_entries=LINES, max_entries=MOST)
 
     def offer(self, accounts: Iterable[Any], funds: Iterable[Any], uses: Iterable[tuple[str, str]]) -> "EntryForm":
@@ -155,7 +155,7 @@ class AccountForm(FlaskForm):
     code = StringField(_l("Code"), [InputRequired(_l("Enter a code, such as %(code)s.", code="6210"))])
     name = StringField(_l("Name"), [Required()])
     kind = SelectField(_l("Kind"), choices=[SelectChoice(kind.value, name) for kind, name in KINDS.items()])
-    cash = BooleanField(_l("It is a bank account or cash"))
+    cash = BooleanField(_l("It is a bank or cash account"))
 
 
 class NameForm(EditForm):
@@ -224,4 +224,4 @@ class CloseForm(FlaskForm):
         # The hash of the day alone means that nothing fails.
         if mark != digest([day]) and mark != self.seen.data:
             self.seen.data = mark
-            raise InputError(_("Some checks failed. Look at them, or close anyway."))
+            raise InputError(_("Some checks failed. Review them, or close anyway."))

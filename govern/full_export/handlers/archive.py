@@ -79,7 +79,7 @@ class _Archive:
                 self._left_out.add(str(_("%(kind)s: those that this server no longer shows.", kind=section)))
         except NotAllowedError:
             # Only the kind is named, as the title may be closed to the person too.
-            self._left_out.add(str(_("%(kind)s: those that you may not read.", kind=section)))
+            self._left_out.add(str(_("%(kind)s: those that you do not have permission to read.", kind=section)))
         except NotFoundError:
             if not (isinstance(part, Download) and part.is_optional):
                 self._left_out.add(str(_("%(kind)s: those that this server no longer shows.", kind=section)))

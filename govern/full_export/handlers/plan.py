@@ -53,12 +53,12 @@ def _annual_accounts(year: int) -> Download:
 
 def list_left_out(scope: Scope) -> Iterator[str]:
     if scope.year is not None:
-        yield _("Other years, and all that is not about money.")
+        yield _("Other years, and anything that is not about money.")
         yield _("Bank statements, mandates and reminders.")
         return
     if not scope.with_cases:
         yield _("Complaints, which are confidential. Whoever runs the server can export them.")
-    yield _("The ballots of votes that are open or were withdrawn.")
+    yield _("Ballots in votes that are open or were withdrawn.")
     yield from LEFT_OUT
     if unknown := list_unknown_tables():
         yield _("Tables that were added to this installation: %(names)s.", names=unknown)

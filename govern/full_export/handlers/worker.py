@@ -75,7 +75,7 @@ def _write_or_fail(export: ExportJob, go_on: Callable[[], bool]) -> None:
 def _write(export: ExportJob, go_on: Callable[[], bool]) -> None:
     actor = _read(lambda: find_actor(export.user_id, export.hat_key))
     if actor is None or not may_fetch_export(actor, export):
-        _end(export, _("The role in which you asked for it has ended."))
+        _end(export, _("You no longer hold the role you had when you requested it."))
         return
     next_note_at = 0.0
 
@@ -95,7 +95,7 @@ def _write(export: ExportJob, go_on: Callable[[], bool]) -> None:
             faults = write_archive(out, actor, scope_of(export), scratch=Path(scratch), progress=note_progress)
         unfinished.replace(path_of(export))
     if faults:
-        _end(export, _("Some files could not be made. The index in the ZIP says which, and why."))
+        _end(export, _("Some files could not be created. The index in the ZIP says which, and why."))
     else:
         _end(export, "")
 

@@ -100,4 +100,4 @@ class Paths:
 def title_of(scope: Scope) -> str:
     if scope.year is None:
         return _("Full export")
-    return _("Finances of %(year)s", year=str(scope.year))
+    return _("Finances for %(year)s", year=str(scope.year))

@@ -85,21 +85,23 @@ YEAR_TABLES = {"account": "", "fund": "", "payment": "received_on"}
 """The tables in the finances of a year, each with the column that puts a row into a year, if any."""
 
 LEFT_OUT = {
-    _("Keys, passwords and all else that lets somebody sign in."): """
+    _("Keys, passwords and anything else that lets somebody sign in."): """
         audit_key calendar_feed provider provider_account rate_window recovery_code rescue sign_in_link
         sign_in_session""",
-    _("The emails that Govern sent, and who wants which."): """
+    _("The emails that Govern sent, and people's email preferences."): """
         mail mail_opt_out summary_reader account_notice told_vote untold_result vote_reminder""",
-    _("Sealed ballots, their keys, and receipts. Each decision has its count instead."): """
+    _("Sealed ballots, their keys, and receipts. The count for each decision is included instead."): """
         sealed_ballot opened_ballot ballot_box key_holder ballot_receipt""",
-    _("The proofs of the audit log, and the values in its entries. A backup has them."): """
+    _("The audit log's proofs, and the values in its entries. These are included in backups."): """
         audit_seal audit_head cosignature witness""",
-    _("Earlier wordings of comments, which only their authors see."): "comment_wording",
-    _("The figures that individual members gave on their patients. Each round has its sums instead."): "patient_answer",
+    _("Earlier versions of comments, which only their authors can see."): "comment_wording",
+    _(
+        "The patient figures given by individual members. The totals for each round are included instead."
+    ): "patient_answer",
     _("Requests to erase personal data."): "erasure",
-    _("The files that were imported. What came of them is in the tables."): """
+    _("The files that were imported. The resulting data is in the tables."): """
         table_import import_run import_change import_progress saved_mapping past_import past_payment""",
-    _("What Govern keeps only to do its work, such as the search index."): """
+    _("Data that Govern keeps only for internal use, such as the search index."): """
         job submission stuck_work making making_part search_document server_event setup_skip seal_failure roll_block
         standard_waiting account_memory system_task last_check""",
 }

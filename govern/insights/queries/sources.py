@@ -111,32 +111,32 @@ _BUDGET = Period.BUDGET
 SOURCES: Mapping[str, Source] = {
     "members": Source(_("Members"), _COUNT, _DAY, list_members),
     "kinds": Source(_("How different the members are from each other"), Measure.VARIETY, _DAY, list_categories),
-    "territory": Source(_("Members with a place in the territory"), _SHARE, _DAY, list_members_inside),
-    "members-kept": Source(_("Members of a year ago that stayed"), _SHARE, _YEAR, list_members_staying),
-    "reached": Source(_("Members with somebody who acts for them"), _SHARE, _DAY, list_members_reached),
-    "public-side": Source(_("Departments and public bodies that take part"), _COUNT, _DAY, list_public_side),
-    "board": Source(_("Seats of the board that are filled"), _SHARE, _DAY, list_board_seats),
+    "territory": Source(_("Members with a location in the territory"), _SHARE, _DAY, list_members_inside),
+    "members-kept": Source(_("Members retained from a year ago"), _SHARE, _YEAR, list_members_staying),
+    "reached": Source(_("Members with a representative"), _SHARE, _DAY, list_members_reached),
+    "public-side": Source(_("Participating departments and public bodies"), _COUNT, _DAY, list_public_side),
+    "board": Source(_("Board seats filled"), _SHARE, _DAY, list_board_seats),
     "secretariat": Source(_("People in the secretariat"), _COUNT, _DAY, list_staff),
-    "secretariat-kept": Source(_("People in the secretariat who stayed"), _SHARE, _YEAR, list_staff_staying),
-    "years": Source(_("Full years since the founding"), _COUNT, _DAY, list_years_since_founding),
+    "secretariat-kept": Source(_("Secretariat staff retained"), _SHARE, _YEAR, list_staff_staying),
+    "years": Source(_("Full years since founding"), _COUNT, _DAY, list_years_since_founding),
     "decisions": Source(_("Decisions"), _COUNT, _YEAR, list_decisions),
-    "turnout": Source(_("Turnout in votes of the members"), _SHARE, _YEAR, list_turnout),
+    "turnout": Source(_("Turnout in members' votes"), _SHARE, _YEAR, list_turnout),
     "meetings": Source(_("Meetings held"), _COUNT, _YEAR, list_meetings),
-    "attendance": Source(_("Members who came to the assemblies"), _SHARE, _YEAR, list_attendance),
-    "contacts": Source(_("Times that a member came to a meeting"), _COUNT, _YEAR, list_contacts),
+    "attendance": Source(_("Members who attended the assemblies"), _SHARE, _YEAR, list_attendance),
+    "contacts": Source(_("Member attendance at meetings"), _COUNT, _YEAR, list_contacts),
     "groups": Source(_("Committees that met"), _COUNT, _YEAR, list_committees),
-    "done-tasks": Source(_("Tasks done, of those due"), _SHARE, _YEAR, list_done_tasks),
-    "own-work": Source(_("Tasks done by members and bodies"), _SHARE, _YEAR, list_own_work),
-    "planned-tasks": Source(_("Open tasks that are not late"), _SHARE, _DAY, list_planned_tasks),
-    "goals": Source(_("Goals with a measure and a judge"), _COUNT, _DAY, list_goals),
+    "done-tasks": Source(_("Tasks completed, out of those due"), _SHARE, _YEAR, list_done_tasks),
+    "own-work": Source(_("Tasks completed by members and bodies"), _SHARE, _YEAR, list_own_work),
+    "planned-tasks": Source(_("Open tasks that are not overdue"), _SHARE, _DAY, list_planned_tasks),
+    "goals": Source(_("Goals with a measure and an assessor"), _COUNT, _DAY, list_goals),
     "agreed-goals": Source(_("Goals agreed in a meeting or a vote"), _SHARE, _DAY, list_agreed_goals),
-    "judged-goals": Source(_("Goals that were judged, of those due"), _SHARE, _DAY, list_judged_goals),
+    "judged-goals": Source(_("Goals assessed, out of those due"), _SHARE, _DAY, list_judged_goals),
     "standards": Source(_("Standards in force"), _COUNT, _DAY, _standards),
-    "standards-shown": Source(_("Standards shown to be kept, by accepted evidence"), _SHARE, _DAY, _standards_kept),
-    "own-money": Source(_("Part of the budget that members pay"), _PAID, _BUDGET, own_money),
-    "next-budget": Source(_("Budget decided for next year"), Measure.MONEY, _DAY, list_next_budget),
+    "standards-shown": Source(_("Standards met, as shown by accepted evidence"), _SHARE, _DAY, _standards_kept),
+    "own-money": Source(_("Share of the budget paid by members"), _PAID, _BUDGET, own_money),
+    "next-budget": Source(_("Next year's budget decided"), Measure.MONEY, _DAY, list_next_budget),
     "closed-years": Source(_("Years with closed books"), _SHARE, _DAY, list_closed_years),
-    "thresholds": Source(_("Figures with a threshold of your own"), _SHARE, _DAY, _thresholds),
+    "thresholds": Source(_("Figures for which you have set a threshold"), _SHARE, _DAY, _thresholds),
 }
 OTHER = "other"
 """In the place of an action: what has none."""
@@ -156,7 +156,7 @@ def _by_action(action: Action | None) -> Mapping[str, Source]:
 
 
 BALANCE = {name: source for action in (*Action, None) for name, source in _by_action(action).items()}
-FINDINGS = {"breaches": Source(_("Breaches that a panel has found"), _COUNT, _YEAR, _breaches)}
+FINDINGS = {"breaches": Source(_("Breaches found by a panel"), _COUNT, _YEAR, _breaches)}
 """Like ``BALANCE`` it takes no threshold: more is not better."""
 
 

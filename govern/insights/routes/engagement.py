@@ -29,5 +29,5 @@ def members() -> Response:
 def talked(member: Engagement) -> Response:
     """Note that somebody spoke with the member."""
     actions.note_talk(member)
-    flash_message(_("Saved. If this member still takes part little in half a year, you see it here again."))
+    flash_message(_("Saved. If this member's participation is still low in six months, it will appear here again."))
     return redirect(url_for(".members"), code=303)

@@ -26,7 +26,7 @@ KINDS = {
 }
 MEANINGS = {
     Kind.ASSOCIATION: _("An association: organisations with a common interest."),
-    Kind.HUB: _("A hub: organisations in the same field, without a common management."),
+    Kind.HUB: _("A hub: organisations in the same field, without shared management."),
     Kind.PORTAL: _("A portal: organisations that are advertised together."),
 }
 PAGES = {
@@ -72,7 +72,7 @@ def write_period(period: Period, day: date, budget: int) -> str:
     written_day = formats.current().day(day)
     if period is Period.DAY:
         return written_day
-    return _("12 months until %(day)s", day=written_day)
+    return _("12 months to %(day)s", day=written_day)
 
 
 def write_threshold(measure: Measure, least: int | None) -> str:
@@ -132,15 +132,15 @@ def write_verdict(kinds: Sequence[Kind]) -> str:
 def write_compliance(shown: Amount, breaches: Amount) -> str:
     """Return whether the standards are kept, in one sentence."""
     if not shown.part:
-        return _("Nobody has shown yet that a standard is kept.")
+        return _("Nobody has yet shown that they meet a standard.")
     if shown.part == shown.whole and not breaches.part:
-        return _("The standards are kept: all members have shown it, and no breach was found.")
-    return _("The standards are kept in part.")
+        return _("The standards are met: all members have shown this, and no breach has been found.")
+    return _("The standards are partly met.")
 
 
 TAKING_PART = {
     "votes": _("Votes: cast"),
-    "meetings": _("Meetings: somebody came"),
+    "meetings": _("Meetings: somebody attended"),
     "dues": _("Dues: nothing was overdue at the quarterly check"),
     "tasks": _("Tasks: done"),
 }

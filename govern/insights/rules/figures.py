@@ -88,7 +88,7 @@ def read_threshold(measure: Measure, typed: str) -> int:
     pattern = _SHARE if measure.is_share else _WHOLE
     match = pattern.fullmatch(typed.strip())
     if match is None:
-        raise InputError(_("Write a whole number, or a share up to 100 with at most two decimals."))
+        raise InputError(_("Enter a whole number, or a percentage up to 100 with at most two decimal places."))
     number = Fraction(match[1].replace(",", "."))
     if measure.is_share:
         number *= PERCENT

@@ -54,15 +54,15 @@ def _not_most(amount: Amount) -> bool:
 
 DEMARCATED = Test(
     _("Demarcated"),
-    _("Is it one place?"),
-    (Fact("territory", _half, _("Fewer than half of the members are recorded with a place in the territory.")),),
+    _("Is it based in one area?"),
+    (Fact("territory", _half, _("Fewer than half of the members have a recorded location in the territory.")),),
 )
 DEFINED = Test(
     _("Defined"),
-    _("Does every service that a patient needs take part?"),
+    _("Is every service that a patient needs covered?"),
     (
-        Fact("kinds", _any, _("All members are of one category.")),
-        Fact("public-side", _any, _("No department and no public body takes part.")),
+        Fact("kinds", _any, _("All members are in the same category.")),
+        Fact("public-side", _any, _("No department or public body takes part.")),
     ),
 )
 ORGANISED = Test(
@@ -75,9 +75,9 @@ ORGANISED = Test(
 )
 GOVERNED = Test(
     _("Governed"),
-    _("Do the members decide and keep common rules?"),
+    _("Do the members agree and follow common rules?"),
     (
-        Fact("decisions", _any, _("Nothing was decided in the last twelve months.")),
+        Fact("decisions", _any, _("Nothing has been decided in the last twelve months.")),
         Fact("standards", _any, _("No standard of care is in force.")),
     ),
 )
@@ -85,8 +85,8 @@ GROWN = Test(
     _("Grown"),
     _("Does it do more than promotion?"),
     (
-        Fact("goals", _any, _("No goal is set.")),
-        Fact("money-promotion", _not_most, _("Promotion gets more money than everything else together.")),
+        Fact("goals", _any, _("No goal has been set.")),
+        Fact("money-promotion", _not_most, _("Promotion gets more money than everything else combined.")),
     ),
 )
 TESTS = (DEMARCATED, DEFINED, ORGANISED, GOVERNED, GROWN)

@@ -134,7 +134,9 @@ def remove_item(actor: Actor, item: AgendaItem) -> None:
 def delete_item(item: AgendaItem) -> None:
     """Delete the item and keep its votes. Refuse while it has papers, which nobody would find any more."""
     if papers_of("agenda_item", item.id):
-        raise RuleBrokenError(_("“%(title)s” has documents. Remove them before you remove the item.", title=item.title))
+        raise RuleBrokenError(
+            _("“%(title)s” has documents attached. Remove them before you remove the item.", title=item.title)
+        )
     # Earlier versions of its papers go too: the item's key may be reused, and must come without them.
     forget_place("agenda_item", item.id)
     take_votes_off(item)
@@ -169,7 +171,10 @@ def note_outcome(actor: Actor, item: AgendaItem, outcome: Outcome | None) -> Non
     # Minutes or an opened vote prove that the item was reached, so the page that was sent is out of date.
     if outcome is Outcome.NOT_REACHED and (item.minute or any(vote.opens_at for vote in list_votes(item))):
         raise RuleBrokenError(
-            _("Item %(position)s was discussed: it has minutes or a vote. Reload the page.", position=item.position)
+            _(
+                "Item %(position)s has already been discussed: it has minutes or a vote. Reload the page.",
+                position=item.position,
+            )
         )
     before = item.outcome
     item.outcome = outcome

@@ -80,7 +80,7 @@ def mark_from_start(actor: Actor, line: Attendance) -> None:
     meeting = lock_register(line.meeting)
     line = get_with_movements(line)
     if line.presence not in CAME:
-        raise RuleBrokenError(_("Mark this person as here first."))
+        raise RuleBrokenError(_("Mark this person as present first."))
     if line.movements and line.movements[0].here:
         db.session.delete(line.movements[0])
     count_from_start(line)
@@ -229,7 +229,7 @@ def _apply_mark(meeting: Meeting, line: Attendance, mark: Mark) -> None:
         # Whoever leaves again before the start has not attended.
         line.presence = Presence.INVITED
     elif not running:
-        raise RuleBrokenError(_("The meeting has ended. Press a name to mark somebody as absent."))
+        raise RuleBrokenError(_("The meeting has ended. Select a name to mark somebody as absent."))
 
     if is_here_now == was_here:
         return

@@ -56,7 +56,7 @@ def call_meeting(actor: Actor, meeting: Meeting, *, short_notice: str = "") -> N
     for item in items:
         check_released(item, *vote_texts.get(item.id, ()))
     if meeting.starts_at <= clock.now():
-        raise RuleBrokenError(_("This meeting should have begun already. Change its time first."))
+        raise RuleBrokenError(_("This meeting's start time has passed. Change it first."))
     for vote, _item, _motion in list_prepared(meeting.id):
         if vote.announced_at is None:
             announce_vote(actor, vote, expires_at=vote.expires_at, with_agenda=True)

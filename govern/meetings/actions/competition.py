@@ -19,8 +19,9 @@ def competition_statement() -> str:
     """Return the statement that is read out in every meeting: the cluster's own, or the usual one in its language."""
     return get_cluster().competition_statement or in_cluster_language(
         _(
-            "We compete with each other. Here nobody speaks of prices, discounts, market shares, customers or "
-            "plans of single members. If somebody does: object, have it minuted, and leave if it goes on."
+            "We compete with each other. Nobody here may discuss the prices, discounts, market "
+            "shares, customers or plans of individual members. If somebody does, object, have it "
+            "minuted, and leave if it continues."
         )
     )
 
@@ -44,12 +45,12 @@ def release_item(actor: Actor, item: AgendaItem, *, reason: str) -> None:
     sentences = blocking_sentences(item, *words_to_vote(item.meeting_id).get(item.id, ()))
     words = words_to_release(item, sentences)
     if not words:
-        raise RuleBrokenError(_("This item does not need a release."))
+        raise RuleBrokenError(_("This item does not need to be released."))
     reason = reason.strip()
     if not reason and is_own_purchase(item) and not sentences:
         reason = in_cluster_language(_("The cluster's own purchase"))
     if not reason:
-        raise InputError(_("Say why competitors may talk about it. The reason is recorded."))
+        raise InputError(_("Say why competitors may discuss it. The reason will be recorded."))
     item.held = False
     item.released_at = clock.now()
     item.released_by = actor.signature
@@ -79,7 +80,7 @@ def object_to_item(actor: Actor, item: AgendaItem, *, person: Attendance | None 
     """
     lock_minutable(item.meeting)
     if person is None and actor.is_staff:
-        raise InputError(_("Choose who objects."))
+        raise InputError(_("Choose who is objecting."))
     if person is not None and (not actor.is_staff or person.meeting_id != item.meeting_id):
         raise NotAllowedError
     by = actor.signature

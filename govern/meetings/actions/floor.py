@@ -35,7 +35,7 @@ def demand_secrecy(actor: Actor, item: AgendaItem, vote: Vote, *, demands: bool)
     """Ask for a secret ballot for one's member or seat, or take that back. The chair rules on it."""
     _lock_floor(actor, item)
     if state_of(lock_vote(vote.id), clock.now()) is not VoteState.PREPARED:
-        raise RuleBrokenError(_("This vote has opened. Its rule can no longer change."))
+        raise RuleBrokenError(_("This vote has opened. Its rule can no longer be changed."))
     key = voter_key_of(actor, item.body_kind)
     lines = [line for line in lines_of(item.meeting_id, actor.user_id) if vote_of(item.body_kind, line) == key]
     if key is None or not any(map(is_here, lines)) or key not in get_electorate(item.meeting).voters:
@@ -54,4 +54,6 @@ def demand_secrecy(actor: Actor, item: AgendaItem, vote: Vote, *, demands: bool)
 def _lock_floor(actor: Actor, item: AgendaItem) -> None:
     db.session.refresh(item.meeting, with_for_update=True)
     if not actor.is_staff and not is_running(item.meeting, clock.now()):
-        raise RuleBrokenError(_("You can do this only while the meeting is running. Until then, ask the secretariat."))
+        raise RuleBrokenError(
+            _("You can do this only while the meeting is in progress. Until then, ask the secretariat.")
+        )

@@ -86,8 +86,8 @@ def send_move(meeting: Meeting, people: Iterable[Participant], others: Sequence[
     """Queue the mail that the meeting has another time or place. ``was`` is its earlier start."""
 
     def letter(person: Participant | None) -> Words:
-        lead = _("The meeting of the %(body)s has moved.", body=meeting.body.name)
-        facts = [*_facts(meeting), Fact(_("Was planned for"), _when(was))]
+        lead = _("The meeting of the %(body)s has been moved.", body=meeting.body.name)
+        facts = [*_facts(meeting), Fact(_("Previously scheduled for"), _when(was))]
         words = Words(
             subject=_("Moved: %(title)s, now %(when)s", title=meeting.title, when=_when(meeting.starts_at)),
             text=[lead, Facts(facts), _second_call(meeting)],
@@ -123,10 +123,10 @@ def send_no_longer_invited(meeting: Meeting, people: Iterable[Participant]) -> N
         return Words(
             subject=_("No longer invited: %(title)s, %(when)s", title=meeting.title, when=_when(meeting.starts_at)),
             text=[
-                _("You do not need to come to this meeting any more. Somebody else represents your organisation."),
+                _("You no longer need to attend this meeting. Somebody else will represent your organisation."),
                 Facts(_facts(meeting)),
             ],
-            more=_("Is this wrong? Write to %(help)s.", help=get_cluster().help_email or get_cluster().name),
+            more=_("If this is wrong, write to %(help)s.", help=get_cluster().help_email or get_cluster().name),
         )
 
     # The key holds the time, because the same person can be taken off the list more than once.
@@ -141,7 +141,8 @@ def send_quorum_warning(meeting: Meeting, needed: Quorum) -> None:
         with translated_for(user):
             subject = _("Quorum at risk: %(title)s, %(when)s", title=meeting.title, when=_when(meeting.starts_at))
             text = _(
-                "%(here)s of %(entitled)s said yes, %(least)s are needed. Ask those who have not answered.",
+                "%(here)s of %(entitled)s have said they will attend, but %(least)s are needed. Contact "
+                "those who have not replied.",
                 here=needed.here,
                 entitled=needed.entitled,
                 least=needed.least,
@@ -151,7 +152,7 @@ def send_quorum_warning(meeting: Meeting, needed: Quorum) -> None:
                 to=user.email,
                 subject=subject,
                 text=text,
-                button=(_("See who has answered"), link(f"/meetings/{meeting.id}", Capacity.STAFF)),
+                button=(_("See who has replied"), link(f"/meetings/{meeting.id}", Capacity.STAFF)),
                 user_id=user.id,
             )
 
@@ -205,7 +206,8 @@ def _second_call(meeting: Meeting) -> str:
     if not meeting.second_call_after:
         return ""
     sentence: str = _(
-        "Without a quorum the meeting is held on second call, in the same place and with the same agenda: %(when)s.",
+        "If there is no quorum, the meeting will be held on second call, in the same place and "
+        "with the same agenda: %(when)s.",
         when=_when(meeting.starts_at + timedelta(minutes=meeting.second_call_after)),
     )
     return sentence
@@ -232,7 +234,7 @@ def _agenda_item(item: AgendaItem, votes: Sequence[VoteLine], for_all: Collectio
     if item.earlier_vote_id is None and not votes:
         notes.append(item.purpose)
     if names_no_subject(item.title):
-        notes.append(_("Nothing is decided under this item."))
+        notes.append(_("Nothing will be decided under this item."))
     for line in votes:
         if line.detail.state is not VoteState.PREPARED:
             continue

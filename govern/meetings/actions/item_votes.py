@@ -30,7 +30,7 @@ def attach_vote(actor: Actor, item: AgendaItem, vote_id: int) -> None:
     check_decidable(item.title)
     vote = get_vote(vote_id)
     if vote.body_id != item.body_id:
-        raise RuleBrokenError(_("This vote belongs to another body. Choose a vote of the body that is meeting."))
+        raise RuleBrokenError(_("This vote belongs to another body. Choose a vote for the body that is meeting."))
     if is_taken(vote_id) or vote in list_votes(item):
         raise RuleBrokenError(_("This vote belongs to another agenda item. Choose another vote."))
     # The item continues an earlier matter, so the vote inherits the conflicts of interest of that one.
@@ -47,7 +47,7 @@ def detach_vote(actor: Actor, item: AgendaItem, vote_id: int) -> None:
     if link is None or link.item_id != item.id:
         raise RuleBrokenError(_("This vote is not part of this item. Reload the page."))
     if vote.opens_at is not None:
-        raise RuleBrokenError(_("This vote has opened, so it stays under its item."))
+        raise RuleBrokenError(_("This vote has opened, so it must stay under its agenda item."))
     db.session.delete(link)
     db.session.flush()
     record(actor, "agenda_item.vote_detached", "agenda_item", item.id, before={"vote": vote_id})

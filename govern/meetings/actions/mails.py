@@ -36,8 +36,11 @@ def send_circulated(meeting: Meeting, people: Sequence[Participant], lines: Sequ
         own_posts = [person for person in people if person.user_id == reader.user_id]
         with translated_for(reader):
             ready = _("The minutes of the %(body)s are ready.", body=meeting.body.name)
-            facts = [Fact(_("Meeting"), meeting.title, wraps=True), Fact(_("Corrections until"), until)]
-            silence = _("You can ask for corrections until the end of that day. If you do not answer, you agree.")
+            facts = [Fact(_("Meeting"), meeting.title, wraps=True), Fact(_("Deadline for corrections"), until)]
+            silence = _(
+                "You can ask for corrections until the end of that day. If you do not respond, you will "
+                "be taken to agree."
+            )
             queue_mail(
                 key=f"minutes-circulated:{meeting.id}:{reader.user_id}",
                 to=reader.email,
@@ -106,7 +109,7 @@ def send_correction_asked(meeting: Meeting, correction: Correction) -> None:
                 key=f"correction-asked:{correction.id}:{user.id}",
                 to=user.email,
                 subject=_("Correction to the minutes: %(title)s", title=meeting.title),
-                text=[_("%(by)s asks for a correction:", by=correction.by), Quote(correction.text)],
+                text=[_("%(by)s has asked for a correction:", by=correction.by), Quote(correction.text)],
                 button=(_("Answer"), link(f"/meetings/corrections/{correction.id}/answer", Capacity.STAFF)),
                 user_id=user.id,
             )
@@ -120,7 +123,7 @@ def send_correction_answered(meeting: Meeting, correction: Correction, reader: U
         else:
             subject = _("Your correction was not accepted: %(title)s", title=meeting.title)
         parts = [
-            Quote(correction.text, _("You asked")),
+            Quote(correction.text, _("Your request")),
             Quote(correction.answer, _("Answer from %(by)s", by=correction.answered_by)),
             Quote(correction.text_after, _("New text")),
         ]
@@ -137,9 +140,9 @@ def send_correction_answered(meeting: Meeting, correction: Correction, reader: U
 def send_request_to_sign(meeting: Meeting, reader: User, *, as_writer: bool = False) -> None:
     """Ask whoever presided, or wrote them, to sign the approved minutes."""
     if as_writer:
-        request = _("The minutes that you wrote are approved. They now need your signature.")
+        request = _("The minutes that you wrote have been approved. They now need your signature.")
     else:
-        request = _("The minutes of the meeting that you chaired are approved. They now need your signature.")
+        request = _("The minutes of the meeting that you chaired have been approved. They now need your signature.")
     with translated_for(reader):
         queue_mail(
             key=f"minutes-to-sign:{meeting.id}:{reader.id}",

@@ -37,7 +37,7 @@ def write_minute(actor: Actor, item: AgendaItem, text: str, *, seen: str | None 
         return
     if seen is not None and seen != text_mark(item.minute):
         raise RuleBrokenError(
-            _("Somebody else has changed this text since you opened the page. Both versions are saved.")
+            _("Somebody else has changed this text since you opened the page. Both versions have been saved.")
         )
     # The text that is about to be replaced must not be lost, even if no version holds it.
     _keep_present_text(item)

@@ -36,9 +36,11 @@ def remove_old_minutes(actor: Actor, minutes: OldMinutes) -> None:
     """Delete them with their file; RuleBrokenError where a file was added since, which would be lost."""
     *later, first = list_versions(OLD_MINUTES, minutes.id)
     if later:
-        raise RuleBrokenError(_("In use since this import: %(what)s. So it cannot be undone.", what=first.title))
+        raise RuleBrokenError(
+            _("This import cannot be undone, because the following came into use after it: %(what)s.", what=first.title)
+        )
     if first.file_id is not None:
-        take_away(actor, get_paper(first.id), reason=in_cluster_language(_("The import is undone.")))
+        take_away(actor, get_paper(first.id), reason=in_cluster_language(_("The import has been undone.")))
     forget_place(OLD_MINUTES, minutes.id)
     record(actor, "old_minutes.removed", OLD_MINUTES, minutes.id, before=_audit_values(minutes))
     db.session.delete(minutes)

@@ -48,7 +48,7 @@ def join_demand(actor: Actor, proposal: Proposal) -> None:
     """Demand an assembly for the item too; once enough members do, the secretariat and the chairs are told."""
     _lock_unanswered(proposal)
     if not proposal.demands or not may_demand_assembly(actor):
-        raise NotAllowedError(_("Only the delegate of a member can demand an assembly."))
+        raise NotAllowedError(_("Only a member's delegate can demand an assembly."))
     # A member counts once, however often its delegates press.
     if db.session.get(Demand, (proposal.id, actor.member_id)) is not None:
         return
@@ -67,7 +67,7 @@ def join_demand(actor: Actor, proposal: Proposal) -> None:
                 key=f"assembly-demanded:{proposal.id}:{user.id}",
                 to=user.email,
                 subject=subject,
-                text=[subject, _("Enough members demand it, so it must be called:"), members],
+                text=[subject, _("Enough members have demanded it, so it must be called:"), members],
                 button=(_("Proposed items"), link("/meetings/proposals", "")),
                 user_id=user.id,
             )
@@ -78,12 +78,12 @@ def take_over(actor: Actor, proposal: Proposal) -> int:
     _lock_unanswered(proposal)
     meeting = find_prepared_meeting(proposal.body_id)
     if meeting is None:
-        raise RuleBrokenError(_("No meeting of this body is planned. Plan the next one first."))
+        raise RuleBrokenError(_("No meeting of this body is scheduled. Schedule the next one first."))
     item = add_item(actor, meeting, title=proposal.title, purpose=proposal.purpose, kind=ItemKind.DISCUSSION)
     proposal.item_id = item.id
     proposal.answered_at = clock.now()
     db.session.flush()
-    _mail_answer(proposal, _("It is on the agenda of: %(title)s.", title=meeting.title))
+    _mail_answer(proposal, _("It is on the agenda for: %(title)s.", title=meeting.title))
     return meeting.id
 
 
@@ -94,9 +94,9 @@ def turn_down(actor: Actor, proposal: Proposal, *, reason: str) -> None:
     """
     _lock_unanswered(proposal)
     if proposal.demands and list_demands([proposal])[proposal.id].binds:
-        raise RuleBrokenError(_("Enough members demand this assembly, so it cannot be declined. Plan it."))
+        raise RuleBrokenError(_("Enough members have demanded this assembly, so it cannot be declined. Schedule it."))
     if not reason.strip():
-        raise InputError(_("Say why it is not put on an agenda. The person who proposed it reads the reason."))
+        raise InputError(_("Say why it will not be put on an agenda. The person who proposed it will see the reason."))
     proposal.answer = reason.strip()
     proposal.answered_at = clock.now()
     db.session.flush()

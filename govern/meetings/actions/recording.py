@@ -38,9 +38,9 @@ def record_held(  # noqa: PLR0913 - what is known of such a meeting
     both. If they were ``approved`` at the time they are sealed at once; otherwise they become an ordinary draft.
     """
     if ends_at > clock.now():
-        raise InputError(_("This meeting is in the future. Plan it instead."))
+        raise InputError(_("This meeting is in the future. Schedule it instead."))
     if not text.strip() and not files:
-        raise InputError(_("Paste the minutes or choose their file."))
+        raise InputError(_("Paste the minutes or choose a file."))
     meeting = plan_meeting(
         actor, body, title=title, starts_at=starts_at, ends_at=ends_at, place=place, mode=Mode.IN_PERSON
     )

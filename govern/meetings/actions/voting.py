@@ -41,7 +41,7 @@ from govern.voting.votes.queries.votes import get_motion, get_vote_detail, lock_
 from govern.voting.votes.rules.lifecycle import Choice, Room, VoteKind, VoteState, state_of
 from govern.voting.votes.rules.room import InMeeting, Numbers
 
-CHANGED = _("The votes of this item have changed. Reload the page to see them.")
+CHANGED = _("The votes on this item have changed. Reload the page to see them.")
 
 
 class FloorMotion(NamedTuple):
@@ -224,7 +224,7 @@ def _check_none_open(meeting: Meeting) -> None:
 def _draft_vote(actor: Actor, item: AgendaItem, proposal: FloorMotion) -> Vote:
     """Prepare a vote on a motion from the floor, and put it under the item."""
     if proposal.profile.body_id != item.body_id:
-        raise RuleBrokenError(_("Choose a rule of the body that is meeting."))
+        raise RuleBrokenError(_("Choose a rule that applies to the body that is meeting."))
     motion = draft_motion(actor, title=proposal.title, text=proposal.text, mover="", subjects=())
     # It inherits the conflicts of interest of an undecided vote on the same matter, so that rewording a motion does not
     # let a recused member back in.
@@ -258,9 +258,11 @@ def _vote_to_open(actor: Actor, item: AgendaItem, vote: Vote, miscount: str) -> 
     admits_member = any(subject.kind == SUBJECT for subject in subjects_of(vote.motion_id))
     meeting_votes = [row.Vote for row in list_meeting_votes(item.meeting_id)]
     if detail.decision is None or admits_member or not may_count_again(vote, meeting_votes):
-        raise RuleBrokenError(_("This vote cannot be repeated here. Its result can be annulled only as its rule says."))
+        raise RuleBrokenError(
+            _("This vote cannot be repeated here. Its result can be annulled only as set out in its rule.")
+        )
     if miscount.strip():
         # The certificate quotes a rule that may allow no annulment, so it must say why this one is different.
-        miscount = in_cluster_language(_("Miscounted in the meeting, and counted again: %(why)s", why=miscount.strip()))
+        miscount = in_cluster_language(_("Miscounted in the meeting and recounted: %(why)s", why=miscount.strip()))
     annul(actor, detail.decision, reason=miscount)
     return repeat_vote(actor, detail)

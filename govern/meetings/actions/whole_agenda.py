@@ -178,7 +178,7 @@ def _drop_items(dropped: Sequence[AgendaItem]) -> list[str]:
     for item in dropped:
         delete_item(item)
     return [
-        _("The votes of “%(title)s” are off the agenda. You can find them under Voting.", title=title)
+        _("The votes on “%(title)s” have been taken off the agenda. You can find them under Voting.", title=title)
         for title in titles
     ]
 
@@ -239,8 +239,9 @@ def _check_recognised(lost: Sequence[AgendaItem]) -> None:
         if item.confidential or not guarded.isdisjoint([item.earlier_vote_id, *vote_ids]):
             faults.append(
                 _(
-                    'The item "%(title)s" is closed or has a conflict of interest, and is not in your text. Keep '
-                    "its title here. You can reword or remove it afterwards on the meeting's page.",
+                    "The item “%(title)s” is closed or involves a conflict of interest, and is missing from "
+                    "your text. Keep its title here. You can reword or remove it afterwards on the meeting's "
+                    "page.",
                     title=item.title,
                 )
             )

@@ -57,7 +57,9 @@ class ProxyForm(FlaskForm):
     """Who votes for a member in a meeting; ``paper`` is for the secretariat."""
 
     member = SelectField(_l("Member"), coerce=int, validators=[NumberRange(1, message=_l("Choose a member."))])
-    holder = SelectField(_l("Who votes for it"), coerce=int, validators=[NumberRange(1, message=_l("Choose a person"))])
+    holder = SelectField(
+        _l("Who votes on its behalf"), coerce=int, validators=[NumberRange(1, message=_l("Choose a person"))]
+    )
     paper = StringField(_l("Document"))
 
     def offer(self, members: Sequence[tuple[int, str]], holders: Sequence[tuple[int, str]]) -> None:

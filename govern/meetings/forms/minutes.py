@@ -59,7 +59,7 @@ class AddendumForm(FlaskForm):
 
     item = SelectField(_l("Which part"), [Optional()], coerce=int, default=0)
     text = TextAreaField(
-        _l("What is to be added"),
+        _l("What should be added"),
         validators=[Required(), Length(max=LONGEST_NOTE)],
     )
 
@@ -85,7 +85,7 @@ class AnswerForm(FlaskForm):
     )
     new_text = TextAreaField(_l("The item as corrected"), validators=[Length(max=LONGEST_TEXT)])
     written_on = HiddenField()
-    answer = TextAreaField(_l("Answer to the person who asked"), validators=[Length(max=LONGEST_NOTE)])
+    answer = TextAreaField(_l("Reply to the person who asked"), validators=[Length(max=LONGEST_NOTE)])
 
 
 class ListAnswerForm(AnswerForm):
@@ -100,7 +100,7 @@ class ListAnswerForm(AnswerForm):
         choices=[
             SelectChoice("", _l("As it stands")),
             *(SelectChoice(p.value, text) for p, text in PRESENCES.items() if p is not Presence.INVITED),
-            SelectChoice(OFF, _l("Was not there and not invited: remove from the list")),
+            SelectChoice(OFF, _l("Neither present nor invited: remove from the list")),
         ],
     )
 

@@ -19,11 +19,11 @@ READERS = {
 }
 MEANINGS = {
     Readers.USUAL: _l(
-        "The assembly's: all members, holders of offices, departments and observers. "
-        "Another body's: those who sit in it, the secretariat and auditors."
+        "Assembly minutes: all members, office holders, departments and observers. Another body's"
+        " minutes: those who sit on it, the secretariat and auditors."
     ),
     Readers.BODY: _l("The same, but without departments, observers and the treasurer."),
-    Readers.KEEPERS: _l("For minutes that name prices, disputes or staff matters."),
+    Readers.KEEPERS: _l("For minutes that mention prices, disputes or staff matters."),
 }
 
 
@@ -34,10 +34,10 @@ def readers_field() -> RadioField:
 
 def a_past_day(_form: BaseForm, field: Field) -> None:
     if field.data and (field.data > today_here() or field.data.year < FIRST_YEAR):
-        raise ValidationError(_("%(label)s: enter the day on which the meeting was held.", label=field.label.text))
+        raise ValidationError(_("%(label)s: enter the date on which the meeting was held.", label=field.label.text))
 
 
 class OldMinutesForm(EditForm):
-    body_id = SelectField(_l("Who met"), [Required()], coerce=int)
+    body_id = SelectField(_l("Body that met"), [Required()], coerce=int)
     held_on = DateField(_l("Day"), [Required(), a_past_day])
     readers = readers_field()

@@ -69,13 +69,13 @@ class TimeForm(BodyForm):
 
 
 class MeetingForm(TimeForm, EditForm):
-    body = SelectField(_l("Who meets"), coerce=int)
+    body = SelectField(_l("Body that is meeting"), coerce=int)
     day = DayToCome(_l("Day"), validators=[Required()], may_pass=True)
     starts = TimeField(_l("Starts at"), validators=[Required()])
     ends = TimeField(_l("Ends at"), validators=[Required()])
     mode = SelectField(_l("How people take part"), choices=[SelectChoice(m.value, text) for m, text in MODES.items()])
-    dial_in = StringField(_l("Link and password of the video call"), validators=[Length(max=LONGEST_NOTE)])
-    short_notice = TextAreaField(_l("Why the notice is shorter"), validators=[Length(max=LONGEST_NOTE)])
+    dial_in = StringField(_l("Video call link and password"), validators=[Length(max=LONGEST_NOTE)])
+    short_notice = TextAreaField(_l("Reason for the shorter notice"), validators=[Length(max=LONGEST_NOTE)])
     agenda = TextAreaField(_l("Agenda"), validators=[Length(max=LONGEST_TEXT)])
     seen = HiddenField()
     after = HiddenField()
@@ -111,11 +111,11 @@ class ItemForm(EditForm):
 
 
 class RecordForm(TimeForm):
-    body = SelectField(_l("Who met"), coerce=int)
+    body = SelectField(_l("Body that met"), coerce=int)
     day = DateField(_l("Day"), validators=[Required()])
     starts = TimeField(_l("Began at"), validators=[Required()])
     ends = TimeField(_l("Ended at"), validators=[Required()])
-    people = TextAreaField(_l("Who came"), validators=[Length(max=LONGEST_TEXT)])
+    people = TextAreaField(_l("Who attended"), validators=[Length(max=LONGEST_TEXT)])
     text = TextAreaField(_l("Minutes"), validators=[Length(max=LONGEST_TEXT)])
     files = MultipleFileField(_l("Files"))
     approved = BooleanField(_l("They were approved at the time"))
@@ -131,10 +131,10 @@ class LateItemForm(ItemForm):
 
 
 class ProposalForm(BodyForm):
-    body = SelectField(_l("For whom"), coerce=int)
+    body = SelectField(_l("Who it is for"), coerce=int)
     title = StringField(_l("Title"), validators=[Required(), Length(max=LONGEST_TITLE)])
     purpose = TextAreaField(_l("Purpose"), validators=[Required(), Length(max=LONGEST_NOTE)])
-    demands = BooleanField(_l("We demand that an assembly is called for it"))
+    demands = BooleanField(_l("We demand that an assembly be called on this item"))
 
 
 class VoteForm(FlaskForm):
@@ -151,7 +151,7 @@ class VoteForm(FlaskForm):
 class CallForm(FlaskForm):
     """The call; the reason is needed for a short notice (a by-law)."""
 
-    short_notice = TextAreaField(_l("Why the notice is shorter"), validators=[Length(max=LONGEST_NOTE)])
+    short_notice = TextAreaField(_l("Reason for the shorter notice"), validators=[Length(max=LONGEST_NOTE)])
     competition = competition_field()
 
 

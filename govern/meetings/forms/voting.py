@@ -33,7 +33,7 @@ class OpeningForm(RecusingForm):
     """What is said when a vote opens in the room. ``release``: for words that wait; ``miscount``: for a repeat."""
 
     release = StringField(_l("Why competitors may vote on this"), validators=[Length(max=LONGEST_NOTE)])
-    miscount = StringField(_l("Why the count is repeated"), validators=[Length(max=LONGEST_NOTE)])
+    miscount = StringField(_l("Reason for the recount"), validators=[Length(max=LONGEST_NOTE)])
     # How many requests for a secret ballot the page has shown.
     demands_seen = HiddenField()
     waives_notice = BooleanField(_l("Every voter is present and agrees to decide this without notice"))
@@ -44,7 +44,7 @@ class MotionForm(OpeningForm):
 
     doubted = HiddenField()
     title = StringField(_l("Title"), validators=[Required(), Length(max=LONGEST_TITLE)])
-    text = TextAreaField(_l("What is decided"), validators=[Required(), Length(max=LONGEST_TEXT)])
+    text = TextAreaField(_l("What is being decided"), validators=[Required(), Length(max=LONGEST_TEXT)])
     rule = SelectField(_l("Rule"), coerce=int)
     confidential = BooleanField(_l("Closed to others"))
 

@@ -34,7 +34,7 @@ def first_items(last: Meeting) -> list[ItemText]:
     # Everybody invited reads them, so they are in the cluster's language whoever plans the meeting.
     with translated_for():
         if last.state is MeetingState.HELD and last.minutes_state is not MinutesState.APPROVED:
-            question = _("Do they say what was said and agreed?")
+            question = _("Do they reflect what was said and agreed?")
             items.append(ItemText(approval_title(last), question, minutes_planned=5, kind=ItemKind.DECISION))
         if last.state is not MeetingState.CANCELLED and task_lines(last.body_id):
             items.append(ItemText(tasks_title(), _tasks_purpose(), minutes_planned=10, kind=ItemKind.INFORMATION))
@@ -68,7 +68,7 @@ def tasks_title() -> str:
 
 def _tasks_purpose() -> str:
     with translated_for():
-        return str(_("Go through the open tasks of earlier meetings."))
+        return str(_("Go through the open tasks from earlier meetings."))
 
 
 def is_about_tasks(item: AgendaItem) -> bool:

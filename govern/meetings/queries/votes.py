@@ -140,7 +140,7 @@ def check_words_not_called(vote: Vote) -> None:
         return
     if terms_of(get_profile(vote.profile_id)).notice_days:
         raise RuleBrokenError(
-            _("These words went out with the notice of a meeting. Put the amendment to the vote in that meeting.")
+            _("This wording went out with the notice of a meeting. Put the amendment to the vote at that meeting.")
         )
 
 

@@ -37,7 +37,7 @@ def new_item(meeting: Meeting) -> Response:
     if submitted(
         form,
         lambda: add_item(actor(), meeting, **form.values, agreed_by=agreed_by),
-        _("The item is on the agenda."),
+        _("The item is now on the agenda."),
     ):
         return redirect(url_for(".edit_minutes" if late_form else ".show", meeting_id=meeting.id), code=303)
     return page("meetings/edit_item.html", form=form, meeting=meeting, item=None)
@@ -81,7 +81,7 @@ def edit_vote(agenda_item: AgendaItem) -> Response:
     if submitted(
         form,
         lambda: attach_vote(actor(), agenda_item, form.vote.data),
-        _("The vote is added to the item."),
+        _("The vote has been added to the item."),
     ):
         return back_to_agenda(agenda_item)
     return page("meetings/edit_vote.html", form=form, meeting=agenda_item.meeting, agenda_item=agenda_item)
@@ -93,7 +93,7 @@ def remove_vote(agenda_item: AgendaItem) -> Response:
     """Take a vote off an agenda item. The vote itself stays."""
     # No vote has the key 0, so a missing field ends as "not found".
     detach_vote(actor(), agenda_item, request.form.get("vote", 0, type=int))
-    flash_message(_("The vote is taken off the item. You can find it under Voting."))
+    flash_message(_("The vote has been removed from the item. You can find it under Voting."))
     return back_to_agenda(agenda_item)
 
 

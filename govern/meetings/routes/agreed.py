@@ -33,7 +33,7 @@ def edit_agreed(agreed: ActionItem) -> Response:
         given: dict[str, Any] = {"title": form.title.data, "owner": owner, "due_on": form.due_on.data}
         change_agreed(actor(), agreed, **given)
 
-    if submitted(form, act, _("The minutes and the task are changed.")):
+    if submitted(form, act, _("The minutes and the task have been changed.")):
         return back_to_item(agreed.item)
     # Once the minutes are approved, refuse instead of showing the form.
     check_tasks(agreed.item.meeting.state, agreed.item.meeting.minutes_state)
@@ -45,7 +45,7 @@ def edit_agreed(agreed: ActionItem) -> Response:
 def remove_agreed(agreed: ActionItem) -> Response:
     """Strike a task that was never agreed from the minutes, and cancel it."""
     take_out(actor(), agreed)
-    flash_message(_("The task is removed from the minutes and cancelled."))
+    flash_message(_("The task has been removed from the minutes and cancelled."))
     return back_to_item(agreed.item)
 
 

@@ -40,7 +40,7 @@ def approve(meeting: Meeting) -> Response:
             window=labels.window_of(meeting),
             unanswered=count_unanswered(meeting.id),
         )
-    message = _("The minutes are approved and can no longer be changed.")
+    message = _("The minutes have been approved and can no longer be changed.")
     minutes_href = url_for(".minutes", meeting_id=meeting.id)
     if decided_in is None or decided_in.minutes_state is not MinutesState.DRAFT or not may_manage_meetings(actor()):
         flash_message(message)
@@ -55,7 +55,7 @@ def approve(meeting: Meeting) -> Response:
 def sign(meeting: SigningCase) -> Response:
     """Sign the approved minutes. The loaded ``meeting`` is a pair of the meeting and whoever may sign them."""
     approval_actions.sign(actor(), meeting.meeting)
-    flash_message(_("You signed the minutes."))
+    flash_message(_("You have signed the minutes."))
     return redirect(url_for(".minutes", meeting_id=meeting.meeting.id), code=303)
 
 
@@ -63,7 +63,7 @@ def sign(meeting: SigningCase) -> Response:
 @allow(approval.may_sign_as_writer, meeting=get_signing)
 def sign_as_writer(meeting: SigningCase) -> Response:
     approval_actions.sign_as_writer(actor(), meeting.meeting)
-    flash_message(_("You signed the minutes."))
+    flash_message(_("You have signed the minutes."))
     return redirect(url_for(".minutes", meeting_id=meeting.meeting.id), code=303)
 
 
@@ -78,6 +78,6 @@ def add_to_minutes(meeting: Meeting) -> Response:
     def act() -> None:
         approval_actions.add_to_minutes(actor(), meeting, form.text.data or "", item=items.get(form.item.data))
 
-    if submitted(form, act, _("Your addition is saved below the minutes.")):
+    if submitted(form, act, _("Your addition has been saved below the minutes.")):
         return redirect(url_for(".minutes", meeting_id=meeting.id, _anchor="addenda"), code=303)
     return show_minutes(meeting, form)

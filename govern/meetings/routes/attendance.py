@@ -99,7 +99,7 @@ def new_attendee(meeting: Meeting) -> Response:
     form = prefilled(GuestForm, member=request.args.get("member", 0, type=int))
     form.offer(list_owners(today_here()))
     if form.validate_on_submit() and accepted(form, lambda: add_attendee(actor(), meeting, **form.values)):
-        flash_message(_("%(name)s is on the list.", name=form.name.data))
+        flash_message(_("%(name)s is now on the list.", name=form.name.data))
         return _back_to_register(meeting.id)
     stand_ins = list_alternates(meeting)
     return page("meetings/add_attendee.html", form=form, meeting=meeting, stand_ins=stand_ins)
@@ -167,7 +167,7 @@ def remove_attendee(attendance: Attendance) -> Response:
     name = attendance.name
     meeting_id = attendance.meeting_id
     attendance_actions.remove_attendee(actor(), attendance)
-    flash_message(_("%(name)s is removed from the list.", name=name))
+    flash_message(_("%(name)s has been removed from the list.", name=name))
     return _back_to_register(meeting_id)
 
 
@@ -177,7 +177,7 @@ def end(meeting: Meeting) -> Response:
     """End the meeting, so that the minutes can be circulated. With ``over`` "no" it continues after all."""
     over = request.form.get("over") != "no"
     end_meeting(actor(), meeting, over=over)
-    flash_message(_("Meeting ended") if over else _("The meeting continues."))
+    flash_message(_("Meeting ended") if over else _("The meeting has resumed."))
     return _back_to_register(meeting.id)
 
 
@@ -238,7 +238,7 @@ def _choice(kind: type[Choice], text: str) -> Choice:
     try:
         return kind(text)
     except ValueError:
-        raise InputError(_("This entry is unknown. Reload the page and press the button again.")) from None
+        raise InputError(_("This entry was not recognised. Reload the page and press the button again.")) from None
 
 
 def describe_register(meeting: Meeting) -> dict[str, Any]:

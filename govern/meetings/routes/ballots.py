@@ -157,7 +157,7 @@ def _describe_undeclared(vote: VoteDetail) -> str:
         return str(_("There was no quorum, so nothing was decided."))
     # A secret vote that was closed in the room waits for its key holders to open the ballots.
     if vote.vote.room is not None and vote.vote.secret and vote.state is VoteState.CLOSED:
-        return str(_("The ballots are not open yet"))
+        return str(_("The ballots have not been opened yet"))
     if vote.vote.room is not None and vote.state in {VoteState.OPEN, VoteState.CLOSED}:
         return str(_("The vote is open until the chair closes it."))
     closes = formats.current().closing_text(vote.vote.closes_at) if vote.vote.closes_at else ""
@@ -166,7 +166,9 @@ def _describe_undeclared(vote: VoteDetail) -> str:
         VoteState.OPEN: _("You can vote until %(at)s. The result will appear here.", at=closes),
         VoteState.WITHDRAWN: _("This vote was withdrawn. It has no result."),
     }
-    return str(by_state.get(vote.state, _("The vote closed on %(at)s. The result is not declared yet.", at=closes)))
+    return str(
+        by_state.get(vote.state, _("The vote closed on %(at)s. The result has not been declared yet.", at=closes))
+    )
 
 
 class NextStep(NamedTuple):

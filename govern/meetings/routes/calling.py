@@ -35,7 +35,7 @@ def call(meeting: Meeting) -> Response:
     if submitted(
         form,
         lambda: call_meeting(actor(), meeting, short_notice=form.short_notice.data or ""),
-        _("The meeting is called. The notice is on its way."),
+        _("The meeting has been called. The notice is on its way."),
     ):
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
     items = list_items(meeting.id)
@@ -62,7 +62,7 @@ def cancel(meeting: Meeting) -> Response:
     if submitted(
         form,
         lambda: cancel_meeting(actor(), meeting, reason=form.reason.data or ""),
-        _("The meeting is cancelled."),
+        _("The meeting has been cancelled."),
     ):
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
     return page("meetings/cancel.html", form=form, meeting=meeting)
@@ -76,8 +76,10 @@ def _faults(meeting: Meeting, items: Sequence[AgendaItem], notice: Notice) -> It
     for item in items:
         # The item or one of its votes mentions what competitors must decide alone, such as prices.
         if blocking_words(item) or blocking_sentences(item, *vote_texts.get(item.id, ())):
-            text = _("Item %(number)s needs a release.", number=item.position)
+            text = _("Item %(number)s needs to be released.", number=item.position)
             yield text, url_for(".release", agenda_item_id=item.id)
     if not notice.recipients:
-        text = _("Nobody can be invited yet: nobody belongs to this body, or has accepted the invitation.")
+        text = _(
+            "Nobody can be invited yet: either nobody belongs to this body, or nobody has accepted their invitation."
+        )
         yield text, url_for("bodies.show", body_id=meeting.body_id)

@@ -36,7 +36,7 @@ def release(agenda_item: AgendaItem) -> Response:
     if submitted(
         form,
         lambda: release_item(actor(), agenda_item, reason=form.reason.data or ""),
-        _("The item is released."),
+        _("The item has been released."),
     ):
         # An auditor can release an item of a meeting that is not called yet, and may not read that meeting.
         if not may_read_meeting(actor(), agenda_item):
@@ -85,5 +85,5 @@ def object_to_item(agenda_item: AgendaItem) -> Response:
     else:
         line = get_attendee(attendance_id) if attendance_id else None
         competition.object_to_item(actor(), agenda_item, person=line)
-        flash_message(_("The objection is recorded in the minutes."))
+        flash_message(_("The objection has been recorded in the minutes."))
     return back_to_agenda(agenda_item)

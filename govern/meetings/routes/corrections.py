@@ -35,7 +35,7 @@ def ask_correction(meeting: Meeting) -> Response:
         attempt(form, lambda: corrections.ask_correction(actor(), meeting, text=form.text.data or "", item=item))
     if form.errors:
         return show_minutes(meeting, form)
-    flash_message(_("Your correction was sent to the secretariat. You will find the answer on this page."))
+    flash_message(_("Your correction has been sent to the secretariat. The answer will appear on this page."))
     return redirect(url_for(".minutes", meeting_id=meeting.id, _anchor="corrections"), code=303)
 
 
@@ -57,7 +57,7 @@ def answer_correction(correction: Correction) -> Response:
             change=form.change if isinstance(form, ListAnswerForm) else None,
         )
 
-    if submitted(form, act, _("The correction is answered. The person who asked gets an email.")):
+    if submitted(form, act, _("The correction request has been answered. The person who made it will get an email.")):
         return redirect(url_for(".minutes", meeting_id=correction.meeting.id, _anchor="corrections"), code=303)
     return _show_answer(correction, form)
 

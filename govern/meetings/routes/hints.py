@@ -46,7 +46,7 @@ def hints_of(meeting: Meeting, lines: Sequence[ItemLine], people: Sequence[Atten
     # When two people write at once, the later text is only kept among the versions.
     unused = [
         _(
-            "Item %(item)s: a text by %(who)s is not in the minutes. You can find it under “Earlier texts”.",
+            "Item %(item)s: text written by %(who)s is not in the minutes. You can find it under “Earlier versions”.",
             item=item,
             who=who,
         )
@@ -59,7 +59,11 @@ def _describe_sensitive(lines: Sequence[ItemLine]) -> list[str]:
     """Warn of minutes that mention what competitors must decide alone, unless the item was released."""
     found = {line.item.position: sensitive_words(line.item.minute) for line in lines if line.item.released_at is None}
     return [
-        _("Item %(item)s mentions: %(words)s. Competitors must decide this alone.", item=item, words=", ".join(words))
+        _(
+            "Item %(item)s mentions: %(words)s. Competitors must decide this independently.",
+            item=item,
+            words=", ".join(words),
+        )
         for item, words in found.items()
         if words
     ]
@@ -95,7 +99,7 @@ def _describe_hint(hint: Hint) -> str:
             # For this kind of hint ``who`` holds the day, in ISO format.
             day = formats.current().day(date.fromisoformat(hint.who))
             return str(
-                _("Item %(item)s mentions %(day)s, but its tasks are due on other days.", item=hint.item, day=day)
+                _("Item %(item)s mentions %(day)s, but its tasks are due on other dates.", item=hint.item, day=day)
             )
         case Doubt.NO_CHAIR:
-            return str(_("No chair is recorded. Press the name of the person who chaired the meeting."))
+            return str(_("No chair has been recorded. Select the name of the person who chaired the meeting."))

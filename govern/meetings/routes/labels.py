@@ -54,7 +54,7 @@ MINUTES = {
     MinutesState.APPROVED: ("ok", lazy("Minutes approved"), "stamp"),
 }
 
-DUTIES = {Duty.CHAIR: lazy("Chairs the meeting"), Duty.MINUTES: lazy("Writes the minutes")}
+DUTIES = {Duty.CHAIR: lazy("Chairs the meeting"), Duty.MINUTES: lazy("Takes the minutes")}
 MARKS = {
     Mark.HERE: lazy("Here"),
     Mark.ONLINE: lazy("Online"),
@@ -93,7 +93,7 @@ def took_part_words(needed: Quorum) -> str:
     if needed.unit == BY_WEIGHT:
         sentence = _("%(here)s of %(all)s votes were present or represented.", **figures)
     else:
-        sentence = _("Of %(all)s with a vote, %(here)s were present or represented.", **figures)
+        sentence = _("Of %(all)s entitled to vote, %(here)s were present or represented.", **figures)
     if not needed.least:
         return str(sentence)
     if needed.holds:
@@ -114,7 +114,7 @@ def state_tag(meeting: Meeting) -> tuple[str, str, str]:
 ANSWERS = {
     Answer.YES: lazy("I am coming"),
     Answer.ONLINE: lazy("Online"),
-    Answer.NO: lazy("I cannot"),
+    Answer.NO: lazy("I cannot come"),
     Answer.ALTERNATE: lazy("Somebody else is coming"),
 }
 
@@ -252,4 +252,4 @@ def _step(step: Movement, *, back: bool) -> str:
     hour = formats.current().hour(step.at)
     if not step.here:
         return str(_("left at %(hour)s", hour=hour))
-    return str(_("back at %(hour)s", hour=hour) if back else _("came at %(hour)s", hour=hour))
+    return str(_("back at %(hour)s", hour=hour) if back else _("arrived at %(hour)s", hour=hour))

@@ -113,7 +113,7 @@ def circulate(meeting: Meeting) -> Response:
     if submitted(
         form,
         lambda: minutes_actions.circulate(actor(), meeting),
-        _("The minutes are circulated. Corrections are possible for ten days."),
+        _("The minutes have been circulated. Corrections can be requested for ten days."),
     ):
         return redirect(url_for(".minutes", meeting_id=meeting.id), code=303)
     document = document_of(meeting)

@@ -128,7 +128,10 @@ def ask_about_rule(item: AgendaItem, form: OpeningForm) -> bool:
     # The hidden field comes back with the next press, and says that this rule was asked about.
     form.doubted.data = str(form.rule.data)
     form.form_errors.append(
-        _("This looks like a matter for the rule “%(rule)s”. Choose it, or press again to keep yours.", rule=meant.name)
+        _(
+            "The rule “%(rule)s” seems to apply to this matter. Choose it, or press again to keep your choice.",
+            rule=meant.name,
+        )
     )
     return True
 
@@ -140,7 +143,9 @@ def ask_about_secrecy(chosen: VoteLine | None, form: OpeningForm) -> bool:
     demands = list_secrecy_demands([chosen.vote.id]).get(chosen.vote.id, [])
     if not demands or form.demands_seen.data == str(len(demands)):
         return False
-    form.form_errors.append(_("Somebody has asked for a secret ballot. Make it one, or press again to vote openly."))
+    form.form_errors.append(
+        _("Somebody has asked for a secret ballot. Make the vote secret, or press again to hold an open ballot.")
+    )
     return True
 
 

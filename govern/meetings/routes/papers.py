@@ -106,9 +106,9 @@ def may_upload(found: Minutes) -> bool:
 def check_extract(found: Minutes, chosen: Collection[int]) -> None:
     """Refuse an extract of items that are hidden from the reader, and of minutes that fail their fingerprint."""
     if not set(chosen) <= {line.item.position for line in found.lines if not line.hidden}:
-        raise NotAllowedError(_("An extract holds only items that you may read in full."))
+        raise NotAllowedError(_("An extract can contain only items that you have permission to read in full."))
     if is_altered(found):
-        raise RuleBrokenError(_("This text was changed after its approval. Do not rely on it."))
+        raise RuleBrokenError(_("This text was changed after it was approved. Do not rely on it."))
 
 
 def _file_to_verify(found: Minutes, chosen: Collection[int]) -> Response:

@@ -40,7 +40,7 @@ def new() -> Response:
     latest = list_latest(last.body_id) if last else ()
     form = _with_bodies(prefilled(MeetingForm, data=_form_data_after(last, latest) if last else None))
     if form.validate_on_submit() and (meeting := attempt(form, lambda: _plan(form))):
-        flash_message(_("The meeting is planned. Nobody is invited until you call it."))
+        flash_message(_("The meeting has been scheduled. Nobody will be invited until you call it."))
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
     # The page points to a meeting of the body that is being prepared already, so that none is planned twice.
     waiting = next((other for other in latest if other.state is MeetingState.PREPARED), None)
@@ -65,7 +65,7 @@ def edit(meeting: Meeting) -> Response:
     # Somebody else has saved meanwhile. The refusal shows their agenda too, so the next saving may replace it.
     if form.meanwhile:
         form.seen.data = agenda_mark(items)
-    done = _("Everybody invited gets an email.") if is_called else _("Saved.")
+    done = _("Everybody invited will get an email.") if is_called else _("Saved.")
     if submitted(form, lambda: save(meeting, form), done):
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
     return page("meetings/edit.html", form=form, meeting=meeting)
@@ -83,7 +83,7 @@ def _plan(form: MeetingForm) -> Meeting:
         for item in carry_over(actor(), meeting, get_meeting(int(last_id))):
             flash_message(
                 _(
-                    "The documents of “%(title)s” stay with the last meeting: no item here is like it.",
+                    "The documents for “%(title)s” will stay with the last meeting: there is no matching item here.",
                     title=item.title,
                 ),
                 kind="warn",
@@ -114,7 +114,9 @@ def _write(meeting: Meeting, form: MeetingForm) -> None:
     for remark in write_agenda(actor(), meeting, items, seen=form.seen.data or ""):
         flash_message(str(remark), kind="info")
     if left_out:
-        flash_message(_("Left out, because it belongs to no item: %(lines)s", lines=" / ".join(left_out)), kind="info")
+        flash_message(
+            _("Left out, because it does not belong to any item: %(lines)s", lines=" / ".join(left_out)), kind="info"
+        )
 
 
 def _as_text(items: Sequence[AgendaItem | ItemText]) -> str:

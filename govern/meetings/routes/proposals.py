@@ -39,7 +39,7 @@ def proposals() -> Response:
     if form.validate_on_submit() and accepted(form, act):
         # The secretariat answers proposals itself, and finds its own in the list.
         if not access.may_manage_meetings(actor()):
-            flash_message(_("Your proposal was sent to the secretariat. You will get an answer by email."))
+            flash_message(_("Your proposal has been sent to the secretariat. You will get an answer by email."))
         return redirect(url_for(".proposals"), code=303)
     return _show_proposals(form)
 
@@ -49,7 +49,7 @@ def proposals() -> Response:
 def join_demand(proposal: Proposal) -> Response:
     """The own member demands an assembly for this item too."""
     proposals_actions.join_demand(actor(), proposal)
-    flash_message(_("Your organisation now demands this assembly too."))
+    flash_message(_("Your organisation has joined the demand for this assembly."))
     return redirect(url_for(".proposals", _anchor=f"proposal-{proposal.id}"), code=303)
 
 
@@ -58,7 +58,7 @@ def join_demand(proposal: Proposal) -> Response:
 def take_over(proposal: Proposal) -> Response:
     """Put a proposed item on the agenda that is being prepared; if there is none, lead to planning a meeting."""
     if proposal.answered_at is None and find_prepared_meeting(proposal.body_id) is None:
-        flash_message(_("No meeting of this body is planned. Plan one here, then add the proposal."), kind="info")
+        flash_message(_("No meeting of this body is scheduled. Schedule one here, then add the proposal."), kind="info")
         last = next(iter(list_latest(proposal.body_id)), None)
         return redirect(url_for(".new", after=last.id if last else None), code=303)
     # Nothing is entered here. The form only carries a refusal to the page.
@@ -66,7 +66,7 @@ def take_over(proposal: Proposal) -> Response:
     meeting_id = attempt(form, lambda: proposals_actions.take_over(actor(), proposal))
     if meeting_id is None:
         return _show_proposals(form)
-    flash_message(_("The item is on the agenda."))
+    flash_message(_("The item is now on the agenda."))
     return redirect(url_for(".show", meeting_id=meeting_id, _anchor=f"item-{proposal.item_id}"), code=303)
 
 
@@ -79,7 +79,7 @@ def turn_down(proposal: Proposal) -> Response:
         attempt(form, lambda: proposals_actions.turn_down(actor(), proposal, reason=form.reason.data or ""))
     if form.errors:
         return _show_proposals(form, declining=proposal.id)
-    flash_message(_("The person who proposed it gets your reason by email."))
+    flash_message(_("The person who proposed it will get your reason by email."))
     return redirect(url_for(".proposals"), code=303)
 
 

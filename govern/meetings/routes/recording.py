@@ -37,7 +37,7 @@ def record_held() -> Response:
     form = RecordForm()
     form.offer([(body.id, body.name) for body in list_bodies()])
     if form.validate_on_submit() and (made := attempt(form, lambda: _record(form))):
-        flash_message(_("The meeting is recorded."))
+        flash_message(_("The meeting has been recorded."))
         return redirect(url_for(".minutes", meeting_id=made.id), code=303)
     return page("meetings/record.html", form=form)
 

@@ -59,7 +59,7 @@ def reply(token: str) -> Response:
     # Whoever is signed in as that person goes on to the meeting. Anybody else stays on this page.
     me = find_actor()
     if me is not None and me.user_id == user.id and may_read_meeting(me, meeting):
-        flash_message(_("Your answer is saved. You can change it until the meeting begins."))
+        flash_message(_("Your answer has been saved. You can change it until the meeting begins."))
         return redirect(url_for(".show", meeting_id=meeting.id, _anchor="reply"), code=303)
     return redirect(url_for(".reply", token=token), code=303)
 
@@ -89,7 +89,7 @@ def _store_answer(who: Actor, meeting: Meeting, lines: list[Attendance]) -> None
     else:
         answers = {answer.value: answer for answer in (Answer.YES, Answer.ONLINE, Answer.NO)}
         if (answer := answers.get(request.form.get("answer", ""))) is None:
-            raise InputError(_("Press one of the answers below."))
+            raise InputError(_("Select one of the answers below."))
         replies.reply(who, meeting, who.user_id, answer)
 
 

@@ -56,7 +56,7 @@ def _upload(meeting: Meeting) -> Response:
         if _signs_in_govern(meeting, copy):
             sign(actor(), meeting)
 
-    if submitted(form, act, _("The signed PDF is saved. It is now the file that readers download.")):
+    if submitted(form, act, _("The signed PDF has been saved. It is now the file that readers download.")):
         return _back_to_signatures(meeting)
     return _show(meeting, copy, form)
 
@@ -66,7 +66,7 @@ def _upload(meeting: Meeting) -> Response:
 def withdraw_signed(meeting: SigningCase) -> Response:
     """Withdraw an uploaded signed PDF (``file``) of the minutes or of an extract."""
     withdraw_upload(actor(), _get_whole_copy(meeting.meeting), request.form.get("file", 0, type=int))
-    flash_message(_("The signed PDF is withdrawn. Copies that people have downloaded keep the signature."))
+    flash_message(_("The signed PDF has been withdrawn. Copies that people have downloaded will keep the signature."))
     return _back_to_signatures(meeting.meeting)
 
 
@@ -98,7 +98,9 @@ def _get_whole_copy(meeting: Meeting) -> Copy:
         return get_extract_copy(found, chosen)
     copy = get_minutes_copy(found)
     if copy.incomplete:
-        raise NotAllowedError(_("The signed PDF contains an item that you may not read. Use an extract instead."))
+        raise NotAllowedError(
+            _("The signed PDF contains an item that you do not have permission to read. Use an extract instead.")
+        )
     return copy
 
 

@@ -139,7 +139,7 @@ def close_ballot(agenda_item: AgendaItem) -> Response:
 def withdraw_ballot(agenda_item: AgendaItem) -> Response:
     """Stop the open ``vote`` without counting it; the item then offers the same vote again."""
     voting.stop_vote(actor(), agenda_item, get_vote(request.form.get("vote", 0, type=int)))
-    return finish_step(agenda_item, _("The vote is withdrawn. Its ballots are not counted."))
+    return finish_step(agenda_item, _("The vote has been withdrawn. Its ballots will not be counted."))
 
 
 @bp.post("/items/<int:agenda_item_id>/ballot/candidates")
@@ -152,7 +152,7 @@ def withdraw_candidate(agenda_item: AgendaItem) -> Response:
         None,
     )
     if option is None:
-        raise RuleBrokenError(_("Choose the candidate who withdraws."))
+        raise RuleBrokenError(_("Choose the candidate who is withdrawing."))
     voting.stand_down(actor(), option)
     return redirect(url_for(".ballot", agenda_item_id=agenda_item.id, vote=option.vote_id), code=303)
 
@@ -182,5 +182,10 @@ def take_up(agenda_item: AgendaItem) -> Response:
 def second_call(meeting: Meeting) -> Response:
     """Open the meeting on second call, which lets it decide with a lower quorum."""
     voting.open_second_call(actor(), meeting)
-    flash_message(_("The meeting is open on second call. Votes whose rule has none today keep their quorum."))
+    flash_message(
+        _(
+            "The meeting is open on second call. The usual quorum still applies to any vote whose "
+            "rule does not provide for a second call today."
+        )
+    )
     return redirect(url_for(".edit_minutes", meeting_id=meeting.id), code=303)

@@ -125,7 +125,7 @@ def take_back(agenda_item: AgendaItem) -> Response:
     # No version has the key 0, so a missing field ends as "not found".
     version = get_version(agenda_item.id, request.form.get("version", type=int) or 0)
     minutes.write_minute(actor(), agenda_item, version.text)
-    flash_message(_("The earlier text is restored. The other one is saved under “Earlier texts”."))
+    flash_message(_("The earlier text has been restored. The other version has been saved under “Earlier versions”."))
     return back_to_item(agenda_item)
 
 
@@ -183,7 +183,7 @@ def _save(item: AgendaItem, forms: ItemForms, *, with_task: bool) -> Response:
     """
     minute = forms.minute
     task = forms.task
-    message = _("The minutes of item %(number)s are saved.", number=item.position)
+    message = _("The minutes for item %(number)s have been saved.", number=item.position)
     if minute.minute.name in request.form and minute.validate():
         _store(item, minute)
     if with_task and not minute.errors and task.validate():

@@ -20,16 +20,18 @@ def check_approving(
     ``undeclared`` are numbers of items.
     """
     if minutes is MinutesState.APPROVED:
-        raise RuleBrokenError(_("The minutes are already approved."))
+        raise RuleBrokenError(_("The minutes have already been approved."))
     if minutes is not MinutesState.CIRCULATED or until is None:
         raise RuleBrokenError(_("Circulate the minutes before you approve them."))
     if unanswered:
-        raise RuleBrokenError(_("Answer the corrections first. Still open: %(unanswered)s.", unanswered=unanswered))
+        raise RuleBrokenError(
+            _("Answer the correction requests first. Still unanswered: %(unanswered)s.", unanswered=unanswered)
+        )
     if undeclared:
         raise RuleBrokenError(_("Declare the results first. Items with an open vote: %(items)s.", items=undeclared))
     if today is not None and today <= until:
         raise RuleBrokenError(
-            _("Corrections can be asked for until %(day)s. You can approve the minutes after that day.", day=until)
+            _("Corrections can be requested until %(day)s. You can approve the minutes after that date.", day=until)
         )
 
 
@@ -107,15 +109,15 @@ def check_signing(minutes: MinutesState, signed_at: datetime | None) -> None:
     if minutes is not MinutesState.APPROVED:
         raise RuleBrokenError(_("Minutes can be signed once they are approved."))
     if signed_at is not None:
-        raise RuleBrokenError(_("The minutes are already signed."))
+        raise RuleBrokenError(_("The minutes have already been signed."))
 
 
 def check_addendum(minutes: MinutesState, text: str) -> None:
     """Refuse an empty addendum, and one to minutes that are not sealed yet and can still be corrected."""
     if minutes is not MinutesState.APPROVED:
-        raise RuleBrokenError(_("The minutes are not approved yet. Correct them instead."))
+        raise RuleBrokenError(_("The minutes have not been approved yet. Correct them instead."))
     if not text.strip():
-        raise RuleBrokenError(_("Write what is to be added."))
+        raise RuleBrokenError(_("Enter the text to be added."))
 
 
 def check_deciding(minuted: DatedMeeting, deciding: DatedMeeting, now: datetime) -> None:

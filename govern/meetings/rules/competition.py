@@ -146,8 +146,8 @@ def check_released(item: GuardedItem, *texts: str) -> None:
     if words:
         raise RuleBrokenError(
             _(
-                "Item %(position)s mentions “%(words)s”, which competitors must decide alone. The secretariat or "
-                "the auditor must release it first, with a reason.",
+                "Item %(position)s mentions “%(words)s”, which competitors must decide independently. The"
+                " secretariat or the auditor must release it first, giving a reason.",
                 position=item.position,
                 words="”, “".join(words),
             )

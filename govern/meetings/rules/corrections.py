@@ -27,11 +27,11 @@ def last_day_for_corrections(circulated_on: date) -> date:
 def check_asking(minutes: MinutesState, until: date | None, today: date, text: str) -> None:
     """Refuse a correction that is empty, or that does not come between the circulation and the day ``until``."""
     if minutes is MinutesState.APPROVED:
-        raise RuleBrokenError(_("The minutes are approved and can no longer be changed."))
+        raise RuleBrokenError(_("The minutes have been approved and can no longer be changed."))
     if minutes is not MinutesState.CIRCULATED or until is None:
-        raise RuleBrokenError(_("The minutes are not circulated yet."))
+        raise RuleBrokenError(_("The minutes have not been circulated yet."))
     if today > until:
-        raise RuleBrokenError(_("Corrections were possible until %(day)s.", day=until))
+        raise RuleBrokenError(_("The deadline for corrections was %(day)s.", day=until))
     if not text.strip():
         raise RuleBrokenError(_("Say what should be corrected."))
 
@@ -39,13 +39,15 @@ def check_asking(minutes: MinutesState, until: date | None, today: date, text: s
 def check_answering(minutes: MinutesState, *, answered: bool, accepted: bool, answer: str, lacks_text: bool) -> None:
     """Refuse a second answer, a refusal without a reason, and an acceptance without the corrected text."""
     if minutes is not MinutesState.CIRCULATED:
-        raise RuleBrokenError(_("Corrections can be answered only while the minutes are circulated."))
+        raise RuleBrokenError(_("Correction requests can be answered only while the minutes are out for comment."))
     if answered:
-        raise RuleBrokenError(_("This correction has already been answered."))
+        raise RuleBrokenError(_("This correction request has already been answered."))
     if accepted and lacks_text:
         raise RuleBrokenError(_("Write the corrected text of the item."))
     if not accepted and not answer.strip():
-        raise RuleBrokenError(_("Say why you refuse the correction. The person who asked for it reads the reason."))
+        raise RuleBrokenError(
+            _("Say why you are refusing the correction. The person who asked for it will see the reason.")
+        )
 
 
 @dataclass(frozen=True, slots=True)
@@ -93,7 +95,7 @@ def check_list_change(change: ListChange | None) -> ListChange:
     """Return the change to the attendance list, or refuse an accepted correction that would change nothing."""
     if change is None or change.is_empty:
         raise RuleBrokenError(
-            _("Choose the person and write the correction, so that the list changes with your answer.")
+            _("Choose the person and enter the correction, so that the list is updated when you answer.")
         )
     if change.line_id is None and not change.name:
         raise RuleBrokenError(_("Give the name of the person who is missing from the list."))

@@ -204,6 +204,6 @@ def check_ending(meeting: MeetingTimes, now: datetime, *, over: bool) -> None:
     The end is stored as the present time, so noting it on the next day would put a wrong time into the minutes.
     """
     if not is_in_session_time(meeting, now):
-        raise RuleBrokenError(_("The meeting is not running. The minutes give the end that was planned."))
+        raise RuleBrokenError(_("The meeting is not in progress. The minutes show the planned end time."))
     if over and meeting.ended_at is not None:
         raise RuleBrokenError(_("The meeting has already ended."))

@@ -27,9 +27,9 @@ def check_minutable(state: MeetingState, minutes: MinutesState) -> None:
     if state is not MeetingState.HELD:
         raise RuleBrokenError(_("Minutes can be written once the meeting has started."))
     if minutes is MinutesState.APPROVED:
-        raise RuleBrokenError(_("The minutes are approved and can no longer be changed."))
+        raise RuleBrokenError(_("The minutes have been approved and can no longer be changed."))
     if minutes is MinutesState.CIRCULATED:
-        raise RuleBrokenError(_("The minutes are circulated. To change their text, answer a correction."))
+        raise RuleBrokenError(_("The minutes have been circulated. To change their text, answer a correction request."))
 
 
 def check_tasks(state: MeetingState, minutes: MinutesState) -> None:
@@ -37,7 +37,7 @@ def check_tasks(state: MeetingState, minutes: MinutesState) -> None:
     if state is not MeetingState.HELD:
         raise RuleBrokenError(_("Tasks can be assigned once the meeting has started."))
     if minutes is MinutesState.APPROVED:
-        raise RuleBrokenError(_("The minutes are approved. Assign the task under Tasks instead."))
+        raise RuleBrokenError(_("The minutes have been approved. Assign the task under Tasks instead."))
 
 
 def check_circulating(
@@ -50,12 +50,12 @@ def check_circulating(
     """
     check_minutable(state_of(meeting, now), meeting.minutes_state)
     if meeting.ended_at is None and now < meeting.ends_at:
-        raise RuleBrokenError(_("The meeting is still running. Press “End the meeting” first."))
+        raise RuleBrokenError(_("The meeting is still in progress. Press “End the meeting” first."))
     empty = [str(item.position) for item in items if not item.minute.strip() and item.outcome is None]
     if empty:
         raise RuleBrokenError(
             _(
-                "Write the minutes of every item first, or mark it as not reached. Still empty: no. %(items)s.",
+                "Write the minutes for each item first, or mark it as not reached. Still empty: no. %(items)s.",
                 items=empty,
             )
         )

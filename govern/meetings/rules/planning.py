@@ -18,7 +18,7 @@ def check_period(starts_at: datetime, ends_at: datetime) -> None:
     if ends_at <= starts_at:
         raise InputError(_("The meeting must end after it starts."))
     if ends_at - starts_at > timedelta(hours=24):
-        raise InputError(_("A meeting can last one day at most. Plan one meeting for each day."))
+        raise InputError(_("A meeting cannot last more than one day. Schedule a separate meeting for each day."))
 
 
 def check_prepared(state: MeetingState) -> None:
@@ -61,12 +61,12 @@ def check_call(  # noqa: PLR0913 - all that a call rests on
     """
     check_prepared(state)
     if given < 0:
-        raise RuleBrokenError(_("The day of the meeting has passed. Change the date first."))
+        raise RuleBrokenError(_("The meeting date has passed. Change it first."))
     if not items:
         raise RuleBrokenError(_("The agenda is empty. Add at least one item before you call the meeting."))
     if not participants:
         raise RuleBrokenError(
-            _("Nobody can be invited: all seats of this body are vacant, and no member has a delegate.")
+            _("Nobody can be invited: all seats on this body are vacant, and no member has a delegate.")
         )
     _check_notice(given, asked, short_notice)
 
@@ -76,8 +76,8 @@ def _check_notice(given: int, asked: int, reason: str) -> None:
     if given < asked and not reason.strip():
         raise RuleBrokenError(
             _(
-                "The by-laws require %(asked)s days' notice. This leaves %(given)s. Choose a later day, or "
-                "say why the notice is shorter. The reason is recorded.",
+                "The by-laws require %(asked)s days' notice. This date gives %(given)s. Choose a later "
+                "date, or say why the notice is shorter. The reason will be recorded.",
                 asked=asked,
                 given=given,
             )
@@ -92,7 +92,7 @@ def check_moving(state: MeetingState, *, given: int, asked: int, same_day: bool,
     if state is not MeetingState.CALLED:
         raise RuleBrokenError(_("This meeting can no longer be moved."))
     if given < 0:
-        raise RuleBrokenError(_("This day has passed. Choose a later one."))
+        raise RuleBrokenError(_("This date has passed. Choose a later one."))
     if not same_day:
         _check_notice(given, asked, short_notice)
 
@@ -100,7 +100,7 @@ def check_moving(state: MeetingState, *, given: int, asked: int, same_day: bool,
 def check_answerable(state: MeetingState) -> None:
     """Refuse an answer to the invitation unless the meeting is called and has not begun."""
     if state is not MeetingState.CALLED:
-        raise RuleBrokenError(_("You can answer only until the meeting begins."))
+        raise RuleBrokenError(_("You can only reply before the meeting begins."))
 
 
 def took_place(minutes: MinutesState, presences: Iterable[Presence], texts: Iterable[str]) -> bool:
@@ -122,4 +122,4 @@ def check_cancelling(state: MeetingState, reason: str, *, took_place: bool) -> N
     if not may_be_cancelled(state, took_place=took_place):
         raise RuleBrokenError(_("This meeting can no longer be cancelled."))
     if not reason.strip():
-        raise RuleBrokenError(_("Say why the meeting is cancelled. Everybody invited reads the reason."))
+        raise RuleBrokenError(_("Say why the meeting is being cancelled. Everybody invited will see the reason."))

@@ -124,9 +124,9 @@ def check_second_call(meeting: MeetingTimes, now: datetime, *, after_minutes: in
     A second call lets a meeting decide with a lower quorum, so those who stayed away must have been warned.
     """
     if not after_minutes:
-        raise RuleBrokenError(_("The notice of this meeting announced no second call."))
+        raise RuleBrokenError(_("The notice of this meeting did not announce a second call."))
     if opened or not is_running(meeting, now):
-        raise RuleBrokenError(_("The meeting is not running, or is on second call already. Reload the page."))
+        raise RuleBrokenError(_("The meeting is not in progress, or is already on second call. Reload the page."))
     earliest = meeting.starts_at + timedelta(minutes=after_minutes)
     if now < earliest:
         raise RuleBrokenError(_("The second call can be opened from %(moment)s.", moment=earliest))

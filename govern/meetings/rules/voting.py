@@ -36,7 +36,7 @@ def check_decidable(title: str) -> None:
     """Refuse a vote under a title like "Any other business": whoever stayed away could not know of it."""
     if names_no_subject(title):
         raise RuleBrokenError(
-            _("Nothing can be decided under “%(title)s”. Give the matter an item that names it.", title=title)
+            _("Nothing can be decided under “%(title)s”. Add an item that names the matter.", title=title)
         )
 
 
@@ -45,13 +45,13 @@ def check_voting(meeting: MeetingTimes, item: GuardedItem, now: datetime) -> Non
     if not is_running(meeting, now):
         raise RuleBrokenError(
             _(
-                "You can vote here only while the meeting is running. Prepare the vote under Voting, then add it "
-                "to this item."
+                "You can vote here only while the meeting is in progress. Prepare the vote under Voting, "
+                "then add it to this item."
             )
         )
     check_decidable(item.title)
     if blocking_words(item):
-        raise RuleBrokenError(_("This item needs a release first, with a reason."))
+        raise RuleBrokenError(_("This item must be released first, with a reason."))
 
 
 def may_count_again(vote: CountedVote, others: Sequence[CountedVote]) -> bool:

@@ -47,7 +47,7 @@ COLUMNS = (
     Column("text", _("Text"), Holds.LINES, longest=LONGEST_TEXT),
     Column("outcome", _("Result"), hint=_("Adopted, rejected or elected.")),
     Column("ended_on", _("No longer in force from"), Holds.DAY, hint=_("If it has been replaced or revoked.")),
-    Column("confidential", _("Closed to others"), hint=_("Yes, if only its body may read it.")),
+    Column("confidential", _("Closed to others"), hint=_("Yes, if only the body that took the decision may read it.")),
 )
 Bodies = Mapping[str, set[Body]]
 """By the ``key_of`` a code or a name, the bodies that it can mean."""
@@ -62,7 +62,7 @@ HELD_UP = {
 class DecisionsForm(ImportForm):
     confidential = BooleanField(
         _l("Close all these decisions to others"),
-        description=_l("Only the people of the body, the secretariat and the auditor can read this."),
+        description=_l("Only those who belong to the body, the secretariat and the auditor can read this."),
     )
 
 
@@ -76,7 +76,9 @@ def plan_decisions(_actor: Actor, rows: Sequence[Row]) -> Plan[NewDecision]:
     for row in rows:
         with plan.checking(row):
             if row["decided_on"] >= set_up_on:
-                why = _("Only decisions from before %(day)s go in a table. Record this one by itself.", day=set_up_on)
+                why = _(
+                    "Only decisions from before %(day)s can go in a table. Record this one separately.", day=set_up_on
+                )
                 raise CellError("decided_on", why)
             body = _find_body(row["body"], bodies)
             decision = _read_decision(row, body, has_results=has_results)
@@ -88,13 +90,15 @@ def plan_decisions(_actor: Actor, rows: Sequence[Row]) -> Plan[NewDecision]:
                 continue
             remark = ""
             if decision.number and numbered.number != decision.number:
-                remark = _("Another decision has this number, so the date is added.")
+                remark = _("Another decision has this number, so the date will be added.")
             outcome = OUTCOMES[decision.outcome].word
             plan.add(row, numbered, remark, number=numbered.number, body=body.name, outcome=outcome)
     if not has_results:
-        plan.notes.append(_("The table gives no results, so every decision is recorded as adopted."))
-    plan.notes.append(_("Everybody who can sign in will be able to read the decisions that are not closed to others."))
-    plan.notes.append(_("A chair or a colleague in the secretariat confirms the whole table. Nobody gets an email."))
+        plan.notes.append(_("The table gives no results, so every decision will be recorded as adopted."))
+    plan.notes.append(_("Everybody who can sign in will be able to read the decisions, except those closed to others."))
+    plan.notes.append(
+        _("A chair or a colleague in the secretariat must confirm the whole table. Nobody will get an email.")
+    )
     return plan
 
 
@@ -123,15 +127,16 @@ def _find_body(text: str, bodies: Bodies) -> Body:
 def _read_decision(row: Row, body: Body, *, has_results: bool) -> NewDecision:
     if find_meaning(row["outcome"], "held_up_decisions"):
         why = _(
-            "A decision that is '%(state)s' would come in as in force. Import it once that is settled. Or write "
-            "adopted, and suspend it in the register as soon as it is confirmed.",
+            "A decision that is '%(state)s' would be imported as being in force. Import it once that "
+            "is settled. Or enter “adopted”, and suspend it in the register as soon as it is "
+            "confirmed.",
             state=row["outcome"],
         )
         raise CellError("outcome", why)
     # Where other rows state their result, an empty cell may as well mean "postponed".
     outcome = find_meaning(row["outcome"], "decision_outcomes") if has_results else "adopted"
     if outcome is None:
-        raise CellError("outcome", _("Write adopted, rejected or elected."))
+        raise CellError("outcome", _("Enter adopted, rejected or elected."))
     with in_column("confidential"):
         confidential = read_yes_or_no(row["confidential"])
     return NewDecision(
@@ -217,7 +222,7 @@ def _find_end(decision: Decision, vote: Vote, state: DecisionState, today: date)
 DECISIONS = TableKind(
     key="decisions",
     title=_("Earlier decisions"),
-    lead=_("What was decided before Govern, with its own dates and numbers."),
+    lead=_("Decisions taken before Govern, with their original dates and numbers."),
     columns=COLUMNS,
     may_import=may_write_bylaws,
     plan=plan_decisions,

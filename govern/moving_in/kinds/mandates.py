@@ -25,14 +25,14 @@ from govern.services.cluster.queries import today_here
 
 COLUMNS = (
     Column("member", _("Member"), required=True, hint=_("Its code or name.")),
-    Column("reference", _("Mandate reference"), required=True, hint=_("The one that the bank knows.")),
+    Column("reference", _("Mandate reference"), required=True, hint=_("The one the bank has on record.")),
     Column("iban", _("IBAN"), required=True),
     Column("signed_on", _("Signed on"), Holds.DAY, required=True),
     Column("collected_on", _("Last collection"), Holds.DAY, hint=_("A mandate lapses after 36 months without one.")),
     Column("holder", _("Account holder"), rare=True),
     Column("bic", _("BIC"), rare=True),
-    Column("scheme", _("Scheme"), hint=_("CORE or B2B. Empty means CORE.")),
-    Column("one_off", _("One collection only"), hint=_("Yes or no. Empty means no."), rare=True),
+    Column("scheme", _("Scheme"), hint=_("CORE or B2B. Leave empty for CORE.")),
+    Column("one_off", _("One collection only"), hint=_("Yes or no. Leave empty for no."), rare=True),
     Column("ended_on", _("Ended on"), Holds.DAY, hint=_("Mandates that have ended are left out."), rare=True),
 )
 
@@ -93,7 +93,7 @@ def _read_mandate(row: Row, member: Member, today: date) -> SignedMandate:
             check_collected_before(row["collected_on"], row["signed_on"], today, one_off=one_off)
     scheme = find_meaning(row["scheme"] or Scheme.CORE.value, "mandate_schemes")
     if scheme is None:
-        raise CellError("scheme", _("Write CORE or B2B."))
+        raise CellError("scheme", _("Enter CORE or B2B."))
     return SignedMandate(row, member, iban, Scheme(scheme), one_off)
 
 
@@ -154,7 +154,9 @@ MANDATES = TableKind(
     plan=plan_mandates,
     store=store_mandates,
     undo=undo_mandates,
-    unread_advice=_("Every mandate without an end date is imported as active. Delete cancelled ones from the file."),
+    unread_advice=_(
+        "Every mandate without an end date will be imported as active. Delete cancelled ones from the file."
+    ),
     list_rows=list_mandate_rows,
     list_page="direct_debits.mandates",
     is_offered=is_possible,

@@ -42,7 +42,7 @@ def get_minutes_run(run_id: int) -> TableImport:
 def upload_minutes(files: Sequence[Upload]) -> TableImport:
     """Keep the new files for the preview, in one ZIP under their hashes, and note why each other one is left out."""
     if len(files) > MOST_FILES:
-        raise InputError(_("Choose at most %(most)s files at once.", most=MOST_FILES))
+        raise InputError(_("Choose at most %(most)s files at a time.", most=MOST_FILES))
     filed = list_filed_hashes()
     names: dict[str, str] = {}
     left_out = []

@@ -72,9 +72,11 @@ def plan_offices(actor: Actor, rows: Sequence[Row]) -> Plan[Office]:
     endless = [body.name for body in planner.bodies if body.id is None and not body.term_months]
     if endless:
         plan.notes.append(
-            _("Later terms in %(names)s have no end until you set their length under Bodies.", names=endless)
+            _("Later terms in %(names)s will have no end date until you set their length under Bodies.", names=endless)
         )
-    plan.notes.append(_("Nobody gets an email or any rights yet. You choose next when the invitations go out."))
+    plan.notes.append(
+        _("Nobody will get an email or any rights yet. Next, you will choose when the invitations go out.")
+    )
     return plan
 
 
@@ -159,7 +161,7 @@ class _Planner:
         others = [other.name for other in self.people_at[email] if other.active]
         if user is None and others and not self.has_ended(row):
             why = _(
-                "This is the address of %(names)s. Use that name, or invite this person under People.", names=others
+                "This address belongs to %(names)s. Use that name, or invite this person under People.", names=others
             )
             raise CellError("email", why)
         return email, user
@@ -176,7 +178,9 @@ class _Planner:
         for other in own:
             if other.overlaps(tenure):
                 why = _(
-                    "%(name)s already has this office with other days, from %(day)s.", name=other.name, day=other.first
+                    "%(name)s already holds this office with different dates, from %(day)s.",
+                    name=other.name,
+                    day=other.first,
                 )
                 raise CellError("first_day", why)
         return False
@@ -185,9 +189,11 @@ class _Planner:
         row = office.row
         meaning = find_meaning(row["office"], "officers")
         if meaning is None:
-            raise CellError("body", _("Name the body. Only a treasurer, an auditor or an observer needs none."))
+            raise CellError(
+                "body", _("Name the body. It is required for everybody except treasurers, auditors and observers.")
+            )
         if office.stays:
-            raise CellError("stays", _("This is only for a seat in a body. Leave it empty."))
+            raise CellError("stays", _("This is only for a seat on a body. Leave it empty."))
         role = Role(meaning)
         tenure = self._tenure(row["name"], office.user, row["first_day"], office.last, stays=False)
         if not self._is_known(row, tenure, self.officers[role]):
@@ -208,7 +214,7 @@ class _Planner:
             return
         if row["last_day"] is None and office.last and office.last < self.today:
             raise CellError(
-                "last_day", _("A term from that day ended on %(day)s. Fill in the last day.", day=office.last)
+                "last_day", _("A term starting on that date ended on %(day)s. Fill in the last day.", day=office.last)
             )
         seat = choose_seat(row, body, tenure, is_past=self.has_ended(row))
         if seat not in body.seats and row["member"]:
@@ -238,7 +244,7 @@ class _Planner:
 
     def _add(self, office: Office) -> None:
         row = office.row
-        remarks = [_("earlier holder") if self.has_ended(row) else _("to be invited")]
+        remarks = [_("previous holder") if self.has_ended(row) else _("to be invited")]
         shown = {"email": office.email, "last_day": office.last}
         if office.body and office.seat:
             shown["body"] = office.body.name
@@ -251,7 +257,7 @@ class _Planner:
                 remarks.append(_("leaves on the last day, unless “In office until followed” says yes"))
             has_second_row = key_of(row["name"]) in self.without_body
             if find_meaning(row["office"], "officers") and not self.has_ended(row) and not has_second_row:
-                remarks.append(_("to read the books, needs a second row without a body"))
+                remarks.append(_("needs a second row without a body to be able to read the books"))
         self.plan.add(row, office, " · ".join(map(str, remarks)), **shown)
 
 

@@ -44,15 +44,22 @@ from govern.tables.headings import key_of
 
 COLUMNS = (
     Column("name", _("Name"), required=True, longest=LONGEST_NAME),
-    Column("office", _("Office held"), required=True, hint=_("Such as President, Member or Auditor."), longest=LONGEST),
-    Column("body", _("Body"), hint=_("Empty for the treasurer, auditors and observers."), longest=LONGEST),
+    Column(
+        "office", _("Office held"), required=True, hint=_("For example, President, Member or Auditor."), longest=LONGEST
+    ),
+    Column("body", _("Body"), hint=_("Leave empty for the treasurer, auditors and observers."), longest=LONGEST),
     Column("first_day", _("First day"), Holds.DAY, required=True),
-    Column("last_day", _("Last day"), Holds.DAY, hint=_("Empty means the usual term of the body.")),
-    Column("email", _("Email address"), hint=_("Needed for those who are in office.")),
+    Column("last_day", _("Last day"), Holds.DAY, hint=_("Leave empty for the body's usual term.")),
+    Column("email", _("Email address"), hint=_("Required for current office holders.")),
     Column("document", _("Appointment document"), rare=True),
-    Column("stays", _("In office until followed"), hint=_("Yes keeps the seat after its last day."), rare=True),
+    Column(
+        "stays",
+        _("In office until followed"),
+        hint=_("Yes means the holder keeps the seat after the last day."),
+        rare=True,
+    ),
     Column("position", _("Seat number"), rare=True),
-    Column("chair", _("Chairs the body"), hint=_("Empty means yes for a president or chair."), rare=True),
+    Column("chair", _("Chairs the body"), hint=_("If left empty, yes is assumed for a president or chair."), rare=True),
     Column("votes", _("Seat has a vote"), rare=True),
     Column("member", _("Seat belongs to"), rare=True),
     Column("body_kind", _("Kind of body"), hint=_("Board, committee, panel or appeal."), rare=True),
@@ -64,7 +71,9 @@ class OfficesForm(ImportForm):
     document = StringField(
         _l("Appointment document"),
         [Length(max=300)],
-        description=_l("Needed for those in office whose row names none. Such as: minutes of 20 May 2025."),
+        description=_l(
+            "Required for current office holders whose row does not name one. For example: minutes of 20 May 2025."
+        ),
     )
 
 
@@ -150,7 +159,7 @@ def remove_past_term(actor: Actor, appointment_id: int) -> None:
     """Undo one row, which stays possible after the invitations for the other rows have gone out."""
     run = index_past_terms().get(appointment_id)
     if run is None:
-        raise RuleBrokenError(_("This import does not exist, or was already undone."))
+        raise RuleBrokenError(_("This import does not exist, or has already been undone."))
     db.session.refresh(run, with_for_update=True)
     remove_offices(actor, past_ids=[appointment_id], running_ids=[])
     # SQLite may give the id to a new appointment, which undoing the rest of the import must not delete.
@@ -209,13 +218,15 @@ def list_office_rows(actor: Actor) -> Iterator[Cells]:
 OFFICES = TableKind(
     key="offices",
     title=_("Offices and seats"),
-    lead=_("Who is in office, and who was before. New bodies and their seats are added."),
+    lead=_("Current and former office holders. New bodies and their seats will be added."),
     columns=COLUMNS,
     may_import=may_invite_holders,
     plan=plan_offices,
     store=store_offices,
     undo=undo_offices,
-    undo_text=_("The terms of office, and the seats and people that came with them, are removed. New bodies stay."),
+    undo_text=_(
+        "The terms of office, and the seats and people imported with them, will be removed. New bodies will be kept."
+    ),
     list_rows=list_office_rows,
     list_page="bodies.index",
     form=OfficesForm,

@@ -41,8 +41,8 @@ COLUMNS = (
     Column("member", _("Member"), required=True, hint=_("Its code or name.")),
     Column("reference", _("Invoice number"), hint=_("Repeat it for each instalment."), longest=LONGEST),
     Column("dated_on", _("Invoice date"), Holds.DAY),
-    Column("due_on", _("Due"), Holds.DAY, hint=_("Needed for every debt.")),
-    Column("amount", _("Open amount"), Holds.AMOUNT, required=True, hint=_("A credit has a minus sign.")),
+    Column("due_on", _("Due"), Holds.DAY, hint=_("Required for every debt.")),
+    Column("amount", _("Open amount"), Holds.AMOUNT, required=True, hint=_("Use a minus sign for a credit.")),
 )
 
 
@@ -51,7 +51,7 @@ class OpenItemsForm(ImportForm):
         _l("Books begin on"),
         [Required()],
         default=today_here,
-        description=_l("The day on which these amounts were open. Record later payments in Govern."),
+        description=_l("The date on which these amounts were outstanding. Record later payments in Govern."),
     )
 
 
@@ -92,7 +92,10 @@ def plan_open_items(_actor: Actor, rows: Sequence[Row]) -> Plan[OpenItem]:
             if identity in seen:
                 raise CellError("reference", _("the same item is in an earlier row; give each its reference"))
             if _is_invoice(item) and (item.member_id, identity.reference) in known_invoices:
-                why = _("This invoice is in Govern with another amount or due date. Credit it, or undo its import.")
+                why = _(
+                    "This invoice is already in Govern with a different amount or due date. Credit it, or "
+                    "undo its import."
+                )
                 raise CellError("reference", why)
             seen.add(identity)
             new_items.append((row, item))
@@ -115,7 +118,7 @@ def _read_item(row: Row, member_id: int, today: date) -> OpenItem:
     if minor < 0:
         return OpenItem(row.number, member_id, today, minor, row["reference"])
     if row["due_on"] is None:
-        raise CellError("due_on", _("A debt needs its due date."))
+        raise CellError("due_on", _("A debt must have a due date."))
     if row["dated_on"] and row["dated_on"] > min(row["due_on"], today):
         raise CellError("dated_on", _("The date of an invoice cannot be after its due date, or in the future."))
     return OpenItem(row.number, member_id, row["due_on"], minor, row["reference"], dated_on=row["dated_on"])
@@ -158,14 +161,14 @@ def _describe(items: Sequence[OpenItem]) -> list[str]:
     credit = Money(-sum(item.amount_minor for item in items if item.amount_minor < 0), currency)
     return [
         _("Members owe %(debt)s and have paid %(credit)s in advance.", debt=debt, credit=credit),
-        _("Nobody gets an email. A debt that is long overdue suspends the member's vote."),
+        _("Nobody will get an email. A debt that is long overdue will suspend the member's vote."),
     ]
 
 
 def store_open_items(actor: Actor, _run: TableImport, items: Sequence[OpenItem], options: Options) -> Made:
     on = options["on"]
     if on > today_here():
-        raise InputError(_("The books cannot begin in the future. Choose today or an earlier day."))
+        raise InputError(_("The books cannot begin in the future. Choose today or an earlier date."))
     for item in items:
         if item.dated_on and item.dated_on > on:
             why = _(
@@ -227,10 +230,12 @@ OPEN_ITEMS = TableKind(
     plan=plan_open_items,
     store=store_open_items,
     undo=undo,
-    unread_advice=_("Each amount must be what is still unpaid, with a minus for a credit. If not, correct the file."),
+    unread_advice=_(
+        "Each amount must be the unpaid balance, with a minus sign for a credit. If it is not, correct the file."
+    ),
     undo_text=_(
-        "The debts and credits are cancelled, and members can see that. To lower only one invoice, give it a "
-        "credit note instead."
+        "The debts and credits will be cancelled, and members will be able to see this. To reduce"
+        " just one invoice, issue a credit note instead."
     ),
     list_rows=list_open_item_rows,
     list_page="dues.index",

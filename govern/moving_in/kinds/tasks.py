@@ -59,7 +59,9 @@ def plan_tasks(_actor: Actor, rows: Sequence[Row]) -> Plan[RunningTask]:
                 plan.skip(row)
                 continue
             if (row["title"], owner) in running:
-                why = _("This task is in Govern with another due date. Cancel that one, or rename this one.")
+                why = _(
+                    "This task is already in Govern with a different due date. Cancel that one, or rename this one."
+                )
                 raise CellError("due_on", why)
             if identity in seen:
                 raise CellError("title", REPEATED)
@@ -74,8 +76,8 @@ def plan_tasks(_actor: Actor, rows: Sequence[Row]) -> Plan[RunningTask]:
             )
             remark = _("Overdue") if row["due_on"] < today else ""
             plan.add(row, RunningTask(draft, state), remark, owner=name)
-    plan.notes.append(_("All members, holders of seats, the treasurer and auditors can read these tasks."))
-    plan.notes.append(_("Nobody gets an email now. Reminders of overdue tasks begin in a week."))
+    plan.notes.append(_("All members, seat holders, the treasurer and auditors can read these tasks."))
+    plan.notes.append(_("Nobody will get an email now. Reminders about overdue tasks will begin in a week."))
     return plan
 
 
@@ -84,7 +86,7 @@ def _read_state(text: str) -> TaskState:
         return TaskState.OPEN
     meaning = find_meaning(text, "task_states")
     if meaning is None:
-        raise CellError("state", _("Write open, accepted or done."))
+        raise CellError("state", _("Enter open, accepted or done."))
     return TaskState(meaning)
 
 
@@ -105,7 +107,9 @@ def _index_owners() -> Owners:
 def _find_owner(text: str, owners: Owners) -> tuple[Owner, str]:
     found = list(owners.get(key_of(text), {}).items())
     if len(found) != 1:
-        why = _("'%(name)s' does not name one member, body or department. Use its code or full name.", name=text)
+        why = _(
+            "'%(name)s' does not match exactly one member, body or department. Use its code or full name.", name=text
+        )
         raise CellError("owner", why)
     return found[0]
 
@@ -130,7 +134,7 @@ def list_task_rows(actor: Actor) -> Iterator[Cells]:
 TASKS = TableKind(
     key="tasks",
     title=_("Running tasks"),
-    lead=_("What is still to do, including what is overdue."),
+    lead=_("What still needs doing, including anything overdue."),
     columns=COLUMNS,
     may_import=may_assign_tasks,
     plan=plan_tasks,

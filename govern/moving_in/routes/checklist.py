@@ -48,7 +48,7 @@ def list_steps() -> list[Step]:
     today = today_here()
     imported = count_imported()
     recorded, waiting = count_earlier()
-    hint = _("With former members and delegates.")
+    hint = _("Including former members and delegates.")
     steps = [Step(_("Members"), hint, url_for("members.imports"), len(list_roll(today)))]
     # Before the opening balances, because a debt without a number of its own gets the next one.
     hint = _("Continue from your last invoice and decision.")

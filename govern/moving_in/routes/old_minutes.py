@@ -47,7 +47,7 @@ def minutes() -> Response:
 def check_minutes(upload: TableImport) -> Response:
     """Show the day and the body that each file's name proposes, and import the files."""
     if upload.content is None:
-        flash_message(_("This import is finished or cancelled. Upload the file again."), kind="info")
+        flash_message(_("This import has finished or been cancelled. Upload the file again."), kind="info")
         return redirect(url_for(".minutes"), code=303)
     names_by_hash = upload.given["names"]
     hashes = sorted(names_by_hash, key=names_by_hash.get)
@@ -80,7 +80,7 @@ def check_minutes(upload: TableImport) -> Response:
 @allow(may_manage_meetings, upload=kind.get_minutes_run)
 def undo_minutes(upload: TableImport) -> Response:
     form = PlainForm()
-    if submitted(form, lambda: kind.undo_minutes(actor(), upload), _("The import is undone.")):
+    if submitted(form, lambda: kind.undo_minutes(actor(), upload), _("The import has been undone.")):
         return redirect(url_for(".minutes"), code=303)
     return page("moving_in/undo.html", form=form, run=upload, text="", crumbs=_crumbs(), back=url_for(".minutes"))
 

@@ -144,7 +144,7 @@ def _columns_page(upload: Upload, sheet: Sheet, form: PlainForm, unclear: Sequen
 @bp.post("/imports/<int:upload_id>/cancel")
 @allow(may_import_table, upload=get_upload)
 def cancel(upload: Upload) -> Response:
-    run_and_flash(lambda: actions.cancel_import(upload.run), _("The import is cancelled. Nothing was changed."))
+    run_and_flash(lambda: actions.cancel_import(upload.run), _("The import has been cancelled. Nothing was changed."))
     return redirect(url_for("moving_in.table", kind_id=upload.kind.key), code=303)
 
 
@@ -157,7 +157,7 @@ def undo(upload: Upload) -> Response:
         return redirect(elsewhere, code=303)
     form = PlainForm()
     back = url_for("moving_in.table", kind_id=kind.key)
-    if submitted(form, lambda: actions.undo_import(actor(), upload), _("The import is undone.")):
+    if submitted(form, lambda: actions.undo_import(actor(), upload), _("The import has been undone.")):
         return redirect(back, code=303)
     return page("moving_in/undo.html", form=form, run=run, text=kind.undo_text, crumbs=_crumbs(kind), back=back)
 

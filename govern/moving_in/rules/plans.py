@@ -12,7 +12,7 @@ from govern.tables.headings import key_of
 
 Item = TypeVar("Item")
 KNOWN = _("Already in Govern")
-REPEATED = _("An earlier row says the same. Delete one of them.")
+REPEATED = _("This duplicates an earlier row. Delete one of them.")
 
 
 class CellError(GovernError):
@@ -73,6 +73,6 @@ def member_id_in(row: Row, members: Mapping[str, int]) -> int:
     """Return the member that the column "member" names. ``members`` comes from ``index_by_code_and_name``."""
     member_id = members.get(key_of(row["member"]))
     if member_id is None:
-        why = _("'%(name)s' does not name one member. Use its code in the register.", name=row["member"])
+        why = _("'%(name)s' does not match exactly one member. Use its code from the register.", name=row["member"])
         raise CellError("member", why)
     return member_id

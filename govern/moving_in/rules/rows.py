@@ -83,7 +83,7 @@ def read_rows(
     places = {key: place for place, key in taken.items()}
     missing = [column.label for column in columns if column.required and column.key not in places]
     if missing:
-        raise InputError(_("No column holds %(missing)s.", missing=missing))
+        raise InputError(_("No column contains %(missing)s.", missing=missing))
     notation = _find_notation(sheet, columns, places, given, currency)
     rows = []
     faults = []
@@ -150,7 +150,7 @@ def _read_amount(text: str, notation: Notation) -> Money:
     if figure is None or figure.mark.isalpha():
         raise InputError(_("'%(text)s' is not an amount. Write it as 1250.00 or -150.00.", text=text[:40]))
     if not same_currency(figure.currency, notation.currency):
-        raise InputError(_("Give this amount in %(currency)s.", currency=notation.currency))
+        raise InputError(_("Enter this amount in %(currency)s.", currency=notation.currency))
     minor = minor_of(figure, notation.decimal, notation.currency, "")
     return Money(-minor if figure.sign < 0 else minor, notation.currency)
 
@@ -167,5 +167,5 @@ def read_yes_or_no(text: str) -> bool:
     """Return whether a cell says yes. An empty one says no."""
     meaning = find_meaning(text, "yes_or_no")
     if text and meaning is None:
-        raise InputError(_("Write yes or no."))
+        raise InputError(_("Enter yes or no."))
     return meaning == "yes"

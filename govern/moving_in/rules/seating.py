@@ -66,7 +66,7 @@ def read_number(row: Row, column: str) -> int:
     """Return the whole number in a cell, or 0 for an empty one."""
     text = row[column] or "0"
     if not text.isdecimal() or int(text) > LARGEST_NUMBER:
-        raise CellError(column, _("Write a whole number up to %(most)s.", most=LARGEST_NUMBER))
+        raise CellError(column, _("Enter a whole number up to %(most)s.", most=LARGEST_NUMBER))
     return int(text)
 
 
@@ -119,12 +119,12 @@ def choose_seat(row: Row, body: PlannedBody, tenure: Tenure, *, is_past: bool) -
     if fitting and (is_past or position or fitting[0].is_chair or not body.is_blank):
         holders = _names_of_holders(fitting, tenure)
         why = _(
-            "On some of these days the seat is held by %(names)s. If they left early, end their appointment under "
-            "People first. The new term can begin on the day on which you do that.",
+            "For part of this period the seat is held by %(names)s. If they left early, end their "
+            "appointment under People first. The new term can begin on the day you do that.",
             names=holders,
         )
         if is_past:
-            why = _("On some of these days the seat is held by %(names)s.", names=holders)
+            why = _("For part of this period the seat is held by %(names)s.", names=holders)
         raise CellError("first_day", why)
     if not body.is_blank and not position:
         labels = list(dict.fromkeys(seat.label for seat in body.seats))
@@ -155,10 +155,14 @@ def _plan_seat(row: Row, body: PlannedBody, *, is_past: bool) -> PlannedSeat:
     if is_chair is None:
         is_chair = find_meaning(row["office"], "seat_names") == "chair"
         if not is_chair and not has_chair and _could_be_chair(row["office"]):
-            raise CellError("chair", _("Does this office chair the body? Add this column, and write yes or no."))
+            raise CellError(
+                "chair", _("Does the holder of this office chair the body? Add this column, and enter yes or no.")
+            )
     votes = read_answer(row, "votes")
     if votes is None and is_past and not is_chair:
-        raise CellError("votes", _("Nobody holds this seat today. Say yes if it is vacant, or no if it was abolished."))
+        raise CellError(
+            "votes", _("Nobody currently holds this seat. Enter yes if it is vacant, or no if it has been abolished.")
+        )
     seat = PlannedSeat(position, row["office"], is_chair=is_chair, votes=votes is not False)
     with in_column("office"):
         check_seat(body.kind, votes=seat.votes, is_chair=is_chair, has_chair=has_chair)

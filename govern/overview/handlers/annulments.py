@@ -19,21 +19,23 @@ def end_tasks(actor: Actor, decision: Decision, reason: str) -> list[str]:
 
     What Govern cannot take back by itself becomes a task of the secretariat.
     """
-    why = _("Decision %(number)s is annulled: %(reason)s", number=decision.number, reason=reason)
+    why = _("Decision %(number)s has been annulled: %(reason)s", number=decision.number, reason=reason)
     effects: list[str] = []
     for task, _owner in tasks_behind(decision, lines_of(decision.id), items_of_vote(decision.vote_id)):
         if task.source_kind == "agenda_item":
             # The meeting gave this task under the same item. It may not depend on the decision, so its owner is asked.
             if question_task(actor, task, reason=why):
-                effects.append(_("The owner of the task %(task)s is asked whether it still applies.", task=task.title))
+                effects.append(
+                    _("The owner of the task %(task)s has been asked whether it still applies.", task=task.title)
+                )
         elif drop_task(actor, task, reason=why):
-            effects.append(_("The task %(task)s is cancelled.", task=task.title))
+            effects.append(_("The task %(task)s has been cancelled.", task=task.title))
 
     to_correct = _describe_admissions(decision)
     if to_correct:
         assign_task(
             actor,
-            title=_("Correct what followed from the annulled decision %(number)s", number=decision.number),
+            title=_("Deal with the consequences of annulled decision %(number)s", number=decision.number),
             due_on=today_here() + WEEKS_TO_ACT,
             detail="\n".join(map(in_cluster_language, to_correct)),
             source_kind="decision",
@@ -51,7 +53,7 @@ def _describe_admissions(decision: Decision) -> list[str]:
     for subject in subjects_of(get_vote(decision.vote_id).motion_id):
         if subject.kind == SUBJECT:
             sentence = _(
-                "%(name)s was admitted by it. The board decides on application %(number)s again.",
+                "%(name)s was admitted by that decision. The board must decide on application %(number)s again.",
                 name=subject.title,
                 number=subject.code,
             )

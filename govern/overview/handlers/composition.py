@@ -32,7 +32,7 @@ def answer_shortfall(actor: Actor, alert: ShortfallAlert) -> None:
     # No agenda is still open: the notice of a called meeting has gone out. So the secretariat must remember it.
     assign_task(
         actor,
-        title=_("Put on the agenda of the board: %(label)s below minimum", label=alert.label),
+        title=_("Put on the board's agenda: %(label)s below minimum", label=alert.label),
         due_on=today_here() + WEEKS_TO_ACT,
         detail=explanation,
         source_kind="composition",

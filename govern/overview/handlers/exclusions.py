@@ -33,28 +33,37 @@ def propose_exclusions(actor: Actor, late: Sequence[Exclusion]) -> None:
     first = subjects[0]
     source_label = first.name
     if len(members) > 1:
-        title = _("Put before the board: %(number)s members whose dues are late", number=len(members))
-        advice = _("Hear each first. The board can agree instalments, propose relief, or move the exclusion.")
+        title = _("Put before the board: %(number)s members in arrears", number=len(members))
+        advice = _(
+            "Give each member a hearing first. The board can agree instalments, propose relief, or move for exclusion."
+        )
         source_label = _("%(number)s members", number=len(members))
     elif members:
         title = _("Put before the board: exclusion of %(name)s", name=first.name)
-        advice = _("Hear the member first. The board can agree instalments, propose relief, or move the exclusion.")
+        advice = _(
+            "Give the member a hearing first. The board can agree instalments, propose relief, or move for exclusion."
+        )
     elif len(former) > 1:
-        title = _("Decide about the debts of %(number)s former members", number=len(former))
+        title = _("Decide what to do about the debts of %(number)s former members", number=len(former))
         advice = _("Agree instalments, propose relief, or have the debts collected.")
         source_label = _("%(number)s former members", number=len(former))
     else:
-        title = _("Decide about the debt of %(name)s", name=first.name)
-        advice = _("It has left, and gets no more reminders. Agree instalments, propose relief, or have it collected.")
+        title = _("Decide what to do about the debt owed by %(name)s", name=first.name)
+        advice = _(
+            "The member has left and will not get any more reminders. Agree instalments, propose "
+            "relief, or have the debt collected."
+        )
 
-    sentences = [_("Late for longer than the tariff allows: %(names)s.", names=_names(subjects[:NAMED]))]
+    sentences = [_("In arrears for longer than the tariff allows: %(names)s.", names=_names(subjects[:NAMED]))]
     if len(subjects) > NAMED:
-        sentences.append(_("%(number)s more are on the page of reminders.", number=len(subjects) - NAMED))
+        sentences.append(_("%(number)s more are on the reminders page.", number=len(subjects) - NAMED))
     sentences.append(advice)
     if members and former:
-        sentences.append(_("Also decide about the debts of former members: %(names)s.", names=_names(former[:NAMED])))
+        sentences.append(
+            _("Also decide what to do about the debts of former members: %(names)s.", names=_names(former[:NAMED]))
+        )
         if len(former) > NAMED:
-            sentences.append(_("%(number)s more are on the page of reminders.", number=len(former) - NAMED))
+            sentences.append(_("%(number)s more are on the reminders page.", number=len(former) - NAMED))
     assign_task(
         actor,
         title=title,

@@ -85,7 +85,7 @@ def read_pack(arguments: Mapping[str, Any]) -> tuple[Meeting, list[Chapter]]:
     all_paper_ids = []
     for item_id, _shown, paper_ids in arguments["items"]:
         if item_id not in items:
-            raise NotFoundError(_("The agenda has changed meanwhile. Ask for the documents again."))
+            raise NotFoundError(_("The agenda has changed in the meantime. Request the documents again."))
         all_paper_ids += paper_ids
     papers = get_papers(all_paper_ids)
     vote_ids_by_item = arguments.get("votes", {})

@@ -42,7 +42,7 @@ def _context(year: int) -> dict[str, Any]:
     # The accounts are a document of the cluster, so they are in its language whoever prints them.
     language = get_cluster().locale
     with force_locale(language):
-        result_label = str(_("Result of %(year)s", year=year))
+        result_label = str(_("Result for %(year)s", year=year))
         annual_accounts = read_annual_accounts(year, today_here(), result_label)
     return {"language": language, "found": annual_accounts, "sender": annual_accounts.sender}
 

@@ -47,13 +47,13 @@ def _reads_motion(actor: Actor, details: Sequence[VoteDetail]) -> bool:
 def _why_motion_fixed(details: Sequence[VoteDetail]) -> str:
     # The document of a recorded decision may turn up later.
     if any(detail.opened and not detail.vote.recorded for detail in details):
-        return _("The vote has opened, and the documents belong to what is voted on.")
+        return _("The vote has opened, and the documents form part of what is being voted on.")
     return ""
 
 
 def _why_task_fixed(task: Task) -> str:
     if task.state in {TaskState.CANCELLED, TaskState.DECLINED}:
-        return _("Nobody has to do this task any more. Open it again to add documents.")
+        return _("This task is no longer open. Reopen it to add documents.")
     return ""
 
 

@@ -60,7 +60,7 @@ REVIEW_WORDS = {
     ReviewState.RUNNING: ("info", lazy("Running")),
     ReviewState.PAUSED: ("warn", lazy("Paused")),
     ReviewState.NO_OBJECTION: ("ok", lazy("No objection")),
-    ReviewState.DEEMED: ("ok", lazy("No answer, counts as no objection")),
+    ReviewState.DEEMED: ("ok", lazy("No response, treated as no objection")),
     ReviewState.OBJECTED: ("bad", lazy("Objected")),
     ReviewState.WITHDRAWN: ("mute", lazy("Withdrawn")),
 }

@@ -67,9 +67,9 @@ def _links_to_promises(post: Appointment) -> list[tuple[str, str]]:
     links = []
     has_standards = "standards.commitments" in current_app.view_functions  # an installation can leave them out
     if post.member_id and has_standards:
-        links.append((_("Answers to our standards"), url_for("standards.commitments", member_id=post.member_id)))
+        links.append((_("Responses to our standards"), url_for("standards.commitments", member_id=post.member_id)))
     if post.department_id or post.kind is Capacity.STAFF:
-        links.append((_("Funds of departments"), url_for("ledger.promises")))
+        links.append((_("Department funds"), url_for("ledger.promises")))
     return links
 
 

@@ -186,13 +186,13 @@ def _explain_missing_role(person: Actor) -> str:
     for post, label in list_held(person.user_id, today_here()):
         if post.awaits is None:
             day = formats.current().day(post.valid_from)
-            beginnings.append(_("Your role for %(label)s begins on %(day)s.", label=label, day=day))
+            beginnings.append(_("Your role (%(label)s) begins on %(day)s.", label=label, day=day))
         else:
             awaited.add(post.awaits)
     if beginnings:
         return " ".join(beginnings)
     if Awaits.PERSON in awaited:
-        return str(_("You are invited. Accept your appointment below to begin."))
+        return str(_("You have been invited. Accept your appointment below to begin."))
     if awaited:
         return str(_("Your appointment is waiting to be confirmed. You will get an email when it is."))
     return str(_("You have no role at present. Ask the secretariat why."))
@@ -204,7 +204,9 @@ def _dues_meter(reader: Actor, totals: YearTotals) -> Meter:
     if totals.year < today_here().year and totals.open_minor and totals.overdue_minor is not None:
         # Of an earlier year, what matters is what is left.
         caption = _(
-            "Open %(open)s, of which %(late)s is late", open=money(totals.open_minor), late=money(totals.overdue_minor)
+            "Outstanding: %(open)s, of which %(late)s is overdue",
+            open=money(totals.open_minor),
+            late=money(totals.overdue_minor),
         )
     elif totals.received_minor is None:
         # In a small cluster the sum paid would show a competitor who has not paid.

@@ -42,43 +42,49 @@ class HoldingRow(NamedTuple):
 GROUPS = {
     "vote": Group(
         lazy("Votes not closed"),
-        lazy("Votes cast before that day count. After it nobody can vote for this member."),
+        lazy("Votes cast before that date will still count. After that, nobody can vote on behalf of this member."),
     ),
     "proxy": Group(
         lazy("Proxies"),
-        lazy("They end on that day. Votes already cast by proxy count."),
+        lazy("They will end on that date. Votes already cast by proxy will still count."),
     ),
     "candidate": Group(
         lazy("Candidates"),
-        lazy("Its people can no longer be candidates where only members can. In open votes they stay on the ballot."),
+        lazy(
+            "People from this member can no longer stand in members-only elections. They will stay on"
+            " the ballot in votes that are already open."
+        ),
     ),
     "seat": Group(
         lazy("Seats"),
-        lazy("They become vacant on that day. You are then asked to fill them."),
+        lazy("They will become vacant on that date. You will then be asked to fill them."),
     ),
     "coming_term": Group(
         lazy("Terms of office that have not begun"),
-        lazy("A term that begins on or after that day still goes ahead. If it must not, end it under People."),
+        lazy("A term that begins on or after that date will still go ahead. To prevent this, end it under People."),
     ),
     "task": Group(
         lazy("Tasks"),
-        lazy("The secretariat takes over open tasks on that day. Open a task to give it to somebody else now."),
+        lazy("The secretariat will take over open tasks on that date. Open a task to assign it to somebody else now."),
     ),
     "meeting": Group(
         lazy("Invitations"),
-        lazy("Its people are not invited to meetings after that day."),
+        lazy("The member's representatives will not be invited to meetings after that date."),
     ),
     "agreement": Group(
         lazy("Agreements"),
-        lazy("They no longer count from that day. The other members are told."),
+        lazy("They will no longer count from that date. The other members will be told."),
     ),
     "case": Group(
         lazy("Complaints"),
-        lazy("The cases continue. After a merger the successor is the party, and gets its own time to answer."),
+        lazy(
+            "The cases will continue. After a merger, the successor becomes a party in the member's "
+            "place and gets its own deadline to respond."
+        ),
     ),
     "person": Group(
         lazy("People"),
-        lazy("After that day they can see only its dues. Each of them gets an email."),
+        lazy("After that date they will be able to see only the member's dues. Each of them will get an email."),
     ),
 }
 
@@ -157,7 +163,7 @@ def _record_or_show(card: Card, form: LeavingForm) -> Response:
         actions.record_leaving(actor(), card.member, **form.values(get_member))
 
     if form.validate_on_submit() and accepted(form, record):
-        flash_message(_("Saved. The changes take effect on that day."))
+        flash_message(_("Saved. The changes take effect on that date."))
         return redirect(url_for("members.history", member_id=member_id), code=303)
     # A refusal rolls the transaction back, so the card is read again.
     return _leaving_page(get_card(member_id), form)

@@ -95,7 +95,7 @@ def make_pack_pdf(step: ExportProgress) -> list[ExportFile]:
         if joined is not None:
             by_first_page[page_number] = joined
         page_number += _length(joined)
-    name = in_cluster_language(_("Documents of %(title)s", title=meeting.title))
+    name = in_cluster_language(_("Documents for %(title)s", title=meeting.title))
     return [ExportFile(f"{name}.pdf", join(frame, by_first_page))]
 
 

@@ -45,10 +45,10 @@ def reminders() -> Response:
 def feed_update() -> Response:
     if request.form.get("feed") == "off":
         end_feed(actor().user_id)
-        flash_message(_("The calendar address does not work any more."))
+        flash_message(_("The calendar address no longer works."))
     else:
         renew_feed(actor().user_id)
-        flash_message(_("Your calendar address is ready. An earlier one does not work any more."))
+        flash_message(_("Your calendar address is ready. Any previous address no longer works."))
     return redirect(url_for(".reminders"), code=303)
 
 

@@ -49,7 +49,7 @@ WAYS = {
     ),
     SetupStep.HOLIDAYS: Way(
         lambda: _("Add holidays"),
-        lambda: _("deadlines in working days skip them"),
+        lambda: _("they do not count towards deadlines set in working days"),
         "cluster.holidays",
         "calendar",
     ),
@@ -67,7 +67,7 @@ WAYS = {
     ),
     SetupStep.PEOPLE: Way(
         lambda: _("Invite delegates"),
-        lambda: _("they vote for their members"),
+        lambda: _("they vote on behalf of their members"),
         "members.invitations",
         "user-plus",
     ),
@@ -85,19 +85,19 @@ WAYS = {
     ),
     SetupStep.RULES: Way(
         lambda: _("Choose rules"),
-        lambda: _("who votes, with which majority and quorum"),
+        lambda: _("who votes, and what majority and quorum apply"),
         "bylaws.index",
         "scale",
     ),
     SetupStep.EXTRAS: Way(
-        lambda: _("Choose what else you use"),
+        lambda: _("Choose other features to use"),
         lambda: _("standards, budget, books, ministries and more"),
         "cluster.extras",
         "list-checks",
     ),
     SetupStep.DEPARTMENTS: Way(
         lambda: _("Add departments"),
-        lambda: _("with the people who answer for them"),
+        lambda: _("and the people who respond on their behalf"),
         "cluster.departments",
         "landmark",
     ),
@@ -233,7 +233,7 @@ def answer_past(answer: str) -> Response:
     if answer == Past.NONE and (next_page := find_next_page(SetupStep.EXTRAS)):
         return redirect(next_page, code=303)
     if answer != Past.MOVING_IN:
-        flash_message(_("You can still bring in earlier records under Settings > Move in."))
+        flash_message(_("You can still import earlier records under Settings > Move in."))
     return redirect(url_for("overview.home"), code=303)
 
 

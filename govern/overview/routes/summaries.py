@@ -53,7 +53,7 @@ def _roles_of(user: User) -> list[Actor]:
 def _queue_summary(user: User, lines: Sequence[TodoLine]) -> None:
     count = sum(line.count for line in lines)
     subject = ngettext(
-        "This week: %(num)s thing is waiting for you", "This week: %(num)s things are waiting for you", count
+        "This week: %(num)s item needs your attention", "This week: %(num)s items need your attention", count
     )
     listing = Listing([Item(str(line.headline), note=_date_of(line.first)) for line in lines])
     queue_mail(
@@ -62,7 +62,7 @@ def _queue_summary(user: User, lines: Sequence[TodoLine]) -> None:
         subject=subject,
         text=[f"{subject}.", listing],
         button=(_("Go to home"), address("/")),
-        small=_("No more emails of this kind: %(link)s", link=address("/reminders")),
+        small=_("Stop emails like this: %(link)s", link=address("/reminders")),
         user_id=user.id,
     )
 

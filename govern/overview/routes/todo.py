@@ -83,7 +83,7 @@ def todo_row(line: TodoLine, *, names_role: bool = False) -> TodoRow:
         endpoint = "overview.todo"
         link_values = {"kind": line.kind.name, "old": 1 if line.is_old else None}
         small_print = [_describe_earliest(item)]
-        action = _("See them")
+        action = _("View them")
     else:
         endpoint = item.link.endpoint
         link_values = dict(item.link.values)
@@ -112,13 +112,13 @@ def _describe_earliest(item: PendingItem) -> str:
     date_in_words = _describe_date(item)
     if not date_in_words:
         return ""
-    return str(_("the first: %(date)s", date=date_in_words))
+    return str(_("earliest: %(date)s", date=date_in_words))
 
 
 def _describe_date(item: PendingItem) -> str:
     writer = formats.current()
     if item.timing is Timing.IN_MEETING:
-        return str(_("now, in the meeting"))
+        return str(_("now, at the meeting"))
     if item.due_at is not None:
         if item.timing is Timing.BEGINS:
             distance = writer.until(item.due_at, clock.now())

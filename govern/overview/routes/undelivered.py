@@ -22,12 +22,12 @@ def undelivered() -> Response:
     to = request.form.get("to", "")
     if request.form.get("deed") == "settle":
         settle(to)
-        flash_message(_("Removed from the list. The emails to %(address)s are not sent.", address=to))
+        flash_message(_("Removed from the list. The emails to %(address)s will not be sent.", address=to))
     else:
         send_again(to)
         flash_message(
             _(
-                "The emails to %(address)s are sent again. If the server refuses one, it is listed here again.",
+                "The emails to %(address)s will be sent again. If the server rejects one, it will reappear here.",
                 address=to,
             )
         )

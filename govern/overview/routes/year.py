@@ -113,21 +113,21 @@ def _describe(part: YearPart, chosen_year: int) -> tuple[str, str]:
             if part.count:
                 progress = ngettext("%(num)s line decided", "%(num)s lines decided", part.count)
         case Topic.FIGURES:
-            title = _("Figures for the dues of %(year)s", year=chosen_year)
-            progress = _("All are declared")
+            title = _("Figures for the %(year)s dues", year=chosen_year)
+            progress = _("All have been declared")
             if not part.done:
                 progress = _("%(done)s of %(all)s members have declared them", **counted)
         case Topic.INVOICES:
             title = _("Dues %(year)s", year=chosen_year)
-            progress = _("%(done)s of %(all)s members have their invoice", **counted)
+            progress = _("%(done)s of %(all)s members have been invoiced", **counted)
         case Topic.ACCOUNTS:
-            title = _("Accounts of %(year)s", year=chosen_year - 1)
+            title = _("Accounts for %(year)s", year=chosen_year - 1)
             progress = _("The books are closed")
             if not part.done:
                 progress = _("Close the books, then present the accounts to the assembly")
         case Topic.TERMS:
-            title = _("Terms of office that end")
-            progress = _("%(done)s of %(all)s seats are filled again", **counted)
+            title = _("Expiring terms of office")
+            progress = _("%(done)s of %(all)s seats have been filled again", **counted)
         case Topic.INTERESTS:
             title = _("Declarations of interests")
             progress = _("%(done)s of %(all)s people have confirmed them", **counted)
@@ -138,9 +138,9 @@ def _progress_of_assembly(part: YearPart) -> str:
     if part.meets_on is None:
         return str(_("No meeting is planned"))
     if part.done:
-        return str(_("The minutes are approved"))
+        return str(_("The minutes have been approved"))
     if not part.is_called:
         return str(_("Send the notice"))
     if part.meets_on >= today_here():
-        return str(_("Members are invited"))
+        return str(_("Members have been invited"))
     return str(_("Approve the minutes"))

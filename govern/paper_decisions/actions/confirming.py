@@ -55,14 +55,19 @@ def check_reads_all(actor: Actor, paper_vote: PaperVote) -> None:
     """Refuse a second person who may not read what they would vouch for."""
     if list_closed_entries(actor, paper_vote):
         raise RuleBrokenError(
-            _("Part of this is closed to you. The chair of that body or someone in the secretariat must deal with it.")
+            _(
+                "You do not have access to part of this. The chair of that body or someone in the "
+                "secretariat must deal with it."
+            )
         )
 
 
 def _adopt_draft(actor: Actor, entry: PaperDecision, rules: Sequence[RuleProfile]) -> Decision:
     kind = get_draft_kind(entry.draft_kind)
     if kind.describe(entry.draft_id) != (entry.title, entry.text):
-        raise RuleBrokenError(_("The draft has changed since this was entered. Drop this record and enter it again."))
+        raise RuleBrokenError(
+            _("The draft has changed since this was entered. Discard this record and enter it again.")
+        )
     kind.check(entry)
     motion = kind.adopt(actor, entry)
     entry.motion_id = motion.id

@@ -70,7 +70,7 @@ def enter_table(actor: Actor, decisions: Sequence[NewDecision], *, source: str) 
     lock_numbers()
     numbers = load_numbers()
     if any(numbers.assign(decision) != decision for decision in decisions):
-        raise RuleBrokenError(_("Other decisions have been entered meanwhile. Check the preview again."))
+        raise RuleBrokenError(_("Other decisions have been entered in the meantime. Check the preview again."))
     title = ngettext("%(num)s earlier decision", "%(num)s earlier decisions", len(decisions))
     paper_vote = PaperVote(title=in_cluster_language(title), text="", earlier=True)
     paper_votes.enter(actor, paper_vote, source)

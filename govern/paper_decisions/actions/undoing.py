@@ -104,7 +104,7 @@ def _tell_members(paper_vote: PaperVote) -> None:
     for reader in list_people_to_tell(find_keeping_body(paper_vote)):
         user = reader.user
         with translated_for(user):
-            subject = _("Taken out of the register: %(title)s", title=paper_vote.title)
+            subject = _("Removed from the register: %(title)s", title=paper_vote.title)
             message = _(
                 "%(first)s and %(second)s have undone the record of a vote on paper: %(source)s.",
                 first=paper_vote.undo_asked_by,

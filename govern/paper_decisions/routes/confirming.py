@@ -39,7 +39,7 @@ MINUTES = Holder(
     lock=lock_paper_vote,
     may_read=_reads_minutes,
     may_add=lambda who, _vote: may_write_bylaws(who),
-    why_fixed=lambda vote: messages.gettext("This request is decided already.") if vote.settled_at else "",
+    why_fixed=lambda vote: messages.gettext("This request has already been decided.") if vote.settled_at else "",
     name=lambda vote: str(vote.title),
     href=lambda vote: url_for("paper_votes.show", paper_vote_id=vote.id),
 )
@@ -80,9 +80,9 @@ def confirm(paper_vote: PaperVote) -> Response:
     if paper_vote.earlier:
         done = _("This is now in the register. No emails were sent.")
     elif body := find_keeping_body(paper_vote):
-        done = _("This is now recorded. Only those who sit in %(body)s will get an email.", body=body.name)
+        done = _("This has been recorded. Only those who sit on %(body)s will get an email.", body=body.name)
     else:
-        done = _("This is now recorded. The delegates will get an email.")
+        done = _("This has been recorded. The delegates will get an email.")
     run_and_flash(lambda: confirming.confirm(actor(), paper_vote, seen=request.form.get("seen", "")), done)
     return redirect(url_for(".show", paper_vote_id=paper_vote.id), code=303)
 
@@ -113,7 +113,7 @@ def undo(paper_vote: PaperVote) -> Response:
 @bp.post("/<int:paper_vote_id>/keep")
 @allow(may_confirm_paper_vote, paper_vote=get_paper_vote)
 def keep(paper_vote: PaperVote) -> Response:
-    done = _("The record stays in the register.")
+    done = _("The record will stay in the register.")
     run_and_flash(lambda: undoing.keep(actor(), paper_vote), done)
     return redirect(url_for(".show", paper_vote_id=paper_vote.id), code=303)
 

@@ -93,7 +93,7 @@ def list_measurements(today: date) -> Iterator[tuple[str, str]]:
     for result in reversed(list_results(today)):
         for key, sentence in _list_sentences(result):
             if result.notes:
-                yield key, _("%(result)s. This result has a correcting note.", result=sentence)
+                yield key, _("%(result)s. This result has a correction note.", result=sentence)
             else:
                 yield key, sentence
 
@@ -114,5 +114,5 @@ def _list_sentences(result: Result) -> Iterator[tuple[str, str]]:
         sentence = _("Patients from %(market)s in %(year)s: %(number)s", market=market, year=year, number=number)
         yield f"patients:{year}:{place}", sentence
     if sums.nights is not None:
-        sentence = _("Nights of patients from abroad in %(year)s: %(number)s", year=year, number=sums.nights)
+        sentence = _("Nights spent by patients from abroad in %(year)s: %(number)s", year=year, number=sums.nights)
         yield f"nights:{year}", sentence

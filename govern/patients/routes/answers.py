@@ -31,11 +31,11 @@ def answer(patient_round: PatientRound) -> Response:
     member_id = answers.find_own_member_id(actor(), today)
     if member_id is None:
         return _nothing_to_give(
-            patient_round, _("You also work in the secretariat, so a colleague must give these figures.")
+            patient_round, _("You also work in the secretariat, so a colleague must submit these figures.")
         )
     duty = answers.duty_of(patient_round, member_id)
     if not any(duty):
-        return _nothing_to_give(patient_round, _("Your organisation is not asked for figures about this year."))
+        return _nothing_to_give(patient_round, _("Your organisation has not been asked for figures for this year."))
 
     own = answers.find_own_figures(actor(), today)
     given = values_of(own.get(patient_round.year, Figures()))
@@ -74,7 +74,7 @@ def answer(patient_round: PatientRound) -> Response:
 @bp.post("/<int:patient_round_id>/answer/withdrawal")
 @allow(may_answer_patient_round, patient_round=get_round)
 def take_back(patient_round: PatientRound) -> Response:
-    run_and_flash(lambda: actions.take_back_answer(actor(), patient_round), _("Your figures are deleted."))
+    run_and_flash(lambda: actions.take_back_answer(actor(), patient_round), _("Your figures have been deleted."))
     return redirect(url_for(".answer", patient_round_id=patient_round.year), code=303)
 
 
@@ -101,8 +101,8 @@ def _ask_about_surprises(form: AnswerForm, figures: Figures, last_year: Mapping[
         form.confirmed.data = fingerprint
         raise InputError(
             _(
-                "Is this right? At least ten times larger or smaller than the year before: %(names)s. "
-                "If it is right, send the figures again.",
+                "Check these figures, which are at least ten times larger or smaller than the previous "
+                "year's: %(names)s. If they are correct, send them again.",
                 names=", ".join(surprising),
             )
         )

@@ -91,6 +91,6 @@ def _total_row(result: Result, name: str, number: int | None, count: Count) -> S
     if number is None:
         notes.append(_("Not shown, to protect members' figures."))
     elif count.comparable is False:
-        notes.append(_("Not comparable with %(year)s: other members answered.", year=str(result.year_before)))
+        notes.append(_("Not comparable with %(year)s: different members answered.", year=str(result.year_before)))
     notes += [note.text for note in result.notes]
     return (result.year, name, "" if number is None else number, count.answered, count.asked, " ".join(notes))

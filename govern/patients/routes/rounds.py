@@ -85,8 +85,8 @@ def _question_page(
         if too_few and not form.anyway.data:
             raise InputError(
                 _(
-                    "Fewer than five members could answer one of these questions, so its sum could never be shown. "
-                    "Add categories, or tick “Ask them anyway”."
+                    "Fewer than five members could answer one of these questions, so its total could never be"
+                    " shown. Add categories, or tick “Ask them anyway”."
                 )
             )
         act()
@@ -103,7 +103,7 @@ def _warn_of_unreached(patient_round: PatientRound, today: date) -> None:
     if names:
         # The message travels in a cookie, which has no room for hundreds of names.
         names = shorten(names, width=300, placeholder=" …")
-        warning = _("No email went to %(names)s. Invite a delegate from outside the secretariat.", names=names)
+        warning = _("No email was sent to %(names)s. Invite a delegate from outside the secretariat.", names=names)
         flash_message(warning, kind="warn")
 
 
@@ -140,7 +140,7 @@ def withdraw_round(patient_round: PatientRound) -> Response:
     form = PlainForm()
     year = patient_round.year
     if submitted(
-        form, lambda: actions.withdraw_round(actor(), patient_round), _("The round and its answers are deleted.")
+        form, lambda: actions.withdraw_round(actor(), patient_round), _("The round and its answers have been deleted.")
     ):
         return redirect(url_for(".index"), code=303)
     return page("patients/withdraw.html", form=form, year=year)

@@ -14,8 +14,8 @@ PATIENTS_MEAN = _(
     "Leave out foreigners who live here, and visitors who fell ill."
 )
 NIGHTS_MEAN = _(
-    "Nights that guests spent with you who live abroad and travelled here for planned treatment. "
-    "Leave out their companions."
+    "Nights spent with you by guests who live abroad and travelled here for planned "
+    "treatment. Leave out their companions."
 )
 LARGEST = 9_999_999
 SUSPICIOUS_FACTOR = 10
@@ -58,7 +58,7 @@ def check_figures(figures: Figures) -> None:
     if from_markets > (figures.patients or 0):
         raise InputError(
             _(
-                "The markets add up to %(sum)s, which is more than your %(total)s patients in all.",
+                "The markets add up to %(sum)s, which is more than your total of %(total)s patients.",
                 sum=from_markets,
                 total=figures.patients,
             )

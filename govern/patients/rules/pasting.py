@@ -38,10 +38,12 @@ def read_pasted(text: str, labels: Mapping[str, Sequence[str]]) -> Pasted:
         if number is None:
             raise InputError(_("%(name)s has no whole number beside it. Enter 0 if you had none.", name=name))
         if field in numbers:
-            raise InputError(_("%(name)s is there twice. Paste each row once.", name=name))
+            raise InputError(_("%(name)s appears twice. Paste each row only once.", name=name))
         numbers[field] = number
     if not numbers:
-        raise InputError(_("No pasted name fits a field of this form. Use the names above, or type the numbers."))
+        raise InputError(
+            _("None of the pasted names matches a field on this form. Use the names above, or type the numbers.")
+        )
     return Pasted(numbers, unused)
 
 

@@ -30,7 +30,7 @@ def earliest_result_on(year: int) -> date:
 
 def check_year(year: int, taken: Collection[int], today: date) -> None:
     if year >= today.year:
-        raise InputError(_("You can ask about a year once it is over."))
+        raise InputError(_("You can only ask about a year once it has ended."))
     if year < today.year - YEARS_BACK:
         raise InputError(_("Choose one of the last ten years."))
     # Two sums of one year would give away whoever answered only once.
@@ -42,22 +42,22 @@ def check_question(question: Question, today: date) -> None:
     if not question.patient_categories:
         raise InputError(_("Choose the categories of members that treat patients."))
     if question.closes_on < today:
-        raise InputError(_("The last day to answer cannot be in the past."))
+        raise InputError(_("The deadline for responses cannot be in the past."))
     if len(question.markets) > MOST_MARKETS:
-        raise InputError(_("Name %(most)s markets at most. Small ones could not be shown anyway.", most=MOST_MARKETS))
+        raise InputError(_("List up to %(most)s markets. Small ones could not be shown anyway.", most=MOST_MARKETS))
     seen = set()
     for market in question.markets:
         if len(market) > LONGEST_MARKET:
-            raise InputError(_("Write one market on each line, in %(most)s characters at most.", most=LONGEST_MARKET))
+            raise InputError(_("Enter one market on each line, using up to %(most)s characters.", most=LONGEST_MARKET))
         if fold(market) in seen:
-            raise InputError(_("%(name)s is there twice. Name each market once.", name=market))
+            raise InputError(_("%(name)s appears twice. List each market only once.", name=market))
         seen.add(fold(market))
 
 
 def check_change_after_answers(before: Question, after: Question) -> None:
     """Refuse a change that would make the answers so far mean something else."""
     if after.markets != before.markets:
-        raise RuleBrokenError(_("The markets cannot change once a member has answered."))
+        raise RuleBrokenError(_("The markets cannot be changed once a member has answered."))
     keeps_patients = before.patient_categories <= after.patient_categories
     keeps_nights = before.night_categories <= after.night_categories
     if not (keeps_patients and keeps_nights):

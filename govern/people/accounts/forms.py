@@ -76,7 +76,7 @@ class EndSessionForm(FlaskForm):
 class ProfileForm(EditForm):
     name = StringField(_l("Your name"), [Required(), Length(max=LONGEST_NAME)])
     phone = StringField(_l("Phone"), [Length(max=LONGEST_CODE)])
-    theme = SelectField(_l("Colours"))
+    theme = SelectField(_l("Colour scheme"))
     locale = SelectField(_l("Language"))
 
     def offer(self, languages: Mapping[str, str]) -> "ProfileForm":
@@ -117,7 +117,7 @@ class InvitationForm(WhoseForm):
 
 
 class UninvitedForm(FlaskForm):
-    offices = CheckboxList(_l("Who gets an invitation"))
+    offices = CheckboxList(_l("Who to invite"))
 
 
 class EndForm(FlaskForm):
@@ -129,7 +129,9 @@ class RefusalForm(FlaskForm):
 
 
 class ErasureForm(FlaskForm):
-    reason = StringField(_l("Reason"), [InputRequired(_l("Give the reason and who asks for it.")), Length(max=300)])
+    reason = StringField(
+        _l("Reason"), [InputRequired(_l("Give the reason and say who requested it.")), Length(max=300)]
+    )
 
 
 class RescueForm(FlaskForm):
@@ -150,7 +152,7 @@ def knows_whose(form: Any, actor: Actor, member_id: int) -> bool:
     if not people or find_person(email, name):
         return True
     if not actor.is_staff and not all(acts_for(user.id, member_id) for user in people.values()):
-        form.email.errors = [_("This address is known under another name. Ask the secretariat.")]
+        form.email.errors = [_("This address is registered under another name. Ask the secretariat.")]
         return False
     form.whose.choices = [(key, _known_as(user)) for key, user in people.items()]
     if name:

@@ -29,7 +29,7 @@ UNINVITED = PendingKind(
     menu_entry="people",
     icon="users",
     action=_("Invite"),
-    headline_for_many=lambda _num: _("Invite the holders of offices"),
+    headline_for_many=lambda _num: _("Invite the office holders"),
 )
 NEW_NAME = PendingKind(
     name="name",
@@ -51,7 +51,7 @@ def _appointments(actor: Actor, today: date) -> Iterator[PendingItem]:
     waiting = fetch_rows(statement, user_id=actor.user_id, member_id=actor.member_id)
     asked = [appointment for appointment in waiting if appointment.awaits != Awaits.INVITATION]
     if len(asked) < len(waiting):
-        yield PendingItem(UNINVITED, _("Invite the holders of offices"), link_to("people.uninvited"))
+        yield PendingItem(UNINVITED, _("Invite the office holders"), link_to("people.uninvited"))
     for appointment in asked:
         yield PendingItem(
             APPOINTMENT,

@@ -27,7 +27,7 @@ def add_body(actor: Actor, *, code: str, name: str, kind: BodyKind) -> Body:
     """Add an organ of the cluster; InputError when its code is taken."""
     code = code.strip().upper()
     if any(body.code == code for body in queries.list_bodies()):
-        raise InputError(_("The code %(code)s is taken. Choose another one.", code=code))
+        raise InputError(_("The code %(code)s is already in use. Choose another one.", code=code))
     body = Body(code=code, name=name.strip(), kind=kind)
     db.session.add(body)
     db.session.flush()
@@ -72,7 +72,7 @@ def renew_terms(actor: Actor, body: Body, *, document: str) -> list[str]:
     """Give another term to everybody whose term ends soon and who has no successor, and return their names."""
     ending = queries.list_ending(body.id, today_here())
     if not ending:
-        raise RuleBrokenError(_("No term of office ends soon."))
+        raise RuleBrokenError(_("No terms of office are ending soon."))
     if not document.strip():
         raise RuleBrokenError(_("Name the decision that gives them another term."))
     names = []
@@ -193,7 +193,12 @@ def remove_unused_seats(actor: Actor, seat_ids: Collection[int]) -> None:
     for seat_id in seat_ids:
         seat = queries.get_seat(seat_id)
         if seat_id in referred:
-            raise RuleBrokenError(_("In use since this import: %(what)s. So it cannot be undone.", what=seat.label))
+            raise RuleBrokenError(
+                _(
+                    "This import cannot be undone, because the following came into use after it: %(what)s.",
+                    what=seat.label,
+                )
+            )
         record(actor, "seat.removed", "seat", seat.id, before={"label": seat.label})
         db.session.delete(seat)
     db.session.flush()

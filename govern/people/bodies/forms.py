@@ -24,24 +24,24 @@ KINDS = {
 
 
 class BodyForm(FlaskForm):
-    code = StringField(_l("Code"), validators=[InputRequired(_l("Give a short code, such as BOARD.")), Length(max=20)])
+    code = StringField(_l("Code"), validators=[InputRequired(_l("Enter a short code, such as BOARD.")), Length(max=20)])
     name = StringField(_l("Name"), validators=[Required(), Length(max=LONGEST)])
     kind = SelectField(_l("Kind"), choices=[SelectChoice(kind.value, text) for kind, text in KINDS.items()])
 
 
 class RulesForm(EditForm):
     term_months = IntegerField(_l("Length of a term in months"), validators=[Optional(), NumberRange(0, LONGEST_TERM)])
-    stays = BooleanField(_l("After the term, the holder stays until replaced"))
+    stays = BooleanField(_l("When the term ends, the holder stays in office until replaced"))
     most = IntegerField(
-        _l("Most seats for one organisation"),
-        validators=[InputRequired(_l("Give a number, 0 for no limit.")), NumberRange(0, MOST_SEATS)],
+        _l("Maximum seats per organisation"),
+        validators=[InputRequired(_l("Enter a number, or 0 for no limit.")), NumberRange(0, MOST_SEATS)],
     )
 
 
 class CallingForm(EditForm):
-    notice_days = IntegerField(_l("Days of notice"), validators=[NumberRange(0, 366, _l("Enter 0 to 366 days."))])
+    notice_days = IntegerField(_l("Days' notice"), validators=[NumberRange(0, 366, _l("Enter 0 to 366 days."))])
     demand_percent = IntegerField(
-        _l("Share of the members that can demand an assembly, in percent"),
+        _l("Percentage of members needed to demand an assembly"),
         validators=[NumberRange(0, 100, _l("Enter a number from 0 to 100."))],
     )
 
@@ -51,7 +51,7 @@ class RenewalForm(FlaskForm):
 
 
 class SeatForm(EditForm):
-    label = StringField(_l("Name of the seat"), validators=[Required(), Length(max=LONGEST)])
+    label = StringField(_l("Seat name"), validators=[Required(), Length(max=LONGEST)])
     member = SelectField(_l("Belongs to"), coerce=int)
     college = SelectField(_l("College"), coerce=int, default=0)
 

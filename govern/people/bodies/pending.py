@@ -30,7 +30,7 @@ TERM_ENDS = PendingKind(
     icon="landmark",
     action=_("See the seats"),
     headline_for_many=lambda num: ngettext(
-        "Terms of office end in %(num)s body", "Terms of office end in %(num)s bodies", num
+        "Terms of office are ending in %(num)s body", "Terms of office are ending in %(num)s bodies", num
     ),
 )
 

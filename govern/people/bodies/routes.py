@@ -68,7 +68,7 @@ def limit(body: Body) -> Response:
     actions.change_rules(
         actor(), body, most_seats=form.most.data or 0, term_months=form.term_months.data or 0, stays=form.stays.data
     )
-    flash_message(_("Saved. Everybody keeps the present seat."))
+    flash_message(_("Saved. Everybody keeps their current seat."))
     return redirect(url_for(".show", body_id=body.id), code=303)
 
 
@@ -98,7 +98,9 @@ def renew(body: Body) -> Response:
         return actions.renew_terms(actor(), body, document=form.document.data or "")
 
     if form.validate_on_submit() and (names := attempt(form, act)):
-        flash_message(_("Another term for %(names)s. They get an email.", names=", ".join(names)))
+        flash_message(
+            _("Another term has been recorded for %(names)s. They will get an email.", names=", ".join(names))
+        )
         return redirect(url_for(".show", body_id=body.id), code=303)
     return _show(body, form)
 
@@ -163,7 +165,7 @@ def new_seat(body: Body) -> Response:
             is_chair=form.is_chair.data,
         )
 
-    if submitted(form, act, _("The seat is added. Now invite somebody to it.")):
+    if submitted(form, act, _("The seat has been added. Now invite somebody to fill it.")):
         return redirect(url_for(".show", body_id=body.id), code=303)
     return page("bodies/new_seat.html", form=form, body=body)
 
@@ -177,7 +179,7 @@ def edit_seat(seat: Seat) -> Response:
     def act() -> None:
         actions.change_seat(actor(), seat, label=form.label.data or "", **_owners(form))
 
-    if submitted(form, act, _("The seat is changed. Votes that are already open do not change.")):
+    if submitted(form, act, _("The seat has been changed. Votes that are already open are not affected.")):
         return redirect(url_for(".show", body_id=seat.body_id), code=303)
     return page("bodies/edit_seat.html", form=form, seat=seat, body=seat.body)
 

@@ -44,12 +44,14 @@ def check_seat(kind: BodyKind, *, votes: bool, is_chair: bool, has_chair: bool) 
     """Refuse seats where members vote themselves, a second chair, and a chair without a vote."""
     if kind is BodyKind.ASSEMBLY:
         raise RuleBrokenError(
-            _("In the assembly every member votes itself, so it has no seats. Add the seat to a board.")
+            _("The assembly has no seats, because every member votes directly. Add the seat to a board.")
         )
     if is_chair and has_chair:
-        raise RuleBrokenError(_("This body already has a chair. Add the seat without the chair."))
+        raise RuleBrokenError(_("This body already has a chair. Add the seat without marking it as the chair."))
     if is_chair and not votes:
-        raise RuleBrokenError(_("The chair's seat has a vote. Mark the seat as voting, or leave out the chair."))
+        raise RuleBrokenError(
+            _("The chair's seat must have a vote. Mark the seat as voting, or do not mark it as the chair.")
+        )
 
 
 def check_share(most: int, member: str, held: Sequence[str], who: str = "") -> None:
@@ -60,8 +62,8 @@ def check_share(most: int, member: str, held: Sequence[str], who: str = "") -> N
     if not most or len(held) < most:
         return
     reason = ngettext(
-        "%(member)s has %(held)s already. In this body an organisation has at most %(num)s seat.",
-        "%(member)s has %(held)s already. In this body an organisation has at most %(num)s seats.",
+        "%(member)s already has %(held)s. An organisation can have at most %(num)s seat on this body.",
+        "%(member)s already has %(held)s. An organisation can have at most %(num)s seats on this body.",
         most,
         member=member,
         held=held,

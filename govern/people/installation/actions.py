@@ -100,7 +100,7 @@ def choose_server(place: str, user: str, password: str, *, tenant: str = "", cli
     if user and not password:
         if tenant:
             raise InputError(_("Enter the client secret."))
-        raise InputError(_("Enter the password of %(user)s.", user=user))
+        raise InputError(_("Enter the password for %(user)s.", user=user))
     return replace(server, password=password)
 
 

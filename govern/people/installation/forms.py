@@ -22,7 +22,7 @@ ADDRESS = (
         r"^\s*[^@\s<>,;]+@[^@\s<>,;]+\.[^@\s<>,;]+\s*$", message=_l("Enter an email address like name@example.org.")
     ),
 )
-COPY_ID = _l("Copy this ID from the page of the application.")
+COPY_ID = _l("Copy this ID from the application's page.")
 IDENTIFIER = (InputRequired(COPY_ID), Regexp(r"^\s*[A-Za-z0-9.-]{1,300}\s*$", message=COPY_ID))
 
 
@@ -61,9 +61,9 @@ class LastNumberField(StringField):
     """The last number that a series gave in a year. It is never filled in beforehand: the copy cannot know it."""
 
     def __init__(self, series: Series, year: int, **bound: Any) -> None:
-        hint = _("This copy has none. Type 0 if none went out.")
+        hint = _("This copy has none. Enter 0 if none were issued.")
         if known := last_number(series.name, year):
-            hint = _("This copy ends with %(number)s.", number=series.write(year, known))
+            hint = _("The last number in this copy is %(number)s.", number=series.write(year, known))
         super().__init__(f"{series.label} ({year})", description=hint, **bound)
         self.series = series
         self.year = year
@@ -80,7 +80,7 @@ class LastNumberField(StringField):
         except InputError as error:
             raise ValidationError(str(error)) from None
         if year != self.year:
-            raise ValidationError(_("%(number)s is not a number of %(year)s.", number=typed, year=str(self.year)))
+            raise ValidationError(_("%(number)s is not a number from %(year)s.", number=typed, year=str(self.year)))
 
 
 class RestoreForm(FlaskForm):

@@ -25,7 +25,7 @@ from govern.services.notifications.rules.shape import Fact, Facts
 def get_restore() -> Restore:
     restore = find_restore()
     if restore is None:
-        raise RuleBrokenError(_("No restored copy is waiting for a confirmation. Emails go out as usual."))
+        raise RuleBrokenError(_("No restored copy is awaiting confirmation. Emails are going out as usual."))
     return restore
 
 
@@ -100,16 +100,16 @@ def _announce(actor: Actor, gap: Gap) -> None:
             queue_mail(
                 key=f"record-gap:{gap.name}:{user.id}",
                 to=user.email,
-                subject=_("The record was restored from a backup"),
+                subject=_("The record has been restored from a backup"),
                 text=[
                     _("Govern was restored from a backup. Anything done after that backup is missing from the record."),
                     Facts(facts),
                     _(
-                        "If you voted or did anything else in Govern in that time, tell the secretariat. Keep the "
-                        "emails that you got then: they show what is missing."
+                        "If you voted or did anything else in Govern during that period, tell the secretariat. "
+                        "Keep any emails you received at the time: they show what is missing."
                     ),
                 ],
-                button=(_("Check an email with a result"), link("/check", "")),
+                button=(_("Check a result email"), link("/check", "")),
                 small=_("The audit log %(old)s continues as %(new)s.", old=gap.old_name, new=gap.name),
                 user_id=user.id,
             )

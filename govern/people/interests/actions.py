@@ -27,7 +27,7 @@ def declare(
     own = user_id is not None and user_id == actor.user_id
     own_member = rules.may_declare_for_member(actor) and member_id is not None and member_id == actor.member_id
     if not (own or own_member or rules.may_manage_interests(actor)):
-        raise NotAllowedError(_("You declare your own interests and those of the member you act for."))
+        raise NotAllowedError(_("You can only declare your own interests and those of the member you act for."))
     rules.check_draft(draft)
     interest = Interest(
         member_id=member_id,
@@ -67,7 +67,7 @@ def end(actor: Actor, interest: Interest) -> None:
     if interest.ended_at is not None:
         raise RuleBrokenError(_("This interest has already been ended."))
     if not rules.may_end_interest(actor, interest):
-        raise NotAllowedError(_("You end your own interests and those of the member you act for."))
+        raise NotAllowedError(_("You can only end your own interests and those of the member you act for."))
     interest.ended_at = clock.now()
     db.session.flush()
     record(actor, "interest.ended", "interest", interest.id, before={"kind": interest.kind, "with": interest.name})
@@ -92,7 +92,7 @@ def _confirm(actor: Actor) -> None:
 def ask_yearly(actor: Actor, since: date | None) -> None:
     """Ask everybody for yearly confirmations from the start of the day ``since``; with None, stop asking."""
     if not rules.may_manage_interests(actor):
-        raise NotAllowedError(_("The secretariat says from when confirmations are asked for."))
+        raise NotAllowedError(_("The secretariat sets the date from which confirmations are required."))
     duty = db.session.get(InterestDuty, 1)
     asked_before = duty.asked_at if duty else None
     if since is not None:

@@ -49,7 +49,7 @@ def index() -> Response:
 def confirmation() -> Response:
     """Confirm one's declarations for a year, and go back to the page that asked for it."""
     form = prefilled(ConfirmForm, next=local_path(request.args.get("next")))
-    if submitted(form, lambda: actions.confirm(actor()), _("Your interests are confirmed for a year.")):
+    if submitted(form, lambda: actions.confirm(actor()), _("Your interests have been confirmed for a year.")):
         return redirect(local_path(form.next.data) or url_for(".index"), code=303)
     return page("interests/confirmation.html", form=form, lines=queries.list_own(actor()), kinds=KINDS, **_standing())
 
@@ -63,7 +63,7 @@ def new() -> Response:
         member_id, user_id = form.holder
         actions.declare(actor(), form.draft(), member_id=member_id, user_id=user_id)
 
-    if submitted(form, act, _("The interest is in the register.")):
+    if submitted(form, act, _("The interest has been added to the register.")):
         return redirect(url_for(".index"), code=303)
     return page("interests/new.html", form=form)
 
@@ -86,9 +86,9 @@ def yearly() -> Response:
         asked_on = clock.local_day(asked_at, current_user.cluster.zone)
     form = editing(DutyForm, since=asked_on)
     if form.since.data:
-        message = _("Everybody confirms their interests once a year.")
+        message = _("Everybody will be asked to confirm their interests once a year.")
     else:
-        message = _("Yearly confirmation is turned off.")
+        message = _("Yearly confirmation has been turned off.")
     if submitted(form, lambda: actions.ask_yearly(actor(), form.since.data), message):
         return redirect(url_for(".index"), code=303)
     return page("interests/yearly.html", form=form)
@@ -110,7 +110,7 @@ def _offered(form: InterestForm) -> InterestForm:
     """Fill the form's lists: for whom the actor may declare, and the members and departments to choose from."""
     declarer = actor()
     members = [(member.id, f"{member.code} {member.name}") for member in list_roll(today_here())]
-    whose = [(f"user:{declarer.user_id}", str(_("%(name)s, in person", name=declarer.name)))]
+    whose = [(f"user:{declarer.user_id}", str(_("%(name)s, personally", name=declarer.name)))]
     if rules.may_manage_interests(declarer):  # the secretariat enters what members declare on paper
         whose += [(f"member:{member_id}", name) for member_id, name in members]
     elif rules.may_declare_for_member(declarer):

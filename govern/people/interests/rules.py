@@ -69,7 +69,7 @@ def check_draft(draft: InterestDraft) -> None:
     """Raise an InputError that names everything that is missing or too long."""
     faults: list[str] = []
     if draft.counterparty is Counterparty.SUBJECT and not draft.code:
-        faults.append(_("Give the code of the budget line or subject, such as L3."))
+        faults.append(_("Enter the code for the budget line or subject, such as L3."))
     if draft.counterparty is Counterparty.MEMBER and draft.member_id is None:
         faults.append(_("Choose the member."))
     if draft.counterparty is Counterparty.DEPARTMENT and draft.department_id is None:
@@ -77,9 +77,9 @@ def check_draft(draft: InterestDraft) -> None:
     if draft.counterparty is Counterparty.OTHER and not draft.name:
         faults.append(_("Name the counterparty."))
     if len(draft.name) > LONGEST_NAME or len(draft.code) > LONGEST_NAME:
-        faults.append(_("A name has at most %(count)s characters.", count=LONGEST_NAME))
+        faults.append(_("A name can have at most %(count)s characters.", count=LONGEST_NAME))
     if len(draft.note) > LONGEST_NOTE:
-        faults.append(_("The note has at most %(count)s characters.", count=LONGEST_NOTE))
+        faults.append(_("The note can have at most %(count)s characters.", count=LONGEST_NOTE))
     if draft.until is not None and draft.until < draft.since:
         faults.append(_("The last day is before the first. Change one of them."))
     if faults:

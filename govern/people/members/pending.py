@@ -56,7 +56,9 @@ GUEST_ENDS = PendingKind(
     menu_entry="members",
     icon="users",
     action=_("Choose a class"),
-    headline_for_many=lambda num: ngettext("%(num)s guest membership ends", "%(num)s guest memberships end", num),
+    headline_for_many=lambda num: ngettext(
+        "%(num)s guest membership is ending", "%(num)s guest memberships are ending", num
+    ),
 )
 LICENCE_ENDS = PendingKind(
     name="licence",
@@ -134,7 +136,7 @@ def _ending_guests(today: date) -> Iterator[PendingItem]:
     for member in fetch_rows(_select_ending_guests(today + STAFF_LOOKS_AHEAD)):
         yield PendingItem(
             GUEST_ENDS,
-            headline=_("Guest membership ends: %(title)s", title=member.name),
+            headline=_("Guest membership ending: %(title)s", title=member.name),
             link=link_to("members.history", member_id=member.id),
             detail=member.code,
             due_on=member.until,
@@ -157,7 +159,7 @@ def _select_ending_guests(until: date) -> Select[*tuple[Any, ...]]:
 def _licence_ends(licence: Row[*tuple[Any, ...]]) -> PendingItem:
     return PendingItem(
         LICENCE_ENDS,
-        headline=_("Licence ends: %(title)s", title=licence.number),
+        headline=_("Licence expiring: %(title)s", title=licence.number),
         link=link_to("members.show", member_id=licence.member_id),
         detail=licence.member_name,
         due_on=licence.valid_to,

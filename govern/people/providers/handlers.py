@@ -19,7 +19,9 @@ from govern.web.transaction import release
 
 log = structlog.get_logger()
 SECONDS = 10
-NOT_INSTALLED = _("This needs an extra. Run on the server, then restart Govern: python3 run.py oidc")
+NOT_INSTALLED = _(
+    "This needs an optional component. Run this command on the server, then restart Govern: python3 run.py oidc"
+)
 
 
 @contextmanager
@@ -62,7 +64,7 @@ def check_provider(provider: Provider) -> None:
     """Refuse an issuer that does not describe itself as one, or names an address without HTTPS."""
     check_address(provider.issuer)
     with _client(
-        provider, _("No provider answers as this issuer. Copy it exactly: even a / at the end matters.")
+        provider, _("No provider responded for this issuer. Copy it exactly: even a / at the end matters.")
     ) as client:
         metadata = client.load_server_metadata()
         for name in ("authorization_endpoint", "token_endpoint", "jwks_uri"):
@@ -79,7 +81,7 @@ def send_to(provider: Provider, *, connecting: bool) -> Response:
     else:
         prompt = None
     back = return_address(provider.issuer)
-    with _client(provider, _("%(name)s does not answer. Try again later.", name=provider.name)) as client:
+    with _client(provider, _("%(name)s is not responding. Try again later.", name=provider.name)) as client:
         response: Response = client.authorize_redirect(back, prompt=prompt)
     return response
 

@@ -99,7 +99,7 @@ def may_connect_now() -> bool:
 def _check_fresh(session_id: int) -> None:
     if not may_connect_now() or current_user.session_id != session_id:
         raise RuleBrokenError(
-            _("Sign out and sign in again first. This is possible within half an hour of signing in.")
+            _("Sign out and sign in again first. You can only make this change within half an hour of signing in.")
         )
 
 
@@ -125,7 +125,9 @@ def connect(provider: Provider) -> Response:
 @bp.post("/account/providers/<int:provider_id>/disconnect")
 @allow(is_signed_in, provider=queries.get_provider)
 def disconnect(provider: Provider) -> Response:
-    run_and_flash(lambda: actions.disconnect(actor(), actor().user_id, provider), _("The account is disconnected."))
+    run_and_flash(
+        lambda: actions.disconnect(actor(), actor().user_id, provider), _("The account has been disconnected.")
+    )
     return redirect(url_for("accounts.account"), code=303)
 
 
@@ -146,16 +148,16 @@ def _finish() -> Response:
     providers = {provider.id: provider for provider in queries.list_providers()}
     provider = providers.get(provider_id)
     if provider is None or queries.return_address(provider.issuer) != config.address(request.path):
-        raise RuleBrokenError(_("This answer was used before, or is not for this browser. Start again."))
+        raise RuleBrokenError(_("This response has already been used, or is not for this browser. Start again."))
     issuer, subject = handlers.read_answer(provider)
     if session_id:  # a signed-in person is connecting an account
         _check_fresh(session_id)
         actions.connect(actor(), provider, issuer, subject)
-        flash_message(_("An account at %(name)s now signs you in.", name=provider.name))
+        flash_message(_("You can now sign in using an account with %(name)s.", name=provider.name))
         return redirect(url_for("accounts.account"), code=303)
     user = queries.find_owner(issuer, subject)
     if user is None:
         raise RuleBrokenError(
-            _("This account is not connected. Sign in by password or link, then connect it under My account.")
+            _("This account is not connected. Sign in with a password or link, then connect it under My account.")
         )
     return first_step_done(candidate_of(user), method="provider", next_url=next_url)

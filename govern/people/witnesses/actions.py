@@ -40,7 +40,7 @@ def add_witness(actor: Actor, address: str, key: str) -> None:
     # People paste the address with or without the path of the request.
     address = check_address(address).rstrip("/").removesuffix("/add-checkpoint")
     if awaits_confirmation():
-        raise RuleBrokenError(_("This is a restored copy. Confirm on Home first that it replaces the original."))
+        raise RuleBrokenError(_("This is a restored copy. First go to Home and confirm that it replaces the original."))
     answer = _ask(address, key, 0)
     if isinstance(answer, Fault):
         raise InputError(rules.MEANINGS[answer])
@@ -56,7 +56,7 @@ def add_witness(actor: Actor, address: str, key: str) -> None:
 def remove_witness(actor: Actor, witness: Witness) -> None:
     """Stop asking a witness. What it has signed stays in certificates and bundles."""
     record(actor, "witness.removed", "witness", witness.id, before={"address": witness.address, "key": witness.key})
-    subject = _("The witness %(name)s was removed", name=witness.name)
+    subject = _("The witness %(name)s has been removed", name=witness.name)
     _mail_overseers(
         witness, "removed", subject, _("%(name)s removed it. It no longer checks the record.", name=actor.signature)
     )
@@ -106,7 +106,7 @@ def _note(witness: Witness, answer: Cosignature | Fault) -> None:
         witness.fault = answer
         record(SYSTEM, "witness.refused", "witness", witness.id, after={"key": witness.key, "reason": answer.value})
         _mail_overseers(
-            witness, answer, _("The witness %(name)s refuses to sign", name=witness.name), rules.MEANINGS[answer]
+            witness, answer, _("The witness %(name)s is refusing to sign", name=witness.name), rules.MEANINGS[answer]
         )
 
 

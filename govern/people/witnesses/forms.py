@@ -11,11 +11,11 @@ from govern.web.forms import Required
 class WitnessForm(FlaskForm):
     """A witness's address and key, both of which come from whoever runs it."""
 
-    address = StringField(_l("Address of the witness"), [Required(), Length(max=300)])
-    key = StringField(_l("Key of the witness"), [Required(), Length(max=300)])
+    address = StringField(_l("Witness address"), [Required(), Length(max=300)])
+    key = StringField(_l("Witness key"), [Required(), Length(max=300)])
 
 
 class PastedMailForm(FlaskForm):
     """A mail with a result, pasted to be checked. Nothing of it is stored."""
 
-    mail = TextAreaField(_l("Text of the email"), [Required()])
+    mail = TextAreaField(_l("Email text"), [Required()])

@@ -22,7 +22,9 @@ REFUSING_WITNESS = PendingKind(
     menu_entry="settings",
     icon="shield-alert",
     action=_("See why"),
-    headline_for_many=lambda num: ngettext("%(num)s witness refuses to sign", "%(num)s witnesses refuse to sign", num),
+    headline_for_many=lambda num: ngettext(
+        "%(num)s witness is refusing to sign", "%(num)s witnesses are refusing to sign", num
+    ),
     personal=True,
     urgent=True,
 )
@@ -32,7 +34,7 @@ def list_pending_items(actor: Actor, _today: date) -> Iterator[PendingItem]:
     if not actor.has(*NOTIFIED_ROLES):
         return
     for witness in fetch_rows(_select_refusing()):
-        headline = _("The witness %(name)s refuses to sign", name=witness.name)
+        headline = _("The witness %(name)s is refusing to sign", name=witness.name)
         yield PendingItem(REFUSING_WITNESS, headline, link_to("witnesses.index"))
 
 

@@ -20,10 +20,12 @@ class Fault(StrEnum):
 
 
 MEANINGS = {
-    Fault.AWAY: _("The witness does not answer at its address."),
-    Fault.UNKNOWN: _("The witness does not know the name and the key of this log, or its address is wrong."),
-    Fault.OTHER_KEY: _("The answer is not signed with the key of this witness."),
-    Fault.OTHER_PAST: _("The witness saw another past: the record was changed, or restored from an older backup."),
+    Fault.AWAY: _("The witness is not responding at its address."),
+    Fault.UNKNOWN: _("The witness does not recognise this log's name and key, or its address is wrong."),
+    Fault.OTHER_KEY: _("The response is not signed with this witness's key."),
+    Fault.OTHER_PAST: _(
+        "The witness has seen a different history: the record has been changed, or restored from an older backup."
+    ),
 }
 
 

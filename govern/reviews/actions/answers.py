@@ -135,7 +135,7 @@ def ask_question(actor: Actor, review: Review, question: str) -> ReviewPause:
 def reply_to_question(actor: Actor, pause: ReviewPause, reply: str) -> None:
     """Reply to a department's question. The clock goes on, and its end moves by the days it stood still."""
     if not may_reply_to_question(actor):
-        raise NotAllowedError(_("Only the secretariat can answer the questions of departments."))
+        raise NotAllowedError(_("Only the secretariat can answer questions from departments."))
     review = lock_review(pause.review_id)
     pauses = pauses_of(review.id)
     waiting = pause.answered_at is None and review.answer is None and review.withdrawn_at is None
@@ -163,7 +163,7 @@ def _state_for_answering(review: Review) -> ReviewState:
 def _check_may_answer(actor: Actor, review: Review) -> None:
     """Refuse anybody but a liaison of the review's department who has no conflict of interest in its subject."""
     if not may_answer_review(actor, review):
-        raise NotAllowedError(_("This review belongs to another department. You can read it, but not answer it."))
+        raise NotAllowedError(_("This review belongs to another department. You can read it, but not respond to it."))
     liaisons = list_liaisons(review)
     has_conflict = any(liaison.has_conflict for liaison in liaisons if liaison.user.id == actor.user_id)
     others = [liaison.user.name for liaison in liaisons if not liaison.has_conflict]

@@ -45,17 +45,17 @@ def _deadline(certificate: Certificate) -> list[tuple[str, str]]:
     written = formats.current()
     rows = [
         (_("Department informed (day 0)"), written.moment_text(review.notified_at)),
-        (_("Calendar days to answer"), written.number(review.days)),
+        (_("Calendar days to respond"), written.number(review.days)),
     ]
     for pause in certificate.line.pauses:
         answered = _("none")
         if pause.answered_at:
             answered = written.moment_text(pause.answered_at)
         rows.append((_("Question asked, deadline paused"), written.moment_text(pause.asked_at)))
-        rows.append((_("Question answered, deadline continued"), answered))
+        rows.append((_("Question answered, clock resumed"), answered))
     rows.append((_("Days paused"), written.number(certificate.reading.moved)))
     rows.append((_("Days used"), written.number(certificate.reading.used)))
-    rows.append((_("Last day to answer, until 24:00"), written.day(certificate.reading.last_day)))
+    rows.append((_("Last day to respond (by midnight)"), written.day(certificate.reading.last_day)))
     if certificate.line.state is ReviewState.DEEMED or review.answered_at is None:
         rows.append((_("Answers received by then"), _("none")))
     else:

@@ -41,7 +41,10 @@ def deputies() -> Response:
     is_valid = form.validate_on_submit() and knows_whose(form, actor(), NO_MEMBER)
     if is_valid and (post := attempt(form, act)):
         flash_message(
-            _("The secretariat is asked to confirm %(name)s. You will get an email then.", name=post.user.name)
+            _(
+                "The secretariat has been asked to confirm %(name)s. You will get an email when it has done so.",
+                name=post.user.name,
+            )
         )
         return redirect(url_for("reviews.deputies"), code=303)
     posts = list_department_posts(actor().department_id or 0, today)

@@ -91,7 +91,7 @@ def reply(review: Review) -> Response:
         attempt(form, lambda: reply_to_question(actor(), pauses[-1], form.reply.data or ""))
     if form.errors:
         return _review_page(get_line(review.id), form)
-    flash_message(_("The reply is sent. The deadline continues."))
+    flash_message(_("The reply has been sent. The deadline is no longer paused."))
     return redirect(url_for(".show", review_id=review.id), code=303)
 
 
@@ -99,7 +99,7 @@ def check_papers(vote: Vote) -> None:
     """Refuse a reader who was recused from the vote, since what a department reviews is one of its papers."""
     if barred_for(actor(), vote).hides(vote.id):
         raise NotAllowedError(
-            _("You represent somebody with a conflict of interest in this decision. You see only the result.")
+            _("You represent somebody with a conflict of interest in this decision. You can see only the result.")
         )
 
 
@@ -108,7 +108,7 @@ def _save_answer(review: Review, form: AnswerForm) -> None:
     remark = form.remark.data or ""
     if form.answer.data == ASK:
         ask_question(actor(), review, remark)
-        flash_message(_("The question is sent. The deadline is paused until the reply."))
+        flash_message(_("The question has been sent. The deadline is paused until you get a reply."))
         return
     late = answer_review(
         actor(),
@@ -119,10 +119,10 @@ def _save_answer(review: Review, form: AnswerForm) -> None:
         remedy=form.remedy.data or "",
     )
     if late:
-        flash_message(_("This review had already ended. Your answer is recorded without effect."), kind="warn")
+        flash_message(_("This review had already ended. Your answer has been recorded but has no effect."), kind="warn")
         return
     flash_message(
-        _("Your answer on %(subject)s is saved.", subject=review.subject_title),
+        _("Your answer on %(subject)s has been saved.", subject=review.subject_title),
         href=url_for(".show", review_id=review.id),
         href_text=_("Correct"),
     )

@@ -118,9 +118,9 @@ def _notes(row: YearRow) -> list[str]:
     day = formats.current().day
     notes = []
     for pause in row.line.review.pauses:
-        notes.append(_("Question of %(day)s: %(text)s", day=day(pause.asked_at), text=pause.question))
+        notes.append(_("Question asked on %(day)s: %(text)s", day=day(pause.asked_at), text=pause.question))
         if pause.answered_at:
-            notes.append(_("Reply of %(day)s: %(text)s", day=day(pause.answered_at), text=pause.reply))
+            notes.append(_("Reply given on %(day)s: %(text)s", day=day(pause.answered_at), text=pause.reply))
     for late in row.line.review.late:
         objected = late.answer is Answer.OBJECTED
         parts = [_("Objection") if objected else _("No objection")]
@@ -128,7 +128,7 @@ def _notes(row: YearRow) -> list[str]:
             parts.append(str(GROUNDS[late.ground]))
         if late.remark:
             parts.append(late.remark)
-        notes.append(_("Late answer of %(day)s, without effect: %(text)s", day=day(late.at), text=", ".join(parts)))
+        notes.append(_("Late answer on %(day)s, with no effect: %(text)s", day=day(late.at), text=", ".join(parts)))
     return notes
 
 

@@ -17,13 +17,13 @@ def check_answer(state: ReviewState, answer: Answer, ground: Ground | None, reme
     if state is ReviewState.OBJECTED:
         raise RuleBrokenError(_("Your department has already objected."))
     if state is ReviewState.WITHDRAWN:
-        raise RuleBrokenError(_("The decision was annulled. There is nothing left to answer."))
+        raise RuleBrokenError(_("The decision has been annulled. There is nothing left to respond to."))
     if answer is not Answer.OBJECTED:
         return
     if ground is None:
-        raise RuleBrokenError(_("Choose the legal ground of the objection. A text alone is not enough."))
+        raise RuleBrokenError(_("Choose the legal ground for the objection. A comment alone is not enough."))
     if not remedy.strip():
-        raise RuleBrokenError(_("Say what would remove the objection."))
+        raise RuleBrokenError(_("Say what would resolve the objection."))
 
 
 def check_interest(code: str, *, has_conflict: bool, others: Sequence[str]) -> None:
@@ -33,18 +33,18 @@ def check_interest(code: str, *, has_conflict: bool, others: Sequence[str]) -> N
     if not others:
         raise RuleBrokenError(_("You have a conflict of interest in %(code)s. Ask for another liaison.", code=code))
     raise RuleBrokenError(
-        _("You have a conflict of interest in %(code)s. These can answer: %(names)s.", code=code, names=others)
+        _("You have a conflict of interest in %(code)s. These people can answer: %(names)s.", code=code, names=others)
     )
 
 
 def check_question(state: ReviewState, question: str) -> None:
     """Refuse a question unless the clock is running, and an empty one."""
     if state is ReviewState.PAUSED:
-        raise RuleBrokenError(_("Your question is not answered yet. The deadline is paused."))
+        raise RuleBrokenError(_("Your question has not been answered yet. The deadline is paused."))
     if state is not ReviewState.RUNNING:
         raise RuleBrokenError(_("The deadline has passed. A question can no longer pause it."))
     if not question.strip():
-        raise RuleBrokenError(_("Write your question. It pauses the deadline."))
+        raise RuleBrokenError(_("Write your question. It will pause the deadline."))
 
 
 def check_reply(*, waiting: bool, reply: str) -> None:
@@ -52,4 +52,4 @@ def check_reply(*, waiting: bool, reply: str) -> None:
     if not waiting:
         raise RuleBrokenError(_("No question is waiting for a reply."))
     if not reply.strip():
-        raise RuleBrokenError(_("Write the reply. The deadline then continues."))
+        raise RuleBrokenError(_("Write your reply. The review period will then resume."))

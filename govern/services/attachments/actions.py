@@ -92,10 +92,10 @@ def replace_paper(actor: Actor, place: Place, file: Upload | None, *, title: str
             )
         )
     if paper.file_id is None:
-        raise RuleBrokenError(_("This document was removed. Add yours as a new one."))
+        raise RuleBrokenError(_("This document has been removed. Add yours as a new one."))
     if file is None:
         if title.strip() in {"", paper.title}:
-            raise InputError(_("Choose the new file or write another title."))
+            raise InputError(_("Choose the new file or enter a different title."))
         return _store(actor, place, title, paper, get_file(paper.file_id))
     checked = _check_new(file, _papers_by_hash(place))
     return _store(actor, place, title or paper.title, paper, put_file(actor, checked))
@@ -110,7 +110,7 @@ def take_away(actor: Actor, place: Place, *, reason: str) -> None:
     _lock(place)
     paper: Attachment = place.paper
     if not reason.strip():
-        raise InputError(_("Say why you remove the document. Its readers will see the reason."))
+        raise InputError(_("Say why you are removing the document. Its readers will see the reason."))
     by_newest_id = {versions.paper.id: versions for versions in queries.papers_on(place.kind, place.key)}
     if paper.id not in by_newest_id:
         raise RuleBrokenError(_("This document has been replaced. Remove the newest version."))

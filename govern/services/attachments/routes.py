@@ -78,7 +78,7 @@ def edit(paper: Place) -> Response:
         file = files[0] if files else None  # without a file, only the title changes
         start_writing()
         if attempt(form, lambda: actions.replace_paper(actor(), paper, file, title=text_value(form.title))):
-            flash_message(_("The new version is added. The earlier one can still be read."))
+            flash_message(_("The new version has been added. The earlier one can still be read."))
             return redirect(url_for(".index", place_id=paper.id), code=303)
     return _edit(paper, form)
 
@@ -123,7 +123,7 @@ def _edit(place: Place, sent_form: FlaskForm) -> Response:
 def _limits() -> dict[str, Any]:
     """Return which files are accepted, in words, and the size in bytes above which the browser refuses one."""
     limits = _(
-        "PDF, images, Word, Excel, PowerPoint, OpenDocument, CSV or text; up to %(each)s MB each, %(all)s MB together.",
+        "PDF, images, Word, Excel, PowerPoint, OpenDocument, CSV or text; up to %(each)s MB each, %(all)s MB in total.",
         each=LARGEST // MEGABYTE,
         all=MOST_AT_ONCE // MEGABYTE,
     )

@@ -84,7 +84,7 @@ def change_profile(  # noqa: PLR0913 - one keyword per field of the profile
     }
     if currency != cluster.currency and signals.has_amounts.get()():
         raise RuleBrokenError(
-            _("The books are in %(currency)s. The currency can no longer change.", currency=cluster.currency)
+            _("The books are in %(currency)s. The currency can no longer be changed.", currency=cluster.currency)
         )
     before = {}
     after = {}
@@ -129,7 +129,7 @@ def add_holiday(actor: Actor, *, month: int, day: int, year: int | None = None, 
     """Add a public holiday, yearly unless ``year`` is given; InputError when it is listed already."""
     draft = HolidayDraft(month, day, year, tidy_spaces(name))
     if draft.key in queries.holiday_keys():
-        raise InputError(_("This day is already in the list."))
+        raise InputError(_("This date is already in the list."))
     _add_holiday(actor, draft)
 
 
@@ -162,7 +162,7 @@ def add_department(actor: Actor, *, code: str, name: str) -> Department:
     """Add a public body that reviews decisions; InputError when the code is taken, even by an ended one."""
     code = code.strip().lower()
     if code in {department.code for department in queries.list_payers(ended=True)}:
-        raise InputError(_("The code %(code)s is taken. Choose another one.", code=code))
+        raise InputError(_("The code %(code)s is already in use. Choose another one.", code=code))
     department = Department(code=code, name=tidy_spaces(name))
     db.session.add(department)
     db.session.flush()
@@ -264,7 +264,9 @@ def draw_number(series: str, year: int) -> int:
     number, must_wait = db.session.execute(select(NumberSeries.last, is_unconfirmed).where(*here)).one()
     if must_wait:
         # The original may have given this number after the backup was made.
-        raise RuleBrokenError(_("This restored copy gives no new numbers until the administrator has confirmed it."))
+        raise RuleBrokenError(
+            _("This restored copy will not issue new numbers until the administrator has confirmed it.")
+        )
     return number
 
 
@@ -281,7 +283,9 @@ def continue_numbering(actor: Actor, series: str, year: int, last: int, *, find_
         return
     highest = find_highest()
     if last < highest:
-        raise RuleBrokenError(_("Number %(number)s is already in use. Enter that or a higher one.", number=highest))
+        raise RuleBrokenError(
+            _("Number %(number)s is already in use. Enter that number or a higher one.", number=highest)
+        )
     db.session.execute(update(NumberSeries).where(*here).values(last=last))
     after = {"series": series, "year": year, "was": was, "last": last}
     record(actor, "numbering.continued", "cluster", get_cluster().id, after=after)

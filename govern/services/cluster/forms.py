@@ -63,7 +63,7 @@ class DayToCome(DateField):
         self.choices = [proposed]
         if self.may_pass:
             self.choices.append(self.data)
-        raise StopValidation(_("This day has passed. Did you mean %(year)s?", year=proposed.year))
+        raise StopValidation(_("This date has passed. Did you mean %(year)s?", year=proposed.year))
 
 
 def in_year_to_come(day: date, today: date) -> date:
@@ -85,20 +85,23 @@ def a_currency(_form: FlaskForm, field: Field) -> None:
 
     field.data = text_value(field).upper()
     if field.data not in list_currencies():
-        raise ValidationError(_l("Enter the three letters of the currency, such as EUR."))
+        raise ValidationError(_l("Enter the three-letter currency code, such as EUR."))
 
 
 EXTRAS = {
-    Extra.STANDARDS: (_l("Standards"), _l("Rules of quality that members adopt, keep and prove.")),
-    Extra.BUDGETS: (_l("Budget"), _l("Adopt a budget line by line, and see what is left of it. It needs the books.")),
+    Extra.STANDARDS: (_l("Standards"), _l("Quality rules that members adopt, comply with and provide evidence for.")),
+    Extra.BUDGETS: (
+        _l("Budget"),
+        _l("Adopt a budget line by line, and see what is left of it. You will also need to use the books."),
+    ),
     Extra.BOOKS: (_l("Books"), _l("Expenses, balance sheet and annual accounts.")),
-    Extra.MINISTRIES: (_l("Ministries"), _l("Departments review decisions about their money or licences.")),
+    Extra.MINISTRIES: (_l("Ministries"), _l("Departments review decisions that affect their funding or licences.")),
     Extra.COLLEGES: (_l("Colleges"), _l("Groups of members that vote separately.")),
     Extra.WEIGHTS: (_l("Votes by dues"), _l("Members that pay more have more votes.")),
-    Extra.DIRECT_DEBITS: (_l("Direct debits"), _l("Collect dues in euros from the bank accounts of members.")),
+    Extra.DIRECT_DEBITS: (_l("Direct debits"), _l("Collect dues in euros from members' bank accounts.")),
     Extra.PATIENTS: (
         _l("Patients from abroad"),
-        _l("Members give figures in confidence, and everybody sees the sums."),
+        _l("Members submit figures in confidence, and everybody sees the totals."),
     ),
 }
 """The name of each extra, and what it is for."""
@@ -121,7 +124,7 @@ class ProfileForm(EditForm):
     currency = StringField(_l("Currency"), [DataRequired(_l("Enter a currency, such as EUR.")), a_currency])
     locale = SelectField(_l("Language"))
     help_email = StringField(
-        _l("Help address"),
+        _l("Support email address"),
         [
             Optional(),
             Regexp(
@@ -138,17 +141,17 @@ class ProfileForm(EditForm):
 
 
 class LogoForm(FlaskForm):
-    file = FileField(_l("PNG picture"))
+    file = FileField(_l("PNG image"))
 
 
 class HolidayForm(FlaskForm):
-    on = DateField(_l("Day"), [DataRequired(_l("Choose the day."))])
+    on = DateField(_l("Day"), [DataRequired(_l("Choose the date."))])
     name = StringField(_l("Name"), [Length(max=LONG)])
-    yearly = BooleanField(_l("On this day every year"))
+    yearly = BooleanField(_l("On this date every year"))
 
 
 class HolidayListForm(FlaskForm):
-    days = TextAreaField(_l("Days, one on each line"), [Required(), Length(max=LONGEST_LIST)])
+    days = TextAreaField(_l("Dates, one per line"), [Required(), Length(max=LONGEST_LIST)])
 
 
 class DepartmentForm(FlaskForm):
@@ -173,11 +176,11 @@ class EndForm(FlaskForm):
 
 class StageForm(FlaskForm):
     stage = RadioField(_l("Stage"), [DataRequired(_l("Choose the stage."))], choices=[], default=None)
-    valid_from = DateField(_l("From"), [DataRequired(_l("Choose the first day."))])
+    valid_from = DateField(_l("From"), [DataRequired(_l("Choose the start date."))])
     document = StringField(_l("Document"), [Length(max=LONG)])
     reason = TextAreaField(_l("Why"), [Length(max=LONGEST_LIST)])
     obstacle = TextAreaField(_l("Obstacle"), [Length(max=LONGEST_LIST)])
-    owner = StringField(_l("Responsible"), [Length(max=LONG)])
+    owner = StringField(_l("Person responsible"), [Length(max=LONG)])
     decide_by = DayToCome(_l("Decided by"), [Optional()])
 
     def offer(self, stages: Mapping[str, str]) -> "StageForm":

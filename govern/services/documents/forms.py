@@ -8,8 +8,8 @@ from wtforms.validators import Length, Optional
 
 
 class SealForm(FlaskForm):
-    file = FileField(_l("Seal file"), [FileRequired(_l("Choose the file of the seal."))])
-    password = PasswordField(_l("Password of the file"), [Optional(), Length(max=500)])
+    file = FileField(_l("Seal file"), [FileRequired(_l("Choose the seal file."))])
+    password = PasswordField(_l("File password"), [Optional(), Length(max=500)])
     stamp_address = StringField(_l("Time-stamp service"), [Optional(), Length(max=500)])
 
 

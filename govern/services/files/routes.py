@@ -75,7 +75,7 @@ def why_no_pdf() -> str:
     """Return the notice for a reader who asked for a PDF and was led to the page to print; "" for any other."""
     if request.args.get("why") != NO_PDF:
         return ""
-    return str(_("This server cannot make PDF files. Print this page instead."))
+    return str(_("This server cannot create PDF files. Print this page instead."))
 
 
 def send_file(file: StoredFile, *, inline: bool = False) -> Response:
@@ -99,7 +99,7 @@ def show(export: ExportJob) -> Response:
 def cancel(export: ExportJob) -> Response:
     form = PlainForm()
     if form.validate_on_submit() and accepted(form, lambda: cancel_export(actor(), export)):
-        flash_message(_("Stopped. Anything already done is kept."), kind="info")
+        flash_message(_("Stopped. Anything already done has been kept."), kind="info")
         return redirect(url_for("files.show", export_id=export.id), code=303)
     return page("files/show.html", export=queries.get_export(export.id), form=form)
 

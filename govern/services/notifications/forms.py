@@ -9,19 +9,19 @@ from govern.web.forms import CheckboxList, EditForm
 
 NAMES = {
     MailKind.VOTES: _l("Reminders to vote"),
-    MailKind.TASKS: _l("Reminders of tasks"),
+    MailKind.TASKS: _l("Task reminders"),
     MailKind.RESULTS: _l("Results of votes"),
 }
 MEANINGS = {
-    MailKind.VOTES: _l("Three days and one day before a vote closes, while you have not voted."),
-    MailKind.TASKS: _l("Before a task is due, and once a week while it is late."),
-    MailKind.RESULTS: _l("With each of them you can check later that the record was not changed."),
+    MailKind.VOTES: _l("Three days and one day before a vote closes, if you have not yet voted."),
+    MailKind.TASKS: _l("Before a task is due, and once a week while it is overdue."),
+    MailKind.RESULTS: _l("You can use any of them later to check that the record has not been changed."),
 }
 
 
 class MailsForm(EditForm):
-    kinds = CheckboxList(_l("You also get"), choices=[SelectChoice(*one) for one in NAMES.items()])
+    kinds = CheckboxList(_l("Other emails you get"), choices=[SelectChoice(*one) for one in NAMES.items()])
     weekly = BooleanField(
-        _l("One summary on Mondays instead of single reminders"),
-        description=_l("Notices, and the reminder on the last day of a vote, still come at once."),
+        _l("One summary on Mondays instead of separate reminders"),
+        description=_l("Notices, and the reminder on the last day of a vote, will still be sent straight away."),
     )

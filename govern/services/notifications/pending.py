@@ -53,12 +53,14 @@ def _paused_mails() -> Iterator[PendingItem]:
         return
     if all_wait:
         headline = ngettext(
-            "No email is going out: %(num)s email is waiting",
-            "No email is going out: %(num)s emails are waiting",
+            "Emails are not being sent: %(num)s email is waiting",
+            "Emails are not being sent: %(num)s emails are waiting",
             count,
         )
     else:
-        headline = ngettext("The mail server refuses %(num)s email", "The mail server refuses %(num)s emails", count)
+        headline = ngettext(
+            "The mail server is rejecting %(num)s email", "The mail server is rejecting %(num)s emails", count
+        )
     yield PendingItem(MAIL_PAUSED, headline, link_to("overview.undelivered"))
 
 

@@ -91,7 +91,7 @@ def revise_edition(  # noqa: PLR0913 - the fields of an edition
     _check_draft(edition)
     _check_label(edition.standard_id, label, edition.id)
     if from_on is not None and months is not None:
-        raise InputError(_("Give the first day or the months after adoption, not both."))
+        raise InputError(_("Enter the start date or the number of months after adoption, not both."))
     before = _audit_values(edition)
     edition.label = label
     edition.text = _text_to_store(text)
@@ -108,7 +108,7 @@ def write_draft(actor: Actor, draft: Draft, blocks: Sequence[Block]) -> None:
     for code, count in counts.items():
         # A code that was there twice before is let through, or such a text could not be edited at all.
         if count > 1 and count > counts_before[code]:
-            raise InputError(_("The code %(code)s is taken. Choose another one.", code=code))
+            raise InputError(_("The code %(code)s is already in use. Choose another one.", code=code))
     edition = draft.edition
     motion = draft.motion
     if motion is None:
@@ -153,7 +153,7 @@ def check_ready(edition: Edition, *, without_clauses: bool, on_paper: bool = Fal
     if faults:
         raise InputError(faults)
     if not read_blocks(edition.text):
-        raise InputError(_("The text has no clause yet."))
+        raise InputError(_("The text has no clauses yet."))
     if not read_clauses(edition.text) and not without_clauses:
         raise InputError(_("The text has no clauses. Mark some, or tick the box to say that it has none."))
 

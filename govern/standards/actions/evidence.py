@@ -42,7 +42,7 @@ def add_evidence(  # noqa: PLR0913 - the fields of a piece of evidence
     if covers_to is not None and covers_to < covers_from:
         raise InputError(_("The last day is before the first. Change one of them."))
     if not questions:
-        raise InputError(_("Choose at least one clause that it proves."))
+        raise InputError(_("Choose at least one clause that this evidence supports."))
     values = {
         "title": title.strip(),
         "licence_id": licence_id,
@@ -79,7 +79,7 @@ def confirm_agreement(actor: Actor, evidence_id: int) -> None:
     """Confirm, as the partner, that there is such an agreement."""
     piece = lock_unended(evidence_id)
     if piece.confirmed_at is not None:
-        raise RuleBrokenError(_("This agreement is already confirmed."))
+        raise RuleBrokenError(_("This agreement has already been confirmed."))
     piece.confirmed_at = clock.now()
     record(actor, "evidence.confirmed", "evidence", piece.id)
     _mail_about_agreement(piece, piece.member_id, "confirmed", lambda: _write_confirmation(actor, piece.title))
@@ -105,13 +105,13 @@ def _mail_about_agreement(
 
 
 def _write_request(name: str, title: str) -> MailText:
-    text = _("%(name)s says that you have this agreement: %(title)s. Is that right?", name=name, title=title)
-    return _("%(name)s asks you to confirm an agreement", name=name), text, _("Confirm or refuse")
+    text = _("%(name)s says that it has this agreement with you: %(title)s. Is that correct?", name=name, title=title)
+    return _("%(name)s has asked you to confirm an agreement", name=name), text, _("Confirm or refuse")
 
 
 def _write_confirmation(actor: Actor, title: str) -> MailText:
     text = _("%(by)s has confirmed it. You can now use it as evidence.", by=actor.signature)
-    return _("Your agreement is confirmed: %(title)s", title=title), text, _("See the agreement")
+    return _("Your agreement has been confirmed: %(title)s", title=title), text, _("See the agreement")
 
 
 def _write_ending(actor: Actor, piece: Evidence) -> MailText:
@@ -153,9 +153,9 @@ def follow_agreements(*member_ids: int) -> None:
 
 def _write_lapse(name: str, title: str) -> MailText:
     text = _(
-        "%(name)s has left the cluster, is suspended or has no valid licence. Your agreement “%(title)s” does not "
-        "count now. Find another partner.",
+        "%(name)s has left the cluster, is suspended or has no valid licence. Your agreement "
+        "“%(title)s” does not currently count. Find another partner.",
         name=name,
         title=title,
     )
-    return _("Your agreement with %(name)s does not count now", name=name), text, _("See the agreement")
+    return _("Your agreement with %(name)s does not currently count", name=name), text, _("See the agreement")

@@ -16,7 +16,7 @@ def import_edition(actor: Actor, reading: Reading) -> Edition:
     """Draft the next edition of the standard with this code or title, which is founded if there is none."""
     reading.check()
     if not reading.title:
-        raise InputError(_("The standard has no title. Write it in the first line, for example: # Care Standard"))
+        raise InputError(_("The standard has no title. Write it on the first line, for example: # Care Standard"))
     if reading.code:
         is_same = Standard.code == reading.code
     else:

@@ -22,7 +22,7 @@ def add_instrument(actor: Actor, *, code: str, title: str, level: Reach, link: s
     """Add a law that clauses can name by its code, or raise InputError if the code is taken."""
     code = code.strip().upper()
     if db.session.scalar(db.select(Instrument.id).where(Instrument.code == code)) is not None:
-        raise InputError(_("The code %(code)s is taken. Choose another one.", code=code))
+        raise InputError(_("The code %(code)s is already in use. Choose another one.", code=code))
     instrument = Instrument(code=code, title=" ".join(title.split()), level=level, link=link.strip())
     db.session.add(instrument)
     db.session.flush()
@@ -46,7 +46,9 @@ def record_change(actor: Actor, instrument: Instrument, *, article: str, from_on
             affected[adopted.standard] = clauses
             all_clauses += clauses
     if not affected:
-        raise InputError(_("No clause in force is based on %(name)s. Write it as in the clauses.", name=name))
+        raise InputError(
+            _("No clause in force is based on %(name)s. Enter it as it appears in the clauses.", name=name)
+        )
     _code, _space, article = name.partition(" ")
     change = SourceChange(
         instrument_id=instrument.id,
@@ -65,7 +67,7 @@ def record_change(actor: Actor, instrument: Instrument, *, article: str, from_on
         codes = [clause.code for clause in clauses]
         assign_task(
             actor,
-            title=_("Decide on %(clauses)s: %(law)s changes", clauses=codes, law=name),
+            title=_("Decide on %(clauses)s: %(law)s is changing", clauses=codes, law=name),
             detail=change.note,
             due_on=max(from_on, today),
             body_id=standard.body_id,

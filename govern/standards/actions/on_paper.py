@@ -51,7 +51,7 @@ def _check_undo(entry: PaperDecision) -> None:
     is_used = any(db.session.scalar(use.limit(1)) for use in uses)
     if is_used or any(edition_cited.send(edition)):
         raise RuleBrokenError(
-            _("This cannot be undone: answers, evidence, a complaint or a later edition rest on this standard.")
+            _("This cannot be undone: answers, evidence, a complaint or a later edition depend on this standard.")
         )
 
 

@@ -116,18 +116,19 @@ def _list_warnings(member_id: int, lines: Sequence[CommitmentLine], today: date)
 
 
 def _write_exception_ends(code: str, day: date) -> MailText:
-    text = _("Say whether you comply with %(code)s now or need more time.", code=code)
-    return _("Your exception from %(code)s ends on %(day)s", code=code, day=day_text(day)), text, _("Answer")
+    text = _("Say whether you now comply with %(code)s or need more time.", code=code)
+    return _("Your exception to %(code)s ends on %(day)s", code=code, day=day_text(day)), text, _("Answer")
 
 
 def _write_proof_ends(title: str, code: str, day: date) -> MailText:
-    text = _("After that day you have no evidence for %(code)s. Add new evidence.", code=code)
-    return _("%(title)s ends on %(day)s", title=title, day=day_text(day)), text, _("Add evidence")
+    text = _("After that date you will have no evidence for %(code)s. Add new evidence.", code=code)
+    return _("%(title)s expires on %(day)s", title=title, day=day_text(day)), text, _("Add evidence")
 
 
 def _write_reminder(clauses: int, due_on: date) -> MailText:
     text = _(
-        "Your answer was due on %(day)s. The board is told of answers that are two weeks overdue.", day=day_text(due_on)
+        "Your answer was due on %(day)s. The board is informed when an answer is two weeks overdue.",
+        day=day_text(due_on),
     )
     subject = ngettext(
         "%(num)s clause is waiting for your answer", "%(num)s clauses are waiting for your answer", clauses

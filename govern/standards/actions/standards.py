@@ -21,7 +21,7 @@ def found_standard(
     """Create a standard without a text. ``body`` drafts it, and ``reviewers`` review every edition that is adopted."""
     check_code(code)
     if db.session.scalar(db.select(Standard.id).where(Standard.code == code)) is not None:
-        raise InputError(_("The code %(code)s is taken. Choose another one.", code=code))
+        raise InputError(_("The code %(code)s is already in use. Choose another one.", code=code))
     standard = Standard(code=code, title=" ".join(title.split()), body_id=body.id if body else None)
     db.session.add(standard)
     db.session.flush()
@@ -65,7 +65,7 @@ def name_standard(actor: Actor, standard: Standard, title: str) -> None:
     if not title:
         raise InputError(_("Enter a name."))
     if has_namesake(standard, title):
-        raise InputError(_("Another standard has this name. Give this one a name of its own."))
+        raise InputError(_("Another standard has this name. Choose a different one."))
     if title != standard.title:
         record(
             actor, "standard.changed", "standard", standard.id, before={"title": standard.title}, after={"title": title}

@@ -74,11 +74,11 @@ def _write_verdict(piece: Evidence, note: str) -> MailText:
 
 def _write_decision(answer: Answer) -> MailText:
     if answer.verdict is Verdict.ACCEPTED:
-        subject = _("Your request on %(code)s is granted", code=answer.code)
+        subject = _("Your request about %(code)s has been granted", code=answer.code)
         text = _("%(by)s has granted it.", by=answer.checked_by)
         button = _("Our commitments")
     else:
-        subject = _("Your request on %(code)s is refused", code=answer.code)
+        subject = _("Your request about %(code)s has been refused", code=answer.code)
         text = _("%(by)s has not accepted it.", by=answer.checked_by)
         button = _("Answer")
     return subject, [text, Quote(answer.check_note)], button

@@ -57,7 +57,7 @@ class CheckerForm(EditForm):
     checker_id = SelectField(
         _l("Checker"),
         coerce=int,
-        description=_l("Somebody who holds a seat. Nobody checks members of their own category."),
+        description=_l("Somebody who holds a seat. Nobody can check members in their own category."),
     )
 
 

@@ -22,7 +22,7 @@ MOST_MONTHS = 60
 
 class StandardForm(EditForm):
     title = StringField(_l("Name"), [Required(), Length(max=200)])
-    body = SelectField(_l("Who can also draft it"), default="")
+    body = SelectField(_l("Who else can draft it"), default="")
     reviewers = CheckboxList(_l("Departments that review every edition"))
     review_on = DateField(_l("Review date"), [Optional()])
 
@@ -48,11 +48,15 @@ class TextFields:
 
 
 class NewStandardForm(StandardForm, TextFields):
-    title = StringField(_l("Name"), [Length(max=200)], description=_l("You can also give it on the next page."))
+    title = StringField(_l("Name"), [Length(max=200)], description=_l("You can also enter it on the next page."))
     code = StringField(_l("Code"), description=_l("For example CARE. It cannot be changed later."))
 
 
 class EditionForm(EditForm, TextFields):
     label = StringField(_l("Edition"), [InputRequired(_l("Give the edition a number, such as 1.1."))])
-    from_on = DateField(_l("In force from"), [Optional()], description=_l("Empty: as soon as it is adopted."))
+    from_on = DateField(
+        _l("In force from"),
+        [Optional()],
+        description=_l("If left empty, the edition comes into force as soon as it is adopted."),
+    )
     months = IntegerField(_l("Or months after adoption"), [Optional(), NumberRange(1, MOST_MONTHS)])

@@ -14,17 +14,17 @@ from govern.web.forms import Required
 
 
 class LawForm(FlaskForm):
-    code = StringField(_l("Code"), [Required(), Length(max=12)], description=_l("Such as FLR."))
+    code = StringField(_l("Code"), [Required(), Length(max=12)], description=_l("For example, FLR."))
     title = StringField(_l("Name"), [Required()])
     level = SelectField(_l("Where it applies"))
     link = StringField(
         _l("Link to the text"),
-        [Optional(), Regexp(r"https?://\S+\s*$", message=_l("Write the full address, beginning with https://."))],
+        [Optional(), Regexp(r"https?://\S+\s*$", message=_l("Enter the full address, beginning with https://."))],
     )
 
 
 class ChangeForm(FlaskForm):
     instrument = SelectField(_l("Law"), [Required()])
     article = StringField(_l("Article"), [InputRequired(_l("Name the article, such as art. 22."))])
-    from_on = DateField(_l("Changes on"), [Required()])
-    note = TextAreaField(_l("What changes"))
+    from_on = DateField(_l("Date of change"), [Required()])
+    note = TextAreaField(_l("What is changing"))

@@ -31,7 +31,7 @@ class PreviewForm(SourceForm):
     shown = HiddenField()
     insisted = StringField()
     choice = HiddenField(validators=[Optional(), Regexp(rf"\d{{1,5}} \w+ ({_PRESSES})\Z")])
-    without_clauses = BooleanField(_l("This text has no clauses. Members will not have to answer anything in it."))
+    without_clauses = BooleanField(_l("This text has no clauses. Members will not have to respond to it."))
 
     @property
     def answers(self) -> dict[str, str]:

@@ -41,13 +41,13 @@ LEVEL_NAMES = {
     Level.SHOULD_NOT: _l("Advice against"),
     Level.MAY: _l("Permission"),
 }
-_LEVELS_OR_WORDS = {"": _l("As the words say")} | LEVEL_NAMES
+_LEVELS_OR_WORDS = {"": _l("As worded")} | LEVEL_NAMES
 PARAGRAPH_KINDS = {Kind.HEADING: _l("Heading"), Kind.CLAUSE: _l("Clause"), Kind.EXPLANATION: _l("Explanation")}
 RELATION_NAMES = {
-    Relation.RESTATES: _l("It says what the law says."),
+    Relation.RESTATES: _l("It restates the law."),
     Relation.VERIFIABLE: _l("It makes the duty verifiable."),
-    Relation.EXCEEDS: _l("It asks for more than the law."),
-    Relation.GAP: _l("No law asks for it."),
+    Relation.EXCEEDS: _l("It requires more than the law does."),
+    Relation.GAP: _l("No law requires it."),
 }
 
 
@@ -63,17 +63,19 @@ def _chosen_level(field: SelectField, words: str, lead: str) -> Level:
     """Return the level that was chosen, or else the one that the words name beyond doubt. No level is a default."""
     level = field.data or suggest_level(words, lead)
     if not level:
-        raise InputError(_("The words do not say clearly whether this is a duty or a ban. Choose its level."))
+        raise InputError(_("The wording does not make clear whether this is a duty or a ban. Choose its level."))
     return Level(level)
 
 
 class SourceFields(Form):
     """Where a clause comes from."""
 
-    relation = SelectField(_l("Relation to the law"), choices=as_choices({"": ""} | RELATION_NAMES), default="")
+    relation = SelectField(_l("Relationship to the law"), choices=as_choices({"": ""} | RELATION_NAMES), default="")
     instrument = SelectField(_l("Law"), default="")
     article = StringField(_l("Article"), [Length(max=100)])
-    reason = StringField(_l("Reason"), [Length(max=500)], description=_l("If it goes beyond the law or fills a gap."))
+    reason = StringField(
+        _l("Reason"), [Length(max=500)], description=_l("Needed if the clause goes beyond the law or fills a gap.")
+    )
 
     def validate_relation(self, relation: SelectField) -> None:
         if not relation.data and (self.instrument.data or self.reason.data):
@@ -113,21 +115,21 @@ class ParagraphForm(EditForm, PassageForm):
     is_turned = False
     """A level was just refused because the words seem to say the opposite, so the form offers to insist on it."""
     kind = SelectField(_l("This paragraph is"), choices=as_choices(PARAGRAPH_KINDS), default=Kind.CLAUSE.value)
-    lead = TextAreaField(_l("Words that lead to it"), [Length(max=LONGEST_PARAGRAPH)])
+    lead = TextAreaField(_l("Lead-in wording"), [Length(max=LONGEST_PARAGRAPH)])
     text = TextAreaField(_l("Words"), [Length(max=LONGEST_PARAGRAPH)])
     code = StringField(_l("Code"))
     level = SelectField(_l("Level"), choices=as_choices(_LEVELS_OR_WORDS), default="")
     level_asked = HiddenField()
-    insisted = BooleanField(_l("This level is what we mean"))
-    binds = CheckboxList(_l("Applies to"), description=_l("None selected means every member."))
+    insisted = BooleanField(_l("This is the level we intend"))
+    binds = CheckboxList(_l("Applies to"), description=_l("If you select none, it applies to every member."))
     why = TextAreaField(_l("Why"), [Length(max=LONGEST)])
     judged = TextAreaField(_l("Judged by"), [Length(max=LONGEST)])
     proof = StringField(_l("Proof"), [Length(max=LONGEST)])
     partner = BooleanField(_l("Another member must confirm it"))
     sources = FieldList(FormField(SourceFields), max_entries=10)
-    added = TextAreaField(_l("Words of the new clause"), [Length(max=LONGEST_PARAGRAPH)])
+    added = TextAreaField(_l("Wording of the new clause"), [Length(max=LONGEST_PARAGRAPH)])
     added_level = SelectField(_l("Level of the new clause"), choices=as_choices(_LEVELS_OR_WORDS), default="")
-    added_code = StringField(_l("Code of the new clause"))
+    added_code = StringField(_l("Code for the new clause"))
 
     @classmethod
     def of(cls, block: Block, categories: Mapping[str, str], laws: Mapping[str, str], *, sent: bool) -> Self:
@@ -165,7 +167,7 @@ class ParagraphForm(EditForm, PassageForm):
         # "As the words say" would be an answer that is preselected.
         level.choices = as_choices({"": ""} | LEVEL_NAMES)
         if not level.data:
-            raise ValidationError(_("The new words may need another level. Choose the level."))
+            raise ValidationError(_("The new wording may need a different level. Choose the level."))
 
     def blocks(self) -> list[Block]:
         """Return what was typed: nothing where the words were deleted. InputError for a code that cannot be."""

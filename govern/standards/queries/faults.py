@@ -39,7 +39,7 @@ def find_faults_of_motion(motion: Motion) -> Sequence[str]:
     faults = faults_of(split(motion.text).words, standard_code, list_instruments(), list_courses(today_here()))
     # Only a text that was put to the vote without clauses has the drafter's word that it needs none.
     if drafted and read_clauses(drafted) and not read_clauses(motion.text):
-        faults.append(_("The text has no clause left."))
+        faults.append(_("The text has no clauses left."))
     return faults
 
 

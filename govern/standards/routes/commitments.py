@@ -45,10 +45,10 @@ STATES = {
     State.REFUSED: StateTag("warn", lazy("Request refused")),
     State.SHOWN: StateTag("ok", lazy("Shown")),
     State.SUBMITTED: StateTag("info", lazy("Evidence not checked yet")),
-    State.KEPT: StateTag("info", lazy("Says so")),
-    State.UNPROVEN: StateTag("warn", lazy("Proof missing")),
+    State.KEPT: StateTag("info", lazy("Self-declared")),
+    State.UNPROVEN: StateTag("warn", lazy("Evidence missing")),
     State.NO_PARTNER: StateTag("warn", lazy("No agreement")),
-    State.REQUESTED: StateTag("info", lazy("Request not decided yet")),
+    State.REQUESTED: StateTag("info", lazy("Request awaiting decision")),
     State.EXCEPTION: StateTag("warn", lazy("Exception")),
     State.EXEMPT: StateTag("mute", lazy("Does not apply")),
     State.DISSENT: StateTag("mute", lazy("Dissent")),
@@ -70,11 +70,11 @@ def keep_all(member: Party) -> Response:
 
     def act() -> None:
         if request.form.get("shown") != _fingerprint(waiting):
-            raise RuleBrokenError(_("The clauses to answer have changed. Read them again."))
+            raise RuleBrokenError(_("The clauses you need to respond to have changed. Read them again."))
         answer_clauses(actor(), member.id, [line.question for line in waiting])
         recount(member.id)
 
-    run_and_flash(act, ngettext("%(num)s answer is saved.", "%(num)s answers are saved.", len(waiting)))
+    run_and_flash(act, ngettext("%(num)s answer has been saved.", "%(num)s answers have been saved.", len(waiting)))
     return redirect(url_for(".commitments", member_id=member.id), code=303)
 
 
@@ -111,7 +111,7 @@ def answer(member: Party, standard_id: int, code: str) -> Response:
     following = _find_next_waiting(lines, line)
     if wants_fragment():
         return _list_page(member, just_answered=code, following=following)
-    flash_message(_("%(code)s: your answer is saved.", code=code))
+    flash_message(_("%(code)s: your answer has been saved.", code=code))
     anchor = None
     if following:
         next_standard_id, next_code = following

@@ -181,9 +181,9 @@ def _naming(draft: Draft) -> dict[str, Any]:
     """Return what the page needs to ask for the name."""
     if not _asks_name(draft):
         return {"asks_name": False}
-    hint = _("Check it. The first line of a text is often the organisation, or only half the title.")
+    hint = _("Check this. The first line of a text is often the organisation's name, or only half the title.")
     if has_namesake(draft.standard, draft.standard.title):
-        hint = _("Another standard has this name. Give this one a name of its own.")
+        hint = _("Another standard has this name. Choose a different one.")
     return {"asks_name": True, "name_hint": hint}
 
 
@@ -256,9 +256,9 @@ def revise(draft: Draft) -> Response:
 def redirect_to_draft(draft: Draft, at: int | None = None) -> Response:
     """Return to the draft after saving it, at the paragraph with index ``at`` if one was edited."""
     if draft.motion:
-        flash_message(_("The text of the motion is changed. If notice was given, give it again."))
+        flash_message(_("The text of the motion has been changed. If notice has already been given, give it again."))
     elif at is None:
-        flash_message(_("The draft is saved."))
+        flash_message(_("The draft has been saved."))
     return redirect(_url_of(draft, at), code=303)
 
 
@@ -273,7 +273,7 @@ def _find_paragraph(blocks: tuple[Block, ...], at: int, mark: str) -> int:
     """Return the place of a paragraph that somebody saw, though others may have added some before it."""
     places = [place for place, block in enumerate(blocks) if block.mark == mark]
     if not places:
-        raise RuleBrokenError(_("Someone else changed this paragraph. Open the draft again."))
+        raise RuleBrokenError(_("Someone else has changed this paragraph. Open the draft again."))
     return min(places, key=lambda place: abs(place - at))
 
 
@@ -308,7 +308,7 @@ def _answered(draft: Draft, form: PreviewForm, *, confirm: bool) -> list[Block]:
     """Return the paragraphs of a draft with the levels that the preview sent. ``confirm`` takes the suggestions too."""
     shown = form.shown.data
     if shown and shown != texts.hash_of(draft.text) and (confirm or form.answers):
-        raise RuleBrokenError(_("Someone else changed this draft. Check your answers and send them again."))
+        raise RuleBrokenError(_("Someone else has changed this draft. Check your answers and submit them again."))
     # Only what was shown can be confirmed.
     blocks = settle(
         read_blocks(draft.text),
@@ -448,7 +448,7 @@ def move(draft: Draft) -> Response:
         return draft_page(draft, source=form)
     if actor().is_staff:
         return to_notice_or_opening(vote)
-    flash_message(_("The vote is prepared. The secretariat can now give notice of it."))
+    flash_message(_("The vote has been prepared. The secretariat can now give notice of it."))
     return redirect(url_for(".show", standard_id=draft.standard.code), code=303)
 
 

@@ -24,7 +24,7 @@ RELATIONS = RELATION_NAMES
 ASIDES = {
     Why.MARGIN: lazy("Header or footer, left out"),
     Why.CONTENTS: lazy("Table of contents, left out"),
-    Why.PROPERTIES: lazy("Properties of the file, left out"),
+    Why.PROPERTIES: lazy("File properties, left out"),
     Why.COMMENT: lazy("Comment, left out"),
     Why.PICTURE: lazy("Picture, left out"),
     Why.DELETED: lazy("Deleted, struck through or hidden in the file, left out"),

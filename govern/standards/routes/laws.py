@@ -56,7 +56,7 @@ def new_law() -> Response:
 @allow(may_record_law_change)
 def change_law() -> Response:
     if not _reviews_a_standard():
-        raise NotAllowedError(_("Your department reviews no standard. Inform the secretariat of the change."))
+        raise NotAllowedError(_("Your department does not review any standards. Inform the secretariat of the change."))
     form = ChangeForm()
     known = list_instruments()
     form.instrument.choices = [("", ""), *((code, f"{code}, {law.title}") for code, law in known.items())]
@@ -64,7 +64,7 @@ def change_law() -> Response:
         given: dict[str, Any] = {name: form[name].data or "" for name in ("article", "from_on", "note")}
         if attempt(form, lambda: record_change(actor(), known[form.instrument.data], **given)):
             return redirect(url_for(".laws"), code=303)
-    return page("standards/drafts/form.html", form=form, title=_("A law changes"), back=url_for(".laws"))
+    return page("standards/drafts/form.html", form=form, title=_("Change to a law"), back=url_for(".laws"))
 
 
 def _reviews_a_standard() -> bool:

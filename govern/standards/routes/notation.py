@@ -176,7 +176,7 @@ def within(passage: str, text: str) -> str | None:
     source = clause_wording.source(common)
     words = clause_wording.markdown(block, without=[(_("Source"), source)])
     if block.clause.code == first_code:
-        words += f"\n*{_('Source of all clauses that name no other')}:* {source}"
+        words += f"\n*{_('Source for all clauses without one of their own')}:* {source}"
     return words
 
 

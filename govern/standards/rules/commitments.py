@@ -196,8 +196,8 @@ def check_answer(choice: Choice, until: date | None, reason: str, today: date) -
     """Refuse an exception without a last day in the future, and any answer but "we comply" without a reason."""
     faults: list[str] = []
     if choice is Choice.EXCEPTION and (until is None or until <= today):
-        faults.append(_("Choose a day after today."))
+        faults.append(_("Choose a date after today."))
     if choice is not Choice.KEPT and not reason.strip():
-        faults.append(_("Say why. Other members do not read it."))
+        faults.append(_("Give a reason. Other members will not see it."))
     if faults:
         raise InputError(faults)

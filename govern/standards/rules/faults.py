@@ -44,7 +44,7 @@ def _clause_faults(
     code = clause.code
     # A dropped clause may come back under its code, but no other one may take it.
     if retired.get(code, clause.hash) != clause.hash:
-        yield _("%(code)s was another clause in an earlier edition. Choose a new code.", code=code)
+        yield _("%(code)s was used for a different clause in an earlier edition. Choose a new code.", code=code)
     if clause.level.is_binding and not clause.bases:
         yield lacks_source(clause)
     for basis in clause.bases:
@@ -54,7 +54,7 @@ def _clause_faults(
             yield _("Say why %(code)s goes beyond the law, or which gap it fills.", code=code)
     for category in clause.binds:
         if category not in categories:
-            yield _("%(code)s: “%(name)s” is none of %(all)s.", code=code, name=category, all=sorted(categories))
+            yield _("%(code)s: “%(name)s” is not one of %(all)s.", code=code, name=category, all=sorted(categories))
 
 
 SHORT = 80
@@ -98,7 +98,7 @@ def insist(blocks: Sequence[Block], marks: Collection[str]) -> list[Block]:
 
 
 def says_opposite(clause: Clause) -> str:
-    return _("The level of %(code)s seems to say the opposite of its words. Change it or confirm it.", code=clause.code)
+    return _("The level of %(code)s seems to contradict its wording. Change it or confirm it.", code=clause.code)
 
 
 def _agrees(clause: Clause) -> bool:
@@ -156,12 +156,18 @@ def faults_in_blocks(blocks: Sequence[Block]) -> Iterator[str]:
     if unsettled := still_open(blocks):
         yield unsettled
     for block in idle_leads(blocks):
-        yield _("“%(words)s” leads to nothing. Add its points, or change or delete it.", words=_shortened(block))
+        yield _(
+            "Nothing follows “%(words)s”. Add the points it introduces, or change or delete it.",
+            words=_shortened(block),
+        )
     for block in stray_duties(blocks):
         # A note is an explanation of which the drafter has confirmed that it binds nobody.
         if not block.is_note:
             words = _shortened(block)
-            yield _("“%(words)s” sounds like a duty, but it is not in a clause. Nobody would answer it.", words=words)
+            yield _(
+                "“%(words)s” sounds like a duty, but it is not in a clause. Nobody would be asked to respond to it.",
+                words=words,
+            )
     for clause in turned_round(blocks):
         yield says_opposite(clause)
 

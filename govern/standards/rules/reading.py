@@ -170,7 +170,9 @@ def _check_outline(outline: Sequence[Paragraph]) -> dict[str, Any] | None:
 
 
 def _too_long_with_leads() -> dict[str, Any]:
-    return _refusal(1, _("The text is too long with each lead-in counted once for each of its points. Split it."))
+    return _refusal(
+        1, _("The text is too long when each lead-in is repeated for every point under it. Split the text.")
+    )
 
 
 def _too_long() -> dict[str, Any]:
@@ -256,7 +258,7 @@ def _notation_refusals(outline: Sequence[Paragraph]) -> Iterator[dict[str, Any]]
             continue
         first_line = first_lines.setdefault(code, paragraph.line)
         if first_line != paragraph.line:
-            yield _refusal(paragraph.line, _("%(code)s is already in line %(line)s.", code=code, line=first_line))
+            yield _refusal(paragraph.line, _("%(code)s is already on line %(line)s.", code=code, line=first_line))
         if like_code and not clause.written:
             # Sources that were understood are no longer among the words, so a bracket that is left is a misspelt one.
             for source in _SOURCE.finditer(clause.words):

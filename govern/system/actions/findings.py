@@ -60,7 +60,7 @@ def _get_waiting(actor: Actor, key: str) -> Proposal:
     if proposal is None or proposal.key != key:
         raise RuleBrokenError(_("That proposal has been answered or replaced."))
     if actor.user_id == proposal.proposer_id or actor.user_id in list_staff():
-        raise RuleBrokenError(_("An auditor or a chair from outside the secretariat must answer this."))
+        raise RuleBrokenError(_("An auditor or a chair from outside the secretariat must respond to this."))
     return proposal
 
 

@@ -21,7 +21,9 @@ def set_recovery_key(actor: Actor, *, shown: str, typed: str) -> None:
     check_may_make_key(actor)
     public = public_half(typed)
     if public != public_half(shown):
-        raise InputError(_("This is not the key on this page. Save that one, and paste it from where you saved it."))
+        raise InputError(
+            _("This does not match the key on this page. Save the key shown, then paste it from where you saved it.")
+        )
     earlier = find_recovery_key()
     if earlier is not None and earlier.public == public:  # the form was sent twice
         return

@@ -25,7 +25,7 @@ def ask_for(kind: TaskKind) -> None:
         get_key_for_download()
     if kind is TaskKind.BACKUP and awaits_confirmation():
         # It may be a trial, whose backups must not push out those of the original.
-        raise RuleBrokenError(_("This is a restored copy. Confirm on Home first that it replaces the original."))
+        raise RuleBrokenError(_("This is a restored copy. First go to Home and confirm that it replaces the original."))
     fresh = {"asked_at": clock.now(), "step": Step.WAITING, "percent": 0, "ended_at": None, "fault": ""}
     statement = database.upsert_into(SystemTask).values(kind=kind, **fresh)
     has_ended = SystemTask.ended_at.is_not(None)
@@ -47,7 +47,7 @@ def hand_out_download(actor: Actor) -> Path:
     task = db.session.get(SystemTask, TaskKind.DOWNLOAD)
     file = find_download_file(task, key)
     if task is None or file is None:
-        raise RuleBrokenError(_("That file is no longer there. Prepare a new one."))
+        raise RuleBrokenError(_("That file is no longer available. Prepare a new one."))
     after = {"file": task.file, "sha256": task.sha256, "public": key.public}
     record(actor, "backup.downloaded", "backup", task.sha256[:16], after=after)
     return file

@@ -36,7 +36,7 @@ def propose() -> Response:
 def accept() -> Response:
     form = PlainForm()
     key = request.form.get("proposal", "")
-    if submitted(form, lambda: actions.accept(actor(), key), _("Accepted. The record is checked again.")):
+    if submitted(form, lambda: actions.accept(actor(), key), _("Accepted. The record is being checked again.")):
         return redirect(url_for(".index"), code=303)
     return show_system(form)
 
@@ -46,6 +46,6 @@ def accept() -> Response:
 def refuse() -> Response:
     form = PlainForm()
     key = request.form.get("proposal", "")
-    if submitted(form, lambda: actions.refuse(actor(), key), _("Refused. The errors stay open.")):
+    if submitted(form, lambda: actions.refuse(actor(), key), _("Refused. The errors remain unresolved.")):
         return redirect(url_for(".index"), code=303)
     return show_system(form)

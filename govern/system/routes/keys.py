@@ -28,7 +28,7 @@ def recovery_key() -> Response:
     def act() -> None:
         actions.set_recovery_key(actor(), shown=text_value(form.shown), typed=text_value(form.typed))
 
-    if submitted(form, act, _("The recovery key is set. Keep it safe: Govern cannot show it again.")):
+    if submitted(form, act, _("The recovery key has been set. Keep it safe: Govern cannot show it again.")):
         return redirect(url_for(".index"), code=303)
     return _show_key(form)
 

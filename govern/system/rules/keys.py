@@ -9,7 +9,10 @@ from govern.kernel.messages import gettext as _
 
 PROBATION = timedelta(days=14)
 """The secretariat appoints people, and could appoint a straw man. Others get this long to notice."""
-SEALED = _("A secret vote has sealed ballots, which must not leave the server. You can download after they are opened.")
+SEALED = _(
+    "A secret vote has sealed ballots, which must not leave the server. The download will be "
+    "available once they have been opened."
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,7 +38,7 @@ def check_maker(
     ``appointed``: when each person was first recorded as an auditor or a chair, whether or not they still are.
     """
     if user_id in staff:
-        raise RuleBrokenError(_("You also work in the secretariat, so another auditor or chair must make the key."))
+        raise RuleBrokenError(_("You also work in the secretariat, so another auditor or chair must create the key."))
     may_from = appointed[user_id] + PROBATION
     # In the first days of a cluster everybody is new, and somebody has to begin.
     has_forerunner = any(at + PROBATION <= now for at in appointed.values())
@@ -43,7 +46,8 @@ def check_maker(
     if now < may_from and (has_forerunner or replaces_another):
         raise RuleBrokenError(
             _(
-                "You are newly appointed. You can make the key from %(time)s, or another auditor or chair can.",
+                "You were appointed only recently. You can create the key from %(time)s, or another "
+                "auditor or chair can create it.",
                 time=may_from,
             )
         )
@@ -52,7 +56,7 @@ def check_maker(
 def explain_no_download(key: RecoveryKey | None, *, staff: Collection[int], has_sealed_ballots: bool) -> str:
     """Say why no backup may be downloaded now; "" if one may."""
     if key is None:
-        return _("An auditor or a chair must make the recovery key first.")
+        return _("An auditor or a chair must create the recovery key first.")
     if key.user_id in staff:
         return _("%(name)s has the recovery key and now works in the secretariat. A new key is needed.", name=key.maker)
     if has_sealed_ballots:

@@ -44,7 +44,7 @@ def wording_of(task: Task) -> Wording:
 def edit_task(actor: Actor, task: Task, wording: Wording, *, onward: bool = False) -> None:
     """Change a task with its parts and tell its owners. ``onward``: also the later occurrences of its series."""
     if not may_manage_task(actor, task):
-        raise NotAllowedError(_("Only the secretariat, or the chair who gave the task, can do this."))
+        raise NotAllowedError(_("Only the secretariat, or the chair who assigned the task, can do this."))
     lock_task(task)
     check_title(wording.title)
     wording = replace(wording, title=wording.title.strip(), detail=wording.detail.strip())
@@ -53,7 +53,7 @@ def edit_task(actor: Actor, task: Task, wording: Wording, *, onward: bool = Fals
         wording = replace(wording, detail=task.detail)
     goal = find_goal(task.id)
     if goal is not None and goal.met is not None:
-        raise RuleBrokenError(_("This goal has already been judged. Set a new one."))
+        raise RuleBrokenError(_("This goal has already been assessed. Set a new one."))
     if wording.person_id != task.person_id:
         check_person(task, wording.person_id)
     if onward and (series := find_running_series(task)):
@@ -106,7 +106,9 @@ def _edit_one(actor: Actor, task: Task, wording: Wording) -> None:
     if wording == wording_of(task):
         return
     before = audit_values(task) | {"detail": task.detail}
-    event = add_history(actor, task, "edited", _("Before: %(title)s, due %(day)s.", title=task.title, day=task.due_on))
+    event = add_history(
+        actor, task, "edited", _("Previously: %(title)s, due %(day)s.", title=task.title, day=task.due_on)
+    )
     if wording.due_on != task.due_on and not task.circle:
         task.reminded_on = first_reminded_on(wording.due_on, today_here())
     # The new day answers a request for more time, if it gives as much.

@@ -57,7 +57,7 @@ def check_person(task: Task, person_id: int | None) -> None:
     if person_id is None:
         return
     if person_id not in {person.id for person in list_people_of(owner_of(task), today_here())}:
-        raise RuleBrokenError(_("This person does not act for the owner. Choose one of its people, or nobody."))
+        raise RuleBrokenError(_("This person does not act for the owner. Choose somebody who does, or choose nobody."))
     if task.body_id is not None and has_conflict(seat_holder(person_id, task.body_id), task):
         raise RuleBrokenError(_("This person has a conflict of interest in this matter. Choose somebody else."))
 

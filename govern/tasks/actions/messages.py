@@ -38,11 +38,11 @@ def answer_request_for_time(actor: Actor, task: Task, *, granted: bool, reason: 
     """Move the due day to the one that the owner asked for, or keep it and say why."""
     db.session.refresh(task, with_for_update=True)
     if not may_manage_task(actor, task):
-        raise NotAllowedError(_("Only the secretariat can give more time."))
+        raise NotAllowedError(_("Only the secretariat can allow more time."))
     if task.asked_until is None:
-        raise RuleBrokenError(_("Nobody is asking for more time, or it has already been answered."))
+        raise RuleBrokenError(_("There is no request for more time, or it has already been answered."))
     if not granted and not reason.strip():
-        raise RuleBrokenError(_("Say why the due date does not change. The owner reads it."))
+        raise RuleBrokenError(_("Say why the due date will not change. The owner will see this."))
     before = {"due": task.due_on}
     if granted:
         task.due_on = task.asked_until

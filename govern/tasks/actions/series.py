@@ -88,7 +88,7 @@ def _give_next(series: TaskSeries, today: date) -> Task:
 def stop_series(actor: Actor, task: Task) -> None:
     """Stop a task repeating. The occurrences whose day has come stay as they are."""
     if not may_manage_task(actor, task):
-        raise NotAllowedError(_("Only the secretariat, or the chair who gave the task, can do this."))
+        raise NotAllowedError(_("Only the secretariat, or the chair who assigned the task, can do this."))
     series = find_running_series(task)
     if series is None:
         raise RuleBrokenError(_("This task does not repeat."))

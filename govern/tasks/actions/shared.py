@@ -18,12 +18,12 @@ from govern.tasks.rules import ALL_MEMBERS, TO_DO, is_near, is_personal, may_man
 def remind_the_rest(actor: Actor, task: Task) -> list[Task]:
     """Email the owners of a shared task who have not finished, at most once a day, and return their parts."""
     if not may_manage_task(actor, task):
-        raise NotAllowedError(_("Only the secretariat, or the chair who gave the task, can do this."))
+        raise NotAllowedError(_("Only the secretariat, or the chair who assigned the task, can do this."))
     lock_task(task)
     today = today_here()
     parts = [part for part in list_parts([task.id]) if part.state in TO_DO]
     if not parts:
-        raise RuleBrokenError(_("Nobody is left to remind."))
+        raise RuleBrokenError(_("There is nobody left to remind."))
     if task.reminded_on == today:
         raise RuleBrokenError(_("They have already been reminded today."))
     task.reminded_on = today
@@ -40,7 +40,7 @@ def remind_the_rest(actor: Actor, task: Task) -> list[Task]:
 def give_to_unasked(actor: Actor, task: Task) -> list[Task]:
     """Give a shared task to those of its circle who have no part, and return their parts. One that was done reopens."""
     if not may_manage_task(actor, task):
-        raise NotAllowedError(_("Only the secretariat, or the chair who gave the task, can do this."))
+        raise NotAllowedError(_("Only the secretariat, or the chair who assigned the task, can do this."))
     lock_task(task)
     today = today_here()
     shares = list_unasked(task, today)
@@ -57,7 +57,7 @@ def release_leavers(today: date) -> None:
         if is_personal(part):
             circle = f"seats:{part.body_id}"
             share = Share(owner_of(part), part.person_id)
-            reason = _("This person no longer sits in the body.")
+            reason = _("This person no longer sits on the body.")
         else:
             # A member that only changes its category keeps its part.
             circle = ALL_MEMBERS

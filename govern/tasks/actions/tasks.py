@@ -102,7 +102,7 @@ def complete_task(actor: Actor, task: Task, *, note: str = "") -> None:
 def reopen_task(actor: Actor, task: Task, *, reason: str) -> None:
     goal = find_goal(task.id)
     if goal is not None and goal.met is not None:
-        raise RuleBrokenError(_("This goal has already been judged. Set a new one."))
+        raise RuleBrokenError(_("This goal has already been assessed. Set a new one."))
     _change_state(actor, task, TaskAction.REOPEN, reason)
 
 
@@ -129,7 +129,7 @@ def correct_task(actor: Actor, task: Task, *, title: str, due_on: date, owner: O
         return
     before = audit_values(task)
     is_running = task.state not in {TaskState.DONE, TaskState.CANCELLED}
-    note = _("Before: %(title)s, due %(day)s.", title=task.title, day=task.due_on)
+    note = _("Previously: %(title)s, due %(day)s.", title=task.title, day=task.due_on)
     event = add_history(actor, task, "corrected", note)
     if changes_owner and is_running:
         # The old owner is told while the task is still theirs. The new one has not accepted it yet.

@@ -37,14 +37,14 @@ REMINDED = _l("Reminder: %(title)s")
 STOPPED = _l("Task no longer repeats: %(title)s")
 ASKED_LONGER = _l("More time requested: %(title)s")
 LONGER = _l("You have more time: %(title)s")
-NOT_LONGER = _l("No more time: %(title)s")
+NOT_LONGER = _l("Extension refused: %(title)s")
 COMMENT = _l("Comment on the task: %(title)s")
 QUESTIONED = _l("Is this task still needed? %(title)s")
 MET = _l("Goal reached: %(title)s")
 MISSED = _l("Goal missed: %(title)s")
 CLOSED = _l("Goal closed: %(title)s")
-TAKEN_AWAY = _l("Task given to somebody else: %(title)s")
-TAKEN_OVER = _l("The secretariat takes over: %(title)s")
+TAKEN_AWAY = _l("Task reassigned: %(title)s")
+TAKEN_OVER = _l("The secretariat has taken over: %(title)s")
 PASSED_ON = _l("Repeating task passed to the successor: %(title)s")
 OF_ACTIONS: Mapping[TaskAction, LazyString] = {
     TaskAction.DECLINE: _l("Task declined: %(title)s"),
@@ -71,15 +71,16 @@ def mail_assignment(actor: Actor, task: Task, event: TaskEvent) -> None:
             label = _("Accept or decline the task")
             if reader.stands_in:
                 opening = _(
-                    "%(owner)s has a new task: %(title)s. You get this email because nobody acts for it yet.",
+                    "%(owner)s has a new task: %(title)s. You are getting this email because nobody acts for "
+                    "this owner yet.",
                     owner=_owner_name(task),
                     title=task.title,
                 )
                 label = _("See the task")
-            facts = [*_part_facts(task), _due_fact(task), Fact(_("Given by"), event.by, wraps=True)]
+            facts = [*_part_facts(task), _due_fact(task), Fact(_("Assigned by"), event.by, wraps=True)]
             detail = ""
             if reader.reads_words:
-                facts.append(Fact(_("Comes from"), task.source_label, wraps=True))
+                facts.append(Fact(_("Source"), task.source_label, wraps=True))
                 detail = task.detail
             queue_mail(
                 key=f"task-assigned:{event.id}:{reader.user.id}",
@@ -123,13 +124,13 @@ def ask_judge(task: Task, goal: Goal) -> None:
     """Ask the people of a goal's judge whether it is reached. Each is asked once for each due day."""
     for reader in readers_for_owner(judge_of(goal)).values():
         with translated_for(reader.user):
-            subject = _("Is this goal reached? %(title)s", title=task.title)
+            subject = _("Has this goal been reached? %(title)s", title=task.title)
             queue_mail(
                 key=f"goal-to-judge:{task.id}:{task.due_on.isoformat()}:{reader.user.id}",
                 to=reader.user.email,
                 subject=subject,
                 text=[subject, Facts([Fact(_("Measured by"), goal.measure, wraps=True), _due_fact(task)])],
-                button=(_("Say whether it is reached"), _link_to_task(task, reader)),
+                button=(_("Say whether it has been reached"), _link_to_task(task, reader)),
                 user_id=reader.user.id,
             )
 
@@ -176,7 +177,7 @@ def _reminder_subject(tasks: Sequence[Task], today: date) -> str:
     soon = len(tasks) - late
     counts = []
     if late:
-        counts.append(ngettext("%(num)s task is late", "%(num)s tasks are late", late))
+        counts.append(ngettext("%(num)s task is overdue", "%(num)s tasks are overdue", late))
     if soon:
         counts.append(ngettext("%(num)s task is due soon", "%(num)s tasks are due soon", soon))
     return ", ".join(counts)

@@ -87,7 +87,7 @@ def _read_wording(form: EditTaskForm, task: Task) -> Wording:
 @bp.post("/<int:task_id>/stop")
 @allow(rules.may_manage_task, task=get_task)
 def stop(task: Task) -> Response:
-    run_and_flash(lambda: stop_series(actor(), task), _("The task no longer repeats."))
+    run_and_flash(lambda: stop_series(actor(), task), _("The task will no longer repeat."))
     return redirect(url_for(".show", task_id=task.id), code=303)
 
 
@@ -126,7 +126,7 @@ def _remind(task: Task) -> str:
     unreached = count_unreached(parts)
     reached = len(parts) - unreached
     message = str(
-        ngettext("%(num)s owner gets a reminder by email.", "%(num)s owners get a reminder by email.", reached)
+        ngettext("%(num)s owner will get a reminder by email.", "%(num)s owners will get a reminder by email.", reached)
     )
     if unreached:
         return f"{message} {nobody_acts(unreached)}"

@@ -43,7 +43,7 @@ def new_goal() -> Response:
         return set_goal(actor(), measure=text_value(form.measure), owner=form.chosen, judge=judge, **form.draft)
 
     if form.validate_on_submit() and (task := attempt(form, act)):
-        flash_message(_("The goal is set. Its owner is asked to accept it."))
+        flash_message(_("The goal has been set. Its owner has been asked to accept it."))
         return redirect(url_for(".show", task_id=task.id), code=303)
     return page("tasks/new_goal.html", form=form)
 

@@ -144,7 +144,7 @@ def new() -> Response:
 
 def _say_given(task: Task) -> None:
     if reaches_nobody(task):
-        flash_message(_("The task is assigned, but nobody acts for its owner. Invite somebody."), kind="warn")
+        flash_message(_("The task has been assigned, but nobody acts for its owner. Invite somebody."), kind="warn")
         return
     flash_message(_("Task assigned"))
     if task.circle and (unreached := count_unreached(list_parts([task.id]))):

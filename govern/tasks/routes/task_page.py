@@ -62,7 +62,7 @@ def show(task: Row[*tuple[Any, ...]]) -> Response:
     if not readable:
         if task.Task.parent_id is not None:
             raise NotAllowedError(_("This is another owner's part of a shared task."))
-        raise NotAllowedError(_("You cannot open this task: it comes from something you cannot read."))
+        raise NotAllowedError(_("You cannot open this task because you do not have access to its source."))
     # The minutes link to a shared task. Each owner arrives at its own part.
     is_outside = task.Task.circle and not rules.may_follow_task(actor(), task.Task)
     if is_outside and (part_id := find_own_part_id(actor(), task.Task)):
@@ -79,9 +79,9 @@ def accept(task: Task) -> Response:
 @bp.post("/<int:task_id>/decline")
 @allow(rules.may_answer_task, task=get_task)
 def decline(task: Task) -> Response:
-    message = _("You declined the task. The secretariat will reassign or cancel it.")
+    message = _("You have declined the task. The secretariat will reassign or cancel it.")
     if task.parent_id is not None or task.chair_body_id is not None:
-        message = _("You declined the task. Whoever gave it gets an email.")
+        message = _("You have declined the task. Whoever assigned it will get an email.")
     return submit_note(task, TaskAction.DECLINE, lambda note: decline_task(actor(), task, reason=note), message)
 
 
@@ -103,7 +103,7 @@ def complete(task: Task) -> Response:
 @bp.post("/<int:task_id>/reopen")
 @allow(rules.may_report_on_task, task=get_task)
 def reopen(task: Task) -> Response:
-    message = _("Task opened again")
+    message = _("Task reopened")
     return submit_note(task, TaskAction.REOPEN, lambda note: reopen_task(actor(), task, reason=note), message)
 
 
@@ -151,13 +151,13 @@ def ask_longer(task: Task) -> Response:
 def answer_longer(task: Task) -> Response:
     """Grant the later day that the owner asked for, or keep the due day and say why."""
     answer = partial(answer_request_for_time, actor(), task, granted="grant" in request.form)
-    return submit_note(task, "answer", lambda note: answer(reason=note), _("The owner gets an email."))
+    return submit_note(task, "answer", lambda note: answer(reason=note), _("The owner will get an email."))
 
 
 @bp.post("/<int:task_id>/comments")
 @allow(rules.may_report_on_task, task=get_task)
 def comment(task: Task) -> Response:
-    message = _("Your comment is saved and sent by email.")
+    message = _("Your comment has been saved and sent by email.")
     return submit_note(task, "comment", lambda note: comment_on_task(actor(), task, note), message)
 
 
@@ -182,7 +182,7 @@ def submit_note(
 
 def _check_not_barred(task: Task) -> None:
     if task.body_id is not None and list_barred_task_ids(actor(), [task.id]):
-        raise NotAllowedError(_("You cannot open this task: it comes from something you cannot read."))
+        raise NotAllowedError(_("You cannot open this task because you do not have access to its source."))
 
 
 def _task_page(

@@ -28,9 +28,7 @@ PAPER_VOTE = PendingKind(
     menu_entry="votes",
     icon="scale",
     action=_("Compare"),
-    headline_for_many=lambda num: ngettext(
-        "%(num)s vote on paper to confirm", "%(num)s votes on paper to confirm", num
-    ),
+    headline_for_many=lambda num: ngettext("%(num)s paper vote to confirm", "%(num)s paper votes to confirm", num),
 )
 MISSING_MINUTES = PendingKind(name="paper_minutes", menu_entry="votes", icon="paperclip", action=_("Add the minutes"))
 

@@ -50,7 +50,7 @@ class DispositionForm(EditForm):
 class AmendmentForm(FlaskForm):
     """Other words for a clause; ``seen``: the hash of the words that were read."""
 
-    words = TextAreaField(_l("Your wording of the clause"), validators=[Length(max=LONGEST_CLAUSE)])
+    words = TextAreaField(_l("Your wording for the clause"), validators=[Length(max=LONGEST_CLAUSE)])
     reason = TextAreaField(_l("Reason"), validators=[Required(), Length(max=LONGEST_REASON)])
     mover = StringField(_l("Proposed by"), validators=[Length(max=LONGEST_NAME)])
     clause = HiddenField()
@@ -60,15 +60,18 @@ class AmendmentForm(FlaskForm):
 class DistanceForm(EditForm):
     distance = IntegerField(
         _l("Order"),
-        validators=[InputRequired(_l("Enter a number.")), NumberRange(0, FARTHEST, _l("Enter 0 or a higher number."))],
+        validators=[
+            InputRequired(_l("Enter a number.")),
+            NumberRange(0, FARTHEST, _l("Enter a number that is 0 or more.")),
+        ],
     )
 
 
 class WindowForm(EditForm):
     last_day = DayToCome(_l("Last day for comments"), validators=[Optional()])
     grace_days = IntegerField(
-        _l("More days for departments"),
-        validators=[InputRequired(_l("Enter a number, 0 for none.")), NumberRange(0, MOST_GRACE)],
+        _l("Extra days for departments"),
+        validators=[InputRequired(_l("Enter a number, or 0 for none.")), NumberRange(0, MOST_GRACE)],
         default=0,
     )
 

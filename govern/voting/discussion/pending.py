@@ -50,7 +50,7 @@ AMENDMENTS = PendingKind(
     icon="git-compare",
     action=_("See amendments"),
     headline_for_many=lambda num: ngettext(
-        "%(num)s text has amendments to decide", "%(num)s texts have amendments to decide", num
+        "%(num)s text has amendments awaiting a decision", "%(num)s texts have amendments awaiting a decision", num
     ),
 )
 CONSULTATION = PendingKind(
@@ -102,7 +102,7 @@ def _open_comments_and_amendments() -> Iterator[PendingItem]:
             headline = _("Answer the comments: %(title)s", title=vote.title)
             yield PendingItem(COMMENTS, headline, link, due_at=vote.expires_at)
         if vote.has_open_amendments:
-            headline = _("Amendments to decide: %(title)s", title=vote.title)
+            headline = _("Amendments awaiting a decision: %(title)s", title=vote.title)
             yield PendingItem(AMENDMENTS, headline, link, due_at=vote.expires_at)
 
 

@@ -55,7 +55,7 @@ class ContestForm(EditForm):
     mover = StringField(_l("Proposed by"), validators=[Length(max=LONGEST_TITLE)])
     profile = SelectField(_l("Rule"), validators=[Required()])
     asked = RadioField(
-        _l("What is chosen"),
+        _l("What is being chosen"),
         choices=[SelectChoice(each.value, text) for each, text in OPTION_KINDS.items()],
         validators=[Required()],
     )
@@ -65,7 +65,7 @@ class ContestForm(EditForm):
         validators=[Required()],
     )
     seats = IntegerField(_l("Seats"), validators=[Required()], default=1)
-    most = IntegerField(_l("Marks or ranks on a ballot, at most"), validators=[Optional()])
+    most = IntegerField(_l("Maximum marks or preferences per ballot"), validators=[Optional()])
     top = IntegerField(_l("Highest score"), validators=[Optional()], default=5)
     electorate = SelectField(_l("Who votes"))
     body = SelectField(_l("Office or seats to fill"))
@@ -78,7 +78,7 @@ class ContestForm(EditForm):
         ],
         default=Order.FIXED.value,
     )
-    public_input = StringField(_l("Public input for the lot"), validators=[Length(max=LONGEST_TITLE)])
+    public_input = StringField(_l("Public input for drawing lots"), validators=[Length(max=LONGEST_TITLE)])
     options: "FieldList[Any]"
 
     @property
@@ -184,8 +184,8 @@ def contest_form(  # noqa: PLR0913 - what the lists of the form offer
         # No other method can choose projects within a budget.
         form.method.data = Method.EQUAL_SHARES.value
     form.profile.choices = choices_to_pick(_l("Choose a rule"), profiles)
-    form.electorate.choices = _choices(_l("Everybody who can vote by the rule"), colleges)
-    form.body.choices = _choices(_l("No seat in a body"), bodies)
+    form.electorate.choices = _choices(_l("Everybody who can vote under the rule"), colleges)
+    form.body.choices = _choices(_l("No seat on a body"), bodies)
     accounts = [(str(user_id), name) for user_id, name in people.items()]
     for row in form.options.entries:
         row.form.college.choices = _choices(_l("None"), colleges)
@@ -240,7 +240,9 @@ def _amount_or_blank(minor: int, currency: str) -> str:
 
 
 def count_field(label: Any) -> IntegerField:
-    return IntegerField(label, validators=[InputRequired(_l("Give a number, 0 for nobody.")), NumberRange(0, 10**6)])
+    return IntegerField(
+        label, validators=[InputRequired(_l("Enter a number, or 0 for nobody.")), NumberRange(0, 10**6)]
+    )
 
 
 class CountForm(FlaskForm):

@@ -107,7 +107,7 @@ def drop_further(actor: Actor, decision: Decision, reason: str) -> Sequence[str]
     if further is None or state_of(further, clock.now()) is not VoteState.PREPARED:
         return []
     end_undecided(actor, further, reason)
-    return [_("The further ballot is withdrawn.")]
+    return [_("The further ballot has been withdrawn.")]
 
 
 def check_room(vote: Vote, planned: Opening) -> None:
@@ -115,7 +115,9 @@ def check_room(vote: Vote, planned: Opening) -> None:
     if vote.kind is not VoteKind.OPTIONS or planned.room in {None, Room.PHONES}:
         return
     if not is_added_up(planned.asked.frozen):
-        raise RuleBrokenError(_("Ranks, points and votes by dues cannot be counted by numbers. Vote on phones."))
+        raise RuleBrokenError(
+            _("Ranks, points and votes weighted by dues cannot be counted by entering totals. Vote on phones.")
+        )
 
 
 def empty_seats(actor: Actor, decision: Decision, _reason: str) -> Sequence[str]:
@@ -138,7 +140,7 @@ def check_seats(vote: Vote, planned: Opening) -> None:
         same_office = detail.office_id is not None and detail.office_id == other.office_id
         if same_office or any(option.user_id in people for option in other.standing):
             raise RuleBrokenError(
-                _('"%(title)s" is about the same office or candidate. Declare its result first.', title=title)
+                _("“%(title)s” concerns the same office or candidate. Declare its result first.", title=title)
             )
     if not others:
         return
@@ -146,7 +148,8 @@ def check_seats(vote: Vote, planned: Opening) -> None:
     if name := find_overdrawn([(each.contest.seats, each.list_limits()) for each in contests]):
         raise RuleBrokenError(
             _(
-                "%(name)s could win more seats than one organisation may have. First declare: %(titles)s.",
+                "%(name)s could win more seats than one organisation may hold. First declare the results "
+                "of: %(titles)s.",
                 name=name,
                 titles=[title for title, _other in others],
             )
@@ -156,14 +159,15 @@ def check_seats(vote: Vote, planned: Opening) -> None:
 def _check_office(detail: ContestDetail, office: Seat) -> None:
     if name := find_waiting_for(office.id):
         raise RuleBrokenError(
-            _("%(name)s was elected to this office. Give the seat, or record that it is declined.", name=name)
+            _("%(name)s was elected to this office. Assign the seat, or record that it has been declined.", name=name)
         )
     bench = get_bench(office.body_id, today_here())
     if bench.is_promised(office):
         post = bench.tenures_in(office)[-1].post
         raise RuleBrokenError(
             _(
-                "%(name)s takes the seat %(seat)s on %(day)s. If not, end that appointment under People first.",
+                "%(name)s is due to take the seat %(seat)s on %(day)s. If that is wrong, end that "
+                "appointment under People first.",
                 name=post.user.name,
                 seat=office.label,
                 day=post.valid_from,

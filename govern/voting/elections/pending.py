@@ -39,7 +39,9 @@ NOMINATION = PendingKind(
     menu_entry="votes",
     icon="user-plus",
     action=_("Accept or decline"),
-    headline_for_many=lambda num: ngettext("%(num)s nomination to answer", "%(num)s nominations to answer", num),
+    headline_for_many=lambda num: ngettext(
+        "%(num)s nomination to respond to", "%(num)s nominations to respond to", num
+    ),
     personal=True,
 )
 SEATS_TO_ASSIGN = PendingKind(
@@ -63,7 +65,7 @@ def _nominations(actor: Actor) -> Iterator[PendingItem]:
     for option in fetch_rows(_select_nominations(), user_id=actor.user_id):
         yield PendingItem(
             NOMINATION,
-            headline=_("You are nominated: %(title)s", title=option.title),
+            headline=_("You have been nominated: %(title)s", title=option.title),
             link=link_to("elections.nomination", option_id=option.id),
             detail=option.label,
             due_at=option.closes_at,
@@ -87,7 +89,7 @@ def _select_nominations() -> Select[*tuple[Any, ...]]:
 
 def _seats_to_assign(today: date) -> Iterator[PendingItem]:
     for election in fetch_rows(_select_unseated(today)):
-        headline = _("Those elected have no seats yet: %(title)s", title=election.title)
+        headline = _("Those elected have not been assigned seats yet: %(title)s", title=election.title)
         if election.is_declined:
             headline = _("A winner has declined the seat: %(title)s", title=election.title)
         yield PendingItem(

@@ -16,9 +16,9 @@ from govern.web.forms import Required
 
 class ProxyForm(FlaskForm):
     member = SelectField(lazy("Member"), coerce=int)
-    holder = SelectField(lazy("Who votes for it"), coerce=int)
+    holder = SelectField(lazy("Who votes on its behalf"), coerce=int)
     document = StringField(lazy("Document"), validators=[Required(), Length(max=500)])
-    whole_meeting = BooleanField(lazy("For all votes of this meeting"))
+    whole_meeting = BooleanField(lazy("For all votes at this meeting"))
 
     def offer(self, members: Sequence[tuple[int, str]], holders: Sequence[tuple[int, str]]) -> "ProxyForm":
         self.member.choices = [SelectChoice(key, name) for key, name in members]
@@ -34,7 +34,7 @@ class CarriedForm(FlaskForm):
         choices=[SelectChoice(c.value, text) for c, text in CHOICES.items()],
         validators=[InputRequired(lazy("Choose For, Against or Abstain."))],
     )
-    mandate = StringField(lazy("Number of the member's resolution"), validators=[Length(max=LONGEST_RESOLUTION)])
+    mandate = StringField(lazy("Member's resolution number"), validators=[Length(max=LONGEST_RESOLUTION)])
 
     def is_complete(self, resolution: str | None) -> bool:
         """Validate the form. ``resolution`` is None if the member needs none, and "" if its number is not known yet."""

@@ -43,10 +43,13 @@ def mail_answer_to_member(proxy: Proxy) -> None:
 
 def write_request(proxy: Proxy, member: str) -> mails.Letter:
     """Write the email that asks the holder to accept or decline."""
-    text = _("%(member)s asks you to vote for it by proxy. Accept first; you keep your own vote.", member=member)
+    text = _(
+        "%(member)s has asked you to vote as its proxy. You need to accept first. You will keep your own vote.",
+        member=member,
+    )
     if proxy.meeting_id:
-        text += " " + _("The proxy is valid for all votes of the same meeting.")
-    subject = _("%(member)s asks you to vote for it", member=member)
+        text += " " + _("The proxy is valid for all votes at the same meeting.")
+    subject = _("%(member)s has asked you to vote on its behalf", member=member)
     return mails.Letter(subject, text, _("Accept or decline"), "/votes/proxies")
 
 
@@ -66,10 +69,14 @@ def _mail_about_meeting(meeting: rules.MeetingHead, user: User, key: str, write:
 def _write_answer(proxy: Proxy) -> mails.Letter:
     names = {"holder": proxy.holder_name, "member": get_member(proxy.member_id).name}
     if proxy.accepted_at:
-        text = _("%(holder)s votes for %(member)s. You can still vote yourself; then only your vote counts.", **names)
+        text = _(
+            "%(holder)s will vote on behalf of %(member)s. You can still vote yourself, in which case"
+            " only your vote will count.",
+            **names,
+        )
         return mails.Letter(_("Your proxy has been accepted"), text)
     text = _(
-        "%(holder)s will not vote for %(member)s. Vote yourself, or ask somebody else.",
+        "%(holder)s will not vote on behalf of %(member)s. Vote yourself, or ask somebody else.",
         **names,
     )
     return mails.Letter(_("Your proxy has been declined"), text)
@@ -77,8 +84,8 @@ def _write_answer(proxy: Proxy) -> mails.Letter:
 
 def write_revocation(member: str) -> mails.Letter:
     text = _(
-        "You no longer vote for this member. If you have already voted for it, that vote counts until the "
-        "member votes itself."
+        "You can no longer vote on behalf of this member. If you have already done so, that vote "
+        "counts until the member casts its own."
     )
     subject = _("%(member)s has revoked its proxy", member=member)
     return mails.Letter(subject, [f"{subject}.", text])

@@ -123,11 +123,12 @@ def check_meeting_not_over(meeting: MeetingHead | None) -> None:
 def check_cap(cap: int, holder: str, carried: Sequence[str]) -> None:
     """Refuse one more proxy for a holder who already carries ``cap`` of them, those of the members ``carried``."""
     if not cap:
-        raise RuleBrokenError(_("The rule of this vote does not allow proxies. A deputy can vote instead."))
+        raise RuleBrokenError(_("The rule for this vote does not allow proxies. A deputy can vote instead."))
     if len(carried) >= cap:
         raise RuleBrokenError(
             _(
-                "%(holder)s already has a proxy of: %(names)s. The rule allows no more. Choose somebody else.",
+                "%(holder)s already holds a proxy for: %(names)s. The rule does not allow any more. "
+                "Choose somebody else.",
                 holder=holder,
                 names=carried,
             )
@@ -166,7 +167,7 @@ def check_not_recused(holder: str, *, recused: bool) -> None:
     """Refuse a holder who has a conflict of interest in the vote."""
     if recused:
         raise RuleBrokenError(
-            _("%(holder)s has a conflict of interest in this vote and cannot take a proxy.", holder=holder)
+            _("%(holder)s has a conflict of interest in this vote and cannot hold a proxy.", holder=holder)
         )
 
 

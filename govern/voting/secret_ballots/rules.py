@@ -30,7 +30,7 @@ def check_holders(holders: Sequence[int], needed: int) -> None:
     if not holders:
         faults.append(_("Choose at least one key holder."))
     if len(holders) != len(set(holders)):
-        faults.append(_("You chose the same person twice."))
+        faults.append(_("You have chosen the same person twice."))
     if holders and not 1 <= needed <= len(holders):
         faults.append(_("Enter a number from 1 to %(number)s.", number=len(holders)))
     if faults:
@@ -45,12 +45,13 @@ def check_passphrase(passphrase: str, again: str) -> None:
     if too_short or too_repetitive:
         faults.append(
             _(
-                "Choose a passphrase of at least %(shortest)s characters that do not repeat, for example five words.",
+                "Choose a passphrase that has at least %(shortest)s characters and is not repetitive, for"
+                " example five words.",
                 shortest=SHORTEST_PASSPHRASE,
             )
         )
     if " ".join(passphrase.split()) != " ".join(again.split()):
-        faults.append(_("The two passphrases are different."))
+        faults.append(_("The passphrases do not match."))
     if faults:
         raise InputError(faults)
 

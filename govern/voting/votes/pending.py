@@ -47,7 +47,9 @@ FAILED_CALL = PendingKind(
     menu_entry="votes",
     icon="vote",
     action=_("See why"),
-    headline_for_many=lambda num: ngettext("%(num)s vote could not open", "%(num)s votes could not open", num),
+    headline_for_many=lambda num: ngettext(
+        "%(num)s vote could not be opened", "%(num)s votes could not be opened", num
+    ),
 )
 RECOUNT = PendingKind(
     name="recount",
@@ -55,8 +57,8 @@ RECOUNT = PendingKind(
     icon="scale",
     action=_("Compare"),
     headline_for_many=lambda num: ngettext(
-        "A new count gives a different result for %(num)s decision",
-        "A new count gives a different result for %(num)s decisions",
+        "A recount gives a different result for %(num)s decision",
+        "A recount gives a different result for %(num)s decisions",
         num,
     ),
 )
@@ -141,7 +143,7 @@ def _failed_calls() -> Iterator[PendingItem]:
     for vote in fetch_rows(_select_failed_calls()):
         yield PendingItem(
             FAILED_CALL,
-            headline=_("This vote could not open: %(title)s", title=vote.title),
+            headline=_("This vote could not be opened: %(title)s", title=vote.title),
             link=link_to("votes.show", vote_id=vote.id),
             detail=vote.trouble,
             due_at=vote.due_at,
@@ -164,7 +166,7 @@ def _recounts() -> Iterator[PendingItem]:
     for decision in fetch_rows(_select_recounts()):
         yield PendingItem(
             RECOUNT,
-            headline=_("A new count gives a different result: %(title)s", title=decision.title),
+            headline=_("A recount gives a different result: %(title)s", title=decision.title),
             link=link_to("overview.recount", corrected_id=decision.id),
             detail=decision.number,
         )

@@ -30,7 +30,7 @@ from tests.support.payers import ACCOUNT, ISSUED, bill, secretariat, two_hotels,
 
 TODAY = date(2026, 6, 10)
 """102 days after the due date."""
-SUSPENDED = "The vote of Hotel Aurora is suspended"
+SUSPENDED = "Hotel Aurora has had its vote suspended"
 BACK = "Hotel Aurora can vote again"
 
 
@@ -66,37 +66,43 @@ def test_a_write_off_and_a_deferral_and_taking_each_back(hotels):
     factories.staff()  # who proposes
     staff = secretariat()
     form = staff.get(f"/dues/statements/{aurora.id}/write-off")
-    assert "told by email. Its vote is suspended. With EUR 1,000.00 or more it gets" in text_in(form, "effect")
+    assert "told by email. The member's vote is suspended. A payment of EUR 1,000.00 or more will restore" in text_in(
+        form, "effect"
+    )
     part = aurora.is_proposed(ReliefKind.WRITE_OFF, amount_minor=400_00).id
     whole = aurora.is_proposed(ReliefKind.WRITE_OFF, amount_minor=1000_00).id
     deferral = aurora.is_proposed(ReliefKind.WAIVER, date(2026, 9, 30), percent=100).id
     assert Mailbox().take() == []
     page = staff.get("/dues/reliefs")
-    assert "Its vote stays suspended." in text_in(page, f"effect-{part}")
-    assert "It gets its vote back." in text_in(page, f"effect-{whole}")
-    assert "It gets its vote back." in text_in(page, f"effect-{deferral}")
+    assert "The member's vote will remain suspended." in text_in(page, f"effect-{part}")
+    assert "The member's vote will be restored." in text_in(page, f"effect-{whole}")
+    assert "The member's vote will be restored." in text_in(page, f"effect-{deferral}")
 
     confirm(staff, f"/dues/reliefs/{part}/approve")
     mail = the_notice(aurora)
     write_off = last_movement()
-    assert mail.subject == "EUR 400.00 of your debt is written off"
-    assert mail.outcomes == ["The vote of Hotel Aurora stays suspended"]
+    assert mail.subject == "EUR 400.00 of your debt has been written off"
+    assert mail.outcomes == ["Voting rights for Hotel Aurora remain suspended"]
     assert (mail.facts["Amount"], mail.facts["Account"]) == ("EUR 600.00", ACCOUNT)
 
     confirm(staff, f"/dues/reliefs/{deferral}/approve")
     mail = the_notice(aurora)
-    assert (mail.subject, mail.outcomes, mail.facts) == ("EUR 600.00 is deferred until Wed 30 Sep 2026", [BACK], {})
-    mail.says("You owe EUR 600.00 in all.")
+    assert (mail.subject, mail.outcomes, mail.facts) == (
+        "EUR 600.00 has been deferred until Wed 30 Sep 2026",
+        [BACK],
+        {},
+    )
+    mail.says("You owe EUR 600.00 in total.")
 
     address = f"/dues/movements/{last_movement()}/reverse"
-    assert "Its vote is then suspended" in text_in(staff.get(address), "effect")
+    assert "The member's vote will then be suspended" in text_in(staff.get(address), "effect")
     confirm(staff, address)
     mail = the_notice(aurora)
-    assert (mail.subject, mail.outcomes) == ("The deferral of EUR 600.00 is taken back", [SUSPENDED])
+    assert (mail.subject, mail.outcomes) == ("The deferral of EUR 600.00 has been withdrawn", [SUSPENDED])
 
     confirm(staff, f"/dues/movements/{write_off}/reverse")
     mail = the_notice(aurora)
-    assert (mail.subject, mail.facts["Amount"]) == ("The write-off of EUR 400.00 is taken back", "EUR 1,000.00")
+    assert (mail.subject, mail.facts["Amount"]) == ("The write-off of EUR 400.00 has been reversed", "EUR 1,000.00")
 
 
 @pytest.mark.slow
@@ -104,7 +110,7 @@ def test_a_credit_note_is_sent_at_once_and_is_the_notice(hotels):
     aurora, _borealis = hotels
     aurora.pays(700_00)
     staff = secretariat()
-    assert "With EUR 300.00 or more it gets the vote back" in text_in(staff.get("/dues/invoices/1/cancel"), "effect")
+    assert "A payment of EUR 300.00 or more will restore it" in text_in(staff.get("/dues/invoices/1/cancel"), "effect")
     confirm(staff, "/dues/invoices/1/cancel", amount="350")
     mail = the_notice(aurora)
     assert (mail.subject, mail.outcomes) == ("Credit note 2026-0003: EUR 350.00", [BACK])
@@ -114,7 +120,7 @@ def test_a_credit_note_is_sent_at_once_and_is_the_notice(hotels):
     confirm(staff, "/dues/invoices/3/send")
     assert the_notice(aurora).outcomes == []
 
-    assert "Its vote is then suspended" in text_in(staff.get("/dues/invoices/3/cancel"), "effect")
+    assert "The member's vote will then be suspended" in text_in(staff.get("/dues/invoices/3/cancel"), "effect")
     confirm(staff, "/dues/invoices/3/cancel")
     mail = the_notice(aurora)
     assert (mail.subject, mail.outcomes) == ("Debit note 2026-0004: EUR 350.00", [SUSPENDED])
@@ -137,14 +143,14 @@ def test_a_failed_debit_is_told_once(hotels, go_to, how):
     if how == "in the ledger":
         address = f"/dues/payments/{debit.payment_id}/reverse"
     staff = secretariat()
-    assert "told by email. Its vote is then suspended" in text_in(staff.get(address), "effect")
+    assert "told by email. The member's vote will then be suspended" in text_in(staff.get(address), "effect")
     confirm(staff, address, on=day.isoformat(), reason="AM04", returned="y", charges="3.50", pass_on="y")
     mail = the_notice(aurora)
     assert (mail.subject, mail.outcomes) == ("The direct debit of EUR 1,000.00 has failed", [SUSPENDED])
     assert (mail.facts["Amount"], mail.facts["Account"]) == ("EUR 1,000.00", ACCOUNT)
     mail.says("invoice 2026-0001", "AM04")
     if how == "returned":
-        mail.says("We invoice you EUR 3.50", "You owe EUR 1,003.50 in all.")
+        mail.says("We are invoicing you EUR 3.50", "You owe EUR 1,003.50 in total.")
 
 
 @pytest.mark.slow
@@ -156,9 +162,12 @@ def test_delegates_hear_of_the_vote_and_a_notice_that_waited_is_up_to_date(hotel
     payment = aurora.pays(400_00)
     mails = Mailbox().take()
     assert [mail.to for mail in mails] == [aurora.email, delegate]
-    assert (mails[1].subject, mails[1].facts["Amount"]) == ("Your payment of EUR 1,000.00 came back", "EUR 600.00")
+    assert (mails[1].subject, mails[1].facts["Amount"]) == (
+        "Your payment of EUR 1,000.00 has been returned",
+        "EUR 600.00",
+    )
     take_back_by_hand(SYSTEM, payment, on=TODAY, reason="Typed twice", returned=False)
-    the_notice(aurora).says("We recorded a payment of EUR 400.00 of Wed 10 Jun 2026 wrongly")
+    the_notice(aurora).says("We incorrectly recorded a payment of EUR 400.00 dated Wed 10 Jun 2026")
 
 
 @pytest.mark.reads_back("mail:dues-request-declined")
@@ -170,10 +179,10 @@ def test_the_answer_to_a_request_is_the_notice(hotels):
         STAFF, requests.ask_relief(asker, aurora.member, **plan), remark="Send the accounts first."
     )
     mail = Mailbox().one("dues-request-declined", to=aurora.email)
-    mail.says("Your request to pay in instalments is declined", "Send the accounts first.")
+    mail.says("Your request to pay in instalments has been declined", "Send the accounts first.")
     approve_relief(OTHER, take_up(STAFF, requests.ask_relief(asker, aurora.member, **plan), aurora.member))
     mail = the_notice(aurora)
-    assert (mail.subject, mail.outcomes) == ("Your request to pay in instalments is granted", [BACK])
+    assert (mail.subject, mail.outcomes) == ("Your request to pay in instalments has been granted", [BACK])
     assert (mail.facts["Amount"], mail.facts["Pay by"]) == ("EUR 500.00", "Wed 1 Jul 2026")
     assert mail.items == ["- Pay online", "- EUR 500.00 by Sat 1 Aug 2026"]
 
@@ -183,14 +192,14 @@ def test_a_merger_that_costs_the_successor_its_vote(hotels):
     aurora.pays(1000_00)
     staff = secretariat()
     said = text_in(staff.get(f"/members/{borealis.id}/leaving"), "effect")
-    assert "takes over the debt of EUR 1,000.00 and is told by email. The debt is 102 days late." in said
+    assert "takes over the debt of EUR 1,000.00 and is told by email. The debt is 102 days overdue." in said
     assert "suspended" in said
     confirm(staff, f"/members/{borealis.id}/merge", into=aurora.id, document="Deed")
     mailbox = Mailbox()
     (left,) = mailbox.take(to=borealis.email)
-    left.says("It merges into Hotel Aurora, which takes over its debt or credit.")
+    left.says("It is merging into Hotel Aurora, which takes over its debt or credit.")
     (mail,) = mailbox.take()
-    assert (mail.to, mail.subject) == (aurora.email, "You take over a debt of EUR 1,000.00 from Hotel Borealis")
+    assert (mail.to, mail.subject) == (aurora.email, "You are taking over a debt of EUR 1,000.00 from Hotel Borealis")
     assert mail.outcomes == [SUSPENDED]
     assert (mail.facts["Amount"], mail.facts["Reference"]) == ("EUR 1,000.00", "RF04 2026 0002")
 
@@ -205,7 +214,7 @@ def test_a_merger_to_come_is_told_as_such(hotels):
     aurora.pays(1000_00)
     merge_member(SYSTEM, borealis.member, aurora.member, on=date(2026, 7, 1), reason="One owner", document="Deed")
     mail = Mailbox().one("account-notice")
-    assert mail.outcomes == ["The vote of Hotel Aurora will be suspended on Wed 1 Jul 2026"]
+    assert mail.outcomes == ["Voting rights for Hotel Aurora will be suspended on Wed 1 Jul 2026"]
     mail.says("This is how your account will stand on Wed 1 Jul 2026")
 
 
@@ -231,7 +240,7 @@ def test_a_member_that_has_merged_reads_nothing_of_its_successor(hotels):
     assert "Taken over" in text_in(dues, "invoices")
     assert (has(invoice, "moved"), has(invoice, "pay")) == (True, False)
     for page in (dues, invoice, own.get(f"/dues/statements/{borealis.id}")):
-        for theirs_alone in ("234.00", "766.00", "days late"):
+        for theirs_alone in ("234.00", "766.00", "days late", "days overdue"):
             assert theirs_alone not in page.text
     assert own.get(f"/dues/statements/{aurora.id}").status_code == 403
     assert current_app.test_client().get(f"/invitations/{token}").status_code == 410

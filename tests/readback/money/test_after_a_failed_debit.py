@@ -56,7 +56,7 @@ def promises_a_debit(payer):
     """Issue a new invoice; its paper and what is asked today must agree."""
     invoice = charge_costs(SYSTEM, payer.member, amount_minor=7_00, text="Costs", issued_on=today_here())
     promised = "You do not need to pay" in paper(invoice.id)
-    assert promised != (f"Pay to {ACCOUNT}" in paper(invoice.id))
+    assert promised != (f"Pay into account {ACCOUNT}" in paper(invoice.id))
     payment = ask_invoice(invoice, today_here()).payment  # None where a debit under way covers it
     assert promised == (payment is None or payment.debit is not None)
     return promised
@@ -70,7 +70,7 @@ def test_transfers_are_asked_for_from_a_failed_debit_until_the_next_one():
     bill()
     batch = collect()
     refuse_debit(SYSTEM, list_debits(batch)[0], on=ISSUED, reason="AC04 account closed")
-    sent(1).says("The enclosed invoice says that we collect the amount. That no longer holds")
+    sent(1).says("The attached invoice says that we will collect the amount. That no longer applies")
     aurora.pays(1000_00)
     assert (promises_a_debit(aurora), promises_a_debit(borealis)) == (False, True)
     withdraw_batch(SYSTEM, get_batch(1), on=ISSUED)
@@ -94,7 +94,7 @@ def test_a_reminder_encloses_its_fee_which_a_late_member_transfers(go_to):
     send_in_worker({"run": ask_sending(SYSTEM).id})
     (mail,) = Mailbox().take()
     mail.says("is EUR 5.00. It has an invoice of its own, 2026-0003. Pay that by Sun 19 Apr 2026.")
-    assert f"Pay to {ACCOUNT}" in plain(mail.files["invoice-2026-0003.pdf"].decode())
+    assert f"Pay into account {ACCOUNT}" in plain(mail.files["invoice-2026-0003.pdf"].decode())
     assert 3 not in [invoice.id for invoice in list_unsent(2026, today_here())]
     assert not promises_a_debit(aurora)
 
@@ -111,8 +111,8 @@ def test_a_refused_debit_is_not_said_to_be_booked_and_charges_are_enclosed(go_to
     debit = list_debits(get_batch(1))[1]
     return_debit(SYSTEM, debit, on=DUE, reason="AM04", charges_minor=3_50, pass_on=True)
     (mail,) = Mailbox().take()
-    mail.says("We invoice you EUR 3.50 for the bank's charges. Invoice 2026-0003 is enclosed.")
-    assert f"Pay to {ACCOUNT}" in plain(mail.files["invoice-2026-0003.pdf"].decode())
+    mail.says("We are invoicing you EUR 3.50 for the bank's charges. Invoice 2026-0003 is attached.")
+    assert f"Pay into account {ACCOUNT}" in plain(mail.files["invoice-2026-0003.pdf"].decode())
 
 
 def test_a_refund_that_is_asked_back_is_sent():
@@ -129,7 +129,7 @@ def test_the_paper_offers_a_discount_only_for_a_transfer():
     aurora, _borealis = two_hotels(early_payment={"until": "01-31", "percent": 5})
     aurora.signs_mandate()
     bill()
-    assert ("settles it" in paper(1), "settles it" in paper(2)) == (False, True)
+    assert ("only need to pay" in paper(1), "only need to pay" in paper(2)) == (False, True)
     assert "Pay online</a>: EUR 1,000.00 (without the discount)" in paper(2)
 
 

@@ -71,7 +71,7 @@ def test_the_invoice_asks_for_what_is_open_whatever_has_happened(go_to):
     assert mail.subject == "Invoice 2026-0001: EUR 820.00 to pay"
     assert mail.facts["Pay by"] == "Sat 28 Feb 2026"
     assert list(mail.files) == ["invoice-2026-0001.pdf"]
-    mail.says("Hotel Aurora: Dues 2026", "The invoice is for EUR 1,000.00. Of that, EUR 820.00 is open.")
+    mail.says("Hotel Aurora: Dues 2026", "The invoice is for EUR 1,000.00, of which EUR 820.00 is outstanding.")
 
     go_to(date(2026, 3, 10))
     aurora.pays(20_00)
@@ -106,7 +106,7 @@ def test_a_discount_is_taken_off_only_where_paying_that_amount_earns_it(go_to):
     charge_costs(SYSTEM, borealis.member, amount_minor=30_00, text="Costs", issued_on=date(2026, 1, 5))
     mail = sent(other, borealis)
     assert mail.facts["Amount"] == "EUR 1,000.00", "950.00 would pay the older invoice first, and earn nothing"
-    mail.says("Other invoices ask for EUR 30.00.")
+    mail.says("You owe EUR 30.00 on other invoices.")
 
 
 def test_home_asks_for_the_same_as_the_email():
@@ -128,7 +128,7 @@ def test_an_email_that_waited_asks_for_what_is_open_when_it_leaves(go_to):
     mail = mailbox.one("invoice-sending", to=aurora.email)
     assert (mail.subject, mail.facts["Amount"]) == ("Invoice 2026-0001: EUR 700.00 to pay", "EUR 700.00")
     mail = mailbox.one("invoice-sending", to=borealis.email)
-    mail.says("Invoice 2026-0002 is cancelled. You do not need to pay.")
+    mail.says("Invoice 2026-0002 has been cancelled. You do not need to pay.")
     assert mail.facts == {}
 
 
@@ -140,7 +140,7 @@ def test_after_a_merger_the_successor_is_asked(go_to):
     go_to(date(2026, 2, 2))
     merge_member(SYSTEM, aurora.member, borealis.member, on=today_here(), reason="One owner", document="Deed")
     waited = Mailbox().one("invoice-sending", to=aurora.email)
-    waited.says("Another member now owes what is open of invoice 2026-0001.")
+    waited.says("Another member now owes the balance of invoice 2026-0001.")
     assert waited.facts == {}
     mail = asks(invoice, borealis, "1,000.00")
     assert mail.button.endswith(f"/dues/invoices/{again(invoice).id}?as=member:{borealis.id}")
@@ -155,7 +155,7 @@ def test_an_invoice_that_credit_pays_in_full_is_sent_too():
     assert len(get_year(2026).unsent) == 2
     send_invoices(SYSTEM, list_unsent(2026, ISSUED), on=ISSUED)
     mail = Mailbox().one("invoice-sending", to=aurora.email)
-    mail.says("The invoice is for EUR 1,000.00. None of it is open, so you need not pay.")
+    mail.says("The invoice is for EUR 1,000.00. Nothing is outstanding, so you do not need to pay.")
     assert (list(mail.files), get_year(2026).unsent) == (["invoice-2026-0001.pdf"], [])
 
 
@@ -164,7 +164,7 @@ def test_nobody_is_asked_for_what_is_collected_until_the_debit_fails(go_to):
     aurora, _borealis = two_hotels()
     aurora.signs_mandate()
     invoice, _other = bill()
-    asks(invoice, aurora, None).says("We collect the amount from your account. You do not need to pay.")
+    asks(invoice, aurora, None).says("We will collect the amount from your account. You do not need to pay.")
     assert "You do not need to pay" in text_in(aurora.browser().get("/dues/mine"), "pay")
 
     aurora.pays(250_00)
@@ -172,19 +172,23 @@ def test_nobody_is_asked_for_what_is_collected_until_the_debit_fails(go_to):
     withdraw_batch(SYSTEM, batch, on=ISSUED)
     (mail,) = Mailbox().take()  # the announcement had not left yet
     assert mail.kind == "debit-withdrawn"
-    mail.says("The direct debit that we announced for Mon 2 Mar 2026 is withdrawn.", "You owe EUR 750.00 in all.")
+    mail.says(
+        "The direct debit that we announced for Mon 2 Mar 2026 has been withdrawn.", "You owe EUR 750.00 in total."
+    )
 
     batch = prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=date(2026, 3, 3))
     mail = Mailbox().one("debit", to=aurora.email)
     mail.says("invoice 2026-0001", "ending in 3000")
     assert mail.facts == {
         "Amount": "EUR 750.00",
-        "Collected on": "Tue 3 Mar 2026",
+        "Collection date": "Tue 3 Mar 2026",
         "Mandate": "M001-1",
         "Creditor identifier": "PT45ZZZ100001",
         "Reference": "RF3120260001",
     }
-    asks(invoice, aurora, None).says("We collect EUR 750.00 by direct debit on Tue 3 Mar 2026. Do not pay it.")
+    asks(invoice, aurora, None).says(
+        "We will collect EUR 750.00 by direct debit on Tue 3 Mar 2026. Do not pay it yourself."
+    )
     assert not has(aurora.browser().get("/dues/mine"), "pay")
 
     send_batch(SYSTEM, again(batch), on=ISSUED)

@@ -65,14 +65,14 @@ def test_an_invoice_states_the_credit_of_its_day_and_asks_for_the_rest():
     content = staff.get("/dues/invoices/1/pdf").data
     says(content, "Invoice 2026-0001", "Hotel Aurora Rua do Mar 7", "Sat 10 Jan 2026", ACCOUNT, "RF31 2026 0001")
     says(content, "Total EUR 1,000.00 Paid from your credit", "180.25 To pay EUR 819.75")
-    says(content, "EUR 819.75 is due on Sat 28 Feb 2026", "by Sat 31 Jan 2026, and EUR 769.75 settles it")
+    says(content, "EUR 819.75 is due on Sat 28 Feb 2026", "by Sat 31 Jan 2026, you only need to pay EUR 769.75")
     assert scanned(content) == [("EUR769.75", "RF3120260001"), ("EUR819.75", "RF3120260001")]
     assert "https://pay.example.org/?sum=819.75&amp;" in staff.get("/dues/invoices/1/print").text
     sums = ("GrandTotalAmount", "TotalPrepaidAmount", "DuePayableAmount")
     assert terms_of(get_xml_from_pdf(content)[1], *sums) == ["1000.00", "180.25", "819.75"]
 
     content = staff.get("/dues/invoices/2/pdf").data
-    says(content, "To pay EUR 0.00", "Your credit pays this invoice in full. You do not need to pay.")
+    says(content, "To pay EUR 0.00", "Your credit covers this invoice in full. You do not need to pay.")
     assert scanned(content) == []
     assert terms_of(get_xml_from_pdf(content)[1], *sums) == ["1000.00", "1000.00", "0.00"]
 
@@ -97,7 +97,7 @@ def test_an_issued_invoice_is_the_same_wherever_and_whenever_it_is_fetched(go_to
     invoice, _other = bill()
     staff = secretariat()
     first = {way: staff.get(f"/dues/invoices/1/{way}").data for way in ("pdf", "print", "e-invoice")}
-    says(first["pdf"], f"Pay to {ACCOUNT}")
+    says(first["pdf"], f"Pay into account {ACCOUNT}")
 
     set_billing(SYSTEM, replace(SENDER, seller="Renamed", terms="Other terms."), from_day=date(2026, 1, 1))
     go_to(date(2026, 1, 12))
@@ -140,8 +140,12 @@ def test_the_upgrade_fixes_an_invoice_without_what_came_after_it(go_to):
     fix_earlier_documents()
     staff = secretariat()
     printed = staff.get("/dues/invoices/1/print").text
-    assert ("You do not need to pay" in printed, "Pay to PT50" in printed, printed.count("PO 4711")) == (False, True, 1)
-    assert "with your mandate M002-1. You do not need to pay" in staff.get("/dues/invoices/2/print").text
+    assert ("You do not need to pay" in printed, "Pay into account PT50" in printed, printed.count("PO 4711")) == (
+        False,
+        True,
+        1,
+    )
+    assert "under your mandate M002-1. You do not need to pay" in staff.get("/dues/invoices/2/print").text
 
 
 @pytest.mark.reads_back(

@@ -29,7 +29,7 @@ from tests.support.payers import ISSUED, bill, secretariat, two_hotels, without_
 LAST_DAY = date(2026, 5, 29)
 """90 days after the due date."""
 TOO_LATE = date(2026, 5, 30)
-SUSPENDED = "The vote of Hotel Aurora is suspended"
+SUSPENDED = "Hotel Aurora has had its vote suspended"
 BACK = "Hotel Aurora can vote again"
 
 
@@ -78,7 +78,7 @@ def test_a_payment_that_is_recorded_late_is_not_called_late(go_to):
     assert daily() == []
     go_to(TOO_LATE)
     (suspended,) = daily()
-    suspended.says("If you have already paid them, your vote returns when we record it.")
+    suspended.says("If you have already paid, your vote will be restored when we record the payment.")
     go_to(date(2026, 6, 1))
     record_payment(SYSTEM, aurora.member, received_on=ISSUED, amount_minor=1000_00, reference="")
     (back,) = daily()
@@ -132,7 +132,8 @@ def test_the_end_of_a_deferral_is_no_surprise(go_to):
     set_terms(SYSTEM, Terms((Level(15),), bank_days=None))
     go_to(TOO_LATE)
     warning = (
-        "If the deferred sum is not paid by Wed 30 Sep 2026, it counts as late from its due date, Sat 28 Feb 2026. "
+        "If the deferred amount is not paid by Wed 30 Sep 2026, it will count as overdue from its due date, "
+        "Sat 28 Feb 2026. "
         "The vote can then be suspended after Wed 30 Sep 2026."
     )
     factories.staff()  # who proposes
@@ -165,7 +166,7 @@ def test_an_invoice_that_is_issued_again_is_sent_and_the_forms_name_the_lost_dis
     Mailbox().one("account-notice")
     form = staff.get("/dues/invoices/1/reissue")
     assert "a discount of EUR 20.00" in text_in(form, "discount")
-    assert "is sent to the member" in text_in(form, "effect")
+    assert "will be sent" in text_in(form, "effect")
     staff.post("/dues/invoices/1/reissue", data={"issued_on": "2026-03-02"})
     assert Mailbox().one("invoice-sending", to=aurora.email).facts["Amount"] == "EUR 20.00"
 
@@ -179,7 +180,7 @@ def test_a_refund_is_told():
     assert "told by email" in text_in(staff.get(address), "effect")
     staff.post(address, data={"on": ISSUED.isoformat(), "amount": "200", "reason": "Paid twice"})
     mail = Mailbox().one("account-notice", to=aurora.email)
-    assert mail.subject == "We have paid EUR 200.00 back to you"
+    assert mail.subject == "We have refunded EUR 200.00 to you"
     mail.says("Sat 10 Jan 2026", "Paid twice", "EUR 100.00 was paid in advance")
 
 
@@ -195,4 +196,4 @@ def test_months_later_a_merger_is_taken_back_from_its_own_day_only(go_to):
     form = {"status": "active", "reason": "Recorded by mistake"}
     assert "Add it as a new member" in staff.post(address, data=form | {"on": "2026-05-10"}).text
     assert staff.post(address, data=form | {"on": ISSUED.isoformat()}).status_code == 303
-    Mailbox().one("account-notice", to=borealis.email).says("You owe EUR 1,000.00 in all.")
+    Mailbox().one("account-notice", to=borealis.email).says("You owe EUR 1,000.00 in total.")

@@ -41,7 +41,7 @@ def test_a_dash_in_place_of_the_cents_is_not_a_minus(paid, received):
 
 
 def test_an_amount_without_a_mark_among_credits_and_debits_is_refused():
-    with pytest.raises(InputError, match="line 4: column 'D/C' says neither credit nor debit"):
+    with pytest.raises(InputError, match="line 4: column 'D/C' indicates neither credit nor debit"):
         read("Date,Amount,D/C\n2026-03-13,1.00,C\n2026-03-13,1.00,D\n2026-03-14,5.00,\n")
 
 
@@ -68,7 +68,7 @@ def test_a_dollar_is_that_of_several_countries_unless_the_file_says_more():
 
 @pytest.mark.parametrize("heads", ["Date,Amount", "Date,Amount (EUR)"])
 def test_two_currencies_in_one_column_are_refused_and_named(heads):
-    with pytest.raises(InputError, match=r"line 3, column 'Amount.*': '\$300.00' is in \$, others are in EUR"):
+    with pytest.raises(InputError, match=r"line 3, column 'Amount.*': '\$300.00' is in \$, but others are in EUR"):
         read(f"{heads}\n2026-03-13,\u20ac250.00\n2026-03-14,$300.00\n")
 
 
@@ -91,7 +91,7 @@ def test_of_amount_fee_and_net_the_net_is_booked_as_payment_and_charge(table):
 def test_a_currency_that_is_none_among_others_is_refused():
     rows = "Date;Text;Amount;Currency\n2026-03-13;Dues;1,50;EUR\n2026-03-14;Dues;2,50;{}\n"
     assert sums(rows.format("EUR.")) == [150, 250]
-    with pytest.raises(InputError, match="line 3, column 'Currency': 'EURO LAND' is no currency"):
+    with pytest.raises(InputError, match="line 3, column 'Currency': 'EURO LAND' is not a currency"):
         read(rows.format("EURO LAND"))
 
 

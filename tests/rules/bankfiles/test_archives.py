@@ -40,10 +40,10 @@ def test_all_statements_of_a_zip_are_read_oldest_first():
     ("content", "reason"),
     [
         (packed(a_pdf=b"%PDF"), "no bank file in the ZIP"),
-        (packed(a_xml=day(1, "1.00", "11.00"), b_xml=b"<D/>"), "b.xml: line 1, element D: this is no camt"),
+        (packed(a_xml=day(1, "1.00", "11.00"), b_xml=b"<D/>"), "b.xml: line 1, element D: this is not a camt"),
         (packed(a_txt=b" " * (32 * 1024 * 1024 + 1)), "more than 1000 files or 32 MB"),
         (packed(a_zip=packed(a_xml=b"<D/>")), "a.zip: The file is not a readable XLSX"),
-        (packed(a_xml=day(1, "1.00", "11.00"))[:-30], "not a readable XLSX|is broken"),
+        (packed(a_xml=day(1, "1.00", "11.00"))[:-30], "not a readable XLSX|is damaged"),
     ],
 )
 def test_a_zip_that_cannot_be_trusted_is_refused_whole(content, reason):
@@ -87,7 +87,7 @@ def test_the_sheet_with_the_movements_is_read(given):
 
 
 def test_a_workbook_is_refused_with_its_row_and_above_its_size(monkeypatch):
-    with pytest.raises(InputError, match="line 4, column 'Amount': 'soon' is no amount"):
+    with pytest.raises(InputError, match="line 4, column 'Amount': 'soon' is not an amount"):
         read_bank_file(book(*ROWS[:3], [date(2027, 3, 4), "Dues", "soon", 1, "EUR"]))
     monkeypatch.setattr(sheet, "MOST_ROWS", 3)
     with pytest.raises(InputError, match="more than 3 rows"):

@@ -33,7 +33,7 @@ def test_a_balance_without_a_mark_is_a_credit_with_a_warning_and_an_entry_withou
     plain = balance("OPBD", "5.00").replace("<CdtDbtInd>CRDT</CdtDbtInd>", "")
     found = only(statement(plain, entry("10.00"), balance("CLBD", "15.00")))
     assert (found.opening_minor, found.chain_ok) == (500, True)
-    assert "neither credit nor debit" in found.warnings[0]
+    assert "not marked as a credit or a debit" in found.warnings[0]
     with pytest.raises(InputError, match="no CdtDbtInd"):
         only(statement(entry().replace("<CdtDbtInd>CRDT</CdtDbtInd>", "")))
 
@@ -48,7 +48,7 @@ def test_currencies_have_their_own_decimals():
     assert only(statement(entry("1500", ccy="JPY"), ccy="JPY")).entries[0].amount_minor == 1500
     assert only(statement(entry("1.500", ccy="KWD"), ccy="KWD")).entries[0].amount_minor == 1500
     assert only(statement(entry("18.15000"))).entries[0].amount_minor == 1815
-    with pytest.raises(InputError, match="too many decimals"):
+    with pytest.raises(InputError, match="too many decimal places"):
         read_bank_file(statement(entry("18.155")))
 
 
@@ -99,7 +99,7 @@ def test_a_returned_debit_is_a_reversal():
 def test_what_is_not_booked_is_left_out_with_a_warning(status):
     found = only(statement(entry(status=status), entry("1.00")))
     assert len(found.entries) == 1
-    assert "not booked yet" in found.warnings[0]
+    assert "not been booked yet" in found.warnings[0]
 
 
 def test_a_report_of_the_running_day_counts_with_what_is_booked():
@@ -111,14 +111,14 @@ def test_a_report_of_the_running_day_counts_with_what_is_booked():
 BAD = {
     "unknown indicator": (statement(entry(mark="FOOBAR")), "FOOBAR"),
     "unknown status": (statement(entry(status="MAYBE")), "MAYBE"),
-    "no number": (statement(entry("12..34")), "no amount"),
+    "no number": (statement(entry("12..34")), "not an amount"),
     "a sign": (statement(entry("-5.00")), "has a sign"),
-    "wrong root": (b"<Document><Other/></Document>", "no camt.053"),
+    "wrong root": (b"<Document><Other/></Document>", "not a camt.053"),
     "no statement": (b'<D xmlns="camt.053.001.02"><BkToCstmrStmt/></D>', "nothing to read"),
     "an order": (b"<D><CstmrCdtTrfInitn/></D>", "pain.001 payment order"),
     "namespace of another": (b'<D xmlns="x:camt.054.001.02"><BkToCstmrStmt/></D>', "namespace says camt.054"),
     "entities": (b'<!DOCTYPE d [<!ENTITY a "b">]><D>&a;</D>', "document type"),
-    "broken": (b"<Document><BkToCstmrStmt>", "XML is broken"),
+    "broken": (b"<Document><BkToCstmrStmt>", "XML is malformed"),
     "broken encoding": (statement(entry()).replace(b"<Id>1", b"<Id>\xff\xfe"), "line"),
     "no such day": (statement(entry()).replace(b"2027-03-01", b"2027-02-30"), "not a real date"),
 }
@@ -138,7 +138,7 @@ def test_an_entry_in_another_currency_counts_as_the_balances_say():
         balances = balance("OPBD", "100.00", ccy="CHF"), balance("CLBD", closing, ccy="CHF")
         found = only(statement(balances[0], foreign, balances[1], ccy="CHF"))
         assert (found.entries[0].amount_minor, found.chain_ok) == (amount, chain)
-        assert "the entry is in EUR, the account in CHF" in " ".join(found.warnings)
+        assert "the entry is in EUR, but the account is in CHF" in " ".join(found.warnings)
 
 
 def test_utf_8_under_a_declaration_of_utf_16_is_read():

@@ -46,4 +46,4 @@ def test_a_charge_that_is_only_announced_or_paid_by_the_sender_is_no_part():
 def test_parts_that_do_not_make_the_entry_are_told_in_its_currency():
     ((paid,), kept, (warning,)) = parts("490.00", payment("500.00", CHARGES))
     assert (paid, kept) == (50000, 0)
-    assert "its payments sum to 500.00 EUR and the entry is 490.00 EUR" in warning
+    assert "its payments add up to 500.00 EUR but the entry is 490.00 EUR" in warning

@@ -64,20 +64,20 @@ def test_the_order_of_dates_is_decided_by_the_whole_file():
     head = "Date,Amount,Currency\n"
     assert read(head + "04/03/2027,1.00,USD\n04/13/2027,1.00,USD\n").entries[0].date.isoformat() == "2027-04-03"
     assert read(head + "04/03/2027,1.00,USD\n13/04/2027,1.00,USD\n").entries[0].date.isoformat() == "2027-03-04"
-    with pytest.raises(InputError, match="day or month comes first"):
+    with pytest.raises(InputError, match="day or the month comes first"):
         read(head + "04/03/2027,1.00,USD\n")
     assert read(head + "04/03/2027,1.00,USD\n", {"date_order": "mdy"}).entries[0].date.isoformat() == "2027-04-03"
-    with pytest.raises(InputError, match="do not follow one order"):
+    with pytest.raises(InputError, match="dates in the file are inconsistent"):
         read(head + "13/04/2027,1.00,USD\n04/13/2027,1.00,USD\n")
 
 
 def test_the_decimal_mark_is_decided_by_the_whole_file():
     head = "Date;Amount;Currency\n2027-03-01;{};EUR\n"
-    with pytest.raises(InputError, match="can be two amounts"):
+    with pytest.raises(InputError, match="can be read in two ways"):
         read(head.format("1.234"))
     assert read(head.format("1.234"), {"decimal": ","}).entries[0].amount_minor == 123400
     assert read(head.format("1.234") + "2027-03-01;1,5;EUR\n").entries[0].amount_minor == 123400
-    with pytest.raises(InputError, match="both dot and comma"):
+    with pytest.raises(InputError, match="both a dot and a comma"):
         read(head.format("1.50") + "2027-03-01;1,50;EUR\n")
 
 
@@ -95,7 +95,7 @@ def test_a_map_names_columns_by_heading_or_number():
     found = read(plain, {"date": 1, "name": 2, "amount": 3, "currency": "EUR"})
     assert [entry.amount_minor for entry in found.entries] == [150, 250]
     assert read("Tag;Wert\n31.03.2027;1,50\n", {"date": "Tag", "amount": "Wert"}).entries[0].amount_minor == 150
-    with pytest.raises(InputError, match="does not have"):
+    with pytest.raises(InputError, match="is not in the file"):
         read(GERMAN, {"date": "Nope"})
 
 
@@ -104,18 +104,18 @@ def test_pending_rows_and_footers_are_told():
         "Date,Status,Amount,Currency\n2027-03-01,Pending,1.00,EUR\n2027-03-02,Booked,+2.00,EUR\nTotal,,2.00,\n"
     )
     assert [entry.amount_minor for entry in found.entries] == [200]
-    assert ["not booked" in found.warnings[0], "without a date" in found.warnings[1]] == [True, True]
+    assert ["not cleared" in found.warnings[0], "without a date" in found.warnings[1]] == [True, True]
 
 
 @pytest.mark.parametrize(
     ("text", "reason"),
     [
-        ("a,b\n1,2\n", "Name the columns"),
-        ("Date,Amount\n2027-03-01,1.00\nsoon,2.00\n2027-03-02,1.00\n", "'soon' is no date"),
-        ("Date,Amount\n2027-03-01,12..34\n", "no amount"),
+        ("a,b\n1,2\n", "Specify the columns"),
+        ("Date,Amount\n2027-03-01,1.00\nsoon,2.00\n2027-03-02,1.00\n", "'soon' is not a date"),
+        ("Date,Amount\n2027-03-01,12..34\n", "not an amount"),
         ("Date,Amount,D/C\n2027-03-01,1.00,maybe\n", "neither credit nor debit"),
         ("Date,Debit,Credit\n2027-03-01,1.00,2.00\n", "both a debit and a credit"),
-        ("Date,Debit,Credit\n2027-03-01,1.00,\n2027-03-01,-1.00,\n", "direction is unclear"),
+        ("Date,Debit,Credit\n2027-03-01,1.00,\n2027-03-01,-1.00,\n", "unclear which are money in"),
         ("Date,Amount\n2027-13-01,1.00\n", "not a real date"),
     ],
 )
@@ -187,13 +187,13 @@ def test_the_payers_words_are_kept_under_any_heading():
 
 
 def test_days_that_cannot_be_read_make_no_empty_statement():
-    with pytest.raises(InputError, match="line 2, column 'Date': '2012:03:01' is no date"):
+    with pytest.raises(InputError, match="line 2, column 'Date': '2012:03:01' is not a date"):
         read("Date,Amount\n2012:03:01,1.00\n2012:03:02,1.00\n")
 
 
 def test_a_quote_in_a_payers_words_is_one_and_one_that_never_ends_is_told():
     assert read('Date,Text,Amount\n2026-10-01,"Dues "M04" paid",1.00\n').entries[0].amount_minor == 100
-    with pytest.raises(InputError, match="Check the quotes"):
+    with pytest.raises(InputError, match="Check the quotation marks"):
         read('Date,Text,Amount\n2026-10-01,"Dues M04,1.00\n2026-10-02,Rent,-5.00\n')
 
 

@@ -98,7 +98,7 @@ def test_an_answer_holds_for_the_same_mark_in_the_same_layout_and_account_only()
 def test_the_command_warns_of_a_guess_until_the_map_says_it():
     content = table("Amount;Qq", "500.00;A", "35.00;B")
     warnings = read_bank_file(content, {"currency": "EUR"}).statements[0].warnings
-    assert ["does not prove" in warning for warning in warnings] == [True, True]
+    assert ["does not confirm" in warning for warning in warnings] == [True, True]
     said = read_bank_file(content, {"currency": "EUR", "money_in": "A", "money_out": "b"})
     assert (amounts(said), said.statements[0].warnings) == (IN_AND_OUT, ())
     plain = read_bank_file(table("Amount", "500.00"), {"currency": "EUR", "money_out": "plain"})

@@ -104,14 +104,14 @@ def test_envelopes_pages_and_several_statements():
 @pytest.mark.parametrize(
     ("content", "reason"),
     [
-        (HEAD.replace("100,00", "100,0x") + FOOT.format(closing="1,"), "no balance"),
-        (HEAD + ":61:2612301230X10,NTRF\n", "no statement line"),
+        (HEAD.replace("100,00", "100,0x") + FOOT.format(closing="1,"), "not a balance"),
+        (HEAD + ":61:2612301230X10,NTRF\n", "not a statement line"),
         (HEAD + ":61:261330C10,NTRFNONREF\n", "not a real date"),
-        (HEAD + ":61:261230C10,555NTRFNONREF\n", "too many decimals"),
+        (HEAD + ":61:261230C10,555NTRFNONREF\n", "too many decimal places"),
         ("@@:20:A@@:25:1@@:34F:EUR0,@@:61:261230C1,NTRFNONREF@@", "MT942"),
         (":20:A\n:25:1\n:34F:EUR0,\n:13D:2612301000\n:61:261230C1,NTRFNONREF\n", "MT942"),
         (":20:A\n:25:1\n:28C:1\n", "no MT940 statement"),
-        (HEAD + ":62F:C261231USD1,00\n", "the opening one in EUR"),
+        (HEAD + ":62F:C261231USD1,00\n", "the opening balance is in EUR"),
     ],
 )
 def test_what_does_not_follow_the_form_is_refused_with_its_line(content, reason):
@@ -123,7 +123,7 @@ def test_entries_without_a_balance_are_read_with_a_warning():
     (found,) = read_bank_file(b":20:A\n:25:1\n:61:261230C10,NTRFNONREF\n").statements
     assert (found.currency, found.opening_minor, found.closing_minor, found.chain_ok) == (None, None, None, None)
     assert found.entries[0].amount_minor == 1000
-    assert "names no currency" in found.warnings[0]
+    assert "does not state a currency" in found.warnings[0]
 
 
 def test_small_letters_and_a_line_broken_before_the_amount():

@@ -58,7 +58,7 @@ def test_files_without_a_bank_statement_are_refused_by_name():
 
 
 def test_a_transaction_without_a_date_is_refused():
-    with pytest.raises(InputError, match="no date"):
+    with pytest.raises(InputError, match="not a date"):
         read(text=SGML.replace("<DTPOSTED>20270302", ""))
 
 
@@ -86,7 +86,7 @@ def test_a_balance_written_as_a_transaction_is_no_payment(label):
     found = read(text=SGML.replace("</BANKTRANLIST>", f"{balance}</BANKTRANLIST>"))
     assert [entry.amount_minor for entry in found.entries] == [1000, -250]
     [warning] = found.warnings
-    assert "a balance or sum of the bank" in warning
+    assert "a balance or total given by the bank" in warning
 
 
 def test_a_payer_may_say_that_it_pays_its_earlier_balance():

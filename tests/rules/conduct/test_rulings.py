@@ -66,7 +66,7 @@ def test_who_reads_a_private_message(side, circle):
     [
         ([True, True, False], ALLOWED),
         ([True, False, False], "Only one of the three"),
-        ([True] * 4, "A panel has three people"),
+        ([True] * 4, "A panel consists of three people"),
     ],
 )
 def test_two_of_three_on_a_bench_are_independent(independent, refusal):
@@ -105,23 +105,23 @@ def test_a_repeated_breach_climbs_the_ladder_and_a_confession_descends_it(earlie
     [
         (0, {}, True, ALLOWED),
         (3, {}, False, ALLOWED),
-        (3, {}, True, "The clause did not bind"),
+        (3, {}, True, "The clause was not binding"),
         (3, {"claimed": True}, True, ALLOWED),
         (1, {}, False, "Say why you are not choosing"),
         (5, {"departure": "Grave."}, False, "The by-laws do not allow"),
-        (2, {"departure": "Mild."}, False, "An undertaking says"),
+        (2, {"departure": "Mild."}, False, "An undertaking must say"),
         (3, {"remedy": "Mend.", "remedy_by": TOMORROW}, False, ALLOWED),
-        (3, {"remedy": "Mend.", "remedy_by": TODAY}, False, "An undertaking says"),
-        (3, {"remedy": "Mend."}, False, "An undertaking says"),
-        (3, {"remedy_by": TOMORROW}, False, "An undertaking says"),
-        (0, {"remedy": "Mend."}, False, "Without a breach"),
-        (0, {"stop": "Stop."}, False, "Without a breach"),
+        (3, {"remedy": "Mend.", "remedy_by": TODAY}, False, "An undertaking must say"),
+        (3, {"remedy": "Mend."}, False, "An undertaking must say"),
+        (3, {"remedy_by": TOMORROW}, False, "An undertaking must say"),
+        (0, {"remedy": "Mend."}, False, "If there is no breach"),
+        (0, {"stop": "Stop."}, False, "If there is no breach"),
         (3, {"stop": "Stop."}, False, ALLOWED),
-        (4, {"departure": "Grave."}, False, "A vote is suspended for 1 to 12"),
+        (4, {"departure": "Grave."}, False, "A vote can be suspended for 1 to 12"),
         (4, {"departure": "Grave.", "months": 1}, False, ALLOWED),
         (4, {"departure": "Grave.", "months": 12}, False, ALLOWED),
-        (4, {"departure": "Grave.", "months": 13}, False, "A vote is suspended"),
-        (3, {"months": 1}, False, "Months are only for"),
+        (4, {"departure": "Grave.", "months": 13}, False, "A vote can be suspended"),
+        (3, {"months": 1}, False, "The number of months applies only"),
     ],
 )
 def test_a_ruling_fits_its_measure(rung, said, shielded, refusal):

@@ -112,7 +112,7 @@ def test_who_may_take_a_step(step, state, changes, sides):
     ("step", "side", "appeal_by", "refusal"),
     [
         (Step.APPEAL, Side.MEMBER, TODAY, ALLOWED),
-        (Step.APPEAL, Side.MEMBER, BEFORE, "The last day to appeal was …2"),
+        (Step.APPEAL, Side.MEMBER, BEFORE, "The appeal deadline was …2"),
         (Step.APPEAL, Side.OFFICE, TODAY, "This step is no longer possible"),
         (Step.APPEAL, Side.MEMBER, None, "This step is no longer"),
         (Step.ANSWER, Side.MEMBER, BEFORE, "This step is no longer possible"),

@@ -214,8 +214,8 @@ def test_sentences_say_cause_and_way_out():
     assert suspended.reason.startswith(f"The second 2026 instalment of {OWED} is 150 days late, and the vote is")
     assert suspended.way_out.startswith(f"Pay {OWED} or ask for instalments or relief; the right to vote")
     late = standing_after([due(1)], 100_00, ON)
-    assert late.reason == f"The second 2026 instalment of {OWED}, {HALF} of it still open, is 1 day late."
-    assert late.way_out.endswith("by Wed 17 Feb 2027; after that day the vote is suspended.")
+    assert late.reason == f"The second 2026 instalment of {OWED}, with {HALF} still outstanding, is 1 day late."
+    assert late.way_out.endswith("by Wed 17 Feb 2027; after that date the vote will be suspended.")
     assert standing_after([due(0)], 0, ON).reason.endswith("is due today.")
     coming = standing_after([due(-10)], 0, ON)
     assert (coming.reason, coming.way_out) == (
@@ -272,7 +272,7 @@ def test_instalments_are_checked():
         ([(day, 0)], "more than 0"),
         ([(day, 5)], "add up to"),
         ([(day + timedelta(days=2), 5), (day, 6)], "the earliest first"),
-        ([(day - timedelta(days=1), 11)], "No instalment falls due before Thu 15 Jan 2026"),
+        ([(day - timedelta(days=1), 11)], "No instalment can fall due before Thu 15 Jan 2026"),
     ):
         with pytest.raises(RuleBrokenError, match=words):
             check_instalments(parts, 11, "EUR", day)

@@ -25,7 +25,10 @@ def proposed(text="", name="", amount=1920_00, invoices=()):
 def test_a_payer_named_only_in_the_text_is_found():
     found = proposed("TRF CLINIC NORTH QUOTA 2026", invoices=[("2026-0001", NORTH, 1920_00)])
     assert found.parts == ((NORTH, 1920_00),)
-    assert found.reasons == ("the text contains the member's name", "the amount is what is open on 2026-0001")
+    assert found.reasons == (
+        "the text contains the member's name",
+        "the amount matches what is outstanding on 2026-0001",
+    )
     assert not found.certain
 
 
@@ -55,4 +58,4 @@ def test_nobody_is_named(text):
 
 def test_a_name_counts_once_however_often_it_stands_there():
     found = proposed("CLINIC NORTH", "Clinic North", invoices=[("2026-0001", NORTH, 1920_00)])
-    assert (found.certain, found.reasons[0]) == (False, "the sender has the member's name")
+    assert (found.certain, found.reasons[0]) == (False, "the sender's name matches the member's")

@@ -94,7 +94,7 @@ def call(days=7, reason="", items=1, participants=3, state=MeetingState.PREPARED
 
 def test_notice_is_counted_in_full_days():
     call(days=7)
-    with pytest.raises(RuleBrokenError, match=r"The by-laws require 7 days' notice\. This leaves 6"):
+    with pytest.raises(RuleBrokenError, match=r"The by-laws require 7 days' notice\. This date gives 6"):
         call(days=6)
     call(days=0, reason="All holders agreed by telephone.")
     with pytest.raises(RuleBrokenError, match="has passed"):
@@ -147,9 +147,9 @@ def test_minutes_go_out_when_items_and_people_are_accounted_for():
         circulate([Item(minute="Agreed.")], [*here, Presence.INVITED])
     with pytest.raises(RuleBrokenError, match="once the meeting has started"):
         circulate([Item(minute="Agreed.")], state=MeetingState.CALLED)
-    with pytest.raises(RuleBrokenError, match="still running"):
+    with pytest.raises(RuleBrokenError, match="still in progress"):
         circulate([Item(minute="Agreed.")], still=timedelta(hours=1))
-    with pytest.raises(RuleBrokenError, match="are circulated"):
+    with pytest.raises(RuleBrokenError, match="have been circulated"):
         circulate([Item(minute="Agreed.")], minutes=MinutesState.CIRCULATED)
 
 
@@ -191,7 +191,7 @@ def test_minutes_are_approved_when_nothing_is_open():
     approve()
     with pytest.raises(RuleBrokenError, match="until Mon 30 Nov 2026"):
         approve(today=date(2026, 11, 30))
-    with pytest.raises(RuleBrokenError, match="Still open: 2"):
+    with pytest.raises(RuleBrokenError, match="Still unanswered: 2"):
         approve(unanswered=2)
     with pytest.raises(RuleBrokenError, match="open vote: 1 and 3"):
         approve(undeclared=(1, 3))

@@ -31,10 +31,10 @@ AFTER = date(2026, 12, 1)
     ("now", "changes", "items", "presences", "refusal"),
     [
         (END, {}, [item(minute="Said.")], [Presence.ABSENT], ALLOWED),
-        (END - SECOND, {}, [], [], "The meeting is still running"),
+        (END - SECOND, {}, [], [], "The meeting is still in progress"),
         (START, {"ended_at": START}, [], [], ALLOWED),
-        (END, {"minutes_state": CIRCULATED}, [], [], "The minutes are circulated"),
-        (END, {}, [item(minute=" ")], [], "Write the minutes of every item…no. 3."),
+        (END, {"minutes_state": CIRCULATED}, [], [], "The minutes have been circulated"),
+        (END, {}, [item(minute=" ")], [], "Write the minutes for each item…no. 3."),
         (END, {}, [item(outcome=Outcome.NOT_REACHED)], [], ALLOWED),
         (
             END,
@@ -58,11 +58,11 @@ def test_tasks_are_assigned_from_the_start_of_the_meeting(state, refusal):
     ("minutes", "until", "today", "text", "refusal"),
     [
         (CIRCULATED, UNTIL, UNTIL, "Wrong.", ALLOWED),
-        (CIRCULATED, UNTIL, AFTER, "Wrong.", "Corrections were possible until …30"),
+        (CIRCULATED, UNTIL, AFTER, "Wrong.", "The deadline for corrections was …30"),
         (CIRCULATED, UNTIL, UNTIL, " ", "Say what should be corrected"),
-        (DRAFT, UNTIL, UNTIL, "Wrong.", "The minutes are not circulated"),
-        (CIRCULATED, None, UNTIL, "Wrong.", "The minutes are not circulated"),
-        (APPROVED, UNTIL, UNTIL, "Wrong.", "The minutes are approved"),
+        (DRAFT, UNTIL, UNTIL, "Wrong.", "The minutes have not been circulated"),
+        (CIRCULATED, None, UNTIL, "Wrong.", "The minutes have not been circulated"),
+        (APPROVED, UNTIL, UNTIL, "Wrong.", "The minutes have been approved"),
     ],
 )
 def test_a_correction_is_asked_for_until_the_last_day(minutes, until, today, text, refusal):
@@ -73,10 +73,10 @@ def test_a_correction_is_asked_for_until_the_last_day(minutes, until, today, tex
     ("minutes", "changes", "refusal"),
     [
         (CIRCULATED, {}, ALLOWED),
-        (APPROVED, {}, "Corrections can be answered only"),
-        (CIRCULATED, {"answered": True}, "This correction has already"),
+        (APPROVED, {}, "Correction requests can be answered only"),
+        (CIRCULATED, {"answered": True}, "This correction request has already"),
         (CIRCULATED, {"lacks_text": True}, "Write the corrected text"),
-        (CIRCULATED, {"accepted": False}, "Say why you refuse"),
+        (CIRCULATED, {"accepted": False}, "Say why you are refusing"),
         (CIRCULATED, {"accepted": False, "answer": "It was said.", "lacks_text": True}, ALLOWED),
     ],
 )
@@ -123,12 +123,12 @@ def test_a_correction_of_the_list_says_what_changes(change, refusal):
     ("minutes", "changes", "refusal"),
     [
         (CIRCULATED, {}, ALLOWED),
-        (CIRCULATED, {"today": UNTIL}, "Corrections can be asked for until …30"),
+        (CIRCULATED, {"today": UNTIL}, "Corrections can be requested until …30"),
         (CIRCULATED, {"today": None}, ALLOWED),
-        (APPROVED, {}, "The minutes are already approved"),
+        (APPROVED, {}, "The minutes have already been approved"),
         (DRAFT, {}, "Circulate the minutes"),
         (CIRCULATED, {"until": None}, "Circulate the minutes"),
-        (CIRCULATED, {"unanswered": 2}, "Answer the corrections first. Still open: 2."),
+        (CIRCULATED, {"unanswered": 2}, "Answer the correction requests first. Still unanswered: 2."),
         (CIRCULATED, {"undeclared": [4]}, "Declare the results first…: 4."),
     ],
 )
@@ -155,7 +155,7 @@ def test_a_later_meeting_of_the_body_approves_once_it_has_begun(later, refusal):
     [
         (APPROVED, None, ALLOWED),
         (CIRCULATED, None, "Minutes can be signed once"),
-        (APPROVED, END, "The minutes are already signed"),
+        (APPROVED, END, "The minutes have already been signed"),
     ],
 )
 def test_approved_minutes_are_signed_once(minutes, signed_at, refusal):
@@ -166,8 +166,8 @@ def test_approved_minutes_are_signed_once(minutes, signed_at, refusal):
     ("minutes", "text", "refusal"),
     [
         (APPROVED, "More.", ALLOWED),
-        (CIRCULATED, "More.", "The minutes are not approved yet"),
-        (APPROVED, " ", "Write what is to be added"),
+        (CIRCULATED, "More.", "The minutes have not been approved yet"),
+        (APPROVED, " ", "Enter the text to be added"),
     ],
 )
 def test_only_approved_minutes_get_an_addendum(minutes, text, refusal):

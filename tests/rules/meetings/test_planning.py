@@ -28,7 +28,7 @@ from tests.support.rule_tables import ALLOWED, expect
         (0 * SECOND, "The meeting must end after"),
         (SECOND, ALLOWED),
         (24 * HOUR, ALLOWED),
-        (24 * HOUR + SECOND, "A meeting can last one day"),
+        (24 * HOUR + SECOND, "A meeting cannot last more than one day"),
     ],
 )
 def test_a_meeting_lasts_a_day_at_most(length, refusal):
@@ -43,10 +43,10 @@ def test_a_meeting_lasts_a_day_at_most(length, refusal):
         (
             PREPARED,
             {"given": 13, "short_notice": " "},
-            "The by-laws require 14 days' notice. This leaves 13. … say why the notice",
+            "The by-laws require 14 days' notice. This date gives 13. … say why the notice",
         ),
         (PREPARED, {"given": 0, "short_notice": "Flood"}, ALLOWED),
-        (PREPARED, {"given": -1, "short_notice": "Flood"}, "The day of the meeting has passed"),
+        (PREPARED, {"given": -1, "short_notice": "Flood"}, "The meeting date has passed"),
         (PREPARED, {"items": 0}, "The agenda is empty"),
         (PREPARED, {"participants": 0}, "Nobody can be invited"),
     ],
@@ -60,10 +60,10 @@ def test_a_call_needs_its_notice_or_a_reason(state, changes, refusal):
     ("state", "given", "same_day", "reason", "refusal"),
     [
         (CALLED, 14, False, "", ALLOWED),
-        (CALLED, 13, False, "", "The by-laws require 14 days' notice. This leaves 13."),
+        (CALLED, 13, False, "", "The by-laws require 14 days' notice. This date gives 13."),
         (CALLED, 13, False, "Flood", ALLOWED),
         (CALLED, 0, True, "", ALLOWED),
-        (CALLED, -1, False, "Flood", "This day has passed"),
+        (CALLED, -1, False, "Flood", "This date has passed"),
         (HELD, 14, False, "", "This meeting can no longer be moved"),
     ],
 )
@@ -79,7 +79,7 @@ def test_another_day_needs_the_notice_of_a_call(state, given, same_day, reason, 
         (HELD, False, "Flood", ALLOWED),
         (HELD, True, "Flood", "This meeting can no longer be cancelled"),
         (CANCELLED, False, "Flood", "This meeting can no longer"),
-        (CALLED, False, " ", "Say why the meeting is cancelled"),
+        (CALLED, False, " ", "Say why the meeting is being cancelled"),
     ],
 )
 def test_only_a_meeting_that_did_not_take_place_is_cancelled(state, took_place, reason, refusal):
@@ -105,7 +105,7 @@ def test_any_trace_shows_that_a_meeting_took_place(minutes, presence, text, took
         (HELD, DRAFT, "All", ALLOWED),
         (HELD, DRAFT, " ", "Say who agreed"),
         (CALLED, DRAFT, "All", "Minutes can be written once"),
-        (HELD, CIRCULATED, "All", "The minutes are circulated"),
+        (HELD, CIRCULATED, "All", "The minutes have been circulated"),
     ],
 )
 def test_a_late_item_needs_the_consent_of_the_meeting(state, minutes, agreed_by, refusal):
@@ -113,7 +113,7 @@ def test_a_late_item_needs_the_consent_of_the_meeting(state, minutes, agreed_by,
 
 
 @pytest.mark.parametrize(
-    ("state", "refusal"), [(CALLED, ALLOWED), (HELD, "You can answer only until"), (CANCELLED, "You can answer")]
+    ("state", "refusal"), [(CALLED, ALLOWED), (HELD, "You can only reply before"), (CANCELLED, "You can only reply")]
 )
 def test_an_invitation_is_answered_until_the_meeting_begins(state, refusal):
     expect(refusal, planning.check_answerable, state)

@@ -90,8 +90,8 @@ def test_a_meeting_runs_from_its_start_until_six_hours_past_its_planned_end(now,
         (START, None, True, ALLOWED),
         (END, START, False, ALLOWED),
         (END, START, True, "The meeting has already ended"),
-        (START - SECOND, None, True, "The meeting is not running"),
-        (END + 6 * HOUR, END, False, "The meeting is not running"),
+        (START - SECOND, None, True, "The meeting is not in progress"),
+        (END + 6 * HOUR, END, False, "The meeting is not in progress"),
     ],
 )
 def test_the_end_is_noted_once_and_can_be_taken_back(now, ended_at, over, refusal):
@@ -103,9 +103,9 @@ def test_the_end_is_noted_once_and_can_be_taken_back(now, ended_at, over, refusa
     [
         (START + HOUR, 60, False, ALLOWED),
         (START + HOUR - SECOND, 60, False, "The second call can be opened from …10:00"),
-        (START + HOUR, 0, False, "The notice of this meeting announced no second call"),
-        (START + HOUR, 60, True, "The meeting is not running, or is on second call already"),
-        (END + 6 * HOUR, 60, False, "The meeting is not running"),
+        (START + HOUR, 0, False, "The notice of this meeting did not announce a second call"),
+        (START + HOUR, 60, True, "The meeting is not in progress, or is already on second call"),
+        (END + 6 * HOUR, 60, False, "The meeting is not in progress"),
     ],
 )
 def test_the_second_call_opens_once_at_the_announced_time(now, wait, opened, refusal):
@@ -118,9 +118,9 @@ def test_the_second_call_opens_once_at_the_announced_time(now, wait, opened, ref
         (START - HOUR - SECOND, DRAFT, False, "Minutes can be written once"),
         (START - HOUR, DRAFT, False, ALLOWED),
         (END, DRAFT, False, ALLOWED),
-        (END, CIRCULATED, False, "The minutes are circulated"),
+        (END, CIRCULATED, False, "The minutes have been circulated"),
         (END, CIRCULATED, True, ALLOWED),
-        (END, APPROVED, True, "The minutes are approved"),
+        (END, APPROVED, True, "The minutes have been approved"),
     ],
 )
 def test_the_register_is_open_from_an_hour_before_until_the_minutes_go_out(now, minutes, corrected, refusal):
@@ -130,10 +130,10 @@ def test_the_register_is_open_from_an_hour_before_until_the_minutes_go_out(now, 
 @pytest.mark.parametrize(
     ("now", "minutes", "refusal"),
     [
-        (START - HOUR - SECOND, DRAFT, "Attendance is recorded from an hour before"),
+        (START - HOUR - SECOND, DRAFT, "Attendance can be recorded from an hour before"),
         (START - HOUR, DRAFT, ALLOWED),
         (END, CIRCULATED, ALLOWED),
-        (END, APPROVED, "The minutes are approved. Assign the task"),
+        (END, APPROVED, "The minutes have been approved. Assign the task"),
     ],
 )
 def test_the_secretarys_page_is_open_until_the_minutes_are_approved(now, minutes, refusal):

@@ -67,7 +67,7 @@ def test_an_answer_stops_the_clock_where_it_stood():
 def test_an_objection_needs_a_ground_of_the_list_and_a_remedy():
     with pytest.raises(RuleBrokenError, match="ground"):
         check_answer(ReviewState.RUNNING, Answer.OBJECTED, None, "open call")
-    with pytest.raises(RuleBrokenError, match="remove"):
+    with pytest.raises(RuleBrokenError, match="resolve"):
         check_answer(ReviewState.PAUSED, Answer.OBJECTED, Ground.EQUAL_ACCESS, "  ")
     check_answer(ReviewState.RUNNING, Answer.OBJECTED, Ground.EQUAL_ACCESS, "open call")
     check_answer(ReviewState.DEEMED, Answer.NO_OBJECTION, None, "")

@@ -60,7 +60,7 @@ def test_an_ended_task_takes_no_answer(action):
 
 
 def test_declining_needs_a_reason():
-    with pytest.raises(RuleBrokenError, match="Give the reason"):
+    with pytest.raises(RuleBrokenError, match="Give a reason"):
         rules.check_action(DELEGATE, task_of(5), TaskState.OPEN, TaskAction.DECLINE, "  ")
 
 

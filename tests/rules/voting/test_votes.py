@@ -84,9 +84,9 @@ def test_stored_acts_come_before_the_clock():
     [
         (MEMBER, GOOD, 2, ""),
         (replace(MEMBER, status=MemberStatus.SUSPENDED), GOOD, 2, "suspended"),
-        (replace(MEMBER, college_code=None), GOOD, 2, "belongs to no college yet"),
+        (replace(MEMBER, college_code=None), GOOD, 2, "does not belong to a college yet"),
         (MEMBER, OVERDUE, 2, "The dues are 120 days overdue. Pay EUR 1.00 to vote again."),
-        (MEMBER, GOOD, 0, "not calculated yet"),
+        (MEMBER, GOOD, 0, "not been calculated yet"),
     ],
 )
 def test_who_stands_on_the_roll_without_a_vote_is_told_why(member, standing, weight, told):

@@ -40,7 +40,7 @@ def add_account(actor: Actor, *, name: str, number: str, currency: str, ledger_a
     if kind != AccountKind.ASSET:
         raise InputError(
             _(
-                "Account %(ledger_account)s of the chart of accounts is not a bank account or cash.",
+                "Account %(ledger_account)s in the chart of accounts is not a bank or cash account.",
                 ledger_account=ledger_account,
             )
         )

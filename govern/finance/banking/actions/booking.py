@@ -64,7 +64,7 @@ def book_payment(  # noqa: PLR0913 - the fields of a booking
     check_parts(line.amount_minor, list(parts), kept_minor)
     _check_currency(row)
     if withheld_minor and len(parts) > 1:
-        raise RuleBrokenError(_("Record tax that several members withheld on the statement of each."))
+        raise RuleBrokenError(_("If several members withheld tax, record it on each member's statement."))
     day = row.movement.booked_on
     payments = []
     for member_id, minor in parts:
@@ -160,11 +160,11 @@ def book_collection(actor: Actor, line: BankLine, debit_ids: Sequence[int], *, r
     row = _lock_open_line(line)
     payments = get_collector().credit(actor, debit_ids, on=row.movement.booked_on, into=row.account.ledger_account)
     if sum(payment.amount_minor for payment in payments) != line.amount_minor:
-        raise RuleBrokenError(_("The sum of these direct debits is not the amount of the transaction."))
+        raise RuleBrokenError(_("These direct debits do not add up to the transaction amount."))
     payment_ids = [payment.id for payment in payments]
     booked_elsewhere = select(Payment.id).where(Payment.id.in_(payment_ids), is_booked_from_line(Payment.id))
     if db.session.scalar(booked_elsewhere):
-        raise RuleBrokenError(_("One of these direct debits was already booked with another transaction."))
+        raise RuleBrokenError(_("One of these direct debits has already been booked with another transaction."))
     for payment in payments:
         _add_booking(actor, line, BookingKind.PAYMENT, payment.amount_minor, payment_id=payment.id, reason=reason)
     _book_charges_beside(actor, line)
@@ -236,7 +236,7 @@ def book_return(actor: Actor, line: BankLine, payment: Payment, *, reason: str) 
         was_our_debit = get_collector().give_back(actor, payment, on=day, reason=why, charges_minor=charges)
     if not was_our_debit:
         if charges:
-            raise RuleBrokenError(_("The returned amount is not the amount of this payment."))
+            raise RuleBrokenError(_("The amount returned does not match this payment."))
         had_vote = has_vote(payment.member_id, day)
         reverse_payment(actor, payment, on=day, reason=why)
         tell_member(payment_taken_back(payment, day, returned=True), had_vote=had_vote)
@@ -248,7 +248,7 @@ def _link_recorded_return(actor: Actor, row: LineRow, payment: Payment, reason: 
     """Link a line to a return that was recorded by hand, and book only the charges that were not recorded then."""
     returnable = [candidate.Payment for candidate in list_returnable(row)]
     if payment not in returnable:
-        raise RuleBrokenError(_("This payment has already been taken back."))
+        raise RuleBrokenError(_("This payment has already been reversed."))
     returned = db.session.execute(get_collector().returned())
     recorded_charges = sum(minor for payment_id, minor in returned if payment_id == payment.id)
     further_charges = max(0, -row.line.amount_minor - payment.amount_minor - recorded_charges)
@@ -271,7 +271,7 @@ def _book_charges_beside(actor: Actor, line: BankLine) -> None:
 def book_charge(actor: Actor, line: BankLine) -> None:
     row = _lock_open_line(line)
     if line.amount_minor >= 0 and not line.charge:
-        raise RuleBrokenError(_("Only money out can be a bank charge."))
+        raise RuleBrokenError(_("Only an outgoing payment can be a bank charge."))
     _book_cost(actor, row, line.amount_minor)
 
 
@@ -307,13 +307,13 @@ def book_other(  # noqa: PLR0913 - the fields of a booking
     row = _lock_open_line(line)
     _check_currency(row)
     if account == row.account.ledger_account:
-        raise RuleBrokenError(_("This is the account of the bank itself. Choose what the money was for."))
+        raise RuleBrokenError(_("This is the bank account itself. Choose what the money was for."))
     legs = [
         LegDraft(account, -line.amount_minor, fund=fund, use=use),
         LegDraft(row.account.ledger_account, line.amount_minor, fund=fund),
     ]
     document = in_cluster_language(
-        _("Bank transaction %(number)s of %(name)s", number=str(line.id), name=row.account.name)
+        _("Bank transaction %(number)s on %(name)s", number=str(line.id), name=row.account.name)
     )
     entry = book_by_hand(
         actor,

@@ -92,7 +92,7 @@ def answer_directions(actor: Actor, run: BankImport, answers: Mapping[str, int])
 def waiting_file(run: BankImport | PastImport) -> bytes:
     """Return the file that is still to be imported. Refuse an import that is finished or cancelled."""
     if run.content is None:
-        raise RuleBrokenError(_("This import is finished or cancelled. Upload the file again."))
+        raise RuleBrokenError(_("This import has finished or been cancelled. Upload the file again."))
     return run.content
 
 
@@ -110,7 +110,7 @@ def confirm_import(actor: Actor, run: BankImport, *, with_alike: bool = False) -
     waiting_file(run)
     preview = preview_for(parts, given)
     if preview.open_questions:
-        raise RuleBrokenError(_("Say first which transactions are money in and which are money out."))
+        raise RuleBrokenError(_("First say which transactions are money in and which are money out."))
     wanted = {Found.NEW}
     if with_alike:
         wanted.add(Found.ALIKE)
@@ -234,13 +234,13 @@ def undo_import(actor: Actor, run: BankImport) -> None:
     lock_accounts()
     db.session.refresh(run)
     if run.imported_at is None or run.undone_at is not None:
-        raise RuleBrokenError(_("This import does not exist, or was already undone."))
+        raise RuleBrokenError(_("This import does not exist, or has already been undone."))
     movements = select(BankMovement.id).where(BankMovement.import_id == run.id)
     lines = select(BankLine.id).where(BankLine.movement_id.in_(movements))
     booked = select(func.count()).where(LineBooking.line_id.in_(lines), LineBooking.undone_at.is_(None))
     if count := db.session.scalars(booked).one():
         raise RuleBrokenError(
-            _("Transactions of this import that are booked: %(count)s. Undo these bookings first.", count=count)
+            _("Booked transactions in this import: %(count)s. Undo their entries first.", count=count)
         )
     later = _find_relying_import(run)
     if later is not None:

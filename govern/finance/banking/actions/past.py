@@ -140,7 +140,7 @@ def undo_past(actor: Actor, run: PastImport) -> int:
     lock_accounts()
     db.session.refresh(run)
     if run.recorded_at is None or run.undone_at is not None:
-        raise RuleBrokenError(_("This import does not exist, or was already undone."))
+        raise RuleBrokenError(_("This import does not exist, or has already been undone."))
     of_run = PastPayment.past_import_id == run.id
     standing = (
         select(Payment)
@@ -149,7 +149,7 @@ def undo_past(actor: Actor, run: PastImport) -> int:
         .order_by(PastPayment.id)
     )
     payments = db.session.scalars(standing.execution_options(populate_existing=True)).all()
-    reverse_payments(actor, payments, reason=in_cluster_language(_("The import is undone.")))
+    reverse_payments(actor, payments, reason=in_cluster_language(_("The import has been undone.")))
     db.session.execute(update(PastPayment).where(of_run).values(undone_at=clock.now()))
     run.undone_at = clock.now()
     db.session.flush()

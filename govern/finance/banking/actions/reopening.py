@@ -35,22 +35,24 @@ def take_back(actor: Actor, line: BankLine, *, on: date, reason: str = "") -> No
     lock_accounts()
     bookings = list_bookings(line)
     if not bookings:
-        raise RuleBrokenError(_("This transaction is not booked."))
+        raise RuleBrokenError(_("This transaction has not been booked."))
     if any(booking.kind == BookingKind.RETURN for booking in bookings):
-        raise RuleBrokenError(_("You cannot undo a return. Record the payment again when the money arrives."))
+        raise RuleBrokenError(
+            _("You cannot undo the return of a payment. Record the payment again when the money arrives.")
+        )
     payment_ids = [booking.payment_id for booking in bookings if booking.kind == BookingKind.PAYMENT]
     returns = select(LineBooking.id).where(
         LineBooking.kind == BookingKind.RETURN,
         LineBooking.payment_id.in_(payment_ids),
     )
     if db.session.scalar(returns.limit(1)):
-        raise RuleBrokenError(_("The bank has returned a payment of this transaction, so its booking stays."))
+        raise RuleBrokenError(_("The bank has returned a payment in this transaction, so its entry cannot be undone."))
     # Reversing a refund calls the bank back to reopen its line, so the bookings are marked as undone first.
     for booking in bookings:
         booking.undone_at = clock.now()
     db.session.flush()
     for booking in bookings:
-        why = reason or in_cluster_language(_("The bank transaction was booked wrongly"))
+        why = reason or in_cluster_language(_("The bank transaction was booked incorrectly"))
         _reverse_booking(actor, booking, on, why)
     db.session.flush()
     _forget_account(line.counter_account)

@@ -107,12 +107,12 @@ def closing_points(last_on: date) -> list[ClosingPoint]:
 def _describe_agreement(agreement: Agreement) -> ClosingPoint:
     if agreement.missing_minor:
         difference = Money(abs(agreement.missing_minor), agreement.currency)
-        text = _("Books and bank differ by %(amount)s on %(day)s.", amount=difference, day=agreement.on)
+        text = _("The books and the bank differ by %(amount)s on %(day)s.", amount=difference, day=agreement.on)
     elif agreement.aside_minor:
         aside = Money(abs(agreement.aside_minor), agreement.currency)
-        text = _("Books and bank agree, apart from %(amount)s that is marked as not ours.", amount=aside)
+        text = _("The books agree with the bank, apart from %(amount)s marked as not ours.", amount=aside)
     else:
-        text = _("Books and bank agree.")
+        text = _("The books agree with the bank.")
     return ClosingPoint(text, not agreement.missing_minor)
 
 
@@ -133,10 +133,10 @@ def _describe_open_lines(last_on: date) -> ClosingPoint:
     waiting = count_open(BankMovement.booked_on <= last_on)
     if waiting:
         text = ngettext(
-            "%(num)s bank transaction of this period is not booked.",
-            "%(num)s bank transactions of this period are not booked.",
+            "%(num)s bank transaction in this period has not been booked.",
+            "%(num)s bank transactions in this period have not been booked.",
             waiting,
         )
     else:
-        text = _("Every bank transaction is booked.")
+        text = _("Every bank transaction has been booked.")
     return ClosingPoint(text, not waiting)

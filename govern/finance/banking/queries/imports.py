@@ -68,7 +68,7 @@ def _find_fitting_map(content: bytes, maps: Mapping[str, dict[str, Any]]) -> dic
     def try_map(given: Mapping[str, Any]) -> object:
         # A map by column numbers would fit any table that is wide enough, also that of another bank.
         if has_headings and any(isinstance(value, int) for value in given.values()):
-            raise InputError(_("This table has headings. Name the columns by their headings."))
+            raise InputError(_("This table has headings. Use them to specify the columns."))
         return table_of(content, given)
 
     return fitting_mapping(maps, try_map)

@@ -31,8 +31,8 @@ class Misread:
     @property
     def warning(self) -> str:
         return _(
-            "%(meant)s of %(day)s was imported from %(file)s as %(stored)s of %(stored_day)s. "
-            "Undo its booking and that import, then import the file again.",
+            "%(meant)s dated %(day)s was imported from %(file)s as %(stored)s dated %(stored_day)s. "
+            "Undo its entry and that import, then import the file again.",
             meant=Money(self.meant.amount_minor, self.movement.currency),
             day=self.meant.day,
             file=self.file,

@@ -178,7 +178,7 @@ def _pair_with_accounts(
         for entry in statement.entries:
             last = max(last, entry.date)
     if last > today_here():
-        raise InputError(_("The file has a transaction of %(day)s, a day that has not come yet.", day=last))
+        raise InputError(_("The file contains a transaction dated %(day)s, which is in the future.", day=last))
     return [(_account_of(statement, accounts, chosen), statement) for statement in part.file.statements]
 
 
@@ -191,7 +191,7 @@ def _account_of(statement: Statement, accounts: Sequence[BankAccount], chosen: B
         account = accounts[0]
     if account is None:
         if not statement.account:
-            raise InputError(_("The file names no account. Choose one of yours."))
+            raise InputError(_("The file does not specify an account. Choose one of yours."))
         raise InputError(
             _(
                 "The file is from account %(account)s. Add that account first, or choose one of yours.",
@@ -201,7 +201,7 @@ def _account_of(statement: Statement, accounts: Sequence[BankAccount], chosen: B
     if not same_currency(statement.currency, account.currency):
         raise InputError(
             _(
-                "The file is in %(currency)s, the account %(name)s in %(currency2)s.",
+                "The file is in %(currency)s, but the account %(name)s is in %(currency2)s.",
                 currency=statement.currency,
                 name=account.name,
                 currency2=account.currency,
@@ -262,8 +262,9 @@ def _warning_of_turned(account: BankAccount, entry: Entry) -> str:
     """Name an entry that an earlier table brought in with the opposite sign."""
     payment = entry.details[0]
     return _(
-        "%(meant)s of %(day)s (%(text)s) was imported before as %(stored)s, and is not added again. "
-        "If this file is right, undo that booking and that import, then import this file again.",
+        "%(meant)s dated %(day)s (%(text)s) was previously imported as %(stored)s, and will not "
+        "be added again. If this file is correct, undo that entry and that import, then import "
+        "this file again.",
         meant=Money(entry.amount_minor, account.currency),
         day=entry.date,
         text=(payment.counterparty or payment.reference or entry.place)[:60],
@@ -311,8 +312,8 @@ def _warn_of_gap(account: BankAccount, statement: Statement, ends: set[Statement
     if statement.opening_minor in balances_by_day[last]:
         return statement
     warning = _(
-        "The balance was %(was)s on %(last)s, and is %(now)s before %(first)s. "
-        "A file of the days between may be missing.",
+        "The balance was %(was)s on %(last)s, but is %(now)s before %(first)s. A file for the "
+        "days in between may be missing.",
         was=Money(max(balances_by_day[last]), account.currency),
         now=Money(statement.opening_minor, account.currency),
         last=last,

@@ -101,7 +101,7 @@ def close_account(account: BankAccount) -> Response:
     if submitted(
         form,
         lambda: accounts.close_account(actor(), account, on=today_here()),
-        _("The account is closed. Its transactions stay."),
+        _("The account has been closed. Its transactions have been kept."),
     ):
         return redirect(url_for("banking.index"), code=303)
     return page("banking/close_account.html", form=form, account=account)

@@ -185,7 +185,7 @@ def directions(run: BankImport) -> Response:
 @allow(may_manage_bank, run=get_import)
 def discard(run: BankImport) -> Response:
     form = ImportForm()
-    if submitted(form, lambda: discard_import(actor(), run), _("The import is cancelled. Nothing was changed.")):
+    if submitted(form, lambda: discard_import(actor(), run), _("The import has been cancelled. Nothing was changed.")):
         return redirect(url_for("banking.index"), code=303)
     return _import_page(run, form)
 
@@ -194,6 +194,6 @@ def discard(run: BankImport) -> Response:
 @allow(may_manage_bank, run=get_import)
 def undo(run: BankImport) -> Response:
     form = PlainForm()
-    if submitted(form, lambda: undo_import(actor(), run), _("The import is undone.")):
+    if submitted(form, lambda: undo_import(actor(), run), _("The import has been undone.")):
         return redirect_to_import(run)
     return page("banking/undo.html", form=form, run=run)

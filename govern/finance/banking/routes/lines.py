@@ -137,7 +137,7 @@ def book(line: LineRow) -> Response:
     """Book the line as money of the members named, or as a refund to one."""
     form = LineForm()
     if line.line.amount_minor > 0:
-        done = _("The payment is booked. It pays the oldest dues first.")
+        done = _("The payment has been booked. It goes towards the oldest dues first.")
     else:
         done = _("Saved.")
     return _book_as(line, form, lambda: _book(line, form), done)
@@ -149,7 +149,7 @@ def _book(row: LineRow, form: LineForm) -> None:
     if not member_text and not text_value(form.parts):
         proposal = propose_bookings([row]).get(row.line.id)
         if proposal is None or not proposal.debits:
-            raise InputError(_("Enter the name or the code of the member, or the number of its invoice."))
+            raise InputError(_("Enter the member's name, code or invoice number."))
         book_proposal(actor(), row.line, proposal)
         return
     if row.line.amount_minor < 0:
@@ -166,7 +166,7 @@ def _book(row: LineRow, form: LineForm) -> None:
         actor(),
         row.line,
         payers,
-        reason=in_cluster_language(messages.gettext("Chosen by hand")),
+        reason=in_cluster_language(messages.gettext("Chosen manually")),
         kept_minor=deducted,
         withheld_minor=withheld,
         another=form.another.data,
@@ -181,7 +181,7 @@ def _book(row: LineRow, form: LineForm) -> None:
 def aside(line: LineRow) -> Response:
     form = AsideForm()
     act = partial(set_aside, actor(), line.line, reason=text_value(form.reason))
-    return _book_as(line, form, act, _("The transaction is marked as not ours."))
+    return _book_as(line, form, act, _("The transaction has been marked as not ours."))
 
 
 @bp.route("/lines/<int:line_id>/other", methods=["GET", "POST"])
@@ -205,7 +205,7 @@ def other(line: LineRow) -> Response:
 @bp.post("/lines/<int:line_id>/charge")
 @allow(may_manage_bank, line=load_row)
 def charge(line: LineRow) -> Response:
-    return _book_as(line, PlainForm(), lambda: book_charge(actor(), line.line), _("The charge is booked."))
+    return _book_as(line, PlainForm(), lambda: book_charge(actor(), line.line), _("The charge has been booked."))
 
 
 @bp.post("/lines/<int:line_id>/return")
@@ -216,7 +216,7 @@ def return_payment(line: LineRow) -> Response:
     def act() -> None:
         book_return(actor(), line.line, get_payment(int_value(form.payment)), reason=text_value(form.reason))
 
-    return _book_as(line, form, act, _("The payment is taken back; what it paid is owed again."))
+    return _book_as(line, form, act, _("The payment has been reversed; the amount it covered is owed again."))
 
 
 @bp.post("/lines/<int:line_id>/take-back")
@@ -224,7 +224,7 @@ def return_payment(line: LineRow) -> Response:
 def take_back(line: LineRow) -> Response:
     form = PlainForm()
     if submitted(
-        form, lambda: reopening.take_back(actor(), line.line, on=today_here()), _("The transaction is open again.")
+        form, lambda: reopening.take_back(actor(), line.line, on=today_here()), _("The transaction has been reopened.")
     ):
         return redirect(url_for("banking.line", line_id=line.line.id), code=303)
     return _line_page(load_row(line.line.id), form)

@@ -127,7 +127,9 @@ def record_past(run: PastImport) -> Response:
     flash_message(ngettext("%(num)s payment recorded.", "%(num)s payments recorded.", len(plan.created)))
     if recovered := sum_recovered(run):
         amount = formats.current().money(recovered, get_cluster().currency)
-        flash_message(_("%(amount)s of them pays debts that were written off.", amount=amount), kind="info")
+        flash_message(
+            _("%(amount)s of the total goes towards debts that were written off.", amount=amount), kind="info"
+        )
     return _redirect_to_past_import(run)
 
 
@@ -148,7 +150,9 @@ def _record(run: PastImport, form: RecordForm) -> PastPlan:
 @allow(may_manage_bank, run=get_past_import)
 def discard_past(run: PastImport) -> Response:
     form = RecordForm()
-    if submitted(form, lambda: actions.discard_past(actor(), run), _("The import is cancelled. Nothing was changed.")):
+    if submitted(
+        form, lambda: actions.discard_past(actor(), run), _("The import has been cancelled. Nothing was changed.")
+    ):
         return redirect(url_for("banking.past_imports"), code=303)
     return _past_page(run, form)
 
@@ -157,6 +161,6 @@ def discard_past(run: PastImport) -> Response:
 @allow(may_manage_bank, run=get_past_import)
 def undo_past(run: PastImport) -> Response:
     form = PlainForm()
-    if submitted(form, lambda: actions.undo_past(actor(), run), _("The import is undone.")):
+    if submitted(form, lambda: actions.undo_past(actor(), run), _("The import has been undone.")):
         return _redirect_to_past_import(run)
     return page("banking/past_undo.html", form=form, run=run)

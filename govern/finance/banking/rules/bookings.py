@@ -27,10 +27,10 @@ def check_parts(amount_minor: int, parts: list[tuple[int, int]], kept_minor: int
     if not 0 <= kept_minor < max(amount_minor, 1):
         raise RuleBrokenError(_("Bank charges must be less than the payment."))
     if amount_minor <= 0:
-        raise RuleBrokenError(_("Only money in can be a payment."))
+        raise RuleBrokenError(_("Only incoming money can be booked as a payment."))
     if not parts or any(minor <= 0 for _member, minor in parts):
-        raise RuleBrokenError(_("Each amount must be above 0."))
+        raise RuleBrokenError(_("Each amount must be more than 0."))
     if len({member for member, _minor in parts}) != len(parts):
-        raise RuleBrokenError(_("Name each member once."))
+        raise RuleBrokenError(_("List each member only once."))
     if sum(minor for _member, minor in parts) != amount_minor + kept_minor:
-        raise RuleBrokenError(_("The sum of the amounts is not the whole payment."))
+        raise RuleBrokenError(_("The amounts do not add up to the full payment."))

@@ -34,9 +34,9 @@ EQUAL_AMOUNT = 40
 """Points for an amount that is open, where something else points to the member too."""
 LIKELY = BY_NAME + EQUAL_AMOUNT
 HINTS = (
-    ("account", BY_ACCOUNT, _("the member paid from this account before")),
+    ("account", BY_ACCOUNT, _("the member has paid from this account before")),
     ("code", BY_CODE, _("the text contains the member's code")),
-    ("name", BY_NAME, _("the sender has the member's name")),
+    ("name", BY_NAME, _("the sender's name matches the member's")),
     ("text", BY_NAME, _("the text contains the member's name")),
 )
 LARGEST_SET = 10
@@ -229,7 +229,7 @@ def with_older_debts(proposal: ProposedBooking, debts: Mapping[int, Sequence[Deb
             left_minor -= debt.open_minor
     if not older:
         return proposal
-    reason = _("but money pays the oldest debt first, so it goes to %(invoices)s before that", invoices=older)
+    reason = _("but payments settle the oldest debt first, so it will go to %(invoices)s before that", invoices=older)
     return replace(proposal, reasons=(*proposal.reasons, reason))
 
 
@@ -256,7 +256,7 @@ def with_nothing_owed(proposal: ProposedBooking, owing_ids: Container[int]) -> P
     """Doubt money that names no invoice, from a member that owes nothing: it may be a gift, or pay for a sale."""
     if proposal.known or proposal.debits or proposal.invoices or proposal.first_member_id in owing_ids:
         return proposal
-    return _doubt(proposal, _("but the member owes nothing, so this would become its credit"), most=LIKELY - 1)
+    return _doubt(proposal, _("but the member owes nothing, so this would be held as credit"), most=LIKELY - 1)
 
 
 def _build_index(invoices: Sequence[OpenInvoice], members: Sequence[Known], senders: Sequence[Sender]) -> _Index:
@@ -290,11 +290,11 @@ def _propose(index: _Index, line: Received) -> ProposedBooking | None:
     if proposal is None:
         return None
     if named.is_ambiguous:
-        proposal = _doubt(proposal, _("the number fits two invoices"), most=CERTAIN - 1)
+        proposal = _doubt(proposal, _("the number matches two invoices"), most=CERTAIN - 1)
     payers = hints["name"] or hints["text"]
     if payers and payers.isdisjoint(member_id for member_id, _minor in proposal.parts):
         # One member may pay for another, but it may also have quoted a wrong number. Only a person can find out.
-        proposal = _doubt(proposal, _("the sender has the name of another member"), most=LIKELY - 1)
+        proposal = _doubt(proposal, _("the sender's name matches another member's"), most=LIKELY - 1)
     return proposal
 
 
@@ -316,7 +316,7 @@ def _propose_for_one(
     if len(equally_good) == 1:
         return best
     # Members that fit equally, such as companies that share an account, leave the choice to a person.
-    reasons = (*best.reasons, _("another member fits as well"))
+    reasons = (*best.reasons, _("another member also matches"))
     return replace(best, score=min(best.score, LIKELY - 1), reasons=reasons)
 
 
@@ -350,9 +350,9 @@ def _propose_for_several(line: Received, named: list[OpenInvoice]) -> ProposedBo
     if sum(open_by_member.values()) == line.amount_minor:
         # A member whose named invoice is already paid gets no part: a part of 0 cannot be booked.
         parts = tuple((member_id, minor) for member_id, minor in open_by_member.items() if minor)
-        reason = _("exactly the sum of %(invoices)s, of %(num)s members", invoices=numbers, num=members)
+        reason = _("exactly the sum of %(invoices)s, for %(num)s members", invoices=numbers, num=members)
         return ProposedBooking(line.line_id, parts, numbers, BY_NUMBER + EQUAL_AMOUNT, (reason,))
-    reason = _("names %(invoices)s, of %(num)s members, but the sum is different", invoices=numbers, num=members)
+    reason = _("mentions %(invoices)s, for %(num)s members, but the total is different", invoices=numbers, num=members)
     return ProposedBooking(line.line_id, ((named[0].member_id, line.amount_minor),), numbers, BY_NUMBER, (reason,))
 
 
@@ -397,10 +397,10 @@ def _score(index: _Index, line: Received, member_id: int, named: _Named, hints: 
     if own_invoices and named.is_checked:
         # Nobody types a reference with check digits by accident, so it is certain whatever the amount.
         score += BY_REFERENCE + EQUAL_AMOUNT
-        reasons.append(_("the payment reference is that of %(invoices)s", invoices=numbers))
+        reasons.append(_("the payment reference matches %(invoices)s", invoices=numbers))
     elif own_invoices:
         score += BY_NUMBER if named.has_our_shape else BY_OLD_NUMBER
-        reasons.append(_("the text names %(invoices)s", invoices=numbers))
+        reasons.append(_("the text mentions %(invoices)s", invoices=numbers))
     for hint, points, reason in HINTS:
         if member_id in hints[hint]:
             score += points
@@ -409,7 +409,7 @@ def _score(index: _Index, line: Received, member_id: int, named: _Named, hints: 
     if of_amount:
         # An amount that confirms another fact weighs more than an amount alone.
         score += EQUAL_AMOUNT if score else BY_AMOUNT
-        reasons.append(_("the amount is what is open on %(invoices)s", invoices=of_amount))
+        reasons.append(_("the amount matches what is outstanding on %(invoices)s", invoices=of_amount))
     return ProposedBooking(
         line_id=line.line_id,
         parts=((member_id, line.amount_minor),),

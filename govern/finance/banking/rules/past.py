@@ -151,7 +151,7 @@ def _cancel_reversals(rows: dict[int, Values], left_out: list[Refusal], refused:
             if is_same_money and payment.day <= reversal.day:
                 paid_in = other_number
         if paid_in is None:
-            why = _("it reverses a payment that is in no earlier row")
+            why = _("it reverses a payment that is not in any earlier row")
             refused.append({"row": number, "field": "amount", "why": why})
         else:
             del rows[paid_in]
@@ -166,12 +166,12 @@ def _find_columns(headers: Sequence[str], given: Mapping[str, str]) -> dict[str,
     if "member" not in found and "invoice" not in found:
         faults.append(
             _(
-                "No column has the member's code or an invoice number. Name it: %(example)s.",
+                "No column contains the member's code or an invoice number. Specify one: %(example)s.",
                 example='{"member": "heading"}',
             )
         )
     faults += [
-        _("No column has the %(name)s. Name it: %(example)s.", name=name, example=f'{{"{name}": "heading"}}')
+        _("No column contains the %(name)s. Specify one: %(example)s.", name=name, example=f'{{"{name}": "heading"}}')
         for name in ("date", "amount")
         if name not in found
     ]
@@ -217,7 +217,7 @@ def _read_member(row: Mapping[str, Cell], books: Books) -> int:
     if by_text is not None and by_text in sharing:
         return by_text
     if sharing:
-        raise InputError(_("the number '%(value)s' fits invoices of two members", value=(invoice or text)[:40]))
+        raise InputError(_("the number '%(value)s' matches invoices for two members", value=(invoice or text)[:40]))
     by_invoice = books.by_invoice.get(invoice)
     if text and by_text is None:
         # The column of the member may hold the number of an invoice instead.
@@ -227,7 +227,7 @@ def _read_member(row: Mapping[str, Cell], books: Books) -> int:
     if invoice and by_invoice is None:
         raise InputError(_("there is no invoice '%(value)s'", value=invoice[:40]))
     if by_text is not None and by_invoice is not None and by_text != by_invoice:
-        raise InputError(_("invoice %(invoice)s is not of member %(text)s", invoice=invoice, text=text))
+        raise InputError(_("invoice %(invoice)s does not belong to member %(text)s", invoice=invoice, text=text))
     if by_text is not None:
         return by_text
     if by_invoice is not None:
@@ -241,7 +241,7 @@ def _read_day(cell: Cell, order: str, today: date) -> date:
         raise InputError(_("is missing"))
     day = cell if isinstance(cell, date) else read_day(cell, order)
     if day > today:
-        raise InputError(_("%(day)s has not come yet", day=day))
+        raise InputError(_("%(day)s is in the future", day=day))
     return day
 
 
@@ -253,9 +253,11 @@ def _read_amount(row: Mapping[str, Cell], decimal: str, currency: str) -> int:
     if stated is None and figure is not None:
         stated = figure.currency
     if not same_currency(stated, currency):
-        raise InputError(_("the books are in %(currency)s, the row is in %(stated)s", currency=currency, stated=stated))
+        raise InputError(
+            _("the books are in %(currency)s, but the row is in %(stated)s", currency=currency, stated=stated)
+        )
     if figure is None:
-        raise InputError(_("'%(value)s' is no amount", value=text[:40]))
+        raise InputError(_("'%(value)s' is not an amount", value=text[:40]))
     minor = minor_of(figure, decimal, currency, "") * (figure.sign or 1)
     if not minor:
         raise InputError(_("it is 0"))

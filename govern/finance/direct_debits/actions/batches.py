@@ -52,7 +52,7 @@ def prepare_batch(actor: Actor, *, scheme: Scheme, collect_on: date, version: st
     _check_sender(sender_on(today), version)
     due = list_collectable(scheme, collect_on, today)
     if not due:
-        raise RuleBrokenError(_("Nothing is to be collected by that day."))
+        raise RuleBrokenError(_("There is nothing to collect by that date."))
     items = for_one_file(due)
     if not items:
         # Banks would refuse all of it. Each member is named once, however many of its instalments are due.
@@ -69,7 +69,7 @@ def remake_batch(actor: Actor, batch: DebitBatch) -> DebitBatch | None:
     check_state(batch.state, BatchState.PREPARED)
     if today > hand_in_days(batch.collect_on).last:
         raise RuleBrokenError(
-            _("The bank no longer takes a file for this day. Withdraw the batch, and prepare a new one.")
+            _("The bank will no longer accept a file for this date. Withdraw the batch and prepare a new one.")
         )
     announced = Counter[int]()
     for debit in list_debits(batch):
@@ -121,9 +121,9 @@ def _make_batch(actor: Actor, items: list[Collectable], scheme: Scheme, collect_
 def _check_sender(sender: Sender, version: str) -> None:
     """Refuse while the cluster's billing details lack what this version of the file needs."""
     if not is_possible():
-        raise RuleBrokenError(_("SEPA direct debit collects euros only."))
+        raise RuleBrokenError(_("SEPA direct debits can only be collected in euros."))
     if not (sender.iban and sender.creditor_id):
-        raise RuleBrokenError(_("Fill in IBAN and creditor identifier under Billing first."))
+        raise RuleBrokenError(_("Fill in the IBAN and creditor identifier under Billing first."))
     if version not in VERSIONS:
         raise InputError(_("There is no version %(version)s.", version=version))
     if version == VERSIONS[1] and not sender.bic:

@@ -43,11 +43,14 @@ def book_batch(actor: Actor, batch: DebitBatch, *, on: date) -> None:
     check_state(batch.state, BatchState.SENT)
     if min(on, today_here()) < batch.collect_on:
         raise RuleBrokenError(
-            _("The bank collects the money on %(collect_on)s. Book it from that day.", collect_on=batch.collect_on)
+            _(
+                "The bank will collect the money on %(collect_on)s. Book it on or after that date.",
+                collect_on=batch.collect_on,
+            )
         )
     debits = db.session.scalars(select(Debit.id).where(Debit.batch_id == batch.id, Debit.ended_on.is_(None))).all()
     if not debits:
-        raise RuleBrokenError(_("The bank refused every debit of this batch. Withdraw it."))
+        raise RuleBrokenError(_("The bank refused every debit in this batch. Withdraw it."))
     credit_debits(actor, debits, on=on)
 
 
@@ -65,7 +68,7 @@ def credit_debits(actor: Actor, debit_ids: Sequence[int], *, on: date, into: str
     ).all()
     # A debit that came back was credited first, and the statement with that credit may be imported only now.
     if any(debit.ended_on is not None and debit.payment_id is None for debit in debits):
-        raise RuleBrokenError(_("One of these debits was already withdrawn, refused or returned."))
+        raise RuleBrokenError(_("One of these debits has already been withdrawn, refused or returned."))
     for debit in debits:
         if debit.payment_id is None:
             payment = record_payment(
@@ -97,7 +100,7 @@ def _note_booked(actor: Actor, batch: DebitBatch, on: date) -> None:
 def uncredit_debit(actor: Actor, debit: Debit, *, on: date, reason: str) -> None:
     """Take back the payment of a debit whose credit was something else, so that it waits for the bank again."""
     if debit.payment_id is None:
-        raise RuleBrokenError(_("This debit was not booked."))
+        raise RuleBrokenError(_("This debit has not been booked."))
     _reverse_once(actor, get_payment(debit.payment_id), on, reason)
     debit.payment_id = None
     debit.batch.booked_on = None
@@ -121,9 +124,9 @@ def return_debit(  # noqa: PLR0913 - what came back, why, and at what cost
     lock_accounts()
     db.session.refresh(debit)
     if debit.payment_id is None or debit.ended_on is not None:
-        raise RuleBrokenError(_("Only a booked debit can be returned. If no money came, mark it as refused."))
+        raise RuleBrokenError(_("Only a booked debit can be returned. If no money arrived, mark it as refused."))
     if charges_minor < 0:
-        raise RuleBrokenError(_("Charges cannot be below 0."))
+        raise RuleBrokenError(_("Charges cannot be negative."))
     invoice = debit.invoice
     text = compose_text("debit_charges", number=invoice.number)
     payment = get_payment(debit.payment_id)
@@ -165,9 +168,11 @@ def refuse_debit(actor: Actor, debit: Debit, *, on: date, reason: str) -> None:
     db.session.refresh(debit)
     db.session.refresh(batch)
     if batch.sent_on is None or debit.ended_on is not None or debit.payment_id is not None:
-        raise RuleBrokenError(_("Only a debit that was sent to the bank and is not booked yet can be refused."))
+        raise RuleBrokenError(_("Only a debit that has been sent to the bank and not yet booked can be refused."))
     if not batch.sent_on <= on <= today_here():
-        raise RuleBrokenError(_("Choose a day from %(day)s, when the batch was sent, until today.", day=batch.sent_on))
+        raise RuleBrokenError(
+            _("Choose a date between %(day)s, when the batch was sent, and today.", day=batch.sent_on)
+        )
     had_vote = has_vote(debit.mandate.member_id, on)
     debit.ended_on = on
     debit.end_reason = reason
@@ -194,7 +199,7 @@ def undo_refusal(actor: Actor, debit: Debit) -> None:
     if other := db.session.scalar(running):
         raise RuleBrokenError(
             _(
-                "Batch %(message)s collects this amount again. Withdraw that batch first.",
+                "Batch %(message)s is collecting this amount again. Withdraw that batch first.",
                 message=other.batch.message,
             )
         )

@@ -60,7 +60,7 @@ def new_batch() -> Response:
     else:
         form = _form_from_address()
     if form.validate_on_submit() and (batch := attempt(form, lambda: _prepare(form))):
-        flash_message(_("Batch %(message)s is ready. Members get an email.", message=batch.message))
+        flash_message(_("Batch %(message)s is ready. Members will get an email.", message=batch.message))
         return redirect(url_for("direct_debits.batch", batch_id=batch.id), code=303)
     # The preview is also drawn beside a form with errors, so it needs values that work.
     scheme = Scheme.CORE
@@ -141,7 +141,9 @@ def send_batch(batch: DebitBatch) -> Response:
 @allow(may_manage_dues, batch=get_batch)
 def withdraw_batch(batch: DebitBatch) -> Response:
     return _change_state(
-        batch, batches.withdraw_batch, _("The batch is withdrawn. You can collect its instalments with another one.")
+        batch,
+        batches.withdraw_batch,
+        _("The batch has been withdrawn. You can collect its instalments in another batch."),
     )
 
 
@@ -154,12 +156,12 @@ def remake_batch(batch: DebitBatch) -> Response:
     if form.validate_on_submit():
         new = attempt(form, lambda: batches.remake_batch(actor(), batch))
     if new is not None:
-        flash_message(_("Batch %(message)s is ready. Members get an email.", message=new.message))
+        flash_message(_("Batch %(message)s is ready. Members will get an email.", message=new.message))
         return redirect(url_for("direct_debits.batch", batch_id=new.id), code=303)
     if form.form_errors:
         flash_message(form.form_errors[0], kind="warn")
     else:
-        flash_message(_("Nothing is left to collect. The batch is withdrawn."), kind="warn")
+        flash_message(_("There is nothing left to collect. The batch has been withdrawn."), kind="warn")
     return redirect(url_for("direct_debits.batch", batch_id=batch.id), code=303)
 
 
@@ -167,7 +169,7 @@ def remake_batch(batch: DebitBatch) -> Response:
 @allow(may_manage_dues, batch=get_batch)
 def book_batch(batch: DebitBatch) -> Response:
     """Book a batch by hand, where its credit is not matched from a statement."""
-    done = _("Every debit is booked as a payment.")
+    done = _("Every debit has been booked as a payment.")
     if any(debit.ended_on for debit in list_debits(batch)):
-        done = _("The debits are booked as payments, except those that the bank refused or returned.")
+        done = _("The debits have been booked as payments, except those that the bank refused or returned.")
     return _change_state(batch, outcomes.book_batch, done)

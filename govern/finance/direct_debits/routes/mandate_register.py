@@ -59,7 +59,7 @@ def new_mandate() -> Response:
         )
 
     if form.validate_on_submit() and (made := attempt(form, act)):
-        flash_message(_("Mandate %(reference)s is recorded.", reference=made.reference))
+        flash_message(_("Mandate %(reference)s has been recorded.", reference=made.reference))
         return redirect(url_for("direct_debits.mandates"), code=303)
     return page("direct_debits/new_mandate.html", form=form, members=list_names())
 
@@ -97,7 +97,7 @@ def renew_reference(mandate: Mandate) -> Response:
     """Replace a reference that banks would refuse."""
     form = PlainForm()
     if form.validate_on_submit() and accepted(form, lambda: mandates_actions.renew_reference(actor(), mandate)):
-        flash_message(_("The new reference of the mandate is %(text)s.", text=mandate.reference))
+        flash_message(_("The new mandate reference is %(text)s.", text=mandate.reference))
     elif form.form_errors:
         flash_message(str(form.form_errors[0]), kind="warn")
     return redirect(url_for("direct_debits.mandates"), code=303)

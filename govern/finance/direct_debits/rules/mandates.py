@@ -37,8 +37,8 @@ def check_mandate(reference: str, signed_on: date, today: date) -> None:
     if not MANDATE.fullmatch(reference):
         faults.append(
             _(
-                "A mandate's reference has up to 35 plain letters, digits and + ? / - : ( ) . , ' "
-                "and neither begins nor ends with / nor holds //."
+                "A mandate reference can have up to 35 unaccented letters, digits and + ? / - : ( ) . , '"
+                " and must not begin or end with / or contain //."
             )
         )
     if signed_on > today:
@@ -50,9 +50,11 @@ def check_mandate(reference: str, signed_on: date, today: date) -> None:
 def check_collected_before(collected_on: date, signed_on: date, today: date, *, one_off: bool) -> None:
     """Refuse a day on which a mandate cannot have been used, and a one-off mandate that is used up."""
     if one_off:
-        raise InputError(_("A mandate for one collection is used up after it. Have a new one signed."))
+        raise InputError(_("A one-off mandate cannot be used again. Have a new one signed."))
     if not signed_on <= collected_on <= today:
-        raise InputError(_("The last collection must be between the signing on %(day)s and today.", day=signed_on))
+        raise InputError(
+            _("The last collection must be between the date of signature, %(day)s, and today.", day=signed_on)
+        )
 
 
 def is_spent(signed_on: date, last_used: date | None, on: date, *, one_off: bool, used: bool) -> bool:

@@ -104,7 +104,7 @@ def _match_by_reference(waiting: _Waiting, line: Received) -> _Match | None:
             # The text names one debit. If that no longer waits, another of the same amount is not meant.
             chosen = [debit for debit in debits if debit.position == int(position)]
         if name == message and sum(debit.amount_minor for debit in chosen) == line.amount_minor:
-            reason = _("exactly the sum of our direct debit %(batch)s, which the text names", batch=message)
+            reason = _("matches the exact total of our direct debit %(batch)s, which the text mentions", batch=message)
             return _Match(chosen, reason, 100)
     return None
 
@@ -128,7 +128,9 @@ def _match_by_sum(waiting: _Waiting, line: Received, day: date) -> _Match | None
         # The text names a debit that is not among these, so the equal sum may be chance.
         sure = False
     reason = _(
-        "exactly the sum of our direct debit %(batch)s of %(day)s", batch=chosen[0].message, day=chosen[0].collect_on
+        "matches the exact total of our direct debit %(batch)s dated %(day)s",
+        batch=chosen[0].message,
+        day=chosen[0].collect_on,
     )
     score = CERTAIN + 5 if sure else CERTAIN - 20
     return _Match(chosen, reason, score)

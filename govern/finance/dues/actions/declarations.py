@@ -89,7 +89,7 @@ def record_figure(  # noqa: PLR0913 - the fields of a declaration
     Unlike one that the member declares, it is approved at once.
     """
     if not evidence.strip():
-        raise InputError(_("Name the licence, the letter or the register that shows it."))
+        raise InputError(_("Name the licence, letter or register that confirms this."))
     declaration = declare_units(actor, member, year=year, unit=unit, value=value, evidence=evidence, on=on)
     return approve_units(actor, declaration, on=on)
 
@@ -105,7 +105,7 @@ def record_missing(actor: Actor, typed: Sequence[tuple[Missing, str]], *, year: 
         payer = figure.gap.payer
         same = value == figure.last
         evidence = (
-            _("As in %(year)s", year=figure.last_year) if same else _("Typed when %(year)s was billed", year=year)
+            _("As in %(year)s", year=figure.last_year) if same else _("Entered when %(year)s was billed", year=year)
         )
         try:
             record_figure(
@@ -126,7 +126,7 @@ def record_missing(actor: Actor, typed: Sequence[tuple[Missing, str]], *, year: 
 def _check_declared_value(document: engine.Tariff, member: Member, year: int, name: str, value: str) -> bool:
     """Refuse a figure or a day that nobody can have. Return whether the value is a fact that lasts beyond the year."""
     if name == FOUNDED and found_day(value) is None:
-        raise InputError(_("Enter the date of founding, such as 2019-05-31."))
+        raise InputError(_("Enter the founding date, such as 2019-05-31."))
     if name in engine.facts_read(document):
         return True
     # Reading the figure as the tariff will raises the InputError that the assessment would raise later.
@@ -138,7 +138,7 @@ def _check_declared_value(document: engine.Tariff, member: Member, year: int, na
 def approve_units(actor: Actor, declaration: UnitDeclaration, *, on: date) -> UnitDeclaration:
     """Approve a declared figure, so that dues rest on it. It replaces one approved for the same year and unit."""
     if declaration.state is not DeclarationState.DECLARED:
-        raise RuleBrokenError(_("This figure has already been answered."))
+        raise RuleBrokenError(_("This figure has already been dealt with."))
     approved_before = select(UnitDeclaration).filter_by(
         member_id=declaration.member_id, year=declaration.year, unit=declaration.unit, state=DeclarationState.APPROVED
     )
@@ -175,9 +175,9 @@ def _compute_again(actor: Actor, member_id: int, first: int, last: int) -> None:
 def query_units(actor: Actor, declaration: UnitDeclaration, *, remark: str, on: date) -> None:
     """Send a declared figure back to the member with a question. It is not billed by, and the member declares again."""
     if declaration.state is not DeclarationState.DECLARED:
-        raise RuleBrokenError(_("This figure has already been answered."))
+        raise RuleBrokenError(_("This figure has already been dealt with."))
     if not remark.strip():
-        raise RuleBrokenError(_("Enter your question; the member reads it."))
+        raise RuleBrokenError(_("Enter your question. The member will see it."))
     _answer_declaration(actor, declaration, DeclarationState.QUERIED, on, remark)
 
 
@@ -214,7 +214,7 @@ def propose_relief(  # noqa: PLR0913 - the fields of a relief
     """
     check_relief(kind, percent, amount_minor, valid_from, valid_to)
     if not reason.strip():
-        raise RuleBrokenError(_("Say why; the reason is shown with the dues."))
+        raise RuleBrokenError(_("Give a reason. It will be shown with the dues."))
     if kind is ReliefKind.WRITE_OFF:
         check_write_off(member, amount_minor)
     relief = Relief(
@@ -267,7 +267,7 @@ def take_up(actor: Actor, request: DuesRequest, member: Member) -> Relief:
     lock_accounts()
     db.session.refresh(request)  # it may have been withdrawn or answered before the lock was ours
     if request.relief_id is not None or request.closed_at is not None:
-        raise RuleBrokenError(_("This request is decided already."))
+        raise RuleBrokenError(_("This request has already been decided."))
     amount_minor = 0
     if request.kind is ReliefKind.PLAN:  # a plan covers all that is late
         amount_minor = standing_of(member.id, today_here()).overdue_minor
@@ -335,4 +335,4 @@ def _lock_unanswered(relief: Relief) -> None:
     lock_accounts()
     db.session.refresh(relief)
     if relief.approved_at is not None or relief.refused_at is not None:
-        raise RuleBrokenError(_("This relief has already been answered."))
+        raise RuleBrokenError(_("A decision has already been made on this relief."))

@@ -155,14 +155,16 @@ def cancel_invoice(  # noqa: PLR0913 - the fields of a credit note
     if earlier_id is not None:
         return get_invoice(earlier_id)
     if asks_refund_back(invoice):
-        raise RuleBrokenError(_("This invoice asks for a refund back. Take the refund back, or write the debt off."))
+        raise RuleBrokenError(_("This invoice reclaims a refund. Reverse the refund, or write off the debt."))
     remainder_minor = remainder_of(invoice).amount_minor
     written_off_minor = sum_movements(invoice, MovementKind.WRITE_OFF)
     credited_minor = amount_minor or remainder_minor
     # The same part must not be given up twice, once as a loss and once as lower income.
     if written_off_minor and credited_minor > remainder_minor - written_off_minor:
         amount = Money(written_off_minor, invoice.currency)
-        raise RuleBrokenError(_("%(amount)s of this invoice is written off. Take that back first.", amount=amount))
+        raise RuleBrokenError(
+            _("%(amount)s of this invoice has been written off. Reverse the write-off first.", amount=amount)
+        )
 
     # Asked before the change, so that the mail can say whether the member gets its vote back.
     had_vote = has_vote(invoice.member_id, on)
@@ -193,7 +195,7 @@ def reissue_invoice(actor: Actor, invoice: Invoice, *, issued_on: date, key: str
     reassess(actor, get_member(invoice.member_id), invoice.fiscal_year, reason=f"Replaces invoice {invoice.number}")
     assessment = find_assessment(invoice.member_id, invoice.fiscal_year)
     if assessment is None or not assessment.amount_minor:
-        raise RuleBrokenError(_("Nothing is owed for this year, so no invoice is issued."))
+        raise RuleBrokenError(_("Nothing is owed for this year, so no invoice will be issued."))
 
     tariff = tariff_of_year(assessment.year)
     document = engine_of(tariff)
@@ -251,7 +253,7 @@ def charge_joiner(actor: Actor, member: Member, *, issued_on: date, key: str = "
         _store_wording(invoices)
         activate_paid_members(actor, {member.id: issued_on})
     elif earlier:
-        raise RuleBrokenError(_("%(name)s was charged for %(year)s already.", name=member.name, year=year))
+        raise RuleBrokenError(_("%(name)s has already been charged for %(year)s.", name=member.name, year=year))
     else:
         activate_without_dues(actor, member, issued_on)
     note_made(key, member.id)

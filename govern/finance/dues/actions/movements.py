@@ -56,7 +56,7 @@ def refund(  # noqa: PLR0913 - the fields of a movement
     if not 0 < amount_minor <= credit_minor:
         credit = _money(credit_minor)
         raise RuleBrokenError(
-            _("%(name)s has a credit of %(amount)s. No more can be paid back.", name=member.name, amount=credit)
+            _("%(name)s has a credit of %(amount)s. You cannot refund more than that.", name=member.name, amount=credit)
         )
     movement = AccountMovement(
         member_id=member.id, kind=MovementKind.REFUND, on=on, amount_minor=amount_minor, text=reason
@@ -149,7 +149,7 @@ def start_deferral(actor: Actor, relief: Relief) -> None:
     asked_minor = standing.owed_minor - standing.deferred_minor
     minor = sum_to_defer(asked_minor, relief.percent, relief.amount_minor)
     if not minor or relief.valid_to < first_day:
-        raise RuleBrokenError(_("Nothing is left to defer, or the last day has passed. Refuse this relief."))
+        raise RuleBrokenError(_("There is nothing left to defer, or the end date has passed. Refuse this relief."))
     defer(actor, relief, first_day, minor)
 
 
@@ -158,10 +158,10 @@ def reverse_movement(actor: Actor, movement: AccountMovement, *, on: date, reaso
     lock_accounts()
     db.session.refresh(movement)  # somebody may have taken it back before the lock was ours
     if not movement.can_be_reversed:
-        raise RuleBrokenError(_("This movement cannot be taken back, or was taken back already."))
+        raise RuleBrokenError(_("This entry cannot be reversed, or has already been reversed."))
     # A deferral can be approved for the future, and taken back before it begins.
     if on < movement.on and movement.kind is not MovementKind.DEFERRAL:
-        raise RuleBrokenError(_("Choose the day of the entry or a later one."))
+        raise RuleBrokenError(_("Choose the date of the entry or a later date."))
     day = max(on, movement.on)
     had_vote = has_vote(movement.member_id, day)
     counter = AccountMovement(

@@ -164,12 +164,13 @@ def payment_taken_back(payment: Payment, on: date, *, returned: bool) -> Change:
     """Say that a payment no longer counts: the bank ``returned`` it, or it was recorded wrongly."""
     values = {"amount": Money(payment.amount_minor, payment.currency), "day": payment.received_on}
     if returned:
-        subject = _("Your payment of %(amount)s came back", amount=values["amount"])
-        text = _("The bank has returned your payment of %(amount)s of %(day)s, so it no longer counts.", **values)
+        subject = _("Your payment of %(amount)s has been returned", amount=values["amount"])
+        text = _("The bank has returned your payment of %(amount)s dated %(day)s, so it no longer counts.", **values)
     else:
-        subject = _("A payment of %(amount)s is taken off your account", amount=values["amount"])
+        subject = _("A payment of %(amount)s has been removed from your account", amount=values["amount"])
         text = _(
-            "We recorded a payment of %(amount)s of %(day)s wrongly, and have taken it off your account.", **values
+            "We incorrectly recorded a payment of %(amount)s dated %(day)s, and have removed it from your account.",
+            **values,
         )
     return Change(f"payment:{payment.id}", payment.member_id, on, subject, text)
 
@@ -177,9 +178,10 @@ def payment_taken_back(payment: Payment, on: date, *, returned: bool) -> Change:
 def payment_recovered(payment: Payment, minor: int, on: date) -> Change:
     """Say that a part of a payment, which paid open invoices or was credit, counts for a written-off debt."""
     amount = Money(minor, payment.currency)
-    subject = _("%(amount)s counts for your written-off debt", amount=amount)
+    subject = _("%(amount)s has gone towards your written-off debt", amount=amount)
     text = _(
-        "%(amount)s of your payment of %(day)s was for a debt that we had written off. It pays no other invoice.",
+        "%(amount)s of your payment dated %(day)s was for a debt that we had written off. It does"
+        " not count towards any other invoice.",
         amount=amount,
         day=payment.received_on,
     )
@@ -190,9 +192,9 @@ def payment_recovered(payment: Payment, minor: int, on: date) -> Change:
 def credit_refunded(refund: AccountMovement) -> Change:
     """Word the notice to a member that its credit was paid back."""
     amount = Money(refund.amount_minor, get_cluster().currency)
-    subject = _("We have paid %(amount)s back to you", amount=amount)
+    subject = _("We have refunded %(amount)s to you", amount=amount)
     text = _(
-        "On %(day)s we paid %(amount)s of your credit back to you: %(reason)s",
+        "On %(day)s we refunded %(amount)s of your credit: %(reason)s",
         day=refund.on,
         amount=amount,
         reason=refund.text,
@@ -204,14 +206,14 @@ def movement_taken_back(movement: AccountMovement, on: date, reason: str) -> Cha
     """Say that a deferral, a write-off or another movement is undone."""
     amount = Money(abs(movement.amount_minor), get_cluster().currency)
     if movement.kind is MovementKind.DEFERRAL:
-        subject = _("The deferral of %(amount)s is taken back", amount=amount)
+        subject = _("The deferral of %(amount)s has been withdrawn", amount=amount)
     elif movement.kind is MovementKind.WRITE_OFF:
-        subject = _("The write-off of %(amount)s is taken back", amount=amount)
+        subject = _("The write-off of %(amount)s has been reversed", amount=amount)
     elif movement.kind is MovementKind.REFUND:
-        subject = _("The refund of %(amount)s is taken back", amount=amount)
+        subject = _("The refund of %(amount)s has been reversed", amount=amount)
     else:
-        subject = _("An entry of %(amount)s on your account is taken back", amount=amount)
-    text = _("%(what)s from %(day)s. The reason: %(reason)s", what=subject, day=on, reason=reason)
+        subject = _("An entry of %(amount)s on your account has been reversed", amount=amount)
+    text = _("%(what)s from %(day)s. Reason: %(reason)s", what=subject, day=on, reason=reason)
     return Change(f"movement:{movement.id}", movement.member_id, on, subject, text)
 
 
@@ -219,17 +221,25 @@ def merger_recorded(member: Member, successor_id: int, on: date, minor: int) -> 
     """Say that the successor takes over the balance of ``member``: a debt, or below 0 a credit."""
     values = {"member": member.name, "amount": Money(abs(minor), get_cluster().currency)}
     if minor > 0:
-        subject = _("You take over a debt of %(amount)s from %(member)s", **values)
-        text = _("%(member)s merges into you on %(day)s. Its debt of %(amount)s becomes yours.", day=on, **values)
+        subject = _("You are taking over a debt of %(amount)s from %(member)s", **values)
+        text = _(
+            "%(member)s merges into your organisation on %(day)s. Its debt of %(amount)s transfers to you.",
+            day=on,
+            **values,
+        )
     else:
-        subject = _("You take over a credit of %(amount)s from %(member)s", **values)
-        text = _("%(member)s merges into you on %(day)s. Its credit of %(amount)s becomes yours.", day=on, **values)
+        subject = _("You are taking over a credit of %(amount)s from %(member)s", **values)
+        text = _(
+            "%(member)s merges into your organisation on %(day)s. Its credit of %(amount)s transfers to you.",
+            day=on,
+            **values,
+        )
     # Without a cause it is told each time: a merger can be taken back and recorded again.
     return Change(cause="", member_id=successor_id, on=on, subject=subject, text=text)
 
 
 def merger_taken_back(member: Member, reader_id: int, on: date) -> Change:
     """Say to ``member`` or to its former successor that each has its own account again."""
-    subject = _("The merger of %(member)s is taken back", member=member.name)
-    text = _("The merger of %(member)s is taken back. It keeps its own debt or credit.", member=member.name)
+    subject = _("The merger of %(member)s has been undone", member=member.name)
+    text = _("The merger of %(member)s has been undone. It keeps its own debt or credit.", member=member.name)
     return Change("", reader_id, on, subject, text)

@@ -80,14 +80,20 @@ def activate_paid_members(actor: Actor, members: Mapping[int, date]) -> None:
         standing = standing_of(member.id, day)
         # It owes nothing, or only what is deferred.
         if standing.owed_minor == standing.deferred_minor:
-            reason = in_cluster_language(_("The first dues are paid"))
+            reason = in_cluster_language(_("The first dues have been paid"))
             move_member(actor, member, MemberStatus.ACTIVE, on=day, reason=reason)
 
 
 def activate_without_dues(actor: Actor, member: Member, on: date) -> None:
     """Make a member active that was admitted and is asked for no first dues: it has nothing to pay."""
     if member.status == MemberStatus.ADMITTED:
-        move_member(actor, member, MemberStatus.ACTIVE, on=on, reason=in_cluster_language(_("No first dues are asked")))
+        move_member(
+            actor,
+            member,
+            MemberStatus.ACTIVE,
+            on=on,
+            reason=in_cluster_language(_("No initial dues payment is required")),
+        )
 
 
 class KnownPaymentError(RuleBrokenError):
@@ -154,7 +160,8 @@ def _check_not_recorded(member: Member, amount_minor: int, received_on: date) ->
     if known:
         raise KnownPaymentError(
             _(
-                "A payment of this amount is recorded for %(day)s already. If this is another one, tick the box below.",
+                "A payment of this amount has already been recorded for %(day)s. If this is a different "
+                "one, tick the box below.",
                 day=known.received_on,
             )
         )
@@ -171,10 +178,10 @@ def count_as_recovery(actor: Actor, payment: Payment, *, amount_minor: int, key:
     debtor = find_debtor(payment.member_id)
     most_minor = list_recoverable(payment.member_id, debtor)[payment.id]
     if debtor is None or not most_minor:
-        raise RuleBrokenError(_("Nothing of this payment can be for a debt that was written off."))
+        raise RuleBrokenError(_("No part of this payment can go towards a debt that was written off."))
     if not 0 < amount_minor <= most_minor:
         most = Money(most_minor, get_cluster().currency)
-        raise RuleBrokenError(_("Up to %(amount)s of this payment can be a recovery.", amount=most))
+        raise RuleBrokenError(_("Up to %(amount)s of this payment can count as a recovery.", amount=most))
     day = first_bookable_day(payment.received_on)
     had_vote = has_vote(payment.member_id, day)
     recoveries = book_recoveries(actor, payment.member_id, spread(amount_minor, debtor.losses), on=day)
@@ -377,13 +384,13 @@ def _check_reversal(payment: Payment, on: date, reason: str) -> None:
     # The payment was loaded before the lock was taken, and somebody else may have taken it back since.
     db.session.refresh(payment)
     if payment.reversed_on is not None:
-        raise RuleBrokenError(_("This payment has already been taken back."))
+        raise RuleBrokenError(_("This payment has already been reversed."))
     if on < payment.received_on:
-        raise RuleBrokenError(_("A payment cannot be taken back before it was received."))
+        raise RuleBrokenError(_("A payment cannot be reversed before the date it was received."))
     if not reason.strip():
-        raise RuleBrokenError(_("Say why the payment is taken back."))
+        raise RuleBrokenError(_("Say why the payment is being reversed."))
     if is_discount(payment.id):
-        raise RuleBrokenError(_("This is a discount for paying early. Take back the payment that earned it."))
+        raise RuleBrokenError(_("This is an early payment discount. Reverse the payment that earned it."))
 
 
 def _take_back(actor: Actor, payment: Payment, *, on: date, reason: str, booked_on: date | None = None) -> None:
@@ -445,7 +452,7 @@ def reverse_payments(actor: Actor, payments: Sequence[Payment], *, reason: str) 
     """Undo an import by ``record_payments``: take each payment back from the day it was received, and tell nobody."""
     lock_accounts()
     if any(payment.reversed_on is not None for payment in payments):
-        raise RuleBrokenError(_("This payment has already been taken back."))
+        raise RuleBrokenError(_("This payment has already been reversed."))
     if not payments:
         return
     drafts = []

@@ -36,10 +36,10 @@ from govern.services.notifications.actions.formats import link
 from govern.services.notifications.actions.queue import queue_mail
 
 ANSWERS = {
-    (ReliefKind.PLAN, True): _("Your request to pay in instalments is granted"),
-    (ReliefKind.PLAN, False): _("Your request to pay in instalments is declined"),
-    (ReliefKind.WAIVER, True): _("Your request for relief is granted"),
-    (ReliefKind.WAIVER, False): _("Your request for relief is declined"),
+    (ReliefKind.PLAN, True): _("Your request to pay in instalments has been granted"),
+    (ReliefKind.PLAN, False): _("Your request to pay in instalments has been declined"),
+    (ReliefKind.WAIVER, True): _("Your request for relief has been granted"),
+    (ReliefKind.WAIVER, False): _("Your request for relief has been declined"),
 }
 
 
@@ -61,11 +61,13 @@ def ask_relief(  # noqa: PLR0913 - the fields of a request
     """
     lock_accounts()
     if not standing_of(member.id, today).overdue_minor:
-        raise RuleBrokenError(_("Nothing is late, so there is nothing to ask for."))
+        raise RuleBrokenError(_("Nothing is overdue, so there is nothing to request."))
     if find_waiting(member.id) is not None:
-        raise RuleBrokenError(_("You have a request that is not answered yet. Withdraw it to ask for something else."))
+        raise RuleBrokenError(
+            _("You have a request that has not been answered yet. Withdraw it to ask for something else.")
+        )
     if kind not in ASKED_FOR or not reason.strip():
-        raise RuleBrokenError(_("Say why; those who decide read it."))
+        raise RuleBrokenError(_("Give a reason. Those making the decision will read it."))
     if kind is ReliefKind.PLAN:
         check_plan(parts, valid_from, today)
         last_day = months_from(valid_from, parts)[-1]
@@ -98,7 +100,7 @@ def withdraw_request(actor: Actor, request: DuesRequest) -> None:
 
 def decline_request(actor: Actor, request: DuesRequest, *, remark: str) -> None:
     if not remark.strip():
-        raise RuleBrokenError(_("Say why not; the member reads it."))
+        raise RuleBrokenError(_("Give a reason for declining. The member will see it."))
     _close(actor, request, remark.strip())
     _tell_declined(request, remark.strip())
 
@@ -114,7 +116,7 @@ def _close(actor: Actor, request: DuesRequest, remark: str) -> None:
     if (relief := request.relief) is not None:
         db.session.refresh(relief)
     if request.state not in WAITING:
-        raise RuleBrokenError(_("This request is decided already."))
+        raise RuleBrokenError(_("This request has already been decided."))
     if relief is not None:
         relief.refused_at = clock.now()
     request.closed_at = clock.now()
@@ -143,21 +145,23 @@ def _granted_words(relief: Relief) -> tuple[str, str]:
     currency = get_cluster().currency
     if relief.kind is ReliefKind.WRITE_OFF:
         amount = Money(relief.amount_minor, currency)
-        subject = _("%(amount)s of your debt is written off", amount=amount)
-        return subject, _("We have written off %(amount)s of what you owed, and no longer ask for it.", amount=amount)
+        subject = _("%(amount)s of your debt has been written off", amount=amount)
+        return subject, _(
+            "We have written off %(amount)s of what you owed, and are no longer asking you to pay it.", amount=amount
+        )
     # A waiver is a deferral. Its sum was fixed at the approval, in a movement.
     if relief.kind is ReliefKind.WAIVER:
         deferral = db.session.scalars(select(AccountMovement).filter_by(relief_id=relief.id)).one()
         amount = Money(-deferral.amount_minor, currency)
-        subject = _("%(amount)s is deferred until %(day)s", amount=amount, day=relief.valid_to)
+        subject = _("%(amount)s has been deferred until %(day)s", amount=amount, day=relief.valid_to)
         return subject, _("We have approved a deferral of %(amount)s. You still owe it.", amount=amount)
     if relief.kind is ReliefKind.PLAN:
         text = _("We have approved your payment plan. Its last instalment is due on %(day)s.", day=relief.valid_to)
-        return _("Your payment plan is approved"), text
+        return _("Your payment plan has been approved"), text
     # What is left is a hold, which keeps the vote.
-    subject = _("Late dues do not suspend your vote until %(day)s", day=relief.valid_to)
+    subject = _("You will keep your vote until %(day)s even if you are in arrears", day=relief.valid_to)
     return subject, _(
-        "We have approved that you keep your vote until %(day)s, even if dues are late.", day=relief.valid_to
+        "We have agreed that you can keep your vote until %(day)s, even if you are in arrears.", day=relief.valid_to
     )
 
 
@@ -182,7 +186,7 @@ def _tell_declined(request: DuesRequest, why: str) -> None:
             to=person.email,
             subject=subject,
             text=f"{subject}. {why}",
-            button=(_("Open your dues"), link("/dues/restore", capacity_key(Capacity.MEMBER, request.member_id))),
+            button=(_("See your dues"), link("/dues/restore", capacity_key(Capacity.MEMBER, request.member_id))),
             user_id=person.id,
         )
 
@@ -191,7 +195,9 @@ def reschedule(actor: Actor, relief: Relief, *, on: date) -> None:
     """Spread what is late over the monthly parts of an approved plan, beginning on ``on`` at the earliest."""
     late = [item for item in list_open_items(on, relief.member_id) if item.due_on < on]
     if not late:
-        raise RuleBrokenError(_("Nothing is late any more, so there is nothing to pay in parts. Refuse the plan."))
+        raise RuleBrokenError(
+            _("Nothing is overdue any more, so there is nothing to pay in instalments. Refuse the plan.")
+        )
     days = months_from(max(relief.valid_from, on), relief.parts)
     document = f"plan {relief.id}, approved by {relief.approved_by}"
     # The relief records what the plan really covers, which may have changed since it was proposed.

@@ -35,7 +35,7 @@ def send_invoice(actor: Actor, invoice: Invoice, *, on: date) -> InvoiceSending:
     """
     if is_cancelled(invoice):
         raise RuleBrokenError(
-            _("Invoice %(number)s is cancelled. Send the credit note instead.", number=invoice.number)
+            _("Invoice %(number)s has been cancelled. Send the credit note instead.", number=invoice.number)
         )
     if invoice.kind in NOTES:
         sending = send_note(actor, invoice, had_vote=has_vote(invoice.member_id, invoice.issued_on))
@@ -113,13 +113,16 @@ def _correction(invoice: Invoice, payment: NextPayment | None) -> str:
         return ""
     paper = get_paper(invoice)
     if paper.debit is not None:
-        return _("The enclosed invoice says that we collect the amount. That no longer holds: please pay by transfer.")
+        return _(
+            "The attached invoice says that we will collect the amount. That no longer applies: "
+            "please pay by bank transfer."
+        )
     # The invoice asked for no payment, so it names no account that could mislead.
     if not paper.payable_minor:
         return ""
     return _(
-        "Our bank account has changed since the invoice was issued. "
-        "Pay to the account below. Do not use the account or the codes in the enclosed invoice."
+        "Our bank account has changed since the invoice was issued. Pay into the account below. "
+        "Do not use the account or the codes on the attached invoice."
     )
 
 
@@ -133,7 +136,7 @@ def send_note(actor: Actor, note: Invoice, *, had_vote: bool) -> InvoiceSending:
     amount = Money(abs(note.amount_minor), note.currency)
     values = {"note": note.number, "number": answered.number, "amount": amount, "reason": note.text}
     if note.kind == DEBIT_NOTE:
-        text = _("Debit note %(note)s for %(amount)s takes back credit note %(number)s: %(reason)s", **values)
+        text = _("Debit note %(note)s for %(amount)s reverses credit note %(number)s: %(reason)s", **values)
     elif note.corrects_id is not None:
         text = _("Credit note %(note)s takes %(amount)s off invoice %(number)s: %(reason)s", **values)
     else:

@@ -52,23 +52,23 @@ LONGEST_DOCUMENT = 200_000
 def read_valid_tariff(text: str, from_year: int) -> engine.Tariff:
     """Read a tariff document that must fit the cluster's books; InputError with every fault and its place."""
     if len(text) > LONGEST_DOCUMENT:
-        raise InputError(_("A tariff has at most %(most)s characters.", most=LONGEST_DOCUMENT))
+        raise InputError(_("A tariff can have at most %(most)s characters.", most=LONGEST_DOCUMENT))
     document = engine.read_tariff(text)
     currency = get_cluster().currency
     if document.currency != currency:
         raise InputError(
             _(
-                "currency: the books of the cluster are in %(currency)s, not in %(other)s.",
+                "currency: the cluster's books are in %(currency)s, not in %(other)s.",
                 currency=currency,
                 other=document.currency,
             )
         )
     if document.year_start.month != 1 or document.year_start.day != 1:
-        raise InputError(_("year_start: fiscal years begin on 1 January here."))
+        raise InputError(_("year_start: financial years begin on 1 January here."))
     if document.valid_from and document.valid_from.year > from_year:
-        raise InputError(_("valid_from: the tariff begins after %(year)s. Type its first year.", year=from_year))
+        raise InputError(_("valid_from: the tariff begins after %(year)s. Enter its first year.", year=from_year))
     if document.valid_to and document.valid_to.year < from_year:
-        raise InputError(_("valid_to: the tariff ends before %(year)s. Change its last day.", year=from_year))
+        raise InputError(_("valid_to: the tariff ends before %(year)s. Change its end date.", year=from_year))
     return document
 
 
@@ -124,7 +124,8 @@ def _check_replaceable(from_year: int) -> Tariff | None:
     if earlier is not None and _is_assessed(earlier):
         raise RuleBrokenError(
             _(
-                "Dues were calculated already with the tariff that counts from %(year)s. Choose a later first year.",
+                "Dues have already been calculated with the tariff that applies from %(year)s. Choose a "
+                "later first year.",
                 year=from_year,
             )
         )
@@ -158,7 +159,7 @@ def save_draft(actor: Actor, text: str, *, from_year: int, draft: TariffDraft | 
         draft = TariffDraft(author_id=actor.user_id or 0, drafted_at=clock.now())
         db.session.add(draft)
     elif draft.tariff_id is not None or draft.discarded_at is not None:
-        raise RuleBrokenError(_("This draft is closed. Begin a new one from the tariff in force."))
+        raise RuleBrokenError(_("This draft is closed. Start a new one from the tariff in force."))
     draft.name = document.name
     draft.from_year = from_year
     draft.document = text
@@ -187,7 +188,7 @@ def fix_draft(actor: Actor, draft: TariffDraft) -> None:
 def discard_draft(actor: Actor, draft: TariffDraft) -> None:
     """Put a drafted tariff away, unless it is in force."""
     if draft.tariff_id is not None:
-        raise RuleBrokenError(_("This tariff is in force. Only a later one replaces it."))
+        raise RuleBrokenError(_("This tariff is in force. Only a later one can replace it."))
     draft.discarded_at = draft.discarded_at or clock.now()
     record(actor, "tariff.discarded", "tariff_draft", draft.id)
 
@@ -199,7 +200,7 @@ def put_in_force(actor: Actor, draft: TariffDraft, *, adopted_by: str) -> Tariff
     if draft.tariff_id is not None or (draft.discarded_at is not None and not by_vote):
         raise RuleBrokenError(_("This draft is closed."))
     if draft.proposed_at is not None and not by_vote:
-        raise RuleBrokenError(_("This draft was put to a vote. Only a vote can adopt it."))
+        raise RuleBrokenError(_("This draft has been put to a vote. It can only be adopted by a vote."))
     # Members may have joined or left since it was drafted, and given one category too many votes.
     check_independence(read_document(draft.document), today_here().year)
     tariff = adopt_document(actor, draft.document, from_year=draft.from_year, adopted_by=adopted_by)
@@ -246,7 +247,9 @@ def withdraw_decided(actor: Actor, *, number: str) -> list[str]:
             text = _("The tariff %(name)s from %(from_year)s is no longer in force. It is a draft again.", **values)
         else:
             text = _(
-                "Dues were calculated with the tariff %(name)s already. It stays until another is adopted.", **values
+                "Dues have already been calculated with the tariff %(name)s. It stays in force until "
+                "another is adopted.",
+                **values,
             )
         sentences.append(text)
     return sentences
@@ -398,15 +401,15 @@ def reassess(actor: Actor, member: Member, year: int, *, reason: str) -> Assessm
     if assessment is None:
         raise RuleBrokenError(
             _(
-                "The dues of %(name)s for %(year)s are not calculated yet. Calculate them first.",
+                "The %(year)s dues for %(name)s have not been calculated yet. Calculate them first.",
                 name=member.name,
                 year=year,
             )
         )
     if find_live_invoice(member.id, year) is not None:
-        raise RuleBrokenError(_("An invoice uses these figures. Cancel it first, then calculate again."))
+        raise RuleBrokenError(_("An invoice uses these figures. Cancel it first, then recalculate."))
     if not reason.strip():
-        raise RuleBrokenError(_("Say why the dues are calculated again."))
+        raise RuleBrokenError(_("Say why the dues are being recalculated."))
     tariff = tariff_of_year(year)
     (found,) = compute_all(tariff, [find_payer(member.id, year)], year)
     before = {"amount_minor": assessment.amount_minor}

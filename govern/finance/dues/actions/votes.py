@@ -51,7 +51,10 @@ def _change(member: RollMember, today: date, *, can_vote: bool) -> Change:
         subject = _("%(member)s can vote again", member=member.name)
         text = _("Your vote is no longer suspended. If you paid on time, we had not yet recorded your payment.")
     else:
-        subject = _("The vote of %(member)s is suspended", member=member.name)
-        text = _("Our records show late dues. If you have already paid them, your vote returns when we record it.")
+        subject = _("%(member)s has had its vote suspended", member=member.name)
+        text = _(
+            "Our records show that your dues are in arrears. If you have already paid, your vote will"
+            " be restored when we record the payment."
+        )
     # The cause marks it as being about the vote alone, and lets it go out once a day at most.
     return Change(f"{VOTE}{today}", member.id, today, subject, text)

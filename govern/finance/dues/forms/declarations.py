@@ -24,7 +24,7 @@ class UnitsForm(FlaskForm):
 class RecordUnitsForm(UnitsForm):
     """The same typed by the secretariat for a member."""
 
-    member = StringField(_l("Member"), [InputRequired(_l("Enter the name or the code of the member."))])
+    member = StringField(_l("Member"), [InputRequired(_l("Enter the member's name or code."))])
 
 
 class QueryForm(FlaskForm):

@@ -37,7 +37,7 @@ from govern.tariffs.reading import unit_called
 from govern.web.amounts import plain_number
 from govern.web.forms import EditForm, Required
 
-KINDS_OF_UNIT = (("", _l("A whole number")), ("yes", _l("A number with decimals")))
+KINDS_OF_UNIT = (("", _l("A whole number")), ("yes", _l("A decimal number")))
 SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
     (
         "terms",
@@ -46,8 +46,14 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
             (Spot("name", _l("Name")), Spot("due", _l("Due"), hint=_l("Month and day, such as 02-28."))),
             (Rows("rules", _l("Who pays what"), _l("Add a row"), RULE, _l("Row")),),
             (
-                Spot("vote_suspended_after", _l("Days overdue before the vote is suspended"), hint=_l("Empty for 90.")),
-                Spot("exclusion_after", _l("Days overdue before exclusion is proposed"), hint=_l("Empty for 180.")),
+                Spot(
+                    "vote_suspended_after",
+                    _l("Days overdue before the vote is suspended"),
+                    hint=_l("Leave empty for 90."),
+                ),
+                Spot(
+                    "exclusion_after", _l("Days overdue before exclusion is proposed"), hint=_l("Leave empty for 180.")
+                ),
                 Spot("source", _l("Source")),
                 *ROUNDING,
             ),
@@ -63,13 +69,13 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
         "paying",
         _l("Instalments"),
         Shape(
-            more=(Spot("instalments-from_amount", _l("For fees from"), hint=_l("Empty for all.")),),
+            more=(Spot("instalments-from_amount", _l("For fees from"), hint=_l("Leave empty for all.")),),
             more_rows=(
                 Rows(
                     "instalments-parts",
                     "",
                     _l("Add an instalment"),
-                    Shape((Spot("share", _l("Share"), hint=_l("Such as 1/2.")), Spot("due", _l("Due")))),
+                    Shape((Spot("share", _l("Share"), hint=_l("For example, 1/2.")), Spot("due", _l("Due")))),
                     _l("Instalment"),
                 ),
             ),
@@ -87,8 +93,8 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
                     Shape(
                         (
                             Spot("until", _l("All paid by"), hint=_l("Month and day, such as 01-31.")),
-                            Spot("days", _l("Or days after the invoice")),
-                            Spot("percent", _l("Percent off")),
+                            Spot("days", _l("Or days after the invoice date")),
+                            Spot("percent", _l("Percentage off")),
                             Spot("amount", _l("Or an amount off")),
                         )
                     ),
@@ -99,16 +105,16 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
     ),
     (
         "rising",
-        _l("How amounts rise"),
+        _l("How amounts increase"),
         Shape(
             more=(
                 Spot(
                     "indexation-of",
-                    _l("What rises"),
+                    _l("What increases"),
                     "choice",
                     (("", _l("Every amount")), ("fee", _l("The fee as a whole"))),
                 ),
-                Spot("indexation-caps", _l("The minimum and maximum rise too"), "choice", YES_NO),
+                Spot("indexation-caps", _l("The minimum and maximum also increase"), "choice", YES_NO),
                 Spot("indexation-rounding-mode", _l("Rounding"), "choice", MODES),
                 Spot("indexation-rounding-to", _l("Rounded to")),
             ),
@@ -116,15 +122,15 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
                 Rows(
                     "indexation-rises",
                     "",
-                    _l("Add a rise"),
+                    _l("Add an increase"),
                     Shape(
                         (
                             Spot("from_year", _l("From year")),
                             Spot("percent", _l("Percent")),
-                            Spot("every_year", _l("Again each year"), "choice", NO_YES),
+                            Spot("every_year", _l("Repeat each year"), "choice", NO_YES),
                         )
                     ),
-                    _l("Rise"),
+                    _l("Increase"),
                 ),
             ),
         ),
@@ -135,8 +141,8 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
         Shape(
             more=(
                 Spot("votes-category_cap", _l("No category above"), hint=_l("A share of all votes, such as 1/3.")),
-                Spot("votes-member_cap", _l("No member above")),
-                Spot("votes-formula", _l("Formula instead of bands"), hint=_l("Such as ceil(paid^0.7/1000).")),
+                Spot("votes-member_cap", _l("Maximum per member")),
+                Spot("votes-formula", _l("Formula instead of bands"), hint=_l("For example, ceil(paid^0.7/1000).")),
             ),
             more_rows=(
                 Rows(
@@ -157,7 +163,7 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
     ),
     (
         "counted",
-        _l("Figures and facts about members"),
+        _l("Facts and figures about members"),
         Shape(
             more_rows=(
                 Rows(
@@ -169,8 +175,8 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
                         more=(
                             Spot("plural", _l("In the plural")),
                             Spot("fractions", _l("Kind"), "choice", KINDS_OF_UNIT),
-                            Spot("least", _l("Least possible")),
-                            Spot("most", _l("Most possible")),
+                            Spot("least", _l("Lowest possible")),
+                            Spot("most", _l("Highest possible")),
                         ),
                     ),
                     _l("Unit"),
@@ -180,7 +186,7 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
                     "attributes",
                     _l("Attributes"),
                     _l("Add an attribute"),
-                    Shape((Spot("name", _l("Name"), "names"), Spot("default", _l("When nothing is known")))),
+                    Shape((Spot("name", _l("Name"), "names"), Spot("default", _l("If no information is available")))),
                     _l("Attribute"),
                     quiet=True,
                 ),
@@ -252,7 +258,7 @@ def node_of(text: str) -> editing.Node:
     """The document ``text`` in the shape of the form; InputError when it is no JSON object."""
     found = load(text)
     if not isinstance(found, dict):
-        raise InputError(_("A tariff is an object in braces."))
+        raise InputError(_("A tariff must be an object in braces."))
     return editing.opened(found)
 
 
@@ -277,7 +283,7 @@ def sent_node(sent: MultiDict[str, str]) -> editing.Node:
         # Converting it back only proves that it still has the shape of a tariff.
         editing.closed(node)
     except (ValueError, KeyError, TypeError, AttributeError):
-        raise InputError(_("The form came back broken. Open the draft again.")) from None
+        raise InputError(_("The form could not be read. Open the draft again.")) from None
     return node
 
 

@@ -15,4 +15,4 @@ LONG = 300
 def until_today(_form: FlaskForm, field: Field) -> None:
     """An invoice or a payment of a day to come would count for nothing until then, and be sent to nobody."""
     if field.data and field.data > today_here():
-        raise ValidationError(_("Choose today or an earlier day."))
+        raise ValidationError(_("Choose today or an earlier date."))

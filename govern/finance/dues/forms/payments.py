@@ -16,11 +16,11 @@ from govern.web.forms import Required
 
 
 class PaymentForm(OnceForm):
-    member = StringField(_l("From"), [InputRequired(_l("Enter the name or the code of the member."))])
+    member = StringField(_l("From"), [InputRequired(_l("Enter the member's name or code."))])
     amount = StringField(_l("Amount"), [Required()])
     received_on = DateField(_l("Received on"), [Required(), until_today])
     reference = StringField(_l("Reference"), [Length(max=LONG)])
-    another = BooleanField(_l("This is another payment"))
+    another = BooleanField(_l("This is a different payment"))
     asks_if_another = False
 
 
@@ -30,7 +30,7 @@ class UndoForm(OnceForm):
 
 
 class ReversalForm(UndoForm):
-    returned = BooleanField(_l("The bank sent the money back"))
+    returned = BooleanField(_l("The bank returned the money"))
 
 
 class CreditNoteForm(UndoForm):

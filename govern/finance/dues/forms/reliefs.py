@@ -24,12 +24,12 @@ from govern.web import formats
 from govern.web.forms import Required
 
 RELIEF_KINDS = {
-    ReliefKind.REDUCTION: _l("Less dues"),
+    ReliefKind.REDUCTION: _l("Reduced dues"),
     ReliefKind.ZERO: _l("No dues"),
     ReliefKind.IN_KIND: _l("Contribution in kind"),
     ReliefKind.WAIVER: _l("Deferral: pay later"),
-    ReliefKind.HOLD: _l("Vote in spite of late dues"),
-    ReliefKind.PLAN: _l("Monthly parts"),
+    ReliefKind.HOLD: _l("Vote despite arrears"),
+    ReliefKind.PLAN: _l("Monthly instalments"),
     ReliefKind.WRITE_OFF: _l("Write-off"),
 }
 PROPOSED = tuple(kind for kind in RELIEF_KINDS if kind not in (ReliefKind.PLAN, ReliefKind.WRITE_OFF))
@@ -37,12 +37,12 @@ PROPOSED = tuple(kind for kind in RELIEF_KINDS if kind not in (ReliefKind.PLAN, 
 
 
 class ReliefForm(FlaskForm):
-    member = StringField(_l("Member"), [InputRequired(_l("Enter the name or the code of the member."))])
+    member = StringField(_l("Member"), [InputRequired(_l("Enter the member's name or code."))])
     kind = SelectField(_l("Kind"), choices=[SelectChoice(kind.value, RELIEF_KINDS[kind]) for kind in PROPOSED])
     percent = IntegerField(_l("Percentage"), [Optional(), NumberRange(0, 100)])
     amount = StringField(_l("Amount"))
     valid_from = DateField(_l("From"), [Required()])
-    valid_to = DateField(_l("Until"), [InputRequired(_l("Choose the last day; a relief ends by itself."))])
+    valid_to = DateField(_l("Until"), [InputRequired(_l("Choose the end date; a relief ends automatically."))])
     reason = TextAreaField(_l("Reason"), [Required(), Length(max=LONG)])
 
 
@@ -54,7 +54,9 @@ RELIEF_LASTS = timedelta(days=182)
 class PlanRequestForm(FlaskForm):
     parts = RadioField(_l("Number of instalments"), coerce=int, default=3, validators=[Required()])
     first_on = DayToCome(_l("First instalment on"), [Required()])
-    why = TextAreaField(_l("Why"), [InputRequired(_l("Say why; those who decide read it.")), Length(max=LONG)])
+    why = TextAreaField(
+        _l("Why"), [InputRequired(_l("Give a reason. Those making the decision will read it.")), Length(max=LONG)]
+    )
 
     def fill_choices(self, late_minor: int, currency: str, today: date) -> "PlanRequestForm":
         """Offer the numbers of instalments, each with its share of ``late_minor``, and propose a first day."""
@@ -62,7 +64,11 @@ class PlanRequestForm(FlaskForm):
         self.parts.choices = [
             SelectChoice(
                 count,
-                _("%(count)s times about %(amount)s", count=count, amount=shown.money(late_minor // count, currency)),
+                _(
+                    "%(count)s payments of about %(amount)s",
+                    count=count,
+                    amount=shown.money(late_minor // count, currency),
+                ),
             )
             for count in OFFERED
         ]
@@ -72,8 +78,10 @@ class PlanRequestForm(FlaskForm):
 
 class ReliefRequestForm(FlaskForm):
     percent = RadioField(_l("How much"), coerce=int, validators=[Required()])
-    valid_to = DayToCome(_l("Until"), [InputRequired(_l("Choose the last day; a relief ends by itself."))])
-    reason = TextAreaField(_l("Reason"), [InputRequired(_l("Say why; those who decide read it.")), Length(max=LONG)])
+    valid_to = DayToCome(_l("Until"), [InputRequired(_l("Choose the end date; a relief ends automatically."))])
+    reason = TextAreaField(
+        _l("Reason"), [InputRequired(_l("Give a reason. Those making the decision will read it.")), Length(max=LONG)]
+    )
 
     def fill_choices(self, standing: Standing, currency: str, today: date) -> "ReliefRequestForm":
         """Offer the shares of the debt whose deferral would bring a suspended vote back, and propose a last day."""
@@ -92,4 +100,6 @@ class ReliefRequestForm(FlaskForm):
 
 
 class DeclineForm(FlaskForm):
-    remark = TextAreaField(_l("Why not"), [InputRequired(_l("Say why not; the member reads it.")), Length(max=LONG)])
+    remark = TextAreaField(
+        _l("Why not"), [InputRequired(_l("Give a reason for declining. The member will see it.")), Length(max=LONG)]
+    )

@@ -19,9 +19,9 @@ PERIODS = (
     ("month", _l("By the month")),
     ("quarter", _l("By the quarter")),
     ("half_year", _l("By the half-year")),
-    ("steps", _l("By the days listed")),
+    ("steps", _l("By the dates listed")),
 )
-ASKED = (("", _l("As the tariff says")), ("no", _l("None")), ("yes", _l("As stated here")))
+ASKED = (("", _l("As stated in the tariff")), ("no", _l("None")), ("yes", _l("As stated here")))
 NO_YES = (("", _l("No")), ("yes", _l("Yes")))
 YES_NO = (("", _l("Yes")), ("no", _l("No")))
 ENDS = (("below", _l("under")), ("to", _l("up to and including")))
@@ -64,7 +64,7 @@ class Shape(NamedTuple):
 
 ROUNDING = (
     Spot("rounding-mode", _l("Rounding"), "choice", MODES),
-    Spot("rounding-to", _l("Rounded to"), hint=_l("A step such as 10.")),
+    Spot("rounding-to", _l("Rounded to"), hint=_l("An increment, such as 10.")),
 )
 COUNT_HINT = _l("A unit such as beds, or a formula.")
 STEPS = Rows(
@@ -94,20 +94,20 @@ COMPONENT_MORE = (
         "choice",
         (("", _l("As usual")), ("fixed", _l("Fixed part")), ("variable", _l("Variable part"))),
     ),
-    Spot("indexed", _l("Rises with the index"), "choice", YES_NO),
+    Spot("indexed", _l("Increases with the index"), "choice", YES_NO),
     Spot("prorated", _l("Pro rata in the first year"), "choice", YES_NO),
 )
-COUNTS = (("", _l("Exactly")), ("started", _l("Started ones")), ("completed", _l("Completed ones")))
+COUNTS = (("", _l("Exactly")), ("started", _l("Started blocks")), ("completed", _l("Completed blocks")))
 WHOLE = (
-    ("", _l("By the band of the whole count")),
-    ("excess", _l("The band's amount, and what lies above the band before")),
-    ("sliced", _l("Each slice at its own band")),
+    ("", _l("By the band for the total count")),
+    ("excess", _l("The amount for the band, plus the excess over the previous band")),
+    ("sliced", _l("Each portion at the rate for its band")),
 )
 PER = (
-    Spot("per", _l("Charged per"), hint=_l("Such as 1000.")),
-    Spot("count", _l("Of these count"), "choice", COUNTS),
+    Spot("per", _l("Charged per"), hint=_l("For example, 1000.")),
+    Spot("count", _l("How these are counted"), "choice", COUNTS),
 )
-PERCENT = Spot("of", _l("Of"), "names", hint=_l("A unit; empty for the fee so far."))
+PERCENT = Spot("of", _l("Of"), "names", hint=_l("A unit; leave empty for the fee so far."))
 COMPONENTS = {
     "fixed": Shape((Spot("fixed", _l("Amount")),), more=COMPONENT_MORE),
     "per_unit": Shape(
@@ -115,7 +115,7 @@ COMPONENTS = {
         more=(
             Spot("free", _l("Free units")),
             *PER,
-            Spot("most_units", _l("Units charged at most")),
+            Spot("most_units", _l("Maximum units charged")),
             *COMPONENT_MORE,
         ),
     ),
@@ -146,8 +146,8 @@ COMPONENTS = {
     "share_of": Shape(
         (
             Spot("share_of", _l("Total that members share")),
-            Spot("by", _l("Shared by"), "names", hint=_l("A unit, a formula, or votes; empty for all alike.")),
-            Spot("label", _l("Text on the invoice"), hint=_l("Shares with the same text are of one total.")),
+            Spot("by", _l("Shared by"), "names", hint=_l("A unit, a formula, or votes; leave empty for equal shares.")),
+            Spot("label", _l("Text on the invoice"), hint=_l("Shares with the same text belong to the same total.")),
         ),
         more=tuple(spot for spot in COMPONENT_MORE if spot.key in ("when", "part", "indexed", "prorated")),
     ),
@@ -170,7 +170,7 @@ OTHERS = Rows(
     _l("Add a condition"),
     Shape(
         (
-            Spot("name", _l("Attribute"), "names", hint=_l("Such as kind, class or country.")),
+            Spot("name", _l("Attribute"), "names", hint=_l("For example, kind, class or country.")),
             Spot("values", _l("Is one of"), hint=_l("Separate them with commas.")),
         )
     ),
@@ -178,7 +178,7 @@ OTHERS = Rows(
 )
 JOINING = (
     Spot("joining_fee-annual_fees", _l("Annual fees on joining")),
-    Spot("joining_fee-percent", _l("Percent of an annual fee")),
+    Spot("joining_fee-percent", _l("Percentage of an annual fee")),
     Spot("joining_fee-amount", _l("Amount on joining")),
 )
 SHARING = (
@@ -193,18 +193,18 @@ SHARING = (
         ),
     ),
     Spot("proration-until_day", _l("Last day of a month that counts")),
-    Spot("proration-started", _l("A period begun counts"), "choice", YES_NO),
+    Spot("proration-started", _l("A part period is counted"), "choice", YES_NO),
     Spot("proration-on_leaving", _l("The last year is pro rata too"), "choice", NO_YES),
 )
 SHARES = Rows(
     "proration-steps",
     _l("Days"),
-    _l("Add a day"),
+    _l("Add a date"),
     Shape(
         (
             Spot("edge", _l("Who"), "choice", EDGES),
-            Spot("day", _l("Day"), hint=_l("Such as 07-01.")),
-            Spot("share", _l("Pays"), hint=_l("Such as half or 3/4.")),
+            Spot("day", _l("Day"), hint=_l("For example, 07-01.")),
+            Spot("share", _l("Pays"), hint=_l("For example, half or 3/4.")),
         )
     ),
     _l("Day"),
@@ -217,10 +217,10 @@ RULE = Shape(
         Spot("unit", _l("Unit"), "names", hint=COUNT_HINT, quiet=True),
         Spot("floor", _l("At least")),
         Spot("when", _l("Only when"), hint=_l("A condition, such as beds > 200.")),
-        Spot("votes", _l("Votes, whatever it pays")),
+        Spot("votes", _l("Votes, regardless of what it pays")),
         Spot("sites-count", _l("Multiplied by the number of sites"), "names"),
         Spot("sites-first", _l("First site pays")),
-        Spot("sites-others", _l("Every other site pays")),
+        Spot("sites-others", _l("Each additional site pays")),
         *ROUNDING,
         Spot("joining_fee-asked", _l("Joining fee"), "choice", ASKED),
         *JOINING,
@@ -229,7 +229,7 @@ RULE = Shape(
             "exempt-as",
             _l("Exempt"),
             "choice",
-            (("", _l("No, it pays")), ("zero", _l("Pays nothing")), ("in_kind", _l("Gives in kind"))),
+            (("", _l("No, it pays")), ("zero", _l("Pays nothing")), ("in_kind", _l("Contributes in kind"))),
         ),
         Spot("exempt-reason", _l("Why it is exempt")),
         Spot("exempt-approved_by", _l("Exemption approved by")),
@@ -246,7 +246,7 @@ RELIEF = Shape(
         Spot("name", _l("Name")),
         Spot("when", _l("Only when"), hint=_l("A condition, such as start_up.")),
         Spot("annual_fees", _l("For this many annual fees")),
-        Spot("share", _l("Share of the fee to pay"), hint=_l("Such as 1/2 or 0.")),
+        Spot("share", _l("Share of the fee to pay"), hint=_l("For example, 1/2 or 0.")),
     ),
     more=(
         Spot("category", _l("For the categories"), "categories"),
@@ -255,7 +255,7 @@ RELIEF = Shape(
         Spot("fixed", _l("Share of the fixed part to pay")),
         Spot("variable", _l("Share of the variable part to pay")),
         Spot("amount", _l("Pays instead")),
-        Spot("votes", _l("Votes meanwhile")),
+        Spot("votes", _l("Votes in the meantime")),
         Spot("joining_fee-asked", _l("Joining fee"), "choice", ASKED),
         Spot("joining_fee-amount", _l("Amount on joining")),
     ),

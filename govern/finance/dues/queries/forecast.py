@@ -55,11 +55,11 @@ class Effect:
         """What a form says before a change of an account is confirmed: who is told, and what becomes of the vote."""
         sentences: list[str] = []
         if self.is_successor:
-            sentences.append(_("This member has merged, so the change concerns its successor."))
+            sentences.append(_("This member has merged, so the change applies to its successor."))
         if self.is_reached:
-            sentences.append(_("The member is told by email."))
+            sentences.append(_("The member will be told by email."))
         else:
-            sentences.append(_("The member has no email address, so tell it yourself."))
+            sentences.append(_("The member has no email address, so you need to tell them yourself."))
         if self.may_vote:
             sentences.append(self._vote_sentence())
         if self.may_vote and self.afterwards:
@@ -69,14 +69,16 @@ class Effect:
     def _vote_sentence(self) -> str:
         """Say what a planned change of the account would do to the member's vote."""
         if self.had_vote and self.has_vote:
-            return _("It keeps its vote.")
+            return _("The member will keep its vote.")
         if self.had_vote:
-            return _("Its vote is then suspended, because its dues are too late.")
+            return _("The member's vote will then be suspended, because it will have been in arrears for too long.")
         if not self.has_vote:
-            return _("Its vote stays suspended.")
+            return _("The member's vote will remain suspended.")
         if self.needed is not None:
-            return _("Its vote is suspended. With %(amount)s or more it gets the vote back.", amount=self.needed)
-        return _("It gets its vote back.")
+            return _(
+                "The member's vote is suspended. A payment of %(amount)s or more will restore it.", amount=self.needed
+            )
+        return _("The member's vote will be restored.")
 
 
 class Forecast:

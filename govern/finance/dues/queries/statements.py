@@ -164,14 +164,14 @@ def _payments(members: Collection[int]) -> Iterator[StatementLine]:
             entry_id=payment.entry_id,
         )
         if is_discount:
-            line = line._replace(name=_("Discount for paying early"), heading=Heading.DISCOUNTED)
+            line = line._replace(name=_("Early payment discount"), heading=Heading.DISCOUNTED)
         yield line
         if payment.reversed_on is None:
             continue
         if is_discount:
             name = _("Taken back: %(text)s", text=line.name)
         else:
-            name = _("Payment taken back")
+            name = _("Payment reversed")
         yield line._replace(
             on=payment.reversed_on,
             name=name,

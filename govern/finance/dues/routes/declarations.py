@@ -108,7 +108,7 @@ def declare_units() -> Response:
     """Let a member declare a figure that its dues rest on, for the secretariat to approve."""
     form = _offered(UnitsForm())
     if form.validate_on_submit() and attempt(form, lambda: _declare(form, get_member(_own_member_id()))):
-        flash_message(_("The secretariat checks the figure."))
+        flash_message(_("The secretariat will check the figure."))
         return redirect(url_for("dues.units"), code=303)
     return _units_page(form, QueryForm(formdata=None))
 
@@ -145,7 +145,7 @@ def query_units(declaration: UnitDeclaration) -> Response:
     if submitted(
         form,
         lambda: actions.query_units(actor(), declaration, remark=text_value(form.remark), on=today_here()),
-        _("The question is sent to the member."),
+        _("The question has been sent to the member."),
     ):
         return redirect(url_for("dues.units"), code=303)
     return _units_page(_offered(RecordUnitsForm(formdata=None)), query=form)
@@ -231,13 +231,13 @@ def approve_relief(relief: Relief) -> Response:
         earlier_invoice = queries.find_invoice_before(relief)
         if earlier_invoice is None:
             is_write_off = relief.kind is ReliefKind.WRITE_OFF
-            flash_message(_("The debt is written off.") if is_write_off else _("The relief is in force."))
+            flash_message(_("The debt has been written off.") if is_write_off else _("The relief is in force."))
         else:
             flash_message(
                 _("The relief is in force. Invoice %(number)s was issued without it.", number=earlier_invoice.number),
                 kind="warn",
                 href=url_for("dues.cancel", invoice_id=earlier_invoice.id) if may_manage_dues(actor()) else None,
-                href_text=_("Cancel it and issue it again"),
+                href_text=_("Cancel and reissue it"),
             )
     elif form.form_errors:
         flash_message(str(form.form_errors[0]), kind="warn")
@@ -341,7 +341,7 @@ def withdraw_request() -> Response:
     waiting = find_waiting(_own_member_id())
     if PlainForm().validate_on_submit() and waiting is not None:
         requests.withdraw_request(actor(), waiting)
-        flash_message(_("Your request is withdrawn."))
+        flash_message(_("Your request has been withdrawn."))
     return redirect(url_for("dues.restore"), code=303)
 
 
@@ -362,7 +362,7 @@ def decline(asked: DuesRequest) -> Response:
     if submitted(
         form,
         lambda: requests.decline_request(actor(), asked, remark=text_value(form.remark)),
-        _("The request is declined. The member gets your reason by email."),
+        _("The request has been declined. The member will get your reason by email."),
     ):
         return redirect(url_for("dues.reliefs"), code=303)
     return page("dues/decline.html", form=form, found=asked, member=asked.member)

@@ -176,10 +176,15 @@ def _save(form: DraftForm | EditorForm, text: str, draft: TariffDraft | None) ->
     saved = actions.save_draft(actor(), text, from_year=int_value(form.from_year), draft=draft)
     named_years = YEAR.findall(saved.name)
     if named_years and str(saved.from_year) not in named_years:
-        flash_message(_("The draft is saved. Check its name: the tariff starts in %(year)s.", year=saved.from_year))
+        flash_message(
+            _("The draft has been saved. Check its name: the tariff starts in %(year)s.", year=saved.from_year)
+        )
     if draft and saved is not draft:
         flash_message(
-            _("The earlier draft was put to a vote and stays as it is. Your change is saved as this new draft.")
+            _(
+                "The earlier draft was put to a vote and remains unchanged. Your change has been saved as"
+                " this new draft."
+            )
         )
     return saved
 
@@ -222,7 +227,7 @@ def edit_draft(draft: TariffDraft) -> Response:
     if request.form.get("do") != "discard":
         return _handle_editor(draft)
     actions.discard_draft(actor(), draft)
-    flash_message(_("The draft is deleted."))
+    flash_message(_("The draft has been deleted."))
     return redirect(url_for("dues.tariffs"), code=303)
 
 
@@ -292,7 +297,7 @@ def scenarios() -> Response:
         # When some leave, one category of those who stay may hold more votes than the tariff allows.
         warnings += over_the_cap(document, aftermath.votes)
         if unknown := unknown_in({*shock.gone, *shock.hard}, now):
-            warnings.append(_("No member and no category is called %(codes)s.", codes=", ".join(unknown)))
+            warnings.append(_("There is no member or category called %(codes)s.", codes=", ".join(unknown)))
     return page(
         "dues/scenarios.html",
         year=year,
@@ -318,4 +323,4 @@ def _offers(now: Sequence[Assessed]) -> list[tuple[str, str]]:
         sums[dues.payer.category] = sums.get(dues.payer.category, 0) + dues.computation.amount_minor
     category = max(sums, key=lambda key: (sums[key], key))
     offers = [(_("%(name)s leaves", name=dues.payer.name), dues.payer.code) for dues in largest]
-    return [*offers, (_("All of %(name)s leave", name=category[-1]), category[0])]
+    return [*offers, (_("All members in %(name)s leave", name=category[-1]), category[0])]

@@ -103,7 +103,7 @@ def send_invoice(invoice: Invoice) -> Response:
     sent = attempt(form, lambda: send_one(actor(), invoice, on=today_here())) if form.validate_on_submit() else None
     if sent is None:
         return _invoice_page(invoice, form)
-    flash_message(_("The invoice goes to %(address)s.", address=sent.sent_to))
+    flash_message(_("The invoice will be sent to %(address)s.", address=sent.sent_to))
     return _to(invoice.id)
 
 
@@ -142,8 +142,10 @@ def cancel(invoice: Invoice) -> Response:
 
     if form.validate_on_submit() and (note := attempt(form, act)):
         whole = note.corrects_id is None
-        issued = _("%(name)s is issued.", name=name_of(note.kind, note.number))
-        flash_message(_("The invoice is cancelled by credit note %(number)s.", number=note.number) if whole else issued)
+        issued = _("%(name)s has been issued.", name=name_of(note.kind, note.number))
+        flash_message(
+            _("The invoice has been cancelled by credit note %(number)s.", number=note.number) if whole else issued
+        )
         return _to(note.corrects_id or invoice.id)
     # The page says what is left after earlier credit notes, and what a note would do to the member's vote.
     left = remainder_of(invoice).amount_minor
@@ -165,7 +167,7 @@ def reissue(invoice: Invoice) -> Response:
         return reissue_invoice(actor(), invoice, issued_on=date_value(form.issued_on), key=key)
 
     if form.validate_on_submit() and (replacement := attempt(form, act)):
-        flash_message(_("Invoice %(number)s is issued.", number=replacement.number))
+        flash_message(_("Invoice %(number)s has been issued.", number=replacement.number))
         return _to(replacement.id)
     # The forecast of no change is asked only for whether the member has an e-mail address.
     is_reached = Forecast([invoice.member_id], today_here()).of_money(invoice.member_id, minor=0).is_reached
@@ -187,7 +189,9 @@ def plan(invoice: Invoice) -> Response:
     def act() -> None:
         declarations.propose_plan(actor(), invoice, form.read(invoice.currency), document=text_value(form.document))
 
-    if submitted(form, act, _("A second person has to approve the payment plan. It counts from that day on.")):
+    if submitted(
+        form, act, _("A second person has to approve the payment plan. It will apply from the day it is approved.")
+    ):
         return _to(invoice.id)
     return page("dues/plan.html", form=form, invoice=invoice)
 
@@ -206,7 +210,7 @@ def joiner(member: Card) -> Response:
     invoices = attempt(form, act) if form.validate_on_submit() else None
     if invoices is not None:
         flash_message(
-            _("The first dues and the joining fee are invoiced.") if invoices else _("Nothing is to be paid.")
+            _("The first dues and the joining fee have been invoiced.") if invoices else _("There is nothing to pay.")
         )
         return redirect(url_for("members.show", member_id=member.member.id) + "#dues", code=303)
     return page("dues/joiner.html", form=form, card=member)

@@ -69,7 +69,7 @@ def opening() -> Response:
     made = attempt(form, lambda: import_opening_balances(actor(), plan, on=date_value(form.on), content=content))
     if made is None:
         return _page(form, None)
-    flash_message(ngettext("%(num)s open item is booked.", "%(num)s open items are booked.", len(made)))
+    flash_message(ngettext("%(num)s open item has been booked.", "%(num)s open items have been booked.", len(made)))
     return redirect(url_for("dues.index", year="all"), code=303)
 
 

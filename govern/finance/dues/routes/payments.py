@@ -99,7 +99,7 @@ def reverse_payment(payment: Payment) -> Response:
         reason = text_value(form.reason)
         payments.take_back_by_hand(actor(), payment, on=on, reason=reason, returned=form.returned.data, key=key)
 
-    if submitted(form, act, _("The payment is taken back; what it paid is owed again.")):
+    if submitted(form, act, _("The payment has been reversed; the amount it covered is owed again.")):
         return redirect(url_for("members.show", member_id=payment.member_id) + "#dues", code=303)
     # The page forecasts the effect on the vote. What went to a written-off debt paid no invoice, so is not owed again.
     recovered = sum(recovery.amount_minor for recovery in list_recoveries_of(payment))
@@ -132,7 +132,7 @@ def refund(member: Member) -> Response:
     form = prefilled(MovementForm, on=today, amount=major_text(standing_of(member.id, today).credit_minor, currency))
     if submitted(form, lambda: _record(movements.refund, member, form), _("Saved.")):
         return _to_statement(member.id)
-    lead = _("For credit that the cluster has paid back. Govern recognises it on the bank statement.")
+    lead = _("For credit that the cluster has refunded. Govern will recognise it on the bank statement.")
     # The page points out a written-off debt of this member, if there is one.
     debtor = find_debtor(member.id)
     # Only credit is paid back, so no debt comes of it and the forecast is that of no change.
@@ -155,7 +155,7 @@ def withheld(member: Member) -> Response:
     form = prefilled(MovementForm, on=today_here())
     if submitted(form, lambda: _record(movements.record_withheld, member, form), _("Saved.")):
         return _to_statement(member.id)
-    lead = _("For a part of the dues that the member paid to the tax office. It counts as paid.")
+    lead = _("For any part of the dues that the member paid to the tax office. It counts as paid.")
     return _movement_page(form, member, title=_("Tax withheld by the payer"), lead=lead, submit=_("Record the tax"))
 
 
@@ -182,7 +182,7 @@ def write_off(member: Member) -> Response:
 
     if submitted(form, act, _("A second person has to approve the write-off.")):
         return redirect(url_for("dues.reliefs"), code=303)
-    lead = _("For a debt that will never be paid. The oldest part goes first, and is booked as a loss.")
+    lead = _("For a debt that will never be paid. The oldest part is written off first, and is booked as a loss.")
     effect = Forecast([member.id], today).of_write_off(member.id)
     return _movement_page(form, member, title=_("Write off a debt"), lead=lead, submit=_("Propose it"), effect=effect)
 
@@ -197,13 +197,16 @@ def reverse_movement(movement: AccountMovement) -> Response:
     def act() -> None:
         movements.reverse_movement(actor(), movement, on=date_value(form.on), reason=text_value(form.reason))
 
-    if submitted(form, act, _("The movement is taken back.")):
+    if submitted(form, act, _("The entry has been reversed.")):
         return _to_statement(member.id)
     amount = formats.current().money(abs(movement.amount_minor), get_cluster().currency)
-    title = _("Take back: %(what)s, %(amount)s", what=NAMES[movement.kind], amount=amount)
-    lead = _("The movement stays on the statement, and its opposite is added.")
+    title = _("Reverse: %(what)s, %(amount)s", what=NAMES[movement.kind], amount=amount)
+    lead = _("The entry will stay on the statement, and a reversing entry will be added.")
     if movement.kind is MovementKind.RECOVERY:
-        lead = _("The money then pays open invoices or is credit, and the debt is a loss again.")
+        lead = _(
+            "The money will then go towards unpaid invoices or be held as credit, and the debt will "
+            "count as a loss again."
+        )
     return _movement_page(form, member, title=title, lead=lead, submit=_("Take back"), effect=_undoing(movement))
 
 

@@ -34,7 +34,7 @@ def recovery(payment: Payment) -> Response:
         key = form.key("recovery", actor().user_id, payment.id)
         count_as_recovery(actor(), payment, amount_minor=minor, key=key)
 
-    if submitted(form, act, _("The recovery is booked against the loss.")):
+    if submitted(form, act, _("The recovery has been booked against the loss.")):
         return redirect(url_for("dues.statement", member_id=payment.member_id), code=303)
     # What that money had paid is then owed again, which may cost the member its vote.
     effect = Forecast([payment.member_id], today_here()).of_money(payment.member_id, -most)
@@ -49,7 +49,7 @@ def flash_recovery(payment: Payment, text: str) -> None:
         amount = money(sum(movement.amount_minor for movement in recoveries), payment.currency)
         flash_message(
             _(
-                "%(amount)s from %(name)s pays a debt that was written off. It is not a credit.",
+                "%(amount)s from %(name)s goes towards a debt that was written off. It is not a credit.",
                 amount=amount,
                 name=name,
             ),
@@ -66,7 +66,7 @@ def flash_recovery(payment: Payment, text: str) -> None:
         amount = money(debtor.lost_minor, payment.currency)
         flash_message(
             _(
-                "The payment went to open invoices. Was it for the %(amount)s of %(name)s that is written off?",
+                "The payment went towards unpaid invoices. Was it meant for the %(amount)s written off for %(name)s?",
                 amount=amount,
                 name=name,
             ),

@@ -196,7 +196,11 @@ def open_year(year: FiscalYear) -> Response:
     if assessments is None:
         return _year_page(get_year(year.year), form)
     flash_message(
-        ngettext("Dues of %(num)s member are calculated.", "Dues of %(num)s members are calculated.", len(assessments))
+        ngettext(
+            "Dues have been calculated for %(num)s member.",
+            "Dues have been calculated for %(num)s members.",
+            len(assessments),
+        )
     )
     return redirect(url_for("dues.year", year_id=year.year), code=303)
 
@@ -249,7 +253,7 @@ def zip_invoices(year: FiscalYear) -> Response:
 
 
 def _zip(year: FiscalYear) -> ExportJob:
-    title = messages.gettext("Invoices %(year)s as PDF", year=str(year.year))
+    title = messages.gettext("Invoices for %(year)s as PDF", year=str(year.year))
     back = url_for("dues.year", year_id=year.year)
     total = count_issued(year.year)
     return start_export(actor(), INVOICES_ZIP, title, arguments={"year": year.year}, total=total, back=back)

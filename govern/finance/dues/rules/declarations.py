@@ -79,16 +79,16 @@ def check_relief(kind: ReliefKind, percent: int, amount_minor: int, first: date,
     """Refuse a relief whose size does not fit its kind, or that does not end within three years."""
     has_both_or_neither = (percent > 0) == (amount_minor > 0)
     if kind in SIZED and has_both_or_neither:
-        raise RuleBrokenError(_("Say how much: either a percentage or an amount."))
+        raise RuleBrokenError(_("Enter either a percentage or an amount."))
     may_have_size = kind in (*SIZED, ReliefKind.PLAN, ReliefKind.WRITE_OFF)
     if not may_have_size and (percent or amount_minor):
-        raise RuleBrokenError(_("This kind of relief has no percentage and no amount."))
+        raise RuleBrokenError(_("This kind of relief cannot have a percentage or an amount."))
     if not 0 <= percent <= 100:  # noqa: PLR2004 - percent
         raise RuleBrokenError(_("The percentage must be between 1 and 100."))
     if last < first:
         raise RuleBrokenError(_("A relief must end after it begins."))
     if (last - first).days > LONGEST_RELIEF_DAYS:
-        raise RuleBrokenError(_("A relief lasts three years at most; it can be proposed again."))
+        raise RuleBrokenError(_("A relief can last three years at most; it can be proposed again."))
 
 
 def sum_to_defer(asked_minor: int, percent: int, amount_minor: int) -> int:
@@ -157,7 +157,7 @@ def check_plan(parts: int, first: date, today: date) -> None:
         raise RuleBrokenError(_("A plan must have 2 to %(most_parts)s monthly instalments.", most_parts=MOST_PARTS))
     if not today <= first <= today + LATEST_START:
         raise RuleBrokenError(
-            _("The first instalment must be due within %(days)s days from today.", days=LATEST_START.days)
+            _("The first instalment must be due within %(days)s days of today.", days=LATEST_START.days)
         )
 
 

@@ -141,7 +141,7 @@ def _find_columns(headers: Sequence[str], given: Mapping[str, str]) -> dict[str,
     columns = {name: place for place, name in columns_by(headers, HEADINGS, given).items()}
     missing = [name.replace("_on", "") for name in NEEDED if name not in columns]
     if missing:
-        raise InputError(_("No column holds %(missing)s.", missing=", ".join(missing)))
+        raise InputError(_("No column contains %(missing)s.", missing=", ".join(missing)))
     return columns
 
 

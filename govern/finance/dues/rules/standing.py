@@ -20,7 +20,7 @@ DAYS_TO_PAY = 30
 """An invoice issued too late for the tariff's due day is due this many days after its issue."""
 AGES = (0, 30, 60, 90)
 """Days late that end a band: not due, 1 to 30, 31 to 60, 61 to 90; the last band has no end."""
-HELD = _("An approved relief keeps the vote while it lasts, although dues are late.")
+HELD = _("Voting rights continue for as long as the approved relief lasts, despite the arrears.")
 ORDINALS = (
     _("first"),
     _("second"),
@@ -102,7 +102,7 @@ class Standing:
 
 
 NOTHING_OWED = Standing(reason=_("Nothing is owed."))
-MOVED = Standing(reason=_("Another member took this one over, with what it owed."))
+MOVED = Standing(reason=_("Another member has taken over this member and its debts."))
 
 
 def label_of(kind: str, fiscal_year: int, position: int, count: int) -> str:
@@ -224,8 +224,8 @@ def after_deferral(found: Standing, suspend_after_days: int) -> str:
         return ""
     last_day = max(found.deferred_until, found.deferred_due_on + timedelta(days=suspend_after_days))
     return _(
-        "If the deferred sum is not paid by %(until)s, it counts as late from its due date, %(due)s. "
-        "The vote can then be suspended after %(day)s.",
+        "If the deferred amount is not paid by %(until)s, it will count as overdue from its due "
+        "date, %(due)s. The vote can then be suspended after %(day)s.",
         until=found.deferred_until,
         due=found.deferred_due_on,
         day=last_day,
@@ -238,12 +238,12 @@ def _nothing_to_pay(found: Standing, policy: Policy) -> str:
         amount = Money(found.under_way_minor, policy.currency)
         return _("%(amount)s will be collected on %(day)s", amount=amount, day=found.collect_on)
     amount = Money(found.deferred_minor, policy.currency)
-    return _("%(amount)s is deferred until %(day)s", amount=amount, day=found.deferred_until)
+    return _("%(amount)s has been deferred until %(day)s", amount=amount, day=found.deferred_until)
 
 
 def _in_credit(credit: int, policy: Policy) -> Standing:
     paid = Money(credit, policy.currency)
-    reason = _("Nothing is owed; %(amount)s was paid in advance and goes to the next invoice.", amount=paid)
+    reason = _("Nothing is owed; %(amount)s was paid in advance and will go towards the next invoice.", amount=paid)
     return Standing(reason=reason, credit_minor=credit)
 
 
@@ -266,8 +266,8 @@ def _reason(oldest: Due, policy: Policy, on: date) -> str:
         )
     else:
         late = ngettext(
-            "The %(what)s of %(amount)s, %(rest)s of it still open, is %(num)s day late",
-            "The %(what)s of %(amount)s, %(rest)s of it still open, is %(num)s days late",
+            "The %(what)s of %(amount)s, with %(rest)s still outstanding, is %(num)s day late",
+            "The %(what)s of %(amount)s, with %(rest)s still outstanding, is %(num)s days late",
             days,
             rest=Money(open_minor, policy.currency),
             **values,
@@ -292,19 +292,20 @@ def _way_out(due_on: date, overdue_minor: int, suspending_minor: int, policy: Po
     if 0 < suspending_minor < overdue_minor:
         # Payments go to the oldest debt first, so less than all that is late brings the vote back.
         return _(
-            "%(amount)s is late in all. To get the vote back today, pay at least %(least)s. "
-            "You can also ask for instalments or relief. The vote returns the day that is recorded or agreed.",
+            "%(amount)s is overdue in total. To have the vote restored today, pay at least %(least)s."
+            " You can also ask for instalments or relief. The vote will be restored on the day the "
+            "payment is recorded or the request is agreed.",
             amount=overdue,
             least=Money(suspending_minor, policy.currency),
         )
     if on > last_voting_day:
         return _(
-            "Pay %(amount)s or ask for instalments or relief; "
-            "the right to vote returns the day that is recorded or agreed.",
+            "Pay %(amount)s or ask for instalments or relief; the right to vote will be restored on "
+            "the day the payment is recorded or the request is agreed.",
             amount=overdue,
         )
     return _(
-        "Pay %(amount)s or ask for instalments or relief by %(day)s; after that day the vote is suspended.",
+        "Pay %(amount)s or ask for instalments or relief by %(day)s; after that date the vote will be suspended.",
         amount=overdue,
         day=last_voting_day,
     )

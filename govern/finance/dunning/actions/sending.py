@@ -54,7 +54,7 @@ def ask_sending(actor: Actor) -> DunningRun:
     if outlook.stopped:
         raise RuleBrokenError(outlook.stopped)
     if not outlook.due:
-        raise RuleBrokenError(_("Nobody gets a reminder today."))
+        raise RuleBrokenError(_("Nobody is due a reminder today."))
     if any(step.fee_minor for step in outlook.due):
         check_numbering(today_here().year)
     if db.session.scalar(select(DunningRun.id).where(DunningRun.ended_at.is_(None))) is not None:
@@ -155,7 +155,7 @@ def rewrite_reminder(key: Sequence[str]) -> Words | None:
     words = ReminderText(case, level=notice.level, fee=fee, language=notice.language, on=today).as_mail()
     if case.total != notice.total_minor:
         words["small"] = _(
-            "This reminder was written on %(day)s for %(amount)s. It now says what is late today.",
+            "This reminder was written on %(day)s for %(amount)s. It now shows what is overdue today.",
             day=notice.sent_on,
             amount=Money(notice.total_minor, notice.currency),
         )

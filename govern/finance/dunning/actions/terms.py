@@ -51,7 +51,7 @@ def set_text(actor: Actor, *, level: int, language: str, subject: str, body: str
 
 def set_override(actor: Actor, member: Member, *, extra_days: int, language: str, no_fee: bool) -> None:
     if extra_days < 0:
-        raise InputError(_("Extra days cannot be below 0."))
+        raise InputError(_("The number of extra days cannot be negative."))
     language = check_language(language) if language else ""
     row = db.session.get(DunningOverride, member.id) or DunningOverride(member_id=member.id)
     row.extra_days = extra_days
@@ -66,9 +66,9 @@ def set_override(actor: Actor, member: Member, *, extra_days: int, language: str
 def pause_reminders(actor: Actor, member: Member, *, until_on: date, reason: str, today: date) -> DunningHold:
     """Send ``member`` no reminder up to ``until_on``. Its vote is not touched: that needs a relief by two people."""
     if not reason.strip():
-        raise InputError(_("Say why reminders are paused."))
+        raise InputError(_("Say why reminders are being paused."))
     if until_on < today:
-        raise InputError(_("Choose a day after today."))
+        raise InputError(_("Choose a date after today."))
     values = {"member_id": member.id, "until_on": until_on, "reason": reason.strip()[:LONGEST]}
     row = DunningHold(**values, set_at=clock.now(), set_by_id=actor.user_id or 0, set_by=actor.name)
     db.session.add(row)

@@ -100,7 +100,7 @@ def why_bank_is_behind(accounts: BankDays, waiting: int, terms: Terms, on: date)
         without_statement = [name for name, last_day in accounts if last_day is None]
         if without_statement:
             return _(
-                "There is no bank statement of %(accounts)s. Import those up to %(day)s before you send reminders.",
+                "There are no bank statements for %(accounts)s. Import those up to %(day)s before you send reminders.",
                 accounts=without_statement,
                 day=needed_until,
             )
@@ -109,16 +109,16 @@ def why_bank_is_behind(accounts: BankDays, waiting: int, terms: Terms, on: date)
         for name, last_day in accounts:
             if last_day and last_day < needed_until:
                 return _(
-                    "The bank statements of %(account)s end on %(last)s. "
-                    "Import those up to %(day)s before you send reminders.",
+                    "The bank statements for %(account)s end on %(last)s. Import those up to %(day)s before "
+                    "you send reminders.",
                     account=name,
                     last=last_day,
                     day=needed_until,
                 )
     if waiting:
         return ngettext(
-            "%(num)s payment is not matched yet. Match it before you send reminders.",
-            "%(num)s payments are not matched yet. Match them before you send reminders.",
+            "%(num)s payment has not been matched yet. Match it before you send reminders.",
+            "%(num)s payments have not been matched yet. Match them before you send reminders.",
             waiting,
         )
     return ""
@@ -168,13 +168,13 @@ def check_terms(terms: Terms) -> None:
     """Refuse terms whose levels do not follow each other, or in which anything is negative."""
     days = [level.days for level in terms.levels]
     if not 1 <= len(days) <= MOST_LEVELS:
-        raise InputError(_("Write 1 to %(most_levels)s levels.", most_levels=MOST_LEVELS))
+        raise InputError(_("Enter 1 to %(most_levels)s levels.", most_levels=MOST_LEVELS))
     rise_strictly = days == sorted(set(days))
     if not rise_strictly or days[0] < 1 or days[-1] > LONGEST_DELAY:
         raise InputError(_("Each level must be later than the one before, such as 15, 45, 75."))
     fees = [level.fee_minor for level in terms.levels]
     if min(*fees, terms.tolerance_minor, terms.gap_days, terms.bank_days or 0) < 0:
-        raise InputError(_("Fees, amounts and days cannot be below 0."))
+        raise InputError(_("Fees, amounts and days cannot be negative."))
 
 
 def levels_text(levels: Sequence[Level]) -> str:

@@ -115,7 +115,7 @@ def give_back(actor: Actor, invoice: Invoice) -> Invoice:
         member_id=invoice.member_id,
         fiscal_year=invoice.fiscal_year,
         kind=CREDIT_NOTE,
-        text=in_cluster_language(_("The import is undone.")),
+        text=in_cluster_language(_("The import has been undone.")),
         issued_on=invoice.issued_on,
         amount_minor=-invoice.amount_minor,
         currency=invoice.currency,
@@ -280,7 +280,7 @@ def issue_note(actor: Actor, invoice: Invoice, *, reason: str, on: date, amount_
         amount_minor = remainder.amount_minor
     _check_answerable(invoice, reason)
     if on < remainder.since:
-        raise RuleBrokenError(_("Choose %(day)s or a later day.", day=remainder.since))
+        raise RuleBrokenError(_("Choose %(day)s or later.", day=remainder.since))
     if not answers_note and not 0 < amount_minor <= remainder.amount_minor:
         most = Money(remainder.amount_minor, invoice.currency)
         raise RuleBrokenError(_("The credit note must be for more than 0 and at most %(amount)s.", amount=most))
@@ -334,9 +334,11 @@ def _check_answerable(invoice: Invoice, reason: str) -> None:
     # A credit note for a part cannot be taken back either once its invoice is cancelled.
     for affected in (invoice, invoice.corrects):
         if affected is not None and is_cancelled(affected):
-            raise RuleBrokenError(_("Invoice %(number)s is already cancelled.", number=affected.number))
+            raise RuleBrokenError(_("Invoice %(number)s has already been cancelled.", number=affected.number))
     if not reason.strip():
-        raise RuleBrokenError(_("Say why the invoice is cancelled; the reason is printed on the credit note."))
+        raise RuleBrokenError(
+            _("Say why the invoice is being cancelled. The reason will be printed on the credit note.")
+        )
 
 
 def _book_note(actor: Actor, note: Invoice, answered: Invoice) -> Entry:
@@ -356,7 +358,7 @@ def _book_note(actor: Actor, note: Invoice, answered: Invoice) -> Entry:
 def check_plan(invoice: Invoice, parts: Parts, document: str) -> None:
     """Refuse a payment plan for an invoice that asks for nothing, without a document, or with parts that do not fit."""
     if invoice.kind in NOTES or is_cancelled(invoice):
-        raise RuleBrokenError(_("Nothing is left to credit on invoice %(number)s.", number=invoice.number))
+        raise RuleBrokenError(_("There is nothing left to credit on invoice %(number)s.", number=invoice.number))
     if not document.strip():
         raise RuleBrokenError(_("Name the document that contains the agreement."))
     check_instalments(parts, invoice.amount_minor, invoice.currency, invoice.issued_on)

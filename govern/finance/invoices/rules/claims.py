@@ -115,7 +115,7 @@ def check_instalments(parts: Parts, amount_minor: int, currency: str, issued_on:
         raise RuleBrokenError(_("List the instalments by due date, the earliest first."))
     if days[0] < issued_on:
         raise RuleBrokenError(
-            _("No instalment falls due before %(issued_on)s, the day it is agreed.", issued_on=issued_on)
+            _("No instalment can fall due before %(issued_on)s, the date it is agreed.", issued_on=issued_on)
         )
     total = sum(minor for _day, minor in parts)
     if total != amount_minor:

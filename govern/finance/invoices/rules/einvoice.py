@@ -121,7 +121,9 @@ def check_ready(invoice: EInvoice) -> None:
     if not invoice.sender.country:
         raise RuleBrokenError(_("Enter your billing details under Dues > Billing before you send e-invoices."))
     if not has_e_invoice(invoice.currency):
-        raise RuleBrokenError(_("E-invoices allow two decimals, %(currency)s has more.", currency=invoice.currency))
+        raise RuleBrokenError(
+            _("E-invoices allow two decimal places, but %(currency)s has more.", currency=invoice.currency)
+        )
     if invoice.party.country_code:
         return
     country = invoice.party.country_now or invoice.party.country
@@ -131,7 +133,7 @@ def check_ready(invoice: EInvoice) -> None:
         why = _("It is missing")
     raise RuleBrokenError(
         _(
-            "An e-invoice names the country of %(name)s. %(why)s: choose it in the register.",
+            "An e-invoice must state the country for %(name)s. %(why)s: choose it in the register.",
             name=invoice.party.name,
             why=why,
         )

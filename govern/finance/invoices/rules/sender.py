@@ -73,7 +73,7 @@ def checked_bic(text: str) -> str:
     """Return the BIC in capitals, or "" for none; InputError for what is none."""
     plain = compact(text)
     if plain and not BIC.fullmatch(plain):
-        raise InputError(_("%(text)s is not a BIC: it has 8 or 11 letters and digits.", text=text))
+        raise InputError(_("%(text)s is not a BIC: it must have 8 or 11 letters and digits.", text=text))
     return plain
 
 
@@ -81,11 +81,11 @@ def check_sender(sender: Sender) -> None:
     """Raise an InputError that names everything an invoice needs and ``sender`` lacks."""
     faults: list[str] = []
     if sender.country not in country_names():
-        faults.append(_("Write the country as two letters, such as PT."))
+        faults.append(_("Enter the country as a two-letter code, such as PT."))
     faults += _tax_faults(sender)
     if sender.payment_link and not _is_payment_link(sender.payment_link):
         faults.append(
-            _("A payment link begins with https://. It can hold {amount}, {cents}, {currency} and {reference}.")
+            _("A payment link must begin with https://. It can contain {amount}, {cents}, {currency} and {reference}.")
         )
     if sender.creditor_id and not at_02.is_valid(sender.creditor_id):
         faults.append(
@@ -108,13 +108,13 @@ def _is_payment_link(link: str) -> bool:
 
 def _tax_faults(sender: Sender) -> Iterator[str]:
     if sender.tax_category == OUTSIDE and sender.vat_id:
-        yield _("Dues outside the scope of VAT need no VAT number: leave it empty, or choose exempt.")
+        yield _("You do not need a VAT number if dues are outside the scope of VAT: leave it empty, or choose exempt.")
     if sender.tax_category == OUTSIDE and not sender.registration:
-        yield _("Enter the registration number: an invoice without VAT must say who its sender is.")
+        yield _("Enter the registration number: an invoice without VAT must identify its sender.")
     if sender.tax_category != OUTSIDE and not sender.vat_id:
-        yield _("Enter the tax number: an invoice that bears tax or is exempt from it must name it.")
+        yield _("Enter the tax number: a taxable or tax-exempt invoice must show it.")
     if sender.tax_category != TAXED and not sender.exemption:
-        yield _("Say why no VAT is charged; it is printed on every invoice.")
+        yield _("Say why no VAT is charged. This will be printed on every invoice.")
     if sender.tax_category == TAXED and not (sender.tax_name and 0 < sender.tax_rate < WHOLE_RATE):
         yield _("Enter the name of the tax and its rate, such as GST and 18.")
 

@@ -36,7 +36,7 @@ def add_account(actor: Actor, *, code: str, name: str, kind: AccountKind, cash: 
     if db.session.get(Account, code) is not None:
         raise RuleBrokenError(_("Account %(plain)s already exists.", plain=code))
     if cash and kind is not AccountKind.ASSET:
-        raise RuleBrokenError(_("Only an asset can be a bank account or cash."))
+        raise RuleBrokenError(_("Only an asset can be a bank or cash account."))
     account = Account(code=code, name=name, kind=kind.value, cash=cash)
     db.session.add(account)
     db.session.flush()
@@ -58,7 +58,7 @@ def close_account(actor: Actor, account: Account, *, on: date) -> None:
         raise RuleBrokenError(_("This account has already been closed."))
     # These are the standard accounts that every cluster has.
     if account.code in {code for code, _name, _kind in CHART}:
-        raise RuleBrokenError(_("This account is always needed. It cannot be closed."))
+        raise RuleBrokenError(_("This account is required and cannot be closed."))
     # Income and expense begin every year with 0, so their balance does not have to be booked away.
     if account.kind not in RESULT:
         _check_empty(balance_of(account.code))
@@ -71,7 +71,7 @@ def _check_empty(balance_minor: int) -> None:
     """Refuse to close what still has a balance: nobody could book it away afterwards."""
     if balance_minor:
         balance = Money(balance_minor, get_cluster().currency)
-        raise RuleBrokenError(_("There is still a balance of %(amount)s. Book it elsewhere first.", amount=balance))
+        raise RuleBrokenError(_("There is still a balance of %(amount)s. Transfer it first.", amount=balance))
 
 
 def add_fund(actor: Actor, *, code: str, name: str, kind: FundKind, department_id: int | None = None) -> Fund:
@@ -90,13 +90,15 @@ def add_fund(actor: Actor, *, code: str, name: str, kind: FundKind, department_i
 def close_fund(actor: Actor, fund: Fund, *, on: date) -> None:
     """Close a fund for entries by hand, once it holds no money and none is promised for it."""
     if fund.code == DUES_FUND:
-        raise RuleBrokenError(_("Dues are booked in this fund. It cannot be closed."))
+        raise RuleBrokenError(_("Dues are booked to this fund. It cannot be closed."))
     if fund.closed_on is not None:
         raise RuleBrokenError(_("This fund has already been closed."))
     _check_empty(sum(int(row.minor) for row in cash_by_fund(date.max) if row.fund_code == fund.code))
     for promised in list_promises(actor, on):
         if promised.promise.fund_code == fund.code and not promised.came_on:
-            raise RuleBrokenError(_("Money is still promised for this fund. Close it once that has arrived."))
+            raise RuleBrokenError(
+                _("Money promised to this fund is still outstanding. Close the fund once the money has arrived.")
+            )
     fund.closed_on = on
     db.session.flush()
     record(actor, "fund.closed", "fund", fund.code, after={"on": on})

@@ -53,7 +53,7 @@ def book_by_hand(  # noqa: PLR0913 - the fields of a booking
     if not isinstance(text, BookingText):  # stripping a composed text would drop its kind
         text = text.strip()
     if not text:
-        raise InputError(_("Say what is booked."))
+        raise InputError(_("Say what is being booked."))
     if not document.strip():
         raise InputError(_("Name the document."))
     # The standard accounts may not exist yet.
@@ -132,14 +132,14 @@ def reverse_by_hand(actor: Actor, entry: Entry, *, booked_on: date, reason: str,
     # Only entries by hand have a voucher. Reversing any other would set the books apart from invoices and payments.
     if find_voucher(entry) is None:
         raise RuleBrokenError(
-            _("This entry was not made by hand. Undo the invoice, payment or bank transaction that made it.")
+            _("This is not a manual entry. Undo the invoice, payment or bank transaction that created it.")
         )
     if find_reversal(entry) is not None:
         raise RuleBrokenError(_("This entry has already been reversed."))
     if not reason.strip():
-        raise InputError(_("Say why the entry is reversed."))
+        raise InputError(_("Say why the entry is being reversed."))
     if booked_on < entry.booked_on:
-        raise RuleBrokenError(_("Choose the day of the entry or a later one."))
+        raise RuleBrokenError(_("Choose the date of the entry or a later date."))
     text = compose_text("reversal", number=entry.id, why=reason.strip())
     reversal = reverse_entry(actor, entry, booked_on=booked_on, text=text, currency=get_cluster().currency)
     _add_voucher(actor, reversal, document=reason.strip(), file_id=None)

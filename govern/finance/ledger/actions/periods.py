@@ -72,7 +72,7 @@ def ask_reopening(actor: Actor, closing: Closing, *, reason: str) -> None:
     """Ask for the newest closed period to be reopened; it stays closed until another person does it."""
     _check_newest(closing)
     if not reason.strip():
-        raise InputError(_("Say why the period must be reopened. The auditors read it."))
+        raise InputError(_("Say why the period must be reopened. The auditors will see this."))
     closing.asked_at = clock.now()
     closing.asked_by_id = actor.user_id or 0
     closing.asked_by = actor.name

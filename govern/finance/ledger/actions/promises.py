@@ -19,9 +19,9 @@ def record_promise(  # noqa: PLR0913 - the fields of a promise
 ) -> list[Promise]:
     """Record what a department promised. ``parts`` are (day, minor units), with 0 for help in kind."""
     if not what.strip() or not document.strip():
-        raise InputError(_("Say what is promised, and where."))
+        raise InputError(_("Say what was promised, and where."))
     if not parts or any(minor < 0 for _day, minor in parts):
-        raise InputError(_("Name the day of each instalment, and its amount."))
+        raise InputError(_("Enter the date and amount of each instalment."))
     # What a department has paid is read from the income of its funds. Help in kind needs no fund of its own.
     if get_fund(fund).department_id != department_id and any(minor for _day, minor in parts):
         raise InputError(
@@ -46,11 +46,11 @@ def note_delivery(actor: Actor, promise: Promise, *, on: date, proof: str, today
     Money is not marked this way: it counts as received when it is booked as income of its fund.
     """
     if not is_by_hand(promise, get_fund(promise.fund_code)):
-        raise RuleBrokenError(_("Book this money as income of its fund. Then it counts as received."))
+        raise RuleBrokenError(_("Book this money as income to its fund. It will then count as received."))
     if promise.delivered_on is not None:
-        raise RuleBrokenError(_("This was already received."))
+        raise RuleBrokenError(_("This has already been received."))
     if on > today:
-        raise InputError(_("Choose today or an earlier day."))
+        raise InputError(_("Choose today or an earlier date."))
     promise.delivered_on = on
     promise.proof = proof.strip()
     db.session.flush()

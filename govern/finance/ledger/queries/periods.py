@@ -74,16 +74,16 @@ def points_of_books(last_on: date) -> list[ClosingPoint]:
     ).join(Entry, posted(last_on))
     unposted, closed_periods, total, opening_legs = db.session.execute(counts).one()
     points = [
-        ClosingPoint(_("Every entry is posted."), holds=unposted == 0, blocking=True),
+        ClosingPoint(_("Every entry has been posted."), holds=unposted == 0, blocking=True),
         ClosingPoint(_("The trial balance is 0."), holds=total == 0, blocking=True),
     ]
     if closed_periods:
         # Opening balances cannot be booked any more, so asking for them would not help.
         return points
     if opening_legs:
-        text = _("Opening balances are booked.")
+        text = _("Opening balances have been booked.")
     else:
-        text = _("No opening balances are booked. That is right only if every account was empty at the start.")
+        text = _("No opening balances have been booked. This is correct only if every account started at zero.")
     return [*points, ClosingPoint(text, holds=opening_legs > 0)]
 
 

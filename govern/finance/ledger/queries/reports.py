@@ -172,7 +172,7 @@ def cash_by_fund(on: date) -> Sequence[Any]:
     return db.session.execute(statement.where(Account.cash.is_(True), Entry.booked_on <= on)).all()
 
 
-EARLIER_RESULTS = _("Results of earlier years")
+EARLIER_RESULTS = _("Results from previous years")
 SIDES = {AccountKind.ASSET: 1, AccountKind.LIABILITY: -1, AccountKind.EQUITY: -1}
 """What a balance sheet holds, and the sign that makes its amounts positive."""
 

@@ -52,7 +52,9 @@ def promises() -> Response:
 @allow(may_manage_books)
 def create_promise() -> Response:
     form = PromiseForm()
-    if submitted(form, lambda: _record(form), _("The promise is recorded. The board and the department see it.")):
+    if submitted(
+        form, lambda: _record(form), _("The promise has been recorded. The board and the department can see it.")
+    ):
         return redirect(url_for("ledger.promises"), code=303)
     return _promises_page(form)
 

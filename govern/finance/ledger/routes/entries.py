@@ -97,7 +97,7 @@ def create_entry() -> Response:
         form.more()
         return _entry_page(form)
     if form.validate_on_submit() and (entry := attempt(form, lambda: _book(form))):
-        flash_message(_("Entry %(number)s is posted.", number=entry.id))
+        flash_message(_("Entry %(number)s has been posted.", number=entry.id))
         return redirect(url_for("ledger.show", entry_id=entry.id), code=303)
     return _entry_page(form)
 
@@ -146,6 +146,6 @@ def reverse(entry: Entry) -> Response:
         return reverse_by_hand(actor(), entry, booked_on=date_value(form.on), reason=text_value(form.reason), key=key)
 
     if form.validate_on_submit() and (reversal := attempt(form, act)):
-        flash_message(_("The entry is reversed by entry %(number)s.", number=reversal.id))
+        flash_message(_("The entry has been reversed by entry %(number)s.", number=reversal.id))
         return redirect(url_for("ledger.show", entry_id=entry.id), code=303)
     return page("ledger/reverse.html", form=form, entry=entry)

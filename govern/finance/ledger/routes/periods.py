@@ -72,8 +72,8 @@ def close() -> Response:
         # When a whole year is closed, the message links to its accounts as a PDF.
         ended = closing.last_on if closing.last_on == date(closing.last_on.year, 12, 31) else None
         paper = url_for("overview.accounts_pdf", year_id=ended.year) if ended else None
-        message = _("%(name)s is closed.", name=closing.name)
-        flash_message(message, href=paper, href_text=_("The year on paper"))
+        message = _("%(name)s has been closed.", name=closing.name)
+        flash_message(message, href=paper, href_text=_("Printable annual accounts"))
         return redirect(url_for("ledger.closings"), code=303)
     return _closings_page(form)
 
@@ -108,7 +108,7 @@ def ask_reopen_create(closing: Closing) -> Response:
     if form.validate_on_submit() and accepted(
         form, lambda: ask_reopening(actor(), closing, reason=text_value(form.reason))
     ):
-        flash_message(_("Another person has to reopen it now."), kind="info")
+        flash_message(_("Another person must now reopen it."), kind="info")
         return redirect(url_for("ledger.closings"), code=303)
     return page("ledger/reopen.html", form=form, closing=closing)
 
@@ -116,5 +116,7 @@ def ask_reopen_create(closing: Closing) -> Response:
 @bp.post("/closings/<int:closing_id>/reopen")
 @allow(may_manage_books, closing=get_closing)
 def reopen(closing: Closing) -> Response:
-    run_and_flash(lambda: reopen_period(actor(), closing), _("%(name)s is open again.", name=closing.name), kind="warn")
+    run_and_flash(
+        lambda: reopen_period(actor(), closing), _("%(name)s has been reopened.", name=closing.name), kind="warn"
+    )
     return redirect(url_for("ledger.closings"), code=303)

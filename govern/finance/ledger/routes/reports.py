@@ -65,7 +65,7 @@ def balance_sheet() -> Response:
     fund = request.args.get("fund", "")
     return page(
         "ledger/balance_sheet.html",
-        sheets=balance_sheets(year_balance(on, fund), str(_("Result of %(year)s", year=on.year))),
+        sheets=balance_sheets(year_balance(on, fund), str(_("Result for %(year)s", year=on.year))),
         kinds=SIDES,
         on=on,
         fund=fund,

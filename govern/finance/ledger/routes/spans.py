@@ -40,7 +40,7 @@ def name_of_period(last_on: date, closed_through: date | None) -> str:
         # It is a whole year, quarter or month only if it also begins with one: right after the last closed day.
         if is_end and closed_through in (None, first - timedelta(days=1)):
             return name_of_span(first, last_on)
-    return str(_("Until %(day)s", day=formats.current().day(last_on)))
+    return str(_("Up to %(day)s", day=formats.current().day(last_on)))
 
 
 Day = TypeVar("Day")

@@ -59,7 +59,7 @@ def check_balanced(legs: Sequence[LegDraft], currency: str) -> None:
     if len(legs) < FEWEST_LEGS:
         raise RuleBrokenError(_("An entry needs a debit and a credit."))
     if any(leg.minor == 0 for leg in legs):
-        raise RuleBrokenError(_("Each amount must be above 0."))
+        raise RuleBrokenError(_("Each amount must be more than 0."))
     total = sum(leg.minor for leg in legs)
     if total:
         difference = Money(abs(total), currency)
@@ -69,8 +69,8 @@ def check_balanced(legs: Sequence[LegDraft], currency: str) -> None:
         if fund_total:
             raise RuleBrokenError(
                 _(
-                    "Debits and credits must be equal in each fund. In fund %(fund)s they differ by %(amount)s. "
-                    "Book a transfer between funds on account %(account)s in both.",
+                    "Debits and credits must be equal in each fund. In fund %(fund)s they differ by "
+                    "%(amount)s. To transfer between funds, book to account %(account)s in both.",
                     fund=fund,
                     amount=Money(abs(fund_total), currency),
                     account=BETWEEN_FUNDS,
@@ -144,7 +144,7 @@ def check_by_hand(legs: Sequence[LegDraft]) -> None:
     if reserved:
         raise RuleBrokenError(
             _(
-                "Invoices and payments are booked on account %(value)s automatically. Record one of those instead.",
+                "Invoices and payments are booked to account %(value)s automatically. Record one of those instead.",
                 value=min(reserved),
             )
         )

@@ -22,8 +22,8 @@ def check_open(booked_on: date, closed_through: date | None) -> None:
     if closed_through is not None and booked_on <= closed_through:
         raise RuleBrokenError(
             _(
-                "The books are closed up to %(closed)s, so you cannot book on %(day)s. "
-                "Choose a later day, or ask to reopen the period.",
+                "The books are closed up to %(closed)s, so you cannot book on %(day)s. Choose a later "
+                "date, or ask to reopen the period.",
                 closed=closed_through,
                 day=booked_on,
             )
@@ -49,10 +49,10 @@ def last_end(today: date, begin: date) -> date | None:
 def check_closing(points: Sequence[ClosingPoint], last_on: date, today: date, closed_through: date | None) -> None:
     """Refuse to close a period that is not over, is closed already, or fails a blocking point of the checklist."""
     if last_on >= today:
-        raise RuleBrokenError(_("You can close a period after its last day."))
+        raise RuleBrokenError(_("You can only close a period after its last day."))
     if closed_through is not None and last_on <= closed_through:
         raise RuleBrokenError(
-            _("The books are closed up to %(closed_through)s already.", closed_through=closed_through)
+            _("The books are already closed up to %(closed_through)s.", closed_through=closed_through)
         )
     failed = [str(point.text) for point in points if point.blocking and not point.holds]
     if failed:
@@ -64,4 +64,4 @@ def check_second_person(user_id: int, asked_by_id: int | None) -> None:
     if asked_by_id is None:
         raise RuleBrokenError(_("Nobody has asked for this period to be reopened."))
     if user_id == asked_by_id:
-        raise NotAllowedError(_("You asked for it yourself. Another person has to reopen the period."))
+        raise NotAllowedError(_("You made the request yourself. Another person has to reopen the period."))

@@ -30,23 +30,23 @@ def tell_ended(actor: Actor, ended: Sequence[Appointment], *, successor: str = "
         subject = _("You no longer act for %(label)s", label=label)
         if successor and first.valid_to and first.valid_to >= today_here():
             # The successor begins later, and until then this person still acts.
-            subject = _("You act for %(label)s until %(day)s", label=label, day=day_text(first.valid_to))
-            opening = _("%(successor)s takes over the day after.", successor=successor)
+            subject = _("You will act for %(label)s until %(day)s", label=label, day=day_text(first.valid_to))
+            opening = _("%(successor)s takes over the following day.", successor=successor)
         elif successor:
             opening = _(
-                "You no longer act for %(label)s. %(successor)s is appointed in your place.",
+                "You no longer act for %(label)s. %(successor)s has been appointed in your place.",
                 successor=successor,
                 label=label,
             )
         else:
             opening = _("%(actor)s has ended your appointment for %(label)s.", actor=actor.signature, label=label)
-        also_ended = Listing([Item(post_text(appointment)) for appointment in others], _("This has ended too:"))
+        also_ended = Listing([Item(post_text(appointment)) for appointment in others], _("This has also ended:"))
         queue_mail(
             key=f"ended:{_key(ended)}",
             to=user.email,
             subject=subject,
             text=[opening, also_ended],
-            small=_("Votes you have cast stay valid."),
+            small=_("Votes you have cast remain valid."),
             user_id=user.id,
         )
 
@@ -75,11 +75,11 @@ def tell_duties(user: User) -> None:
             listing = Listing([Item(duty.text) for duty in duties])
             closing = ""
             if any(duty.binds for duty in duties):
-                closing = _("The account stays open for this.")
+                closing = _("The account will stay open for this purpose.")
             queue_mail(
                 key=f"duties:{user.id}:{today}:{reader.id}",
                 to=reader.email,
-                subject=_("%(name)s leaves, and a vote is affected", name=user.name),
+                subject=_("%(name)s is leaving, and a vote is affected", name=user.name),
                 text=[_("%(name)s leaves", name=user.name) + ":", listing, closing],
                 user_id=reader.id,
             )
@@ -116,9 +116,9 @@ def _tell(actor: Actor, reader: User, began: Sequence[Appointment], ended: Seque
         queue_mail(
             key=f"posts:{_key(began)}:{_key(ended)}:{reader.id}",
             to=reader.email,
-            subject=_("Changed: who acts for %(label)s", label=get_appointment_label(first)),
+            subject=_("Change to who acts for %(label)s", label=get_appointment_label(first)),
             text=[_("%(actor)s has recorded:", actor=actor.signature), Listing(items)],
-            button=(_("See who acts today"), overview),
+            button=(_("See current appointments"), overview),
             user_id=reader.id,
         )
 
@@ -131,7 +131,12 @@ def _describe_new(appointment: Appointment) -> str:
     document = appointment.document or _("none")
     name = appointment.user.name
     return str(
-        _("%(name)s is appointed for %(label)s. Document: %(document)s", name=name, label=label, document=document)
+        _(
+            "%(name)s has been appointed for %(label)s. Document: %(document)s",
+            name=name,
+            label=label,
+            document=document,
+        )
     )
 
 

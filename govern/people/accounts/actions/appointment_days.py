@@ -67,8 +67,8 @@ def tell_first_day(arguments: Mapping[str, Any]) -> None:
     elif is_deputy(post):
         for delegate, _held in _delegates(post):
             with written_for(delegate):
-                subject = _("%(name)s has not yet agreed to vote for %(label)s", name=user.name, label=label)
-                said = _("Until then nobody votes in your place. You can name somebody else, or vote yourself.")
+                subject = _("%(name)s has not yet agreed to vote on behalf of %(label)s", name=user.name, label=label)
+                said = _("Until then nobody will vote in your place. You can name somebody else, or vote yourself.")
                 _write(f"unanswered:{post.id}", delegate, subject, said)
 
 
@@ -82,7 +82,7 @@ def tell_after_deputy(arguments: Mapping[str, Any]) -> None:
             ballots = list_ballots(delegate, held)
             if ballots:
                 label = get_appointment_label(post)
-                subject = _("You alone vote for %(label)s again", label=label)
+                subject = _("You are once again the only person voting on behalf of %(label)s", label=label)
                 said = _("%(name)s no longer stands in for you.", name=post.user.name)
                 _write(f"back:{post.id}", delegate, subject, said, *ballots)
 

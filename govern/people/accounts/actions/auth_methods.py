@@ -26,7 +26,7 @@ def change_password(actor: Actor, user: User, hashed: str, *, keep: int) -> int:
     end_links(user.id)
     record(actor, "password.changed", "user", user.id)
     ended = end_sessions(actor, user.id, keep=keep)
-    mails.account_changed(user, _("Your password was changed. All other devices were signed out."))
+    mails.account_changed(user, _("Your password has been changed. All other devices have been signed out."))
     return ended
 
 
@@ -38,13 +38,13 @@ def start_second_step(actor: Actor, user: User, *, secret: str, code: str) -> li
     step = keys.totp_step(secret, keys.plain_code(code), clock.now())
     if step is None:
         raise RuleBrokenError(
-            _("This is not the code your authenticator shows now. Check its clock and type the next one.")
+            _("This is not your authenticator's current code. Check its clock and enter the next code.")
         )
     user.totp_secret = secret
     user.totp_last_step = step
     db.session.flush()
     record(actor, "second_step.started", "user", user.id)
-    mails.account_changed(user, _("Signing in now asks for a code from your authenticator."))
+    mails.account_changed(user, _("You now need a code from your authenticator to sign in."))
     return _new_codes(user)
 
 
@@ -58,7 +58,7 @@ def stop_second_step(actor: Actor, user: User, *, request: int | None = None) ->
     db.session.execute(update(Rescue).where(*waiting).values(refused_at=clock.now()))
     after = {"request": request} if request else None
     record(actor, "second_step.stopped", "user", user.id, after=after)
-    mails.account_changed(user, _("Signing in no longer asks for a code from your authenticator."))
+    mails.account_changed(user, _("You no longer need a code from your authenticator to sign in."))
 
 
 def renew_recovery_codes(actor: Actor, user: User) -> list[str]:

@@ -39,7 +39,10 @@ def see_off(actor: Actor, person: Person, *, document: str) -> bool:
 
 def _close(actor: Actor, user: User, *, document: str) -> None:
     """Close an account, so that nothing signs the person in. A new invitation reopens it, without its old ways in."""
-    mails.account_changed(user, _("Your account is closed and signed out everywhere. You no longer act for anybody."))
+    mails.account_changed(
+        user,
+        _("Your account has been closed and you have been signed out on all devices. You no longer act for anybody."),
+    )
     end_links(user.id)
     end_sessions(actor, user.id)
     db.session.execute(delete(RecoveryCode).where(RecoveryCode.user_id == user.id))
@@ -54,5 +57,5 @@ def _close(actor: Actor, user: User, *, document: str) -> None:
 def sign_out_everywhere(actor: Actor, user: User) -> int:
     """End every session of a person who has lost a device, tell them, and return how many ended."""
     ended = end_sessions(actor, user.id)
-    mails.account_changed(user, _("You were signed out everywhere by %(actor)s.", actor=actor.signature))
+    mails.account_changed(user, _("You have been signed out on all devices by %(actor)s.", actor=actor.signature))
     return ended

@@ -35,8 +35,8 @@ def awaited(actor: Actor, user: User, role: Role, member_id: int) -> Awaits | No
         if not list_confirmers(member_id):
             raise RuleBrokenError(
                 messages.gettext(
-                    "%(name)s works in the secretariat, so the member has to confirm this appointment. Nobody "
-                    "from the member can do so yet. Invite an administrator of the member first.",
+                    "%(name)s works in the secretariat, so the member has to confirm this appointment. Nobody"
+                    " at the member organisation can do so yet. Invite an administrator for the member first.",
                     name=user.name,
                 )
             )
@@ -67,8 +67,8 @@ def ask_secretariat(actor: Actor, appointment: Appointment) -> None:
                 to=reader.email,
                 subject=_("Have you seen the document? %(name)s for %(label)s", name=person.name, label=label),
                 text=_(
-                    "%(actor)s has named %(name)s as %(role)s of %(label)s. %(name)s votes once somebody in the "
-                    "secretariat has seen the document.\n\nDocument: %(document)s",
+                    "%(actor)s has named %(name)s as %(role)s of %(label)s. %(name)s can vote once somebody "
+                    "in the secretariat has seen the document.\n\nDocument: %(document)s",
                     actor=actor.signature,
                     name=person.name,
                     role=ROLE_NAMES[appointment.role],
@@ -88,7 +88,7 @@ def tell_refused(appointment: Appointment, reason: str) -> None:
             queue_mail(
                 key=f"refused:{appointment.id}:{reader.id}",
                 to=reader.email,
-                subject=_("%(name)s cannot vote for %(label)s yet", name=person.name, label=label),
+                subject=_("%(name)s cannot vote on behalf of %(label)s yet", name=person.name, label=label),
                 text=_(
                     "The secretariat has not accepted the appointment of %(name)s as %(role)s of %(label)s.\n\n"
                     "Reason: %(reason)s\n\nYou can name the person again with another document.",
@@ -110,7 +110,7 @@ def ask_member(actor: Actor, appointment: Appointment) -> None:
             queue_mail(
                 key=f"confirm:{appointment.id}:{reader.id}",
                 to=reader.email,
-                subject=_("Should %(name)s vote for %(label)s?", name=person.name, label=label),
+                subject=_("Should %(name)s vote on behalf of %(label)s?", name=person.name, label=label),
                 text=_(
                     "%(actor)s wants to appoint %(name)s, who works in the secretariat, as %(role)s of %(label)s.\n\n"
                     "Document: %(document)s",
@@ -121,7 +121,7 @@ def ask_member(actor: Actor, appointment: Appointment) -> None:
                     document=appointment.document or _("none"),
                 ),
                 button=(_("Confirm or refuse"), config.address(f"/appointments/{appointment.id}")),
-                small=_("It counts once somebody from %(label)s has confirmed it.", label=label),
+                small=_("It will take effect once somebody from %(label)s has confirmed it.", label=label),
                 user_id=reader.id,
             )
 
@@ -131,7 +131,7 @@ def describe_outcome(appointment: Appointment, done: str) -> str:
     if appointment.awaits is None:
         return done
     if appointment.awaits is Awaits.PERSON:
-        return str(_("The person gets an email and can act after accepting."))
+        return str(_("The person will get an email and can act after accepting."))
     if appointment.awaits is Awaits.SECRETARIAT:
-        return str(_("The secretariat looks at the document first. Send it there if you have not done so yet."))
-    return str(_("This person works in the secretariat, so the member is asked to confirm the appointment first."))
+        return str(_("The secretariat will check the document first. Send it to them if you have not already done so."))
+    return str(_("This person works in the secretariat, so the member will be asked to confirm the appointment first."))

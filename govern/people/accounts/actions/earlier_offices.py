@@ -83,7 +83,7 @@ def remove_offices(actor: Actor, *, past_ids: Collection[int], running_ids: Coll
         is_invited = appointment.id in running_ids and appointment.awaits is not Awaits.INVITATION
         if is_invited or appointment.id in referred:
             name = appointment.user.name
-            raise RuleBrokenError(_("%(name)s has been invited since. End the appointment under People.", name=name))
+            raise RuleBrokenError(_("%(name)s has since been invited. End the appointment under People.", name=name))
         record(actor, "appointment.removed", "appointment", appointment.id)
         db.session.delete(appointment)
     db.session.flush()

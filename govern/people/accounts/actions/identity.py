@@ -61,7 +61,7 @@ def ask_address(user: User, email: str) -> None:
     if email == user.email:
         raise RuleBrokenError(_("This is already your address."))
     if find_person(email, user.name) is not None:
-        raise RuleBrokenError(_("Somebody with your name has this address already. Ask the secretariat."))
+        raise RuleBrokenError(_("Somebody with your name already has this address. Ask the secretariat."))
     _ask(user, email, to=email)
 
 
@@ -109,14 +109,14 @@ def _ask(user: User, new: str, *, to: str) -> None:
             to=to,
             subject=_("Your new email address at %(cluster)s", cluster=cluster.name),
             text=_(
-                "Emails from %(cluster)s for %(name)s will go to %(new)s instead of %(old)s. Is that right?",
+                "Emails from %(cluster)s for %(name)s will go to %(new)s instead of %(old)s. Is this correct?",
                 name=user.name,
                 cluster=cluster.name,
                 new=new,
                 old=user.email,
             ),
             button=(_("Confirm the new address"), config.address(f"/address/{token}")),
-            small=_("If it is not right, do nothing: the address stays."),
+            small=_("If it is not correct, do nothing: the address will not change."),
             user_id=user_id,
             secret=True,
             urgent=True,

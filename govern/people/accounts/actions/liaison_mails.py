@@ -17,7 +17,7 @@ def ask_to_confirm_deputy(actor: Actor, post: Appointment) -> None:
     names = {"name": post.user.name, "label": get_appointment_label(post)}
     for reader in list_holders({Role.SECRETARIAT}, today_here()):
         with written_for(reader):
-            said = _("%(actor)s has named %(name)s as a deputy liaison of %(label)s.", actor=actor.name, **names)
+            said = _("%(actor)s has named %(name)s as a deputy liaison for %(label)s.", actor=actor.name, **names)
             queue_mail(
                 key=f"liaison-named:{post.id}:{reader.id}",
                 to=reader.email,
@@ -31,7 +31,10 @@ def ask_to_confirm_deputy(actor: Actor, post: Appointment) -> None:
 def tell_deputy_confirmed(post: Appointment) -> None:
     for reader in _liaisons(post):
         with written_for(reader):
-            said = _("%(name)s gets an email, and can answer for your department after accepting.", name=post.user.name)
+            said = _(
+                "%(name)s will get an email, and can respond on behalf of your department after accepting.",
+                name=post.user.name,
+            )
             queue_mail(
                 key=f"liaison-confirmed:{post.id}:{reader.id}",
                 to=reader.email,
@@ -48,7 +51,7 @@ def tell_deputy_refused(post: Appointment, reason: str = "") -> None:
     for reader in _liaisons(post):
         with written_for(reader):
             if reason:
-                said = _("The secretariat has not confirmed %(name)s. The reason: %(reason)s", name=name, reason=reason)
+                said = _("The secretariat has not confirmed %(name)s. Reason: %(reason)s", name=name, reason=reason)
             else:
                 said = _("%(name)s has declined. You can name somebody else.", name=name)
             queue_mail(
@@ -78,4 +81,4 @@ def _facts(post: Appointment) -> Facts:
 
 
 def _button(post: Appointment) -> tuple[str, str]:
-    return _("See who acts today"), link("/reviews/deputies", capacity_key(Capacity.LIAISON, post.department_id))
+    return _("See current appointments"), link("/reviews/deputies", capacity_key(Capacity.LIAISON, post.department_id))

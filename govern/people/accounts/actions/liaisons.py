@@ -34,7 +34,9 @@ def name_deputy(  # noqa: PLR0913 - the fields of the form
     for post in list_department_posts(department.id, today):
         overlaps = post.valid_from <= (last or date.max) and first <= (post.valid_to or date.max)
         if post.user_id == user.id and overlaps:
-            raise RuleBrokenError(_("%(name)s is already named for your department on these days.", name=user.name))
+            raise RuleBrokenError(
+                _("%(name)s has already been named for your department on these dates.", name=user.name)
+            )
     post = appoint(
         actor,
         user,

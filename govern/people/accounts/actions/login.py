@@ -103,7 +103,7 @@ def end_sessions(actor: Actor, user_id: int, *, keep: int | None = None) -> int:
 def switch_capacity(actor: Actor, session_id: int, capacity_key: str, own: frozenset[str]) -> None:
     """Make another capacity the session's default. Refuse one that is not among the person's ``own``."""
     if capacity_key not in own:
-        raise RuleBrokenError(_("You cannot act for that any more. Choose one of the entries in the list."))
+        raise RuleBrokenError(_("You can no longer act in that role. Choose one from the list."))
     db.session.execute(update(SignInSession).where(SignInSession.id == session_id).values(hat_key=capacity_key))
     record(
         actor,

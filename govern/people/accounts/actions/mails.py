@@ -23,26 +23,29 @@ ROLE_NAMES = {
     Role.DELEGATE: lazy("delegate"),
     Role.ALTERNATE: lazy("deputy"),
     Role.DUES_CONTACT: lazy("dues contact"),
-    Role.MEMBER_ADMIN: lazy("administrator of a member"),
-    Role.SEAT: lazy("holder of a seat"),
+    Role.MEMBER_ADMIN: lazy("member administrator"),
+    Role.SEAT: lazy("seat holder"),
     Role.CHAIR: lazy("chair"),
     Role.SECRETARIAT: lazy("secretariat"),
     Role.ADMIN: lazy("system administrator"),
     Role.TREASURER: lazy("treasurer"),
     Role.AUDITOR: lazy("auditor"),
     Role.OBSERVER: lazy("observer"),
-    Role.LIAISON: lazy("liaison of a department"),
+    Role.LIAISON: lazy("department liaison"),
 }
 WORK = {
     Role.DELEGATE: lazy(
-        "You vote for your organisation and get the notices of meetings. An email tells you when you are needed."
+        "You will vote on behalf of your organisation and get notices of meetings. We will email "
+        "you when you need to do something."
     ),
-    Role.ALTERNATE: lazy("You can vote for your organisation when its delegate does not."),
-    Role.DUES_CONTACT: lazy("You get the invoices of your organisation and see what it has paid."),
-    Role.LIAISON: lazy("You answer for your department when a decision is about its money or its licences."),
+    Role.ALTERNATE: lazy("You can vote on behalf of your organisation when its delegate does not."),
+    Role.DUES_CONTACT: lazy("You will get your organisation's invoices and can see what it has paid."),
+    Role.LIAISON: lazy(
+        "You will respond on behalf of your department when a decision concerns its money or its licences."
+    ),
 }
 """What somebody from outside the office will do here."""
-PASSWORD_NEEDED = messages.gettext("Choose a password: others use this mailbox too.")
+PASSWORD_NEEDED = messages.gettext("Choose a password, because other people also use this mailbox.")
 
 
 def post_text(held: Appointment) -> str:
@@ -68,7 +71,8 @@ def link_accepts(held: Appointment) -> str:
     """Tell somebody who is only invited that a link in this mail, on a vote or a task, accepts the invitation."""
     return str(
         _(
-            "You are invited to act for %(post)s and have not accepted yet. You can accept with a link in this email.",
+            "You have been invited to act for %(post)s and have not accepted yet. You can accept "
+            "using a link in this email.",
             post=post_text(held),
         )
     )
@@ -90,7 +94,7 @@ def sign_in_link(people: Sequence[User], link: SignInLink, address: str) -> None
             key=f"sign-in-link:{link.token_hash}",
             to=user.email,
             subject=_("Your link to sign in to %(cluster)s", cluster=cluster.name),
-            text=_("This link signs you in: %(name)s", name=", ".join(person.name for person in people)),
+            text=_("This link will sign you in: %(name)s", name=", ".join(person.name for person in people)),
             button=(_("Sign in"), address),
             small=_("It works once and expires after 15 minutes. If you did not ask for it, do nothing."),
             user_id=user_id,
@@ -107,7 +111,7 @@ def invitation(actor: Actor, user: User, held: Appointment, label: str, token: s
             to=user.email,
             subject=_("You are invited to %(cluster)s", cluster=cluster.name),
             text=_(
-                "%(inviter)s invites you to take part in %(cluster)s as %(role)s (%(target)s).",
+                "%(inviter)s has invited you to take part in %(cluster)s as %(role)s (%(target)s).",
                 inviter=actor.name,
                 cluster=cluster.name,
                 role=ROLE_NAMES[held.role],
@@ -133,7 +137,7 @@ def new_capacity(actor: Actor, user: User, held: Appointment, label: str) -> Non
             to=user.email,
             subject=_("Do you accept the role of %(role)s (%(target)s)?", role=ROLE_NAMES[held.role], target=label),
             text=_(
-                "%(inviter)s appointed you as %(role)s (%(target)s). It counts once you have accepted.",
+                "%(inviter)s has appointed you as %(role)s (%(target)s). This will take effect once you have accepted.",
                 inviter=actor.name,
                 role=ROLE_NAMES[held.role],
                 target=", ".join(filter(None, [label, span(held)])),
@@ -194,7 +198,7 @@ def appointed(user: User, appointment: Appointment, label: str, *, again: bool =
         if appointment.seat_id:
             subject = _("Your appointment from %(day)s: %(label)s", day=day, label=label)
         elif appointment.valid_from > clock.today(cluster.zone):
-            subject = _("From %(day)s you act for %(label)s", day=day, label=label)
+            subject = _("From %(day)s you will act for %(label)s", day=day, label=label)
         else:
             subject = _("You now act for %(label)s", label=label)
         text = f"{subject}."
@@ -219,7 +223,7 @@ def account_changed(user: User, what: str) -> None:
         queue_mail(
             key=f"account:{user.id}:{clock.now().isoformat()}",
             to=user.email,
-            subject=_("Your account at %(cluster)s was changed", cluster=cluster.name),
+            subject=_("Your account at %(cluster)s has been changed", cluster=cluster.name),
             text=what,
             more=_("If this was not you, write to %(help)s at once.", help=cluster.help_email or cluster.name),
             user_id=user.id,
@@ -238,7 +242,7 @@ def data_fetched(actor: Actor, user: User) -> None:
                 cluster=cluster.name,
             ),
             text=_(
-                "%(who)s has downloaded the file with what %(cluster)s holds about you.",
+                "%(who)s has downloaded a file containing the data that %(cluster)s holds about you.",
                 who=actor.signature,
                 cluster=cluster.name,
             ),

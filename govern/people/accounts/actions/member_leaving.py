@@ -31,12 +31,12 @@ def tell_leaving(  # noqa: PLR0913 - the facts of the change
     dues = ""
     if successor:
         dues = messages.gettext(
-            "It merges into %(successor)s, which takes over its debt or credit.", successor=successor
+            "It is merging into %(successor)s, which takes over its debt or credit.", successor=successor
         )
     for user, posts in _concerned(actor, list_lost(member_id, on)):
         with written_for(user) as cluster:
             said = _(
-                "%(member)s is no longer a member of %(cluster)s from %(day)s. The following ends on that day:",
+                "%(member)s ceases to be a member of %(cluster)s on %(day)s. The following ends on that date:",
                 member=name,
                 cluster=cluster.name,
                 day=day_text(on),
@@ -44,10 +44,10 @@ def tell_leaving(  # noqa: PLR0913 - the facts of the change
             queue_mail(
                 key=f"leaving:{change_id}:{user.id}",
                 to=user.email,
-                subject=_("%(member)s leaves the cluster on %(day)s", member=name, day=day_text(on)),
+                subject=_("%(member)s is leaving the cluster on %(day)s", member=name, day=day_text(on)),
                 text=[said, Listing([Item(post_text(post)) for post in posts]), dues],
                 button=(_("See what is owed"), link("/dues/mine", capacity_key(Capacity.MEMBER, member_id))),
-                small=_("Votes you have cast stay valid."),
+                small=_("Votes you have cast remain valid."),
                 user_id=user.id,
             )
 
@@ -59,7 +59,7 @@ def tell_staying(actor: Actor, change_id: int, name: str, kept: Sequence[Appoint
             queue_mail(
                 key=f"staying:{change_id}:{user.id}",
                 to=user.email,
-                subject=_("%(member)s stays in the cluster", member=name),
+                subject=_("%(member)s is staying in the cluster", member=name),
                 text=_(
                     "%(member)s is not leaving %(cluster)s after all. You do not need to do anything.",
                     member=name,

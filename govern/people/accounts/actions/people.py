@@ -175,7 +175,7 @@ def invite(  # noqa: PLR0913 - what an invitation says
     if last_day is not None and last_day < day:
         raise RuleBrokenError(_("The last day has passed. Choose a later one."))
     if since is not None and (kind is not Capacity.SEAT or since > day):
-        raise RuleBrokenError(_("“In office since” is for a seat that the person holds already. Leave it empty."))
+        raise RuleBrokenError(_("“In office since” is for a seat that the person already holds. Leave it empty."))
     user = find_person(email, name) or add_user(actor, email=email, name=name.strip())
     user.phone = user.phone or phone
     held = _find_same_appointment(user, kind, role, target, (day, last_day))
@@ -267,7 +267,7 @@ def check_invitation(actor: Actor, role: Role, kind: Capacity, target: int | Non
     if role not in appointments.roles_to_give(actor):
         raise NotAllowedError(_("You cannot invite somebody to this role."))
     if not actor.is_staff and target != actor.member_id:
-        raise NotAllowedError(_("You can invite people of your own organisation only."))
+        raise NotAllowedError(_("You can only invite people from your own organisation."))
     if (target is not None) is not (kind in appointments.KINDS_WITH_TARGET):
         raise RuleBrokenError(
             _("Choose who this role is for: a member, a seat or a department, or nothing for an office.")
@@ -334,11 +334,14 @@ def _check_running_term(user: User, seat_id: int, *, since: date, day: date, las
         or_(Appointment.valid_to.is_(None), Appointment.valid_to >= since),
     )
     if db.session.scalar(held_since.limit(1)) is not None:
-        raise RuleBrokenError(_("Somebody else has held this seat since then. Choose a later day, or leave it empty."))
+        raise RuleBrokenError(_("Somebody else has held this seat since then. Choose a later date, or leave it empty."))
     term_ends_on, _stays_after = signals.seat_term.get()(user.id, seat_id, since)
     if last_day is None and term_ends_on is not None and term_ends_on < day:
         raise RuleBrokenError(
-            _("A term from that day ended on %(day)s. Enter the first day of the present term.", day=term_ends_on)
+            _(
+                "A term starting on that date would have ended on %(day)s. Enter the first day of the current term.",
+                day=term_ends_on,
+            )
         )
 
 
@@ -351,8 +354,8 @@ def check_seat_owner(user: User, seat_id: int, day: date) -> None:
     if owner is not None and acts_for and owner.member_id not in acts_for:
         raise RuleBrokenError(
             _(
-                "This seat belongs to %(owner)s, and %(name)s acts for another member. Choose somebody from "
-                "%(owner)s, or change under Bodies whom the seat belongs to.",
+                "This seat belongs to %(owner)s, but %(name)s acts for another member. Choose somebody "
+                "from %(owner)s, or change who the seat belongs to under Bodies.",
                 owner=owner.name,
                 name=user.name,
             )
@@ -402,7 +405,7 @@ def refuse(actor: Actor, appointment: Appointment, reason: str = "") -> None:
     _check_asked(appointment)
     if appointment.awaits is Awaits.SECRETARIAT:  # the person has not heard of it yet
         if not reason.strip():
-            raise RuleBrokenError(_("Give a reason. The member reads it."))
+            raise RuleBrokenError(_("Give a reason. The member will see it."))
         end_appointment(
             actor, appointment, document=in_cluster_language(_("Refused: %(reason)s", reason=reason.strip()))
         )

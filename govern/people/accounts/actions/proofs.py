@@ -118,7 +118,7 @@ def _admit(email: str, people: set[int], visitor: Visitor) -> tuple[set[int], li
         if not wait:
             admitted |= group
     if all(waits):
-        raise too_many_error(min(waits), _("Or ask for a link by email: it works at once."))
+        raise too_many_error(min(waits), _("Or ask for a link by email: it will work straight away."))
     return admitted, counted
 
 

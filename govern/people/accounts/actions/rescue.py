@@ -25,9 +25,9 @@ def report_lost(user: User) -> None:
     """Somebody who has proved the first step says that phone and codes are lost: secretariat and owner are told."""
     record(Actor(user_id=user.id, name=user.name), "second_step.reported_lost", "user", user.id)
     said = _(
-        "%(name)s cannot sign in: the phone with the authenticator is lost, and the recovery codes too. Call the "
-        "person at a number you know, to be sure that it is true. Then ask on this page that the second step be taken "
-        "away.",
+        "%(name)s cannot sign in: they have lost both the phone with their authenticator and "
+        "their recovery codes. Call them on a number you know to check that this is true. Then "
+        "use this page to ask for two-step verification to be removed.",
         name=user.name,
     )
     for reader in list_rescuers(user.id):
@@ -44,7 +44,7 @@ def ask_rescue(actor: Actor, user: User, *, reason: str) -> Rescue:
     """
     check_not_own(user.id, actor)
     if user.totp_secret is None:
-        raise RuleBrokenError(_("This person signs in without a second step already."))
+        raise RuleBrokenError(_("This person already signs in without two-step verification."))
     if not reason.strip():
         raise RuleBrokenError(_("Say how you know that it is true."))
     if find_rescue(user.id) is not None:
@@ -54,8 +54,9 @@ def ask_rescue(actor: Actor, user: User, *, reason: str) -> Rescue:
     db.session.flush()
     record(actor, "second_step.rescue_asked", "user", user.id, after={"request": made.id})
     said = _(
-        "%(actor)s asks that the second step of %(name)s be taken away: phone and recovery codes are "
-        "lost.\nHow we know: %(reason)s\n\nA second person in the secretariat has to confirm it.",
+        "%(actor)s has asked for two-step verification to be removed for %(name)s, who has lost "
+        "their phone and recovery codes.\nHow we know: %(reason)s\n\nA second person in the "
+        "secretariat has to confirm this.",
         actor=actor.signature,
         name=user.name,
         reason=made.reason,
@@ -64,8 +65,8 @@ def ask_rescue(actor: Actor, user: User, *, reason: str) -> Rescue:
         if reader.id != actor.user_id:
             _ask(reader, user, key=f"rescue:{made.id}", said=said)
     told = _(
-        "%(actor)s was told that you have lost your authenticator and your recovery codes. When a colleague has "
-        "confirmed it, there is a day's wait; then you sign in without them.",
+        "%(actor)s has been told that you have lost your authenticator and your recovery codes. "
+        "You will be able to sign in without them one day after a colleague confirms this.",
         actor=actor.signature,
     )
     _tell_owner(user, made, told)
@@ -90,7 +91,7 @@ def confirm_rescue(actor: Actor, request: Rescue) -> None:
     user = get_user(request.user_id)
     with mails.written_for(user) as cluster:
         said = _(
-            "From %(when)s (%(zone)s) on you sign in without a code from your authenticator.",
+            "From %(when)s (%(zone)s) you will be able to sign in without a code from your authenticator.",
             when=closing_text(request.due_at, cluster.zone),
             zone=zone_text(cluster.zone),
         )
@@ -139,7 +140,7 @@ def _ask(reader: User, user: User, *, key: str, said: str) -> None:
         queue_mail(
             key=f"{key}:{reader.id}",
             to=reader.email,
-            subject=_("%(name)s has lost phone and recovery codes", name=user.name),
+            subject=_("%(name)s has lost their phone and recovery codes", name=user.name),
             text=said,
             button=(_("See the request"), config.address(f"/people/{user.id}/second-step")),
             user_id=reader.id,
@@ -153,9 +154,9 @@ def _tell_owner(user: User, request: Rescue, said: str) -> None:
         queue_mail(
             key=f"rescue:{request.id}:{'due' if request.due_at else 'asked'}",
             to=user.email,
-            subject=_("Your second step will be removed"),
+            subject=_("Your two-step verification will be removed"),
             text=f"{said}\n\n{asked}",
-            button=(_("Keep the second step"), config.address(f"/second-step/{_signer().dumps(request.id)}")),
+            button=(_("Keep two-step verification"), config.address(f"/second-step/{_signer().dumps(request.id)}")),
             user_id=user.id,
             urgent=True,
         )

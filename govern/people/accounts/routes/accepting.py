@@ -82,7 +82,7 @@ def _chosen_hash(form: AcceptForm, token: str) -> str | None:
     found = find_link(token, INVITATION)
     if not secret(form.password):
         if found and shares_mailbox(found.user):
-            form.password.errors = [_("Choose a password: others use this mailbox too.")]
+            form.password.errors = [_("Choose a password, because other people also use this mailbox.")]
         return None
     email = found.user.email if found else ""
     release()
@@ -114,7 +114,7 @@ def question(appointment: Question) -> Response:
     elif given == "no":
         refuse(actor(), post, text_value(form.reason))
         names = {"name": appointment.person.name, "label": appointment.label}
-        flash_message(_("%(name)s does not act for %(label)s. Everybody concerned gets an email.", **names))
+        flash_message(_("%(name)s will not act for %(label)s. Everybody concerned will get an email.", **names))
     else:
         return redirect(url_for("people.question", appointment_id=post.id), code=303)
     return redirect(home(), code=303)
@@ -128,9 +128,9 @@ def _agreed(answered: Question) -> str:
     post = answered.appointment
     names = {"name": answered.person.name, "label": answered.label}
     if post.awaits is Awaits.PERSON:
-        return str(_("Thank you. %(name)s gets an email and acts for %(label)s after accepting.", **names))
+        return str(_("Thank you. %(name)s will get an email and can act for %(label)s after accepting.", **names))
     if post.seat_id:
         return str(_("%(name)s holds the seat “%(label)s” from %(day)s.", day=day_text(post.valid_from), **names))
     if _is_coming(post):
-        return str(_("%(name)s acts for %(label)s from %(day)s.", day=day_text(post.valid_from), **names))
-    return str(_("%(name)s acts for %(label)s from now on.", **names))
+        return str(_("%(name)s will act for %(label)s from %(day)s.", day=day_text(post.valid_from), **names))
+    return str(_("%(name)s now acts for %(label)s.", **names))

@@ -102,7 +102,7 @@ def password() -> Response:
     if form.validate_on_submit() and (hashed := _new_hash(form)):
         user = get_user(me.user_id)
         ended = change_password(me, user, hashed, keep=current_user.session_id)
-        flash_message(_("Your password is changed. Other devices signed out: %(count)d.", count=ended))
+        flash_message(_("Your password has been changed. Other devices signed out: %(count)d.", count=ended))
         return redirect(url_for("accounts.account"), code=303)
     return page(
         "accounts/password.html",
@@ -134,7 +134,7 @@ def _new_hash(form: PasswordForm) -> str:
         return ""
     if not has_one and not sign_in.is_fresh(*describe_sign_in()):
         raise NotAllowedError(
-            _("Sign in again by a link first. You can set your first password within half an hour of signing in.")
+            _("First sign in again using a link. You can set your first password within half an hour of signing in.")
         )
     try:
         sign_in.check_password(secret(form.password), email=email, name=name)
@@ -159,5 +159,5 @@ def session_end() -> Response:
     else:
         chosen = get_session(me, int(text_value(form.session)))
         end_session(me, chosen)
-        flash_message(_("%(browser)s is signed out.", browser=chosen.browser or _("The device")))
+        flash_message(_("%(browser)s has been signed out.", browser=chosen.browser or _("The device")))
     return redirect(url_for("accounts.account", _anchor="sessions"), code=303)

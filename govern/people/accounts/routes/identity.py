@@ -37,7 +37,7 @@ def confirm_address(token: str) -> Response:
         user, new, _to = identity.find_change(token)
         return page("accounts/address_confirm.html", token=token, user=user, new=new)
     if identity.confirm_address(token):
-        flash_message(_("Your address is changed. Emails go there from now on."))
+        flash_message(_("Your address has been changed. Emails will go to the new address from now on."))
     else:
         flash_message(_("Confirmed. Now open the link that we have sent to your old address."))
     return redirect(url_for("accounts.account"), code=303)
@@ -57,5 +57,5 @@ def refuse_name(user: User) -> Response:
 
 def _answer(user: User, *, accept: bool) -> Response:
     identity.answer_name(actor(), user, accept=accept)
-    flash_message(_("The name is now %(name)s. The person gets an email.", name=user.name))
+    flash_message(_("The name is now %(name)s. The person will get an email.", name=user.name))
     return redirect(url_for("people.privacy", user_id=user.id), code=303)

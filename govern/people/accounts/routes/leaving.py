@@ -48,7 +48,7 @@ def _closing_page(person: Person, form: EndForm) -> Response:
 def _answer(post: Appointment) -> Any:
     """Return what it means for the member or the body if this appointment ends, or "" if nothing needs saying."""
     if post.kind is Capacity.SEAT:
-        return _("The seat is vacant until somebody else is invited to it.")
+        return _("The seat will be vacant until somebody else is invited to fill it.")
     if post.role is not Role.DELEGATE:
         return ""
     today = today_here()
@@ -59,7 +59,7 @@ def _answer(post: Appointment) -> Any:
     ]
     if others:
         return _("%(names)s can vote until there is a new delegate.", names=", ".join(others))
-    return _("Nobody can vote for it until there is a new delegate. Appoint one first.")
+    return _("Nobody can vote on this member's behalf until there is a new delegate. Appoint one first.")
 
 
 @people_bp.route("/people/<int:user_id>/leaving", methods=["GET", "POST"])
@@ -79,9 +79,11 @@ def leaving(user: Person) -> Response:
     if own and closed:
         return redirect(url_for("accounts.sign_in"), code=303)
     if closed:
-        flash_message(_("It has ended, and the account is closed. Votes already cast stay valid."))
+        flash_message(
+            _("All appointments have ended, and the account has been closed. Votes already cast remain valid.")
+        )
     else:
-        flash_message(_("It has ended. The account stays open."))
+        flash_message(_("The appointments listed have ended. The account remains open."))
     endpoint = "accounts.account" if own else "people.index"
     return redirect(url_for(endpoint), code=303)
 
@@ -91,5 +93,5 @@ def leaving(user: Person) -> Response:
 def sign_out_everywhere(user: Person) -> Response:
     """End all sessions of a person who has lost a device, so that its finder is out at the next click."""
     ended = closing.sign_out_everywhere(actor(), user.user)
-    flash_message(_("Devices signed out: %(count)d. The person gets an email.", count=ended))
+    flash_message(_("Devices signed out: %(count)d. The person will get an email.", count=ended))
     return redirect(url_for("people.leaving", user_id=user.id), code=303)

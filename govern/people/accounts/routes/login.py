@@ -63,9 +63,9 @@ def sign_in() -> Response:
         answer.headers["Retry-After"] = str(locked.seconds)
         return answer
     if len(found) > 1:
-        form.form_errors.append(_("Several people with this mailbox have this password. Ask for a link by email."))
+        form.form_errors.append(_("Several people who share this mailbox have this password. Ask for a link by email."))
     elif not found:
-        form.form_errors.append(_("The address or the password is not right. Try again, or ask for a link by email."))
+        form.form_errors.append(_("The email address or password is incorrect. Try again, or ask for a link by email."))
     else:
         return first_step_done(found[0], method="password", next_url=form.next.data)
     return _sign_in_page(form)
@@ -115,7 +115,9 @@ def second_step() -> Response:
                     capacity_key=state.get("hat", ""),
                     accepts=state.get("accepts"),
                 )
-        form.code.errors = [_("This code is wrong or was used before. Type the one your authenticator shows now.")]
+        form.code.errors = [
+            _("This code is incorrect or has already been used. Enter the current code from your authenticator.")
+        ]
     return page("accounts/second_step.html", form=form)
 
 
@@ -127,7 +129,7 @@ def sign_out() -> Response:
         end_session(me, get_session(me, current_user.session_id))
         logout_user()
         session.clear()
-        flash_message(_("You are signed out."))
+        flash_message(_("You have been signed out."))
     return redirect(url_for("accounts.sign_in"), code=303)
 
 

@@ -99,7 +99,9 @@ def new() -> Response:
                 field.data = chosen
     asked = form.validate_on_submit() and knows_whose(form, actor(), _member_of(form))
     if asked and (made := attempt(form, lambda: _invite(form))):
-        flash_message(describe_outcome(made, _("%(name)s is appointed and gets an email.", name=text_value(form.name))))
+        flash_message(
+            describe_outcome(made, _("%(name)s has been appointed and will get an email.", name=text_value(form.name)))
+        )
         return redirect(url_for("people.index"), code=303)
     return page("accounts/new.html", form=form)
 
@@ -113,7 +115,9 @@ def _invite(form: InvitationForm) -> Appointment:
     kind, _colon, key = text_value(form.target).partition(":")
     role = Role(form.role.data)
     if key and appointments.KIND_OF[role] is not Capacity(kind):
-        raise RuleBrokenError(_("This role does not fit. Choose a member, a seat or a department that goes with it."))
+        raise RuleBrokenError(
+            _("This role does not match your selection. Choose a member, a seat or a department that goes with it.")
+        )
     target = None
     target_name = ""
     if key:  # otherwise the role is for the cluster as a whole
@@ -141,7 +145,7 @@ def end(appointment: Appointment) -> Response:
     if submitted(
         form,
         lambda: dismiss(actor(), appointment, document=text_value(form.document)),
-        _("The appointment has ended. Votes already cast stay valid."),
+        _("The appointment has ended. Votes already cast remain valid."),
     ):
         return redirect(url_for("people.index"), code=303)
     return page(

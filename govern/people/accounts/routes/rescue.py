@@ -33,8 +33,8 @@ def second_step_lost() -> Response:
         session.pop(HALF_WAY)
         flash_message(
             _(
-                "The secretariat is told and will call you. When two of its people have agreed, you sign in "
-                "without a code a day later. You will get an email about each step."
+                "The secretariat has been told and will call you. You will be able to sign in without a "
+                "code one day after two of its staff have agreed. You will get an email about each step."
             )
         )
     return redirect(url_for("accounts.sign_in"), code=303)
@@ -48,7 +48,7 @@ def second_step(user: User) -> Response:
     if submitted(
         form,
         lambda: rescue_actions.ask_rescue(actor(), user, reason=text_value(form.reason)),
-        _("Requested. A second person in the secretariat must confirm. Everybody concerned gets an email."),
+        _("Requested. A second person in the secretariat must confirm. Everybody concerned will get an email."),
     ):
         return redirect(url_for("people.second_step", user_id=user.id), code=303)
     return _rescue_page(user, form)
@@ -72,14 +72,16 @@ def _rescue_page(user: User, form: RescueForm) -> Response:
 @allow(may_manage_personal_data, rescue=get_rescue)
 def confirm_rescue(rescue: Rescue) -> Response:
     return _decide(
-        rescue, rescue_actions.confirm_rescue, _("Confirmed. A day from now the person signs in without a code.")
+        rescue,
+        rescue_actions.confirm_rescue,
+        _("Confirmed. A day from now the person will be able to sign in without a code."),
     )
 
 
 @people_bp.post("/people/second-step/<int:rescue_id>/stop")
 @allow(may_manage_personal_data, rescue=get_rescue)
 def refuse_rescue(rescue: Rescue) -> Response:
-    return _decide(rescue, rescue_actions.stop_rescue, _("The second step was not removed."))
+    return _decide(rescue, rescue_actions.stop_rescue, _("Two-step verification has not been removed."))
 
 
 def _decide(rescue: Rescue, action: Callable[[Actor, Rescue], None], done: str) -> Response:
@@ -97,7 +99,7 @@ def _decide(rescue: Rescue, action: Callable[[Actor, Rescue], None], done: str) 
 def send_password_link(user: User) -> Response:
     """Mail a link for a new password to somebody in a shared mailbox, where a sign-in link is not enough."""
     password_link(actor(), user)
-    flash_message(_("%(name)s gets a link to choose a new password.", name=user.name))
+    flash_message(_("%(name)s will get a link to choose a new password.", name=user.name))
     return redirect(url_for("people.privacy", user_id=user.id), code=303)
 
 
@@ -111,7 +113,7 @@ def stop_rescue(token: str) -> Response:
         owner = get_user(rescue.user_id)
         rescue_actions.stop_rescue(Actor(user_id=owner.id, name=owner.name), rescue)
 
-    done = _("Your second step stays. Did you not report the loss? Then choose a new password now.")
+    done = _("Two-step verification will stay on. If you did not report the loss, choose a new password now.")
     if submitted(PlainForm(), act, done):
         return redirect(url_for("accounts.sign_in"), code=303)
     waits = rescue.done_at is None and rescue.refused_at is None

@@ -42,7 +42,7 @@ def ask_for_second_step() -> Response | None:
         return None
     if not sign_in.owes_second_step(actor(), wanted_of, has_one=current_user.has_second_step):
         return None
-    flash_message(_("Set up a second step first. Your role needs one."), kind="warn")
+    flash_message(_("Set up two-step verification first. Your role requires it."), kind="warn")
     return redirect(url_for("accounts.account", _anchor="ways-in"), code=303)
 
 
@@ -52,7 +52,7 @@ def second_step_start() -> Response:
     """Make a secret; it waits in this browser's cookie until a first code proves that it arrived."""
     if not sign_in.is_fresh(*describe_sign_in()):
         raise NotAllowedError(
-            _("Sign out and sign in again first. This is possible within half an hour of signing in.")
+            _("Sign out and sign in again first. You can only make this change within half an hour of signing in.")
         )
     if PlainForm().validate_on_submit() and not current_user.has_second_step:
         session[WAITING] = keys.new_totp_secret()
@@ -117,7 +117,9 @@ def _code_is_right(form: CodeForm) -> bool:
     release()
     if check_code(user_id, text_value(form.code), visitor=visitor()):
         return True
-    form.code.errors = [_("This code is wrong or was used before. Type the one your authenticator shows now.")]
+    form.code.errors = [
+        _("This code is incorrect or has already been used. Enter the current code from your authenticator.")
+    ]
     return False
 
 
@@ -138,5 +140,5 @@ def second_step_stop() -> Response:
     if not _code_is_right(form):
         return _change_page(form)
     stop_second_step(actor(), get_user(actor().user_id))
-    flash_message(_("Signing in no longer asks for a code from your authenticator."), kind="warn")
+    flash_message(_("You no longer need a code from your authenticator to sign in."), kind="warn")
     return redirect(url_for("accounts.account"), code=303)

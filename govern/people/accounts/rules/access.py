@@ -68,6 +68,6 @@ def may_answer_appointment(actor: Actor, asked: AwaitedAppointment) -> bool:
 
 def may_manage_personal_data(actor: Actor, *_objects: object) -> bool:
     """The secretariat may give out, correct and erase what is stored about a person, and help them to sign in again
-    (erasing, and taking away a second step, need a second person).
+    (erasing, and removing two-step verification, need a second person).
     """
     return actor.is_staff

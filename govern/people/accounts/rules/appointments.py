@@ -91,7 +91,10 @@ def check_mandate(role: Role, *, votes_for: Iterable[str], delegate: str) -> Non
     if others := sorted(votes_for):
         names = ", ".join(others)
         raise RuleBrokenError(
-            _("This person already casts the vote of %(names)s. One person never votes for two members.", names=names)
+            _(
+                "This person already votes on behalf of %(names)s. One person cannot vote on behalf of two members.",
+                names=names,
+            )
         )
     if role is Role.DELEGATE and delegate:
         raise RuleBrokenError(
@@ -107,14 +110,16 @@ def check_other(role: Role, actor: Actor, user_id: int) -> None:
     if role not in VOTING_ROLES or actor.user_id != user_id:
         return
     refused = _(
-        "You cannot appoint yourself to a vote. Ask another administrator of your organisation, or the secretariat."
+        "You cannot appoint yourself to a voting role. Ask another administrator in your "
+        "organisation, or the secretariat."
     )
     if actor.is_staff and role in CASTS_VOTES:
         refused = _(
-            "You cannot appoint yourself to a vote. Invite an administrator of the member, who can then appoint you."
+            "You cannot appoint yourself to a voting role. Invite an administrator for the member, "
+            "who can then appoint you."
         )
     elif actor.is_staff:
-        refused = _("You cannot appoint yourself to a vote. Ask a colleague in the secretariat.")
+        refused = _("You cannot appoint yourself to a voting role. Ask a colleague in the secretariat.")
     raise RuleBrokenError(refused)
 
 

@@ -51,8 +51,8 @@ def check_absence(first: date, last: date, today: date) -> None:
     if not _is_short(first, last):
         raise RuleBrokenError(
             _(
-                "A deputy votes for you for at most %(days)s days. Are you away for longer? Ask the secretariat to "
-                "appoint another delegate.",
+                "A deputy can vote on your behalf for up to %(days)s days. If you will be away for "
+                "longer, ask the secretariat to appoint another delegate.",
                 days=LONGEST_ABSENCE.days,
             )
         )

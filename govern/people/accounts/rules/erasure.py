@@ -7,7 +7,7 @@ from govern.kernel.messages import gettext as _
 def check_second(asked_by: int, confirmed_by: int) -> None:
     """Refuse a confirmation by the same person who asked: this takes two people."""
     if asked_by == confirmed_by:
-        raise RuleBrokenError(_("A second person in the secretariat must confirm. You asked for this yourself."))
+        raise RuleBrokenError(_("You made this request, so a second person in the secretariat must confirm it."))
 
 
 def check_erasure(asked_by: int, confirmed_by: int, *, acts: bool) -> None:

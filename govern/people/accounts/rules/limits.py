@@ -46,7 +46,7 @@ def wait_message(wait: timedelta) -> str:
     """Say when to try again, in minutes that are rounded up."""
     minutes = max(1, -int(-wait.total_seconds() // 60))
     return ngettext(
-        "There were too many attempts. Try again in %(num)s minute.",
-        "There were too many attempts. Try again in %(num)s minutes.",
+        "There have been too many attempts. Try again in %(num)s minute.",
+        "There have been too many attempts. Try again in %(num)s minutes.",
         minutes,
     )

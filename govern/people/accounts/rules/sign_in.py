@@ -57,7 +57,7 @@ def check_password(password: str, *, email: str, name: str) -> None:
     known = {email.lower(), name.lower(), email.partition("@")[0].lower()}
     if len(set(password)) < FEWEST_CHARACTERS or password.lower() in known:
         raise RuleBrokenError(
-            _("Choose a password that is harder to guess: not your name, not the same few characters.")
+            _("Choose a password that is harder to guess. Do not use your name or repeat the same few characters.")
         )
 
 

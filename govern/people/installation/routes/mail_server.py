@@ -124,7 +124,7 @@ def _try(settings: Settings, *, upgrade: bool = False) -> Settings:
 
 
 def _sent(*, is_first: bool = False) -> Response:
-    flash_message(_("A test email was sent to %(email)s. Check your inbox.", email=_email()))
+    flash_message(_("A test email has been sent to %(email)s. Check your inbox.", email=_email()))
     if is_first:
         # Home has the next step of setting up.
         return redirect(url_for("overview.home"), code=303)

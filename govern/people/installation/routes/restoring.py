@@ -19,7 +19,7 @@ from govern.web.pages import page
 def confirm_restore() -> Response:
     restore = queries.find_restore()
     if restore is None:
-        flash_message(_("No restored copy is waiting for a confirmation. Emails go out as usual."), kind="info")
+        flash_message(_("No restored copy is awaiting confirmation. Emails are going out as usual."), kind="info")
         return redirect(url_for("overview.home"), code=303)
     form = restore_form(restore.years)
 

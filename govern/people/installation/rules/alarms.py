@@ -21,10 +21,10 @@ class Event(StrEnum):
 ALARMS = {
     Event.BACKUP_FAILED: (
         _("The last backup failed"),
-        _("Remove the cause, and back up again under Settings > System."),
+        _("Fix the cause, and back up again under Settings > System."),
     ),
     Event.BACKUP_FLAWED: (
-        _("The last backup has errors"),
+        _("The last backup contains errors"),
         _("Keep the older backups. Deal with the errors under Settings > System, and back up again."),
     ),
     Event.CHECK_FAILED: (
@@ -32,11 +32,11 @@ ALARMS = {
         _("Keep all backups. The errors are listed under Settings > System."),
     ),
     Event.WITNESS_FAILED: (
-        _("The check with a saved head found errors"),
+        _("The check against a saved head found errors"),
         _("Keep all backups. To see the errors, run on the server: govern check --witness FILE"),
     ),
     Event.RESTORED: (
-        _("This restored copy sends no email"),
+        _("This restored copy does not send emails"),
         _("If it replaces the original, confirm this on Home, or run on the server: govern confirm-restore"),
     ),
 }
@@ -50,7 +50,7 @@ def alarm_sign(event: Event, reason: str) -> Sign:
     happened, todo = ALARMS[event]
     text = _("%(happened)s. %(todo)s", happened=happened, todo=todo)
     if reason:
-        text = _("%(advice)s It says: %(answer)s", advice=text, answer=reason)
+        text = _("%(advice)s The message was: %(answer)s", advice=text, answer=reason)
     return Sign(BAD, event.value, text)
 
 

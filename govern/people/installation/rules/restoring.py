@@ -30,7 +30,7 @@ class Series:
         found = re.fullmatch(rf"(?:(?:{self.prefix})?([0-9]{{4}})[-/])?([0-9]{{1,5}})", text.strip(), re.IGNORECASE)
         if found is None:
             example = self.write(year, 12)
-            raise InputError(_("%(text)s is not a number like %(example)s.", text=text, example=example))
+            raise InputError(_("%(text)s is not a number in the format %(example)s.", text=text, example=example))
         return int(found[1] or year), int(found[2])
 
 

@@ -40,18 +40,18 @@ def address_sign(origin: str, *, https: bool, proxies: int) -> Sign:
     if (urlsplit(origin).hostname or "") in HERE:
         return Sign(OK, "address", _("Only this machine can open %(address)s.", address=origin))
     if not https:
-        text = _("The address has no HTTPS, so passwords can be read on their way. Use a proxy with HTTPS.")
+        text = _("The address does not use HTTPS, so passwords can be read in transit. Use a proxy with HTTPS.")
         return Sign(WARN, "address", text)
     if not proxies:
-        text = _("GOVERN_PROXIES is 0: everybody shares one limit on signing in. Behind a proxy, set it to 1.")
+        text = _("GOVERN_PROXIES is 0: everybody shares one sign-in limit. Behind a proxy, set it to 1.")
         return Sign(WARN, "address", text)
-    return Sign(OK, "address", _("%(address)s has HTTPS.", address=origin))
+    return Sign(OK, "address", _("%(address)s uses HTTPS.", address=origin))
 
 
 def disk_sign(free: int) -> Sign:
     """Judge the ``free`` megabytes on the disk."""
     if free < FREE_MEGABYTES:
-        text = _("Only %(free)s MB are free on the disk. When it is full, nobody can vote.", free=free)
+        text = _("The disk has only %(free)s MB free. If it fills up, nobody will be able to vote.", free=free)
         return Sign(WARN, "disk", text)
     return Sign(OK, "disk", _("The disk has %(free)s MB free.", free=free))
 
@@ -68,19 +68,20 @@ def zone_sign(here: str, packaged: str, today: date) -> Sign:
 def paper_sign(*, able: bool) -> Sign:
     if not able:
         text = _(
-            "PDF files cannot be made. On Debian, run: apt install libpango-1.0-0 libpangoft2-1.0-0 libharfbuzz-subset0"
+            "PDF files cannot be created. On Debian, run: apt install libpango-1.0-0 "
+            "libpangoft2-1.0-0 libharfbuzz-subset0"
         )
         return Sign(WARN, "PDF", text)
-    return Sign(OK, "PDF", _("PDF files can be made."))
+    return Sign(OK, "PDF", _("PDF files can be created."))
 
 
 def unsealed_sign(reason: str) -> Sign:
-    return Sign(WARN, "seal", _("Documents are waiting for the seal. %(reason)s", reason=reason))
+    return Sign(WARN, "seal", _("Documents are waiting to be sealed. %(reason)s", reason=reason))
 
 
 def backup_sign(last: datetime | None, now: datetime) -> Sign:
     if last is None:
-        return Sign(WARN, "backup", _("There is no backup. Make one under Settings > System."))
+        return Sign(WARN, "backup", _("There is no backup. Create one under Settings > System."))
     if now - last > BACKUP_AGE:
         text = _(
             "The last backup was made %(days)s days ago. Back up now, and check again tomorrow.", days=(now - last).days
@@ -92,7 +93,7 @@ def backup_sign(last: datetime | None, now: datetime) -> Sign:
 def worker_sign(last: datetime | None, now: datetime) -> Sign:
     """Judge whether the worker runs, from when it was ``last`` seen."""
     if last is None or now - last > ROUND_AGE:
-        text = _("The worker is not running, so no email goes out. On the server, run: govern work")
+        text = _("The worker is not running, so no emails are going out. On the server, run: govern work")
         return Sign(WARN, "worker", text)
     return Sign(OK, "worker", _("The worker is running."))
 
@@ -100,9 +101,13 @@ def worker_sign(last: datetime | None, now: datetime) -> Sign:
 def mail_sign(server: str, *, demo: bool) -> Sign:
     """Judge whether mail can go out at all. ``server``: its host, "" without one."""
     if demo:
-        return Sign(OK, "mail", _("The demonstration writes its emails into files."))
+        return Sign(OK, "mail", _("The demonstration saves its emails as files."))
     if not server:
-        return Sign(WARN, "mail", _("No mail server is set, so no email goes out. Set it under Settings > Email."))
+        return Sign(
+            WARN,
+            "mail",
+            _("No mail server has been set up, so no emails are going out. Set one up under Settings > Email."),
+        )
     return Sign(OK, "mail", _("Emails go out through %(server)s.", server=server))
 
 

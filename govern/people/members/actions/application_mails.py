@@ -16,13 +16,13 @@ def send_receipt(application: Application, address: str) -> None:
     """Confirm that the application has arrived, and say where to follow it and by when it is answered."""
     cluster = get_cluster()
     with translated_for():
-        facts = [*_facts(application), Fact(_("Answer by"), application.answer_on)]
+        facts = [*_facts(application), Fact(_("Answer due by"), application.answer_on)]
         queue_mail(
             key=f"application-received:{application.id}",
             to=application.email,
             subject=_("Your application to %(cluster)s", cluster=cluster.name),
             text=[_("We have received your application. You will get an answer in writing."), Facts(facts)],
-            button=(_("Follow the application"), address),
+            button=(_("Track the application"), address),
         )
 
 
@@ -42,13 +42,13 @@ def send_duplicate_warning(application: Application, newer: Application, address
             to=application.email,
             subject=_("Another application from %(name)s", name=application.name),
             text=_(
-                "We received another application in the name of %(name)s. Yours, %(number)s, is still open.",
+                "We have received another application in the name of %(name)s. Yours, %(number)s, is still open.",
                 name=application.name,
                 number=application.number,
             ),
-            button=(_("Follow the application"), address),
+            button=(_("Track the application"), address),
             more=_(
-                "If you or a colleague did not send the new one, write to %(help)s.",
+                "If neither you nor a colleague sent the new one, write to %(help)s.",
                 help=cluster.help_email or cluster.name,
             ),
         )
@@ -60,11 +60,13 @@ def send_answer(application: Application, address: str, appeal_on: date) -> None
     with translated_for():
         text: list[Part]
         if application.outcome == ADMITTED:
-            outcome = _("%(name)s is admitted as a member of %(cluster)s.", name=application.name, cluster=cluster.name)
-            begins = _("Membership begins when the first dues are paid. The invoice comes separately.")
+            outcome = _(
+                "%(name)s has been admitted as a member of %(cluster)s.", name=application.name, cluster=cluster.name
+            )
+            begins = _("Membership begins when the first dues are paid. The invoice will be sent separately.")
             text = [Outcome(outcome, good=True), begins]
         else:
-            outcome = _("The application of %(name)s was refused.", name=application.name)
+            outcome = _("The application from %(name)s has been refused.", name=application.name)
             appeal = _("You can appeal to the assembly until %(day)s.", day=day_text(appeal_on))
             text = [Outcome(outcome, good=False), Quote(application.reasons, _("Reasons")), appeal]
         button = None
@@ -86,9 +88,9 @@ def send_appeal_outcome(application: Application) -> None:
     cluster = get_cluster()
     with translated_for():
         if application.appeal_outcome == ADMITTED:
-            outcome = Outcome(_("The assembly admitted the organisation."), good=True)
+            outcome = Outcome(_("The assembly has admitted the organisation."), good=True)
         else:
-            outcome = Outcome(_("The assembly upheld the refusal. This is final."), good=False)
+            outcome = Outcome(_("The assembly has upheld the refusal. This is final."), good=False)
         queue_mail(
             key=f"application-appeal:{application.id}",
             to=application.email,

@@ -78,7 +78,7 @@ def submit_application(  # noqa: PLR0913 - the fields of an application
     # A visitor must not learn who has applied, so is never refused. The earlier applicant gets a letter instead.
     if sent is None and earlier:
         raise RuleBrokenError(
-            _("%(name)s has an open application already, %(number)s.", name=name.strip(), number=earlier[0].number)
+            _("%(name)s already has an open application, %(number)s.", name=name.strip(), number=earlier[0].number)
         )
     if sent is not None:
         existing_id = find_made(sent)
@@ -272,7 +272,7 @@ def appeal(actor: Actor, application: Application, *, grounds: str) -> None:
     today = today_here()
     check_appeal(application.appeal_on, today)
     if not grounds.strip():
-        raise RuleBrokenError(_("Say what the assembly should look at again."))
+        raise RuleBrokenError(_("Say what the assembly should reconsider."))
     application.appealed_on = today
     application.appeal_grounds = grounds.strip()
     db.session.flush()
@@ -283,7 +283,7 @@ def propose_appeal(actor: Actor, application: Application) -> int:
     """Put the appeal to the vote of the assembly, and return the id of that vote."""
     check_state(state_of(application), ApplicationState.APPEALED)
     if application.appeal_vote_id is not None:
-        raise RuleBrokenError(_("The assembly has this appeal already."))
+        raise RuleBrokenError(_("This appeal is already before the assembly."))
     text = in_cluster_language(
         _(
             "The assembly admits %(name)s against the board's refusal of %(day)s.\n\n"
@@ -294,7 +294,7 @@ def propose_appeal(actor: Actor, application: Application) -> int:
             grounds=application.appeal_grounds,
         )
     )
-    title = in_cluster_language(_("Appeal of %(name)s", name=application.name))
+    title = in_cluster_language(_("Appeal by %(name)s", name=application.name))
     proposal = AdmissionMotion(application.number, application.name, title, text, appeal=True)
     application.appeal_vote_id = signals.admission_proposer.get()(actor, proposal)
     db.session.flush()

@@ -21,10 +21,13 @@ def set_by_laws(actor: Actor, figures: ByLaws) -> None:
     shortest_period = min(figures.decision_months, figures.appeal_days, figures.change_days, figures.contact_months)
     if shortest_period < 1 or figures.notice_months < 0:
         raise RuleBrokenError(
-            _("Months and days to decide, to appeal, to notify and to keep a contact are at least 1.")
+            _(
+                "The periods for deciding, appealing, notifying and keeping a contact must each be at "
+                "least 1 month or day."
+            )
         )
     if not 0 <= figures.inside_percent <= 100:  # noqa: PLR2004 - percent
-        raise RuleBrokenError(_("The share inside the territory is a percentage from 0 to 100."))
+        raise RuleBrokenError(_("The share inside the territory must be a percentage from 0 to 100."))
     before = asdict(get_by_laws())
     db.session.merge(MembershipRules(id=1, **asdict(figures)))
     db.session.flush()

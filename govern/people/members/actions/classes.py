@@ -40,10 +40,10 @@ def save_class(  # noqa: PLR0913 - the fields of a class
         "note": note,
     }
     if guest_months < 0:
-        raise RuleBrokenError(_("A class lasts a number of months, or 0 for no end."))
+        raise RuleBrokenError(_("Enter the number of months a class lasts, or 0 for no limit."))
     code_owner_id = db.session.scalar(select(MembershipClass.id).where(MembershipClass.code == code))
     if code_owner_id is not None and (existing is None or code_owner_id != existing.id):
-        raise RuleBrokenError(_("The code %(code)s is taken. Choose another one.", code=code))
+        raise RuleBrokenError(_("The code %(code)s is already in use. Choose another one.", code=code))
 
     if existing is None:
         added = MembershipClass(**values)

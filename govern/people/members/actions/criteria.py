@@ -14,7 +14,7 @@ from govern.services.cluster.queries import today_here
 def add_criterion(actor: Actor, *, question: str, evidence: str = "", category: Category | None = None) -> None:
     """Add a question that every applicant, or every applicant of ``category``, must answer with evidence."""
     if not question.strip():
-        raise RuleBrokenError(_("Enter the question as the applicant will read it."))
+        raise RuleBrokenError(_("Enter the question as the applicant will see it."))
     position = db.session.scalars(select(func.count()).select_from(Criterion)).one() + 1
     criterion = Criterion(position=position, question=question.strip(), evidence=evidence.strip())
     category_code = None

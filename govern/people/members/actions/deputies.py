@@ -25,7 +25,8 @@ def name_deputy(actor: Actor, member: Member, user: User, *, first: date, last: 
         if deputy.valid_from <= last:
             raise RuleBrokenError(
                 _(
-                    "%(name)s is your deputy from %(first)s to %(last)s. Choose other days, or end that first.",
+                    "%(name)s is your deputy from %(first)s to %(last)s. Choose other dates, or end that "
+                    "appointment first.",
                     name=deputy.user.name,
                     first=deputy.valid_from,
                     last=deputy.valid_to,

@@ -18,7 +18,7 @@ from govern.services.audit.actions import record
 
 def refuse_taken_code(model: type[College] | type[Category] | type[Member], code: str) -> None:
     if db.session.scalar(select(model.id).where(model.code == code)) is not None:
-        raise RuleBrokenError(_("The code %(code)s is taken. Choose another one.", code=code))
+        raise RuleBrokenError(_("The code %(code)s is already in use. Choose another one.", code=code))
 
 
 def change_and_record(

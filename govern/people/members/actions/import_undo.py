@@ -41,7 +41,7 @@ def undo_import(actor: Actor, run: ImportRun) -> None:
     """
     db.session.refresh(run, with_for_update=True)
     if run.applied_at is None or run.undone_at is not None:
-        raise RuleBrokenError(_("This import does not exist, or was already undone."))
+        raise RuleBrokenError(_("This import does not exist, or has already been undone."))
     steps = db.session.scalars(
         select(ImportChange).where(ImportChange.run_id == run.id).order_by(ImportChange.id)
     ).all()
@@ -106,7 +106,9 @@ def _refuse_in_use(created_ids: Mapping[str, set[int]]) -> None:
         distinct = dict.fromkeys(in_use)
         names = (_name_of(kind, key) for kind, key in distinct)  # lazy, because each name costs a query
         what = _first_names(names, len(distinct))
-        raise RuleBrokenError(_("In use since this import: %(what)s. So it cannot be undone.", what=what))
+        raise RuleBrokenError(
+            _("This import cannot be undone, because the following came into use after it: %(what)s.", what=what)
+        )
 
 
 def _first_names(names: Iterable[str], count: int) -> list[str]:

@@ -74,7 +74,7 @@ def upload_import(actor: Actor, *, file_name: str, content: bytes, given: Mappin
 def _waiting(run: ImportRun) -> bytes:
     """Return the content of a file that is still to be applied; RuleBrokenError once it is applied or discarded."""
     if run.content is None:
-        raise RuleBrokenError(_("This import is finished or cancelled. Upload the file again."))
+        raise RuleBrokenError(_("This import has finished or been cancelled. Upload the file again."))
     return run.content
 
 
@@ -132,7 +132,7 @@ def map_columns(actor: Actor, run: ImportRun, given: Mapping[str, str], *, name:
     _waiting(run)
     check_map(given, FIELDS, many=PERSON_FIELDS)
     if "name" not in given.values():
-        raise InputError(_("Choose the column with the name."))
+        raise InputError(_("Choose the column that contains the name."))
     run.mapping = canonical_text(given)
     keep_mapping(KIND, name, given)
     record(actor, "import.mapped", "import_run", run.id, after={"mapping": given, "saved_as": name.strip()})
@@ -153,7 +153,7 @@ def hand_to_worker(actor: Actor, run: ImportRun, *, rows: int, skip_refused: boo
     """Let the worker apply a large file; the page shows when it is done."""
     start_writing()
     if run.content is None or db.session.get(ImportProgress, run.id) is not None:
-        raise RuleBrokenError(_("This import is running or was done already."))
+        raise RuleBrokenError(_("This import is in progress or has already been completed."))
     db.session.add(ImportProgress(run_id=run.id, skip_refused=skip_refused, total=rows))
     enqueue(f"import:{run.id}", JOB, {"run": run.id, "user": actor.user_id, "name": actor.name, "label": actor.label})
     db.session.flush()

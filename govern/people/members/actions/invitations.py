@@ -63,9 +63,9 @@ def _invite(actor: Actor, invitee: Invitee, email: str, document: str, just_invi
     others = [user.name for user in list_people_at(email) if user.id not in just_invited]
     if others and find_person(email, name) is None:
         raise RuleBrokenError(
-            _("%(email)s is known as the address of %(names)s.", email=email, names=", ".join(others))
+            _("%(email)s is already registered to %(names)s.", email=email, names=", ".join(others))
             + " "
-            + _("Appoint the person on the member's page, which asks whom you mean.")
+            + _("Appoint the person on the member's page, where you will be asked who you mean.")
         )
     appointment = invite(
         actor,

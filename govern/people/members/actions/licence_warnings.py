@@ -33,10 +33,10 @@ def warn_of_licences(_arguments: object = None) -> None:
                     # The key sends each warning once, and once more if the licence is given another last day.
                     key=f"licence:{licence.id}:{licence.valid_to}:{warning}:{person.id}",
                     to=person.email,
-                    subject=_("Licence %(number)s ends on %(day)s", number=licence.number, day=day),
+                    subject=_("Licence %(number)s expires on %(day)s", number=licence.number, day=day),
                     text=_(
-                        "The licence %(number)s of %(member)s ends on %(day)s. Send the renewal to the secretariat "
-                        "before that day: %(help)s",
+                        "Licence %(number)s, held by %(member)s, expires on %(day)s. Send the renewal to the "
+                        "secretariat before that date: %(help)s",
                         number=licence.number,
                         member=member.name,
                         day=day,

@@ -64,9 +64,9 @@ def add_licence(  # noqa: PLR0913 - the fields of a licence
 def _renew(member: Member, licence: Licence, earlier: Licence) -> None:
     """Record that ``licence`` replaces the ``earlier`` one of the same member, which is renewed at most once."""
     if earlier.member_id != member.id:
-        raise RuleBrokenError(_("A licence can only be renewed by another licence of the same member."))
+        raise RuleBrokenError(_("A licence can only be renewed by another licence held by the same member."))
     if db.session.scalar(select(LicenceRenewal.licence_id).where(LicenceRenewal.renews_id == earlier.id)) is not None:
-        raise RuleBrokenError(_("The licence %(number)s is already renewed.", number=earlier.number))
+        raise RuleBrokenError(_("Licence %(number)s has already been renewed.", number=earlier.number))
     db.session.add(LicenceRenewal(licence_id=licence.id, renews_id=earlier.id))
     db.session.flush()
 
@@ -75,5 +75,5 @@ def end_licence(actor: Actor, licence: Licence, *, valid_to: date, not_renewed: 
     """Set or move the last day of a licence. ``not_renewed``: why no renewal will follow; "" if one may."""
     check_period(licence.valid_from, valid_to)
     change_and_record(actor, "licence.ended", licence, {"valid_to": valid_to, "not_renewed": not_renewed.strip()})
-    review_composition(actor, cause=_("The licence %(number)s ends on %(day)s.", number=licence.number, day=valid_to))
+    review_composition(actor, cause=_("Licence %(number)s ends on %(day)s.", number=licence.number, day=valid_to))
     signals.standing_changed.send(licence.member_id)

@@ -88,9 +88,9 @@ def end_representative(actor: Actor, member: Member, appointment: Appointment, *
 
 def _check_end(member: Member, appointment: Appointment, document: str) -> None:
     if appointment.member_id != member.id or appointment.ended_at is not None:
-        raise RuleBrokenError(_("This appointment has already ended, or is another member's."))
+        raise RuleBrokenError(_("This appointment has already ended, or belongs to another member."))
     if not document.strip():
-        raise RuleBrokenError(_("Name the document that ends the appointment, such as a letter of the member."))
+        raise RuleBrokenError(_("Name the document that ends the appointment, such as a letter from the member."))
 
 
 def replace_representative(  # noqa: PLR0913 - who, whom, by whom, on which document
@@ -112,15 +112,13 @@ def replace_representative(  # noqa: PLR0913 - who, whom, by whom, on which docu
     if valid_from > today:
         raise RuleBrokenError(
             _(
-                "A replacement takes effect at once, so the first day cannot be after %(today)s. End the old "
-                "appointment on that day, then appoint the new person.",
+                "A replacement takes effect at once, so the start date cannot be after %(today)s. End the"
+                " old appointment on that date, then appoint the new person.",
                 today=today,
             )
         )
     if new_user.id == old_appointment.user_id:
-        raise RuleBrokenError(
-            _("%(name)s has this role already. Type the address of the new person.", name=new_user.name)
-        )
+        raise RuleBrokenError(_("%(name)s already has this role. Enter the new person's address.", name=new_user.name))
     _check_end(member, old_appointment, document)
 
     ended = [old_appointment]

@@ -58,14 +58,16 @@ def _queue_warning(member: Member, staff_names: str, reader: User | None) -> Non
         queue_mail(
             key=f"staff-votes:{member.id}:{user_id or to}",
             to=to,
-            subject=_("Somebody in the secretariat can vote for %(member)s", member=member.name),
+            subject=_("Somebody in the secretariat can vote on behalf of %(member)s", member=member.name),
             text=_(
-                "%(voting)s of the secretariat can cast the vote of %(member)s.", voting=staff_names, member=member.name
+                "%(voting)s in the secretariat can vote on behalf of %(member)s.",
+                voting=staff_names,
+                member=member.name,
             ),
             button=(_("See who acts for you"), member_page),
             more=_(
-                "The appointment stays until somebody ends it. New ones of this kind need your confirmation.\n\n"
-                "Is this wrong? Write to the secretariat: %(help)s",
+                "The appointment will continue until somebody ends it. You will need to confirm any new "
+                "appointments of this kind.\n\nIf this is wrong, write to the secretariat: %(help)s",
                 help=cluster.help_email or cluster.name,
             ),
             user_id=user_id,

@@ -107,7 +107,9 @@ def move_member(  # noqa: PLR0913 - the facts of a change of status
         tell_staying(actor, change.id, member.name, lost_appointments)
     elif is_returning:
         end_before_return(actor, lost_appointments, on)
-    review_composition(actor, cause=_("%(name)s has another status from %(day)s.", name=member.name, day=on))
+    review_composition(
+        actor, cause=_("%(name)s has a different status from %(day)s onwards.", name=member.name, day=on)
+    )
     signals.standing_changed.send(member.id)
     if to in {MemberStatus.SUSPENDED, MemberStatus.EXCLUDED}:
         signals.sanctioned.send(change)
@@ -159,8 +161,8 @@ def _take_back_merger(actor: Actor, member: Member, on: date) -> None:
     if merger.on != on:
         raise RuleBrokenError(
             _(
-                "%(name)s was merged into another member. Add it as a new member or, if the merger was a mistake, "
-                "enter the day of the merger, %(day)s.",
+                "%(name)s was merged into another member. Add it as a new member or, if the merger was a "
+                "mistake, enter the date of the merger, %(day)s.",
                 name=member.name,
                 day=merger.on,
             )

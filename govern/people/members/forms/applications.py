@@ -48,7 +48,7 @@ class ApplicationForm(FlaskForm):
     website = StringField(_l("Website"), [Length(max=LONG)])
     licence = StringField(_l("Licence number"), [Length(max=SHORT)])
     units = IntegerField(_l("Count"), [Optional(), NumberRange(0, 1_000_000)])
-    inside_territory = BooleanField(_l("We work inside the territory of the cluster"), default=True)
+    inside_territory = BooleanField(_l("We operate within the cluster's territory"), default=True)
     statement = TextAreaField(_l("Why you want to join"), [Length(max=MOST_TEXT)])
 
     def values(self) -> dict[str, Any]:
@@ -109,14 +109,14 @@ class AnswerForm(FlaskForm):
 
 class AppealForm(FlaskForm):
     grounds = TextAreaField(
-        _l("Grounds"), [InputRequired(_l("Explain what the assembly should look at again.")), Length(max=MOST_TEXT)]
+        _l("Grounds"), [InputRequired(_l("Explain what the assembly should reconsider.")), Length(max=MOST_TEXT)]
     )
 
 
 class CriterionForm(FlaskForm):
     question = StringField(_l("Question"), [Required(), Length(max=LONG)])
     evidence = StringField(_l("Evidence"), [Length(max=LONG)])
-    category = SelectField(_l("Asked of"))
+    category = SelectField(_l("Applies to"))
 
     def offer(self, categories: Iterable[Any]) -> "CriterionForm":
         self.category.choices = category_choices(categories, blank=_("Every category"))

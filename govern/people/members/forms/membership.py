@@ -36,12 +36,12 @@ class StatusForm(FlaskForm):
     on = DateField(_l("From"), [Required()])
     reason = TextAreaField(_l("Reason"), [InputRequired(_l("Give a reason: the decision, the letter or the rule."))])
     document = StringField(_l("Document"), [Length(max=LONG)])
-    notice_on = DateField(_l("Day of the notice"), [Optional()])
+    notice_on = DateField(_l("Date of notice"), [Optional()])
     again = CheckboxList(_l("Invite again"), coerce=int, choices=[])
 
 
 MOST_DAYS = 3650
-WHO_READS = _l("Read by the member, the secretariat and the auditor, not by other members.")
+WHO_READS = _l("Visible to the member, the secretariat and the auditor, but not to other members.")
 
 
 class ClassForm(EditForm):
@@ -88,13 +88,13 @@ class LiftForm(FlaskForm):
 
 
 class ByLawsForm(EditForm):
-    decision_months = whole_number_field(_l("Months to answer an application"), 1, 60)
+    decision_months = whole_number_field(_l("Months to respond to an application"), 1, 60)
     appeal_days = whole_number_field(_l("Days to appeal against a refusal"), 1, MOST_DAYS)
-    notice_months = whole_number_field(_l("Months of notice before a resignation takes effect"), 0, 60)
-    change_days = whole_number_field(_l("Days to notify a change of representative"), 1, MOST_DAYS)
-    contact_months = whole_number_field(_l("Months to keep the contact details of a refused applicant"), 1, 120)
-    inside_percent = whole_number_field(_l("Percent of members sited inside the territory"), 0, 100)
-    open_to_public = BooleanField(_l("Anybody can apply on the public page"))
+    notice_months = whole_number_field(_l("Months' notice before a resignation takes effect"), 0, 60)
+    change_days = whole_number_field(_l("Days to report a change of representative"), 1, MOST_DAYS)
+    contact_months = whole_number_field(_l("Months to keep an unsuccessful applicant's contact details"), 1, 120)
+    inside_percent = whole_number_field(_l("Percentage of members based within the territory"), 0, 100)
+    open_to_public = BooleanField(_l("Anybody can apply through the public page"))
 
     def figures(self) -> ByLaws:
         return ByLaws(**{field.name: self[field.name].data for field in fields(ByLaws)})

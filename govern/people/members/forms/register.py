@@ -87,11 +87,11 @@ class LicenceForm(FlaskForm):
 
 class LicenceEndForm(EditForm):
     valid_to = DateField(_l("Last day"), [Required()])
-    not_renewed = StringField(_l("Not renewed, because"), [Length(max=LONG)])
+    not_renewed = StringField(_l("Reason for not renewing"), [Length(max=LONG)])
 
 
 class SiteForm(FlaskForm):
     name = StringField(_l("Name"), [Required(), Length(max=LONG)])
     address = StringField(_l("Address"), [Length(max=LONG)])
     jurisdiction = StringField(_l("Jurisdiction"), [Length(max=LONG)])
-    inside_territory = BooleanField(_l("Inside the territory of the cluster"), default=True)
+    inside_territory = BooleanField(_l("Within the cluster's territory"), default=True)

@@ -41,7 +41,7 @@ class RepresentativeForm(WhoseForm):
     role = SelectField(
         _l("Role"), [Required()], choices=[SelectChoice(role.value, name) for role, name in ROLE_NAMES.items()]
     )
-    rank = IntegerField(_l("Order among the deputies"), [Optional(), NumberRange(1, 99)])
+    rank = IntegerField(_l("Order of precedence among deputies"), [Optional(), NumberRange(1, 99)])
     valid_from = DateField(_l("First day"), [Required()])
     valid_to = DateField(_l("Last day"), [Optional()])
     document = StringField(_l("Document"), [InputRequired(_l("Name the document that appoints this person."))])
@@ -54,7 +54,9 @@ class InvitationsForm(FlaskForm):
 class DeputyForm(WhoseForm):
     """A deputy for the days of an absence: a colleague's user id, or 0 with a typed name and address."""
 
-    deputy = RadioField(_l("Who votes for you?"), [InputRequired(_l("Choose who votes for you."))], coerce=int)
+    deputy = RadioField(
+        _l("Who will vote on your behalf?"), [InputRequired(_l("Choose who will vote on your behalf."))], coerce=int
+    )
     email = StringField(_l("Email address"))
     name = StringField(_l("Full name"), [Length(max=LONG)])
     valid_from = DateField(_l("First day"), [Required()])
@@ -80,7 +82,7 @@ class ReplaceForm(WhoseForm):
     name = StringField(_l("Full name"), [Length(max=LONG)])
     valid_from = DateField(_l("First day"), [Required()])
     document = StringField(_l("Document"), [InputRequired(_l("Name the document that appoints this person."))])
-    ends = CheckboxList(_l("Ends too"), coerce=int, choices=[])
+    ends = CheckboxList(_l("Also ends"), coerce=int, choices=[])
 
 
 class EndForm(FlaskForm):

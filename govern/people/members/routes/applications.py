@@ -143,13 +143,13 @@ def complete_application(application: Application) -> Response:
 @bp.post("/applications/<int:application_id>/propose")
 @allow(may_manage_members, application=load)
 def propose_application(application: Application) -> Response:
-    return _step(application, actions.propose, _("The motion is drafted and its vote prepared."))
+    return _step(application, actions.propose, _("The motion has been drafted and the vote prepared."))
 
 
 @bp.post("/applications/<int:application_id>/propose-appeal")
 @allow(may_manage_members, application=load)
 def propose_appeal(application: Application) -> Response:
-    return _step(application, actions.propose_appeal, _("The appeal is put to the assembly."))
+    return _step(application, actions.propose_appeal, _("The appeal has been put to the assembly."))
 
 
 @bp.post("/applications/<int:application_id>/withdraw")
@@ -171,7 +171,7 @@ def answer_application(application: Application) -> Response:
         link = status_address(application.number)
         actions.tell_applicant(actor(), application, reasons=text_value(form.reasons), link=link)
 
-    if submitted(form, act, _("The answer is sent.")):
+    if submitted(form, act, _("The response has been sent.")):
         return _at(application.id)
     return page("members/answer_application.html", form=form, application=application)
 

@@ -35,7 +35,9 @@ def invitations() -> Response:
         if appointments:
             count = len({appointment.user_id for appointment in appointments})  # one person may have several roles
             flash_message(
-                ngettext("%(num)s person is invited by email.", "%(num)s people are invited by email.", count)
+                ngettext(
+                    "%(num)s person has been invited by email.", "%(num)s people have been invited by email.", count
+                )
             )
         for refusal in refusals:
             flash_message(refusal, kind="warn")

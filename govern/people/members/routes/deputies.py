@@ -42,7 +42,7 @@ def deputy(member: Member) -> Response:
 
     is_ready = form.validate_on_submit() and (colleague_id or knows_whose(form, actor(), member.id))
     if is_ready and (appointment := attempt(form, act)):
-        done = _("%(name)s can vote for you on these days and gets an email.", name=appointment.user.name)
+        done = _("%(name)s can vote on your behalf on these dates and will get an email.", name=appointment.user.name)
         flash_message(describe_outcome(appointment, done))
         return redirect(url_for("members.deputy", member_id=member.id), code=303)
     return page("members/deputy.html", form=form, member=member, deputies=list_deputies(member.id, today), today=today)
@@ -60,5 +60,5 @@ def end_deputy(member: Member, appointment: Appointment) -> Response:
     """End a deputy's appointment, because the delegate is back early or wants somebody else."""
     name = appointment.user.name
     deputies.end_deputy(actor(), appointment)
-    flash_message(_("%(name)s no longer votes for you. Votes already cast stay valid.", name=name))
+    flash_message(_("%(name)s can no longer vote on your behalf. Votes already cast stay valid.", name=name))
     return redirect(url_for("members.deputy", member_id=member.id), code=303)

@@ -187,7 +187,7 @@ def _apply(run: ImportRun, form: ApplyForm) -> Plan:
 def discard(run: ImportRun) -> Response:
     if PlainForm().validate_on_submit():
         discard_import(actor(), run)
-        flash_message(_("The import is cancelled. Nothing was changed."))
+        flash_message(_("The import has been cancelled. Nothing was changed."))
     return redirect(url_for("members.imports"), code=303)
 
 
@@ -195,6 +195,6 @@ def discard(run: ImportRun) -> Response:
 @allow(may_manage_members, run=get_run)
 def undo(run: ImportRun) -> Response:
     form = PlainForm()
-    if submitted(form, lambda: undo_import(actor(), run), _("The import is undone.")):
+    if submitted(form, lambda: undo_import(actor(), run), _("The import has been undone.")):
         return _at(run)
     return page("members/undo.html", form=form, run=run)

@@ -152,7 +152,7 @@ def new() -> Response:
         return add_member(actor(), category=category, status=MemberStatus(form.status.data), **form.values())
 
     if form.validate_on_submit() and (member := attempt(form, act)):
-        flash_message(_("%(name)s is in the register.", name=member.name))
+        flash_message(_("%(name)s has been added to the register.", name=member.name))
         return to_member(member.id)
     return page("members/new.html", form=form)
 

@@ -57,9 +57,9 @@ def assign_class(member: Member) -> Response:
     return _member_page(
         member,
         form,
-        title=_("Class of %(name)s", name=member.name),
-        lead=_("A class says whether a member votes and pays. Votes that are already open do not change."),
-        submit=_("Give this class"),
+        title=_("Class for %(name)s", name=member.name),
+        lead=_("A class determines whether a member votes and pays. Votes that are already open are not affected."),
+        submit=_("Assign this class"),
     )
 
 
@@ -83,9 +83,9 @@ def restrict(member: Member) -> Response:
     return _member_page(
         member,
         form,
-        title=_("Restrict the vote of %(name)s", name=member.name),
-        lead=_("The member stays active and pays dues, but cannot vote."),
-        submit=_("Restrict the vote"),
+        title=_("Restrict voting rights for %(name)s", name=member.name),
+        lead=_("The member will stay active and pay dues, but will not be able to vote."),
+        submit=_("Restrict voting rights"),
     )
 
 
@@ -100,7 +100,7 @@ def lift(restriction: Restriction) -> Response:
 
     if submitted(form, act, _("The right to vote has been restored.")):
         return _back(restriction.member_id)
-    title = _("Give the vote back to %(name)s", name=member.name)
+    title = _("Restore voting rights to %(name)s", name=member.name)
     return _member_page(member, form, title=title, lead=restriction.reason, submit=_("Lift the restriction"))
 
 

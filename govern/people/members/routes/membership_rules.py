@@ -32,7 +32,7 @@ def _class_form_page(form: ClassForm, title: str) -> Response:
         crumbs=[(_("Members"), url_for("members.index")), (_("Classes"), url_for("members.classes"))],
         back=url_for("members.classes"),
         title=title,
-        lead=_("0 months for no end."),
+        lead=_("Enter 0 months for no time limit."),
         submit=_("Save"),
     )
 
@@ -66,7 +66,7 @@ def by_laws() -> Response:
         form=form,
         crumbs=[(_("Members"), url_for("members.index"))],
         back=url_for("members.index"),
-        title=_("Rules of membership"),
+        title=_("Membership rules"),
         lead=_("What the by-laws say about applications, resignations and representatives."),
         submit=_("Save"),
     )

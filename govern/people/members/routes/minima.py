@@ -55,7 +55,9 @@ def new_minimum() -> Response:
         crumbs=[(_("Members"), url_for("members.index")), (_("Composition"), url_for("members.composition"))],
         back=url_for("members.composition"),
         title=_("New minimum"),
-        lead=_("With a licence named, only members count that hold a valid one with this word in its scope or number."),
+        lead=_(
+            "If you name a licence, members count only if they hold a valid one with this word in its scope or number."
+        ),
         submit=_("Add a minimum"),
     )
 

@@ -71,7 +71,7 @@ def new_representative(member: Member) -> Response:
 
     is_ready = form.validate_on_submit() and knows_whose(form, actor(), member.id)
     if is_ready and (appointment := attempt(form, act)):
-        done = _("The appointment is recorded; the person can sign in with this email address.")
+        done = _("The appointment has been recorded; the person can sign in with this email address.")
         flash_message(describe_outcome(appointment, done))
         return to_member(member.id, "people")
     return page("members/new_representative.html", form=form, member=member, meanings=ROLE_MEANINGS)
@@ -125,7 +125,9 @@ def replace_representative(member: Member, appointment: Appointment) -> Response
 
     is_ready = form.validate_on_submit() and knows_whose(form, actor(), member.id)
     if is_ready and (new_appointment := attempt(form, act)):
-        flash_message(describe_outcome(new_appointment, _("The change is recorded. Votes already cast stay valid.")))
+        flash_message(
+            describe_outcome(new_appointment, _("The change has been recorded. Votes already cast stay valid."))
+        )
         _warn_when_late(date_value(form.valid_from))
         return to_member(member.id, "people")
     return page(
@@ -144,8 +146,10 @@ def _warn_when_late(changed_on: date) -> None:
     allowed = get_by_laws().change_days
     late = late_notice(changed_on, today_here(), allowed)
     if late:
-        text = ngettext("Notified %(num)s day late: ", "Notified %(num)s days late: ", late)
-        flash_message(text + _("the rules ask for %(days)s days after the change.", days=allowed), kind="warn")
+        text = ngettext("Reported %(num)s day late: ", "Reported %(num)s days late: ", late)
+        flash_message(
+            text + _("the rules require notice within %(days)s days of the change.", days=allowed), kind="warn"
+        )
 
 
 @bp.route("/<int:member_id>/representatives/<int:appointment_id>/end", methods=["GET", "POST"])
@@ -156,7 +160,7 @@ def end_representative(member: Member, appointment: Appointment) -> Response:
     def act() -> None:
         actions.end_representative(actor(), member, appointment, document=text_value(form.document))
 
-    if submitted(form, act, _("The appointment has ended. Votes already cast stay valid.")):
+    if submitted(form, act, _("The appointment has ended. Votes already cast remain valid.")):
         return to_member(member.id, "people")
     return page(
         "members/end_representative.html",

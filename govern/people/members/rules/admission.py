@@ -85,7 +85,7 @@ def appeal_by(told_on: date, days: int) -> date:
 def check_state(state: ApplicationState, *allowed: ApplicationState) -> None:
     """Refuse a step unless the application is in one of the ``allowed`` states."""
     if state not in allowed:
-        raise RuleBrokenError(_("This step is not possible in the present state of the application."))
+        raise RuleBrokenError(_("This step is not possible in the current state of the application."))
 
 
 def check_findings(findings: Iterable[tuple[str, Finding, str]]) -> None:

@@ -102,7 +102,7 @@ def _read(name: str, cell: Cell, order: str, decimal: str) -> Any:
     if name == "units":
         return _read_count(_with_decimal_point(text, decimal), 0, MOST_UNITS)
     if name == "tax_exemption" and not is_reason(text):
-        raise InputError(_('"%(text)s" is no reason. Write it in words, or leave the cell empty', text=text))
+        raise InputError(_("“%(text)s” is not a reason. Describe the reason, or leave the cell empty", text=text))
     if len(text) > LONGEST:
         raise InputError(_("longer than %(longest)s characters", longest=LONGEST))
     if name == "address":
@@ -141,7 +141,7 @@ def _read_count(text: str, least: int, most: int) -> int:
     """Read a whole number from ``least`` to ``most``, which may have marks between its thousands."""
     # "12.000" is twelve in one country and twelve thousand in another.
     if re.fullmatch(r"[1-9]\d{0,2}\.000", text):
-        raise InputError(_('"%(text)s" has two meanings. Write the number without a point', text=text))
+        raise InputError(_("“%(text)s” could be read in two ways. Write the number without a full stop", text=text))
     text = re.sub(r"(?<=\d)\.0+$", "", text)  # spreadsheets write 80 as "80.0"
     if re.fullmatch(r"\d{1,3}([,.]\d{3})*", text):
         digits = re.sub(r"\D", "", text)

@@ -67,7 +67,7 @@ def recognise(headers: Sequence[str], given: Mapping[str, str]) -> Columns:
         else:
             index[name] = place
     if "name" not in index:
-        faults.append(_('No column holds the name. Give it the heading "name", or choose the column.'))
+        faults.append(_("No column contains the name. Give it the heading “name”, or choose the column."))
     if faults:
         raise InputError(faults)
     return Columns(index, tuple(ignored), tuple(people))

@@ -172,7 +172,11 @@ def plan_import(
         _join_street(values, columns)
         planner.plan_row(row, values, people_cells)
         if JOINED in values and rough_day(member_cells[JOINED]):
-            why = _("'%(value)s' names no day; %(value2)s is taken", value=member_cells[JOINED], value2=values[JOINED])
+            why = _(
+                "'%(value)s' does not specify a day; %(value2)s will be used",
+                value=member_cells[JOINED],
+                value2=values[JOINED],
+            )
             plan.warned.append(RowFault(row, JOINED, why))
         category = key_of(values.get("category", ""))
         if "units" in values:
@@ -250,10 +254,10 @@ def _people_cells(cells: Sequence[Cell], columns: Columns) -> PersonCells:
 
 def _explain_unknown_units(cell: str) -> str:
     if cell:
-        cause = _("'%(said)s' says that the figure is not known", said=cell)
+        cause = _("'%(said)s' indicates that the figure is not known", said=cell)
     else:
         cause = _("no figure is given")
-    return _("%(told)s; it stays unknown, so dues cannot be computed until somebody declares it", told=cause)
+    return _("%(told)s; it will remain unknown, so dues cannot be calculated until somebody declares it", told=cause)
 
 
 class _RowRefusedError(Exception):
@@ -330,7 +334,7 @@ class _Planner:
             values[EMAIL] = ", ".join(addresses)
         for text, address in found:
             if not address:
-                why = _("'%(text)s' is no email address; it is left out", text=text)
+                why = _("'%(text)s' is not an email address; it will be left out", text=text)
                 self.plan.warned.append(RowFault(row, EMAIL, why))
 
     def _check_identity(self, values: Mapping[str, Any]) -> None:
@@ -347,18 +351,18 @@ class _Planner:
     def _check_joined(self, values: Mapping[str, Any]) -> None:
         day = values.get(JOINED)
         if day is not None and not EARLIEST <= day.year <= self.today.year + 1:
-            why = _("nobody joined in the year %(year)s. Check the day in the file", year=day.year)
+            why = _("%(year)s is not a valid joining year. Check the date in the file", year=day.year)
             raise _RowRefusedError(JOINED, why)
 
     def _check_status(self, values: Mapping[str, Any]) -> None:
         """Refuse an applicant, and a former member without the day it left. Either would become an active member."""
         status = values.get("status", "")
         if key_of(status) in COMING:
-            why = _("'%(said)s': no member yet. Leave this row out, and enter it under Applications", said=status)
+            why = _("'%(said)s': not yet a member. Leave this row out, and enter it under Applications", said=status)
             raise _RowRefusedError("status", why)
         if key_of(status) in FORMER and LEFT not in values:
             why = _(
-                "'%(said)s': no member any more. Add a column with the day it left, or leave this row out", said=status
+                "'%(said)s': no longer a member. Add a column with the date it left, or leave this row out", said=status
             )
             raise _RowRefusedError("status", why)
 
@@ -380,12 +384,12 @@ class _Planner:
                 why = _("'%(value)s' is in the register as %(code)s", value=values["name"], code=same_name[0].code)
                 raise _RowRefusedError("code", why)
             if "name" not in values:
-                why = _("nobody has the code '%(value)s', and a new member needs a name", value=values["code"])
+                why = _("no member has the code '%(value)s', and a new member needs a name", value=values["code"])
                 raise _RowRefusedError("name", why)
         elif same_name and member not in same_name:
             self.has_code_of_other_member = True
             clash = _(
-                "%(code)s is '%(value)s' here, and '%(value2)s' is %(code2)s",
+                "in the register, %(code)s is '%(value)s' and '%(value2)s' is %(code2)s",
                 code=member.code,
                 value=member.values["name"],
                 value2=values["name"],
@@ -402,13 +406,13 @@ class _Planner:
         if known is not None:
             if known.values[LEFT] == day:
                 return
-            why = _("%(code)s is a member; record on its page that it left, with the reason", code=known.code)
+            why = _("%(code)s is a member; record its departure and the reason on its page", code=known.code)
             raise _RowRefusedError(LEFT, why)
         if day > self.today:
-            why = _("%(day)s has not come yet; record on the member's page that it leaves then", day=day)
+            why = _("%(day)s is in the future; record the leaving date on the member's page", day=day)
             raise _RowRefusedError(LEFT, why)
         if day < values.get(JOINED, day):
-            raise _RowRefusedError(LEFT, _("it left before it joined"))
+            raise _RowRefusedError(LEFT, _("the leaving date is before the joining date"))
 
     def _category_for_new_member(self) -> str:
         """Return the category of a new member whose row names none; refuse the row if the file has such a column."""
@@ -423,7 +427,7 @@ class _Planner:
         first_row = self.first_row_by_name.setdefault(key_of(values["name"]), row)
         if first_row != row:
             why = _(
-                "'%(value)s' is also in row %(first)s, under another code; they are two members",
+                "'%(value)s' is also in row %(first)s, under another code; they count as two separate members",
                 value=values["name"],
                 first=first_row,
             )
@@ -439,7 +443,7 @@ class _Planner:
         people = new_people(people_in_rows(people_cells), known_people)
         for person in people:
             if person.role is not None and not person.email:
-                why = _("%(name)s has no email address; type it when you invite", name=person.name)
+                why = _("%(name)s has no email address; enter it when you send the invitation", name=person.name)
                 self.plan.warned.append(RowFault(row, EMAIL, why))
         return people
 
@@ -460,7 +464,7 @@ class _Planner:
         for change in renamings:
             self.plan.changed.remove(change)
             why = _(
-                "%(code)s is '%(value)s' here. Leave the codes out, or correct them",
+                "%(code)s is '%(value)s' in the register. Leave the codes out, or correct them",
                 code=change.code,
                 value=self.old_names[change.row],
             )
@@ -487,10 +491,10 @@ class _Planner:
         self.plan.created.append(creation)
         self._warn_of_unused_address(row, creation.values, before={})
         if key_of(values.get("status", "")) in LIMITED and LEFT not in values:
-            why = _("'%(said)s': it comes in as active. Change the status on its page", said=values["status"])
+            why = _("'%(said)s': it will be imported as active. Change the status on its page", said=values["status"])
             self.plan.warned.append(RowFault(row, "status", why))
         if key_of(values.get("status", "")) in EXCLUDED and LEFT in values:
-            why = _("'%(said)s': it comes in as a former member, shown as resigned", said=values["status"])
+            why = _("'%(said)s': it will be imported as a former member, shown as resigned", said=values["status"])
             self.plan.warned.append(RowFault(row, "status", why))
 
     def _warn_of_unused_address(self, row: int, new: Mapping[str, Any], before: Mapping[str, Any]) -> None:
@@ -499,9 +503,14 @@ class _Planner:
         postal = PostalAddress(after["street"], after["postcode"], after["town"], typed=after["address"])
         brings_fields = not new.keys().isdisjoint({"street", "postcode", "town"})
         if brings_fields and postal.is_unsplit:
-            why = _("street or town is missing, so invoices show the address as one text. Complete it on its page")
+            why = _(
+                "the street or town is missing, so invoices will show the address as one block of text. "
+                "Complete it on the member's page"
+            )
         elif "address" in new and postal.is_complete and not brings_fields:
-            why = _("invoices go on showing its street and town, not this text. If it moved, change them on its page")
+            why = _(
+                "invoices will still show its street and town, not this text. If it has moved, change them on its page"
+            )
         else:
             return
         self.plan.warned.append(RowFault(row, "address", why))

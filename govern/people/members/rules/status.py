@@ -15,7 +15,9 @@ def check_order(on: date, recorded_days: Sequence[date]) -> None:
         return
     latest = max(recorded_days)
     if on < latest:
-        raise RuleBrokenError(_("A change from %(day)s is already recorded. Choose a later day.", day=latest))
+        raise RuleBrokenError(
+            _("A change effective from %(day)s has already been recorded. Choose a later date.", day=latest)
+        )
 
 
 def check_notice(notice_on: date | None, on: date, months: int) -> None:
@@ -24,7 +26,7 @@ def check_notice(notice_on: date | None, on: date, months: int) -> None:
         return
     if notice_on is None:
         raise RuleBrokenError(
-            _("Enter the day of the notice: a resignation takes effect %(months)s months after it.", months=months)
+            _("Enter the date notice was given: a resignation takes effect %(months)s months later.", months=months)
         )
     earliest = add_months(notice_on, months)
     if on < earliest:
@@ -40,7 +42,7 @@ def check_notice(notice_on: date | None, on: date, months: int) -> None:
 def check_document(document: str) -> None:
     """Refuse an exclusion, its end, a merger or a restriction that names no decision or contract."""
     if not document.strip():
-        raise RuleBrokenError(_("Name the decision or the contract behind it, such as its number."))
+        raise RuleBrokenError(_("Identify the decision or contract behind it, for example by its number."))
 
 
 def check_succession(absorbed_id: int, successor_id: int, *, gone: bool) -> None:
@@ -48,7 +50,7 @@ def check_succession(absorbed_id: int, successor_id: int, *, gone: bool) -> None
     if absorbed_id == successor_id:
         raise RuleBrokenError(_("A member cannot be merged into itself."))
     if gone:
-        raise RuleBrokenError(_("The successor has left the cluster. Choose one that belongs to it."))
+        raise RuleBrokenError(_("The successor has left the cluster. Choose one that is still a member."))
 
 
 class MemberStatus(StrEnum):
@@ -78,7 +80,7 @@ TRANSITIONS: dict[MemberStatus, frozenset[MemberStatus]] = {
 def check_move(now: MemberStatus, to: MemberStatus) -> None:
     """Refuse a change from the status ``now`` to the status ``to`` unless ``TRANSITIONS`` allows it."""
     if to not in TRANSITIONS[now]:
-        raise RuleBrokenError(_("The status of the member does not allow this change."))
+        raise RuleBrokenError(_("The member's status does not allow this change."))
 
 
 def day_left(changes: Mapping[date, MemberStatus], today: date) -> date | None:
@@ -99,4 +101,4 @@ def day_left(changes: Mapping[date, MemberStatus], today: date) -> date | None:
 def check_reason(reason: str) -> None:
     """Refuse a change of status, class or right to vote that gives no reason."""
     if not reason.strip():
-        raise RuleBrokenError(_("Say why: the decision, the letter or the rule behind this change."))
+        raise RuleBrokenError(_("Give a reason: the decision, letter or rule behind this change."))

@@ -13,7 +13,7 @@ def check_units(units: int, year: int) -> None:
     """Refuse a declared count or a year that can only be a typing mistake."""
     if not 0 <= units <= MOST_UNITS:
         raise RuleBrokenError(
-            _("%(count)s is not possible. Enter a whole number from 0 to %(most)s.", count=units, most=MOST_UNITS)
+            _("%(count)s is not valid. Enter a whole number from 0 to %(most)s.", count=units, most=MOST_UNITS)
         )
     if not FIRST_YEAR <= year <= LAST_YEAR:
-        raise RuleBrokenError(_("%(year)s is not possible. Enter a year such as 2027.", year=year))
+        raise RuleBrokenError(_("%(year)s is not valid. Enter a year such as 2027.", year=year))

@@ -27,14 +27,15 @@ FULL = Rights()
 def why_no_vote_by_rights(rights: Rights, *, suspended: bool, college: str | None, category: str) -> str:
     """Say why membership itself gives no vote, and whom to ask; "" when it does. Dues are not considered."""
     if suspended:
-        return _("The membership is suspended, so it has no vote. Ask the secretariat.")
+        return _("The member is suspended, so it has no vote. Ask the secretariat.")
     if rights.restricted:
         return _("The right to vote is restricted: %(reason)s.", reason=rights.restricted)
     if not rights.votes:
-        return _("Members of the class %(name)s have no vote. Ask the secretariat.", name=rights.name)
+        return _("Members in the class %(name)s have no vote. Ask the secretariat.", name=rights.name)
     if college is None and rights.in_colleges:
         return _(
-            "The category %(category)s belongs to no college yet, so its members have no vote. Ask the secretariat.",
+            "The category %(category)s does not belong to a college yet, so its members have no vote."
+            " Ask the secretariat.",
             category=category,
         )
     return ""

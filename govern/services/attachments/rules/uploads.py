@@ -37,7 +37,9 @@ def _check_pdf(name: str, content: bytes) -> None:
             _("%(name)s is damaged: it cannot be opened as a PDF. Save or scan it again.", name=name)
         ) from None
     if needs_password:
-        raise InputError(_("%(name)s needs a password. Save it as a PDF without a password and add that.", name=name))
+        raise InputError(
+            _("%(name)s is password-protected. Save it as a PDF without a password and add that.", name=name)
+        )
     if not pages:
         raise InputError(_("%(name)s has no pages.", name=name))
 

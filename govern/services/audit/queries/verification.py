@@ -39,8 +39,7 @@ from govern.services.audit.rules.heads import Head, fingerprint, is_signed, publ
 from govern.services.audit.rules.merkle import HASH_BYTES, Frontier, leaf_hash
 
 MOST_FAULTS = 100
-ROWS_AT_ONCE = 500
-"""An entry takes several kilobytes, and the web server keeps the memory that a verification once needed."""
+ROWS_AT_ONCE = 5_000
 
 # Below, starting another process takes longer than it saves.
 WORTH_A_HELPER = 50_000
@@ -85,7 +84,7 @@ class LogReport:
 def verify_log(witness: Head | None = None) -> LogReport:
     """Verify everything in a reading transaction of its own; ``witness`` is a head kept elsewhere.
 
-    At most ``MOST_FAULTS`` are listed. One pass over the rows, a few hundred in memory at a time.
+    At most ``MOST_FAULTS`` are listed. One pass over the rows, a few thousand in memory at a time.
     """
     with ThreadPoolExecutor(1) as beside, database.short_read() as connection:
         # The database compares columns while this thread hashes.
@@ -165,7 +164,10 @@ class _Verifier:
         for head in heads:
             if not is_signed(head):
                 self._fault(
-                    _("The signed head of %(size)s entries was altered: its signature is not valid.", size=head.size)
+                    _(
+                        "The signed head covering %(size)s entries was altered: its signature is not valid.",
+                        size=head.size,
+                    )
                 )
             self.known_roots.append(_KnownRoot(head.size, head.root, partial(self._report_head_mismatch, head)))
         if heads:
@@ -176,8 +178,8 @@ class _Verifier:
             if newest.key_id != own_key_id:
                 self._fault(
                     _(
-                        "The newest head was signed with the key %(key)s, but this installation has the key %(own)s. "
-                        "Copy signing.key from the first server or from a backup.",
+                        "The newest head was signed with the key %(key)s, but this installation has the key "
+                        "%(own)s. Copy signing.key from the original server or from a backup.",
                         key=newest.key_id[:16],
                         own=own_key_id[:16],
                     )
@@ -194,7 +196,8 @@ class _Verifier:
         if not self.has_misfit:
             self._fault(
                 _(
-                    "The signed head of %(size)s entries does not fit them. The first %(good)s are as signed.",
+                    "The signed head covering %(size)s entries does not match them. The first %(good)s are "
+                    "unchanged since signing.",
                     size=head.size,
                     good=self.good_size,
                 )
@@ -204,8 +207,8 @@ class _Verifier:
     def _report_witness_mismatch(self, witness: Head) -> None:
         self._fault(
             _(
-                "The saved head of %(moment)s does not fit: the first %(size)s entries were changed after it was "
-                "signed.",
+                "The saved head from %(moment)s does not match: the first %(size)s entries were changed "
+                "after it was signed.",
                 moment=witness.signed_at,
                 size=witness.size,
             )
@@ -247,8 +250,8 @@ class _Verifier:
         if witness and witness.size > size:
             self._fault(
                 _(
-                    "The saved head of %(moment)s covers %(size)s entries, but the log has only %(here)s: the last "
-                    "ones were removed.",
+                    "The saved head from %(moment)s covers %(size)s entries, but the log has only %(here)s: "
+                    "the latest entries have been removed.",
                     moment=witness.signed_at,
                     size=witness.size,
                     here=size,
@@ -298,7 +301,7 @@ class _Verifier:
     def _check_entry(self, entry_id: int, leaf: bytes, payload: bytes | None, code: bytes) -> bytes:
         """Report an entry that does not fit its seal, and return the leaf hash that was most likely signed."""
         if payload is None:
-            self._fault(_("Entry %(number)s is missing, but its seal is there.", number=str(entry_id)), entry_id)
+            self._fault(_("Entry %(number)s is missing, but its seal still exists.", number=str(entry_id)), entry_id)
             return leaf
         self.entries_with_seal += 1
         computed = leaf_hash(payload)
@@ -307,7 +310,7 @@ class _Verifier:
         # Nobody can make a valid code without the key, so the code tells which of the two was altered.
         if code == code_of(self.key, payload):
             self._fault(
-                _("The seal of entry %(number)s was altered, or the entry was replaced.", number=str(entry_id)),
+                _("The seal on entry %(number)s was altered, or the entry was replaced.", number=str(entry_id)),
                 entry_id,
             )
             return computed

@@ -37,7 +37,7 @@ def new_department() -> Response:
     if submitted(
         form,
         lambda: actions.add_department(actor(), code=text_value(form.code), name=text_value(form.name)),
-        _("The department is added. Appoint its liaison next."),
+        _("The department has been added. Appoint its liaison next."),
     ):
         return redirect_to("cluster.departments")
     return page("cluster/department.html", form=form, department=None)
@@ -62,6 +62,6 @@ def end_department(department: Department) -> Response:
     def act() -> None:
         actions.end_department(actor(), department, on=queries.today_here(), reason=text_value(form.reason))
 
-    if submitted(form, act, _("The department has ended. Its open reviews remain.")):
+    if submitted(form, act, _("The department's role has ended. Its open reviews remain.")):
         return redirect_to("cluster.departments")
     return page("cluster/end_department.html", form=form, department=department)

@@ -61,7 +61,7 @@ def import_holidays() -> Response:
     if form.validate_on_submit() and (counts := attempt(form, act)):
         added, already_listed = counts
         if already_listed and not added:
-            flash_message(_("These days are already in the list."))
+            flash_message(_("These dates are already in the list."))
         else:
             flash_message(ngettext("%(num)s day added.", "%(num)s days added.", added))
         return redirect_to("cluster.holidays")
@@ -72,5 +72,5 @@ def import_holidays() -> Response:
 @allow(may_change_settings, holiday=queries.get_holiday)
 def remove_holiday(holiday: Holiday) -> Response:
     actions.remove_holiday(actor(), holiday)
-    flash_message(_("The day is removed. Existing deadlines do not change."))
+    flash_message(_("The date has been removed. Existing deadlines will not change."))
     return redirect_to("cluster.holidays")

@@ -46,10 +46,10 @@ def parse_holidays(text: str) -> list[HolidayDraft]:
     """
     lines = [(number, line.strip()) for number, line in enumerate(text.splitlines(), 1) if line.strip()]
     if not lines:
-        raise InputError(_("Paste at least one day, such as 2027-04-25 Freedom Day."))
+        raise InputError(_("Paste at least one date, such as 2027-04-25 Freedom Day."))
     if len(lines) > MOST_LINES:
         raise InputError(
-            _("You pasted %(count)s lines. Paste at most %(most)s at once.", count=len(lines), most=MOST_LINES)
+            _("You pasted %(count)s lines. Paste no more than %(most)s at a time.", count=len(lines), most=MOST_LINES)
         )
     drafts = []
     faults: list[str] = []
@@ -59,7 +59,7 @@ def parse_holidays(text: str) -> list[HolidayDraft]:
             drafts.append(draft)
             continue
         fault = _(
-            "Line %(number)s, %(text)s: write a day such as 2027-04-25, or 04-25 for every year.",
+            "Line %(number)s, %(text)s: enter a date such as 2027-04-25, or 04-25 for every year.",
             number=number,
             text=line[:40],
         )

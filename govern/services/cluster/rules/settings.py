@@ -36,9 +36,9 @@ def tidy_spaces(text: str) -> str:
 def check_department_end(ended_on: date | None, posts: Sequence[str], reason: str) -> None:
     """Refuse to end a department twice, without a reason, or while it has liaisons (``posts``, by name)."""
     if ended_on is not None:
-        raise RuleBrokenError(_("This department ended on %(day)s.", day=ended_on))
+        raise RuleBrokenError(_("This department's role ended on %(day)s.", day=ended_on))
     if posts:
-        raise RuleBrokenError(_("End the liaison posts of this department first: %(names)s.", names=list(posts)))
+        raise RuleBrokenError(_("End this department's liaison posts first: %(names)s.", names=list(posts)))
     if not reason.strip():
         raise RuleBrokenError(_("Say why the department no longer reviews decisions."))
 
@@ -59,9 +59,9 @@ def check_logo(data: bytes) -> None:
     width = int.from_bytes(data[_WIDTH])
     height = int.from_bytes(data[_HEIGHT])
     if not (data.startswith(PNG) and 0 < width <= LONGEST_SIDE and 0 < height <= LONGEST_SIDE):
-        raise InputError(_("Choose a PNG picture of at most 2,000 pixels a side."))
+        raise InputError(_("Choose a PNG image no more than 2,000 pixels wide or high."))
     if len(data) > LARGEST_LOGO:
-        raise InputError(_("This picture is too large. Choose one of at most 200 kB."))
+        raise InputError(_("This image is too large. Choose one that is 200 kB or smaller."))
 
 
 class Past(StrEnum):

@@ -47,11 +47,11 @@ def check_stage(draft: StageDraft, now_in: Stage | None, since: date | None, tod
     """
     faults: list[str] = []
     if now_in is not None and draft.stage not in NEXT_STAGES[now_in]:
-        faults.append(_("This stage cannot follow the present one."))
+        faults.append(_("This stage cannot follow the current one."))
     if draft.valid_from > today:
         faults.append(_("The stage cannot begin in the future."))
     if since is not None and draft.valid_from < since:
-        faults.append(_("Choose a day from %(day)s: the stage before began then.", day=since))
+        faults.append(_("Choose a date on or after %(day)s, when the previous stage began.", day=since))
     if now_in is Stage.EXPLORING and not draft.document.strip():
         faults.append(_("Name the statutes that the founding assembly has adopted."))
     if draft.stage in NEEDS_OBSTACLE:
@@ -65,11 +65,11 @@ def _obstacle_faults(draft: StageDraft) -> list[str]:
     if not draft.obstacle.strip():
         faults.append(_("Describe the obstacle."))
     if not draft.owner.strip():
-        faults.append(_("Say who is responsible for the obstacle."))
+        faults.append(_("Say who is responsible for dealing with the obstacle."))
     if draft.decide_by is None:
-        faults.append(_("Choose the day by which the obstacle is decided."))
+        faults.append(_("Choose the deadline for a decision on the obstacle."))
     elif draft.decide_by <= draft.valid_from:
-        faults.append(_("The day of the decision must be after the day on which the stage begins."))
+        faults.append(_("The decision date must be after the date the stage begins."))
     return faults
 
 
@@ -78,7 +78,8 @@ def check_binding(stage: Stage | None, *, binding: bool) -> None:
     if stage is Stage.EXPLORING and binding:
         raise RuleBrokenError(
             _(
-                "Only consultative votes are possible while the cluster is exploring. Choose a consultative rule, or "
-                "record the statutes of the founding assembly under Settings > Stage."
+                "Only consultative votes are possible while the cluster is at the exploring stage. Choose"
+                " a consultative rule, or record the statutes adopted by the founding assembly under "
+                "Settings > Stage."
             )
         )

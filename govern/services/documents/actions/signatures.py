@@ -90,7 +90,7 @@ def withdraw_upload(actor: Actor, copy: Copy, signed_file_id: int) -> None:
     versions = list_versions(copy)
     uploads = [version.id for version in versions if not version.is_seal]
     if not uploads or uploads[-1] != signed_file_id:
-        raise RuleBrokenError(_("Only the file that was uploaded last can be withdrawn. Reload the page."))
+        raise RuleBrokenError(_("Only the most recently uploaded file can be withdrawn. Reload the page."))
     for version in versions:
         if version.id >= signed_file_id:
             version.withdrawn_at = clock.now()

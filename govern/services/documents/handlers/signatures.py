@@ -111,6 +111,7 @@ def _why_not_this_file(copy: Copy, content: bytes) -> str:
     if list_versions(copy) and any(content.startswith(file) for file in _unsigned_files(copy)):
         return actions.SIGNED_SINCE
     return _(
-        "This is not the current PDF with a signature added. It is another document, an older copy, or your program "
-        "rewrote the whole file. Download the PDF again and sign it without editing, optimising or printing it."
+        "This is not the current PDF with a signature added. Either it is a different document or"
+        " an older copy, or your software rewrote the whole file. Download the PDF again and sign"
+        " it without editing, optimising or printing it."
     )

@@ -55,5 +55,5 @@ def seal() -> Response:
 @allow(may_set_seal)
 def remove_seal() -> Response:
     actions.remove_seal(actor())
-    flash_message(_("The seal is removed. Documents that are already sealed keep their seal."))
+    flash_message(_("The seal has been removed. Documents that are already sealed will keep their seal."))
     return redirect(url_for("documents.seal"), code=303)

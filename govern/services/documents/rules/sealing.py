@@ -50,7 +50,7 @@ def add_seal(content: bytes, seal: Seal, now: datetime) -> tuple[bytes, Signatur
     # The length makes the name unique in the file, whatever those who signed before called their fields.
     metadata = PdfSignatureMetadata(field_name=f"Seal{len(content)}", subfilter=SigSeedSubFilter.PADES)
     writer = IncrementalPdfFileWriter(BytesIO(content), strict=False)  # as validation reads what people upload
-    no_stamp = _("The time-stamp service %(address)s gave no valid time stamp.", address=seal.stamp_address)
+    no_stamp = _("The time-stamp service %(address)s did not return a valid time stamp.", address=seal.stamp_address)
     try:
         sealed = sign_pdf(writer, metadata, signer, timestamper=stamper).getvalue()
     except (TimestampRequestError, ValueError) as error:  # ValueError: the answer is no time stamp at all

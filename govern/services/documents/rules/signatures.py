@@ -12,7 +12,9 @@ from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 
-NOT_INSTALLED = _("This needs an extra. Run on the server, then restart Govern: python3 run.py pades")
+NOT_INSTALLED = _(
+    "This needs an optional component. Run this command on the server, then restart Govern: python3 run.py pades"
+)
 RETRY_AFTER = timedelta(minutes=15)
 """How long the worker waits after a seal could not be made."""
 LARGEST_SEAL = 100_000

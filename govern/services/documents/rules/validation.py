@@ -55,12 +55,14 @@ ONLY_SIGNATURES = StandardDiffPolicy(
 )
 
 CHANGED = _("This file has other changes besides signatures. Download the PDF again, and add only your signature.")
-BROKEN = _("A signature does not match this file: it was changed after signing. Download the PDF and sign it again.")
-OUTSIDE = _(
-    "A signature is drawn outside the space for signatures, where it could cover words. Download the PDF again, and "
-    "sign inside the dashed box at its end."
+BROKEN = _(
+    "A signature does not match, because this file was changed after signing. Download the PDF and sign it again."
 )
-UNSIGNED = _("This file has no new signature. Sign it with your own program first, then upload the signed file.")
+OUTSIDE = _(
+    "A signature is outside the signature area and could cover text. Download the PDF again, "
+    "and sign inside the dashed box at the end."
+)
+UNSIGNED = _("This file has no new signature. Sign it with your own software first, then upload the signed file.")
 
 
 class Box(NamedTuple):
@@ -86,7 +88,7 @@ def read_new_signatures(original: bytes, signed: bytes, now: datetime) -> list[S
     if len(signed) - len(original) > MOST_ADDED:
         raise InputError(
             _(
-                "The signatures add more than %(size)s MB. Sign again with a smaller picture.",
+                "The signatures add more than %(size)s MB. Sign again with a smaller image.",
                 size=MOST_ADDED // MEGABYTE,
             )
         )
@@ -107,7 +109,10 @@ def _read_new_signatures(original: bytes, signed: bytes, now: datetime) -> list[
     new = [signature for signature in reader.embedded_regular_signatures if signature.signed_revision > base]
     if any(signature.docmdp_level is not None for signature in new):
         raise InputError(
-            _("This signature locks the document against others. Sign again without locking or certifying it.")
+            _(
+                "This signature locks the document so that others cannot sign. Sign again without locking"
+                " or certifying it."
+            )
         )
     if not _only_signs(ONLY_SIGNATURES.review_file(reader, base)):
         raise InputError(CHANGED)
@@ -232,11 +237,11 @@ def check_period(certificate: Any, now: datetime) -> None:
     if now > certificate.not_valid_after:
         last_day = certificate.not_valid_after.date()
         raise InputError(
-            _("The certificate of %(name)s expired on %(day)s. Use a current one.", name=name, day=last_day)
+            _("The certificate for %(name)s expired on %(day)s. Use a current one.", name=name, day=last_day)
         )
     if now < certificate.not_valid_before:
         first_day = certificate.not_valid_before.date()
-        raise InputError(_("The certificate of %(name)s is not valid before %(day)s.", name=name, day=first_day))
+        raise InputError(_("The certificate for %(name)s is not valid before %(day)s.", name=name, day=first_day))
 
 
 def name_of(name: Any) -> str:

@@ -142,7 +142,8 @@ def check_upload(
         if content.startswith(_OLD_OFFICE):
             raise InputError(
                 _(
-                    "%(name)s is in an old Office format, or has a password. Save it as DOCX, XLSX, PPTX or PDF.",
+                    "%(name)s is in an old Office format, or is password-protected. Save it as DOCX, XLSX, "
+                    "PPTX or PDF.",
                     name=name,
                 )
             )

@@ -97,7 +97,7 @@ def small_print_lines(small: str, unsubscribe: str) -> list[str]:
     if cluster and cluster.help_email:  # replies go to that address
         lines.append(str(_("Questions? Reply to this email.")))
     if unsubscribe:
-        lines.append(str(_("No more emails of this kind: %(link)s", link=unsubscribe)))
+        lines.append(str(_("Stop emails like this: %(link)s", link=unsubscribe)))
     return lines
 
 

@@ -186,7 +186,10 @@ def _passes_probe(mail: DueMail, error: Exception, settings: Settings) -> bool |
         return _takes_other_addresses(settings)
     with force_locale(mail.language):
         subject = _("Test email")
-        text = _("The mail server refused an email, so Govern checked that the account works. There is nothing to do.")
+        text = _(
+            "The mail server rejected an email, so Govern checked that the account works. You do not "
+            "need to do anything."
+        )
     try:
         for address in _list_own_addresses(settings):
             probe = _compose_single(settings, address, subject, text, mail.language)

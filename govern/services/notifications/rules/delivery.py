@@ -45,25 +45,25 @@ PAUSES = {
 }
 """How long it is until the next try."""
 REMEDIES = {
-    Cause.AWAY: _("The mail server does not answer. Tell the person who runs it."),
+    Cause.AWAY: _("The mail server is not responding. Tell the person who runs it."),
     Cause.SIGN_IN: _(
         "Govern cannot sign in to the mail account. The administrator can enter a new password or secret under "
         "Settings > Email."
     ),
     Cause.SENDER: _(
-        "Emails cannot be sent from this sender. The administrator can change the sender under Settings > Email."
+        "Emails cannot be sent from this address. The administrator can change the sender under Settings > Email."
     ),
     Cause.LIMIT: _(
-        "The mail account has reached its provider's limit. Govern continues automatically when the "
-        "provider allows it, usually within a day."
+        "The mail account has reached its provider's limit. Govern will resume automatically when"
+        " the provider allows it, usually within a day."
     ),
     Cause.ACCOUNT: _(
-        "The mail server refuses even an email to the cluster's own address. Show its reason to the person who looks "
-        "after the mail account."
+        "The mail server is even rejecting email to the cluster's own address. Show the reason it"
+        " gives to the person who looks after the mail account."
     ),
     Cause.HELD: _(
-        "The mail server keeps refusing emails whose addresses may be right. Show its reason to the person who looks "
-        "after the mail account."
+        "The mail server keeps rejecting emails to addresses that may be correct. Show the reason"
+        " it gives to the person who looks after the mail account."
     ),
 }
 # Providers answer for the account with the codes that mean "no such mailbox" too. A full mailbox also "exceeds a

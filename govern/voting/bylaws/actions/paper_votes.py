@@ -51,8 +51,8 @@ def check_latest(profile: RuleProfile, day: date = date.max) -> None:
     if last and (last.in_force_from, last.version) > (profile.in_force_from, profile.version):
         raise RuleBrokenError(
             _(
-                "Version %(number)s counts from %(day)s, and would take the place of this one. Enter the rule with "
-                "that day or a later one.",
+                "Version %(number)s applies from %(day)s, and would replace this one. Enter the rule with"
+                " that date or a later one.",
                 number=last.version,
                 day=last.in_force_from,
             )
@@ -71,7 +71,7 @@ def enter_tariff(actor: Actor, draft: TariffDraft, *, source: str) -> PaperVote:
 def enter(actor: Actor, vote: PaperVote, source: str) -> PaperVote:
     """Let a vote wait for the second person. ``source`` says where it was held."""
     if not source.strip():
-        raise InputError(_("Enter where this was decided: the meeting, its day and the item."))
+        raise InputError(_("Enter where this was decided: the meeting, its date and the item."))
     vote.source = source.strip()
     vote.entered_at = clock.now()
     vote.entered_by_id = actor.user_id
@@ -124,7 +124,7 @@ def _settle(actor: Actor, vote: PaperVote) -> PaperVote:
     """Lock the paper vote and mark it as dealt with; RuleBrokenError if somebody else was quicker."""
     vote = lock_paper_vote(vote.id)
     if vote.settled_at is not None:
-        raise RuleBrokenError(_("This request is decided already."))
+        raise RuleBrokenError(_("This request has already been decided."))
     vote.settled_at = clock.now()
     vote.settled_by = actor.signature
     return vote
@@ -168,7 +168,7 @@ def _tell_members(vote: PaperVote, kept_by: Body | None) -> None:
         user = reader.user
         with translated_for(user):
             message = _(
-                "%(first)s has entered a vote that was held on paper, and %(second)s has confirmed it: %(source)s.",
+                "%(first)s has recorded a vote that was held on paper, and %(second)s has confirmed it: %(source)s.",
                 first=vote.entered_by,
                 second=vote.settled_by,
                 source=vote.source,
@@ -180,7 +180,7 @@ def _tell_members(vote: PaperVote, kept_by: Body | None) -> None:
                 to=user.email,
                 subject=subject,
                 text=[Outcome(subject), message, then, *reader.closing],
-                button=reader.button(_("Read it, with the minutes"), vote),
+                button=reader.button(_("Read the decision and the minutes"), vote),
                 more=[Quote(vote.text, _("What was decided"))],
                 user_id=user.id,
             )

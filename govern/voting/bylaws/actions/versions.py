@@ -50,7 +50,7 @@ def store_version(actor: Actor, draft: ProfileDraft, status: ProfileStatus = Pro
     except CountingError as refused:
         raise InputError([str(fault) for fault in refused.faults]) from refused
     if draft.counting not in {BY_HEADS, BY_WEIGHT}:
-        raise InputError(_("A vote is counted by heads or by weight, not by %(given)s.", given=draft.counting))
+        raise InputError(_("A vote must be counted per head or by weight, not by %(given)s.", given=draft.counting))
     check_terms(draft.terms)
     check_method(draft.terms)
     check_body(parsed, draft.terms, by_seats=draft.body.kind is not BodyKind.ASSEMBLY)
@@ -87,7 +87,9 @@ def adopt_on_paper(actor: Actor, draft: ProfileDraft) -> RuleProfile:
     it would replace what a vote adopted (actions.paper_votes).
     """
     if voted := find_voted_rule(draft.code, draft.body.id, draft.terms.purpose):
-        raise RuleBrokenError(_("A vote adopted the rule %(name)s. Only another vote can replace it.", name=voted.name))
+        raise RuleBrokenError(
+            _("The rule %(name)s was adopted by a vote. Only another vote can replace it.", name=voted.name)
+        )
     if not draft.source.strip():
         raise InputError(_("Enter where this rule was adopted: the document and its article."))
     check_shares(draft.body, draft.rule, draft.counting, draft.terms)

@@ -57,7 +57,7 @@ TITLES = dict(
             _l("Elections"),
             _l("Dates"),
             _l("The ballot"),
-            _l("Repeated vote without quorum"),
+            _l("Repeat vote if there is no quorum"),
             _l("After the vote"),
         ),
         strict=True,
@@ -75,21 +75,23 @@ EXTRA_OF = {
 class BylawForm(FlaskForm):
     """A version of a rule. Made by ``bylaw_form``, with a field for each parameter."""
 
-    code = StringField(_l("Code"), description=_l("Empty: made from the name."), validators=[Length(max=LONGEST_CODE)])
+    code = StringField(
+        _l("Code"), description=_l("Leave empty to generate it from the name."), validators=[Length(max=LONGEST_CODE)]
+    )
     name = StringField(_l("Name"), validators=[Required(), Length(max=LONGEST_TITLE)])
     body = SelectField(_l("Who decides"), coerce=int)
-    electorate_class = StringField(_l("Name of the class"), validators=[Length(max=LONGEST_CODE)])
+    electorate_class = StringField(_l("Class name"), validators=[Length(max=LONGEST_CODE)])
     adoption = SelectField(
         _l("How it is adopted"),
         choices=[
             SelectChoice("paper", _l("It is already in our statutes")),
-            SelectChoice("recorded", _l("A meeting decided it: record the decision")),
+            SelectChoice("recorded", _l("Decided at a meeting: record the decision")),
             SelectChoice("motion", _l("By a vote: draft the motion now")),
         ],
     )
     source = StringField(
         _l("Adopted in"),
-        description=_l("The document, such as: statutes, article 18."),
+        description=_l("The source document, for example: statutes, article 18."),
         validators=[Length(max=LONGEST_TITLE)],
     )
     in_force_from = DateField(_l("In force from"), validators=[Required()])
@@ -133,11 +135,11 @@ class BylawForm(FlaskForm):
             said = [f"{rows.label.text} {at}, {field.label.text}: {error}" for field in row for error in field.errors]
             self.form_errors = [*self.form_errors, *said]
         if not self.for_elections and not any(is_filled(row.form) for row in self["criteria"]):
-            self.form_errors = [*self.form_errors, _("Give the majority that is needed.")]
+            self.form_errors = [*self.form_errors, _("Enter the majority required.")]
             holds = False
         for switch, labels in list_ignored_figures(Rule, self) + list_ignored_figures(Terms, self):
             why = _(
-                "These fields count only with “%(switch)s”. Set that too, or empty them: %(fields)s.",
+                "These fields apply only when “%(switch)s” is set. Set it, or clear the fields: %(fields)s.",
                 switch=switch.label.text,
                 fields="; ".join(labels),
             )
@@ -183,7 +185,7 @@ class BylawForm(FlaskForm):
     def rule(self) -> Rule:
         """InputError for a share of 0: the preview reads forms that are not valid yet."""
         if any(field.share == 0 for field in self.shares):
-            raise InputError(_("Give a share above 0 and at most 1, such as 2/3."))
+            raise InputError(_("Enter a share above 0 and no more than 1, such as 2/3."))
         found = Rule(**read_parameters(Rule, self) | {"quorum": self._asked("quorum")})
         criteria = []
         for at, criterion in enumerate(found.criteria, 1):

@@ -56,18 +56,20 @@ class ShareField(StringField):
             share = self.share
         except NumberFormatError:
             if "+" in self.typed:
-                raise ValidationError(_('For "50 % + 1" choose "more than" and give 1/2.')) from None
-            raise ValidationError(_("Give a share such as 2/3 or 75 %.")) from None
+                raise ValidationError(_("For “50 % + 1”, choose “more than” and enter 1/2.")) from None
+            raise ValidationError(_("Enter a share such as 2/3 or 75 %.")) from None
         if share is None:
             return
         if 1 < share <= 100:  # noqa: PLR2004 - per cent
             raise ValidationError(
-                _("%(typed)s is more than the whole. Do you mean %(typed)s per cent?", typed=self.typed)
+                _("%(typed)s would be more than the total. Did you mean %(typed)s per cent?", typed=self.typed)
             )
         if not 0 < share <= 1:
-            raise ValidationError(_("Give a share above 0 and at most 1, such as 2/3."))
+            raise ValidationError(_("Enter a share above 0 and no more than 1, such as 2/3."))
         beside = re.sub(r"(threshold|share)$", "comparison", self.short_name)
         if share == 1 and beside in form and form[beside].data == "more_than":
-            raise ValidationError(_("No vote can have more than all. Choose “at least” for everybody."))
+            raise ValidationError(
+                _("A vote cannot require more than all the votes. To require all of them, choose “at least”.")
+            )
         if self.third is not None:
             raise ValidationError(_("Say below whether this means %(share)s.", share=self.third_words))

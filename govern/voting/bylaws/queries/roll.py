@@ -98,7 +98,7 @@ def check_shares(body: Body, rule: dict[str, Any], counting: str, terms: Terms) 
     shares = category_shares(voices_of(groups(roll)), parsed.category_cap, _tariff_cap(counting))
     over = [share for share in shares if share.over]
     if over:
-        raise RuleBrokenError(_("No vote could open by this rule today."), *(share.sentence for share in over))
+        raise RuleBrokenError(_("No vote could be opened under this rule today."), *(share.sentence for share in over))
     roll_rules.check_member_cap(roll, terms)
 
 

@@ -214,7 +214,7 @@ def _preview(form: BylawForm, *, on_roll: bool = True) -> dict[str, Any]:
     except (RuleBrokenError, ValueError, LookupError, TypeError):
         trouble = []
     told = [message for _field, message in form_errors(form)] or trouble
-    return {"trouble": told or [_("Give the majority that is needed.")], "casting": True}
+    return {"trouble": told or [_("Enter the majority required.")], "casting": True}
 
 
 def _store_version(form: BylawForm) -> str:
@@ -231,7 +231,12 @@ def _store_version(form: BylawForm) -> str:
     )
     if form.adoption.data == "motion":
         signals.drafter.get()(actor(), draft, today_here())
-        flash_message(_("The version and its motion are drafted. It comes into force when the motion is adopted."))
+        flash_message(
+            _(
+                "The version and its motion have been drafted. The version will come into force when the "
+                "motion is adopted."
+            )
+        )
         return url_for("votes.index", view="prepared")
     if form.adoption.data == "recorded":
         version = draft_version(actor(), draft)
@@ -242,7 +247,7 @@ def _store_version(form: BylawForm) -> str:
     profile = adopt_on_paper(actor(), draft)
     # Statutes of 2019 would otherwise lose, without a word, to the default rule from the day of setting up.
     check_latest(profile, max(today_here(), profile.in_force_from))
-    flash_message(_("The rule is adopted. Votes that are already open are not affected."))
+    flash_message(_("The rule has been adopted. Votes that are already open are not affected."))
     return url_for("bylaws.show", profile_id=profile.id)
 
 

@@ -39,7 +39,9 @@ def call_number(terms: Terms, earlier: EarlierCall | None, now: datetime, zone: 
         return 1
     opens = next_call_at(allowed, earlier.closed_at, zone)
     if now < opens:
-        raise RuleBrokenError(_("The last vote had no quorum. It can be repeated from %(moment)s.", moment=opens))
+        raise RuleBrokenError(
+            _("The last vote did not reach a quorum. It can be repeated from %(moment)s.", moment=opens)
+        )
     return earlier.call + 1
 
 

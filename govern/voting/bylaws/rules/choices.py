@@ -27,7 +27,7 @@ PURPOSES = {
     "sanction": _("Sanctions"),
     "procedure": _("Procedure"),
 }
-COUNTING = {"heads": _("One each"), "weight": _("By the dues of the year")}
+COUNTING = {"heads": _("One each"), "weight": _("Weighted by the year's dues")}
 WEIGHED = {
     "heads": _("Each has one vote."),
     "weight": _("Each has the number of votes that its dues of the year give."),

@@ -102,7 +102,7 @@ def _why_no_vote(member: RollMember, standing: Standing, weight: int) -> str:
         # Joined as a message and not as text, so that both parts can still be translated.
         return Message("%(reason)s %(way_out)s", "", {"reason": standing.reason, "way_out": standing.way_out})
     if weight < 1:
-        return _("The dues of this year are not calculated yet, so there are no votes. Ask the secretariat.")
+        return _("This year's dues have not been calculated yet, so no votes have been allocated. Ask the secretariat.")
     return ""
 
 
@@ -123,8 +123,12 @@ def explain_no_vote(reason: str, frozen_on: date | None, who: str = "it has") ->
     # The stored reason asks for payment. The dues may be paid by now, and whoever obeyed it would pay twice.
     values = {"day": frozen_on, "days": count_of_days(int(late[1]))}
     if who == "you have":
-        return _("On %(day)s, when this vote opened, dues were %(days)s late, so you have no vote in it.", **values)
-    return _("On %(day)s, when this vote opened, dues were %(days)s late, so it has no vote in it.", **values)
+        return _(
+            "On %(day)s, when this vote opened, your dues were %(days)s overdue, so you cannot take part.", **values
+        )
+    return _(
+        "On %(day)s, when this vote opened, the member's dues were %(days)s overdue, so it cannot take part.", **values
+    )
 
 
 def seat_line(  # noqa: PLR0913 - the facts of a seat
@@ -133,9 +137,9 @@ def seat_line(  # noqa: PLR0913 - the facts of a seat
     """Return a seat's line on the roll. A filled voting seat has one vote; the chair's is the casting one."""
     reason = ""
     if not votes:
-        reason = _("This seat takes part without a vote.")
+        reason = _("This is a non-voting seat.")
     elif not held:
-        reason = _("This seat is vacant on the record date. It votes once somebody is appointed.")
+        reason = _("This seat is vacant on the record date. It will have a vote once somebody is appointed.")
     return RollLine(
         code=f"S{seat_id}",
         label=label,
@@ -155,10 +159,10 @@ def recuse(roll: Sequence[RollLine], recusals: Mapping[str, str]) -> list[RollLi
     faults: list[str] = []
     for code in recusals:
         if code not in known_codes:
-            faults.append(_("%(name)s is not among those who vote here.", name=code))
+            faults.append(_("%(name)s is not one of the voters here.", name=code))
     for code, ground in recusals.items():
         if not ground.strip():
-            faults.append(_("Enter the conflict of interest of %(name)s.", name=code))
+            faults.append(_("Enter the conflict of interest for %(name)s.", name=code))
     if faults:
         raise InputError(faults)
     marked = []
@@ -202,14 +206,14 @@ def check_roll(roll: Sequence[RollLine], rule: Rule, cap: Fraction | None) -> No
         commonest_reason = max(reasons, key=reasons.__getitem__, default="")
         raise RuleBrokenError(
             _(
-                "The vote cannot open: nobody is entitled to vote on the record date. %(reason)s",
+                "The vote cannot be opened: nobody is entitled to vote on the record date. %(reason)s",
                 reason=commonest_reason,
             )
         )
     # Whoever pays more may have more votes, but no category may decide alone.
     for share in category_shares(voices_of(groups(roll)), rule.category_cap, cap):
         if share.over:
-            raise RuleBrokenError(_("The vote cannot open. %(reason)s", reason=share.sentence))
+            raise RuleBrokenError(_("The vote cannot be opened. %(reason)s", reason=share.sentence))
 
 
 def check_resolution(code: str, given: str, known: str) -> str:
@@ -221,7 +225,8 @@ def check_resolution(code: str, given: str, known: str) -> str:
     if not named or len(named) > LONGEST_RESOLUTION:
         raise InputError(
             _(
-                "%(name)s votes by a resolution of its own organ. Enter its number, in at most %(most)s characters.",
+                "%(name)s votes by a resolution of its own governing body. Enter the resolution number, "
+                "in %(most)s characters or fewer.",
                 name=code,
                 most=LONGEST_RESOLUTION,
             )
@@ -241,8 +246,8 @@ def check_mandates(roll: Sequence[RollLine], *, days: int, opens: date, last: da
     if bound:
         raise RuleBrokenError(
             _(
-                "The vote must be open at least %(days)s days, because members need a resolution of their own organ: "
-                "%(names)s.",
+                "The vote must be open for at least %(days)s days, because these members need a "
+                "resolution of their own governing body: %(names)s.",
                 days=days,
                 names=bound,
             )
@@ -258,8 +263,8 @@ def check_alike(roll: Sequence[RollLine], rule: Rule, *, between_options: bool) 
         most = max(code_by_weight)
         raise RuleBrokenError(
             _(
-                "In a secret vote each ballot counts the same, but %(one)s has %(least)s and %(other)s %(most)s votes. "
-                "Choose a rule with one vote each, or a named vote.",
+                "In a secret vote each ballot must carry the same weight, but %(one)s has %(least)s and "
+                "%(other)s has %(most)s votes. Choose a rule with one vote each, or a named vote.",
                 one=code_by_weight[least],
                 least=least,
                 other=code_by_weight[most],
@@ -271,7 +276,10 @@ def check_alike(roll: Sequence[RollLine], rule: Rule, *, between_options: bool) 
         return
     if rule.tie == "casting_vote":
         raise RuleBrokenError(
-            _("Under this rule the chair's vote decides a tie, which a secret vote cannot show. Choose another rule.")
+            _(
+                "Under this rule, the chair's vote breaks a tie, but a secret ballot cannot show how the "
+                "chair voted. Choose another rule."
+            )
         )
     counts_colleges_apart = (
         rule.colleges is not None
@@ -280,7 +288,10 @@ def check_alike(roll: Sequence[RollLine], rule: Rule, *, between_options: bool) 
     )
     if counts_colleges_apart and len({line.college for line in voting}) > 1:
         raise RuleBrokenError(
-            _("Under this rule colleges are counted apart, which a secret vote cannot do. Choose another rule.")
+            _(
+                "Under this rule, colleges are counted separately, which is not possible in a secret "
+                "vote. Choose another rule."
+            )
         )
 
 
@@ -293,9 +304,9 @@ def restrict(roll: Sequence[RollLine], electorate: str, classes: Mapping[str, st
         return list(roll)
     kind, _colon, wanted = electorate.partition(":")
     reasons = {
-        "college": _("Under its rule only members of college %(name)s vote here.", name=wanted),
-        "category": _("Under its rule only members of category %(name)s vote here.", name=wanted),
-        "class": _("Under its rule only members of class %(name)s vote here.", name=wanted),
+        "college": _("Under the rule for this vote, only members of college %(name)s can take part.", name=wanted),
+        "category": _("Under the rule for this vote, only members in category %(name)s can take part.", name=wanted),
+        "class": _("Under the rule for this vote, only members in class %(name)s can take part.", name=wanted),
     }
     restricted = []
     for line in roll:
@@ -321,7 +332,7 @@ def check_member_cap(roll: Sequence[RollLine], terms: Terms) -> None:
     for line in voting:
         if line.weight > terms.member_cap * all_votes:
             reason = held(line.code, line.weight, all_votes, terms.member_cap)
-            raise RuleBrokenError(_("The vote cannot open. %(reason)s", reason=reason))
+            raise RuleBrokenError(_("The vote cannot be opened. %(reason)s", reason=reason))
 
 
 def check_method(terms: Terms, *, asks_motion: bool) -> None:

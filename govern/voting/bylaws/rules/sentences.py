@@ -27,27 +27,27 @@ class Bylaw(Declared):
     rule: Rule
     terms: Terms
     counting: str = declare(
-        Choice(COUNTING), _("Votes of each member"), lambda counting, _of: WEIGHED[counting], part="who"
+        Choice(COUNTING), _("Votes per member"), lambda counting, _of: WEIGHED[counting], part="who"
     )
     body: str = declare(Kind(), _("Who decides"), part="who")
     noun: str = "members"
     opening_days: int = declare(
         Whole(most=MOST_DAYS),
-        _("Days of voting"),
+        _("Voting period (days)"),
         lambda n, _of: _("A vote is usually open %(days)s.", days=days(n)),
         default=14,
         part="when",
     )
     review_days: int = declare(
         DAYS,
-        _("Days for a department's review"),
+        _("Department review period (days)"),
         lambda n, _of: n and _("Departments concerned have %(days)s to review what is adopted.", days=days(n)),
         default=0,
         part="after",
     )
     mandate_days: int = declare(
         DAYS,
-        _("Open at least (days) where a member needs a resolution of its own organ"),
+        _("Minimum voting period (days) where a member needs a resolution of its own governing body"),
         lambda n, _of: (
             n and _("It is open at least %(days)s where a member needs a resolution of its own organ.", days=days(n))
         ),

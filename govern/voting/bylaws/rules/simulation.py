@@ -302,12 +302,13 @@ def _largest_below(bounds: Sequence[Bound], voices: Sequence[Voice], out: Sequen
 
 def _say_who_suffices(heads: int, least: int | None, sure: int | None, noun: str) -> str:
     if least is None:
-        return _("On this roll the motion cannot pass, even if everybody agrees.")
+        return _("With this list of voters, the motion cannot pass even if everybody agrees.")
     figures = {"least": least, "who": many(heads, noun), "sure": sure}
     if least == sure:
         return _("If everybody votes for or against, at least %(least)s of %(who)s must vote for it.", **figures)
     return _(
-        "If everybody votes for or against, %(least)s of %(who)s can be enough, and %(sure)s always are.", **figures
+        "If everybody votes for or against, %(least)s of %(who)s may be enough, and %(sure)s will always be enough.",
+        **figures,
     )
 
 
@@ -337,7 +338,7 @@ def _say_abstentions(rule: Rule, voices: Sequence[Voice]) -> list[str]:
     """Say what an abstention does and, for a plain majority of heads, give an example in which a quarter abstain."""
     counting_abstentions = [criterion for criterion in rule.criteria if criterion.base != "cast"]
     if any(criterion.of == "yes" for criterion in counting_abstentions):
-        return [_("An abstention works like a vote against.")]
+        return [_("An abstention has the same effect as a vote against.")]
     if counting_abstentions:
         return []
     first, *others = rule.criteria
@@ -345,11 +346,12 @@ def _say_abstentions(rule: Rule, voices: Sequence[Voice]) -> list[str]:
     is_majority_of_heads = first.count == "heads" and first.of == "yes" and first.within is None
     abstaining = len(voices) // 4
     if not is_only_condition or not is_majority_of_heads or not abstaining:
-        return [_("Abstentions count for the quorum only.")]
+        return [_("Abstentions count only towards the quorum.")]
     rest = len(voices) - abstaining
     return [
         _(
-            "Abstentions count for the quorum only: if %(some)s abstain, %(least)s of the other %(rest)s are enough.",
+            "Abstentions count only towards the quorum: if %(some)s abstain, %(least)s of the other "
+            "%(rest)s are enough.",
             some=abstaining,
             least=_bound_of_majority(None, first, voices[:rest]).least,
             rest=rest,

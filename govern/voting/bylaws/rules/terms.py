@@ -66,9 +66,9 @@ class SecondCall(Declared):
     ``times``: how many further calls there may be. An empty ``quorum``: whoever takes part decides.
     """
 
-    after_days: int = declare(DAYS, _("Days after the first closing"), default=14)
-    opening_days: int = declare(Whole(most=MOST_DAYS), _("Days of voting then"), default=14)
-    quorum: tuple[Quorum, ...] = declare(Parts(Quorum), _("Quorum then"), default=())
+    after_days: int = declare(DAYS, _("Days after the first vote closes"), default=14)
+    opening_days: int = declare(Whole(most=MOST_DAYS), _("Repeat voting period (days)"), default=14)
+    quorum: tuple[Quorum, ...] = declare(Parts(Quorum), _("Quorum for the repeat vote"), default=())
     times: int = declare(Whole(most=10), _("How often"), default=1)
     after_minutes: int = declare(
         Whole(least=0, most=24 * 60),
@@ -92,7 +92,7 @@ class SecondCall(Declared):
         if self.times > 1:
             lines.append(_("It is repeated up to %(times)s times.", times=self.times))
         for quorum in self.quorum:
-            lines.append(_("Repeated vote. %(quorum)s", quorum=quorum.sentence(noun)))
+            lines.append(_("Repeat vote. %(quorum)s", quorum=quorum.sentence(noun)))
         if not self.quorum:
             lines.append(_("A repeated vote needs no quorum."))
         return lines
@@ -174,7 +174,7 @@ class Terms(Declared):
     )
     member_cap: Fraction | None = declare(
         Share(null=True),
-        _("Most votes of one member"),
+        _("Maximum votes per member"),
         lambda cap, _of: cap and _("No member may have more than %(share)s of the votes.", share=share_words(cap)),
         default=None,
         hint=_("Above it no vote can open."),
@@ -182,21 +182,21 @@ class Terms(Declared):
     )
     notice_days: int = declare(
         DAYS,
-        _("Days of notice before the vote"),
+        _("Notice period before the vote (days)"),
         lambda n, of: n and _("Notice is given at least %(days)s before the vote opens.", days=days_of(n, of.terms)),
         default=0,
         part="when",
     )
     least_days: int = declare(
         DAYS,
-        _("Open at least (days)"),
+        _("Minimum voting period (days)"),
         lambda n, of: n and _("A vote is open at least %(days)s.", days=days_of(n, of.terms)),
         default=0,
         part="when",
     )
     most_days: int = declare(
         DAYS,
-        _("Open at most (days)"),
+        _("Maximum voting period (days)"),
         lambda n, of: n and _("A vote is open at most %(days)s.", days=days_of(n, of.terms)),
         default=0,
         part="when",
@@ -210,14 +210,14 @@ class Terms(Declared):
     )
     consultation_days: int = declare(
         DAYS,
-        _("Days for comments before the vote"),
+        _("Comment period before the vote (days)"),
         lambda n, _of: n and _("Comments are possible for at least %(days)s before the vote opens.", days=days(n)),
         default=0,
         part="when",
     )
     mandate_number: bool = declare(
         Flag(),
-        _("A member that needs a resolution of its own organ gives its number with the ballot"),
+        _("A member that needs a resolution of its own governing body must give the resolution number with its ballot"),
         lambda given, _of: (
             _("A member that needs a resolution of its own organ gives its number with the ballot.") if given else None
         ),
@@ -226,7 +226,7 @@ class Terms(Declared):
     )
     second_call: SecondCall | None = declare(
         Part(SecondCall, null=True),
-        _("Without quorum the vote is repeated"),
+        _("The vote is repeated if there is no quorum"),
         lambda call, of: call.sentences(of.noun) if call else _("Without quorum the vote is not repeated."),
         default=None,
         part="again",
@@ -236,7 +236,7 @@ class Terms(Declared):
     )
     may_change: bool = declare(
         Flag(),
-        _("A ballot can be changed until closing"),
+        _("A ballot can be changed until the vote closes"),
         lambda may, _of: (
             _("A ballot can be changed until the vote closes.") if may else _("A ballot is final once it is cast.")
         ),
@@ -245,7 +245,7 @@ class Terms(Declared):
     )
     ends_early: bool = declare(
         Flag(),
-        _("The vote ends when all have voted"),
+        _("The vote ends when everybody has voted"),
         lambda ends, _of: _("The vote ends when all have voted, none of them by proxy.") if ends else None,
         default=False,
         hint=_("Only where a ballot cannot be changed, and not before the least days have passed."),
@@ -254,14 +254,14 @@ class Terms(Declared):
     )
     voters_stand: bool = declare(
         Flag(),
-        _("Only persons whose members may all vote themselves can be elected"),
+        _("People can be elected only if all the members they act for may vote"),
         lambda asked, _of: _("Only persons whose members may all vote themselves can be elected.") if asked else None,
         default=False,
         part="election",
     )
     proxies: int = declare(
         Whole(least=0, most=1000),
-        _("Proxies one person may hold"),
+        _("Maximum proxies per person"),
         lambda n, _of: (
             [
                 ngettext("One person may hold %(num)s proxy.", "One person may hold %(num)s proxies.", n),
@@ -289,7 +289,7 @@ class Terms(Declared):
     )
     repeat_tie: bool = declare(
         Flag(),
-        _("A tie is put to the vote once more before the lot"),
+        _("In a tie, the vote is repeated once before lots are drawn"),
         lambda again, _of: REPEATED_TIE if again else None,
         default=False,
         part="election",

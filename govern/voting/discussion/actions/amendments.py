@@ -62,7 +62,7 @@ def propose_amendment(  # noqa: PLR0913 - the fields of an amendment
     motion = lock_motion(forum.motion.id)
     check_comment(forum.state, reason, announced=forum.announced)
     if forum.state is not VoteState.PREPARED:
-        raise RuleBrokenError(_("This vote has opened. Its text can no longer change."))
+        raise RuleBrokenError(_("This vote has opened. Its text can no longer be changed."))
     check_free_words(motion)
     clause = texts.find_clause(texts.split(motion.text), clause_key, seen)
     if clause is None:
@@ -115,7 +115,7 @@ def accept_amendment(actor: Actor, forum: Forum, amendment: Amendment) -> None:
     check_undecided(amendment)
     being_voted_on = [other for other in list_amendments(motion.id) if other.state is AmendmentState.VOTING]
     if any(collides(other, amendment) for other in being_voted_on):
-        raise RuleBrokenError(_("There is an open vote on another amendment to the same words. Wait for its result."))
+        raise RuleBrokenError(_("There is an open vote on another amendment to the same wording. Wait for its result."))
     if not may_accept_amendment(actor, forum):
         raise NotAllowedError(_("Only the proposer can accept an amendment."))
     signals.before_accepting_amendment.send(forum.vote)
@@ -127,7 +127,7 @@ def withdraw_amendment(actor: Actor, forum: Forum, amendment: Amendment) -> None
     _lock_motion(forum, amendment)
     check_undecided(amendment)
     if not may_withdraw_amendment(actor, amendment):
-        raise RuleBrokenError(_("Only its author can withdraw an amendment."))
+        raise RuleBrokenError(_("An amendment can only be withdrawn by its author."))
     settle(actor, amendment, AmendmentState.WITHDRAWN, "")
 
 
@@ -190,7 +190,7 @@ def _lock_motion(forum: Forum, amendment: Amendment) -> Motion:
     """Lock and return the motion, unless its vote has opened. Reopen the amendment if the vote on that has fallen."""
     vote = lock_vote(forum.vote.id)
     if state_of(vote, clock.now()) is not VoteState.PREPARED:
-        raise RuleBrokenError(_("This vote has opened. Its text can no longer change."))
+        raise RuleBrokenError(_("This vote has opened. Its text can no longer be changed."))
     motion = lock_motion(forum.motion.id)
     db.session.refresh(amendment)
     if amendment.state is AmendmentState.VOTING and is_undecided(amendment):
@@ -204,12 +204,12 @@ def _adopt(actor: Actor, motion: Motion, amendment: Amendment, how: str) -> None
     clause = texts.find_clause(texts.split(motion.text), amendment.clause_key, amendment.old_hash)
     words = carry_over(amendment, clause.text) if clause else None
     if clause is None or words is None:
-        settle(actor, amendment, AmendmentState.FALLEN, _("%(how)s But its words had been changed.", how=how))
+        settle(actor, amendment, AmendmentState.FALLEN, _("%(how)s However, its wording had been changed.", how=how))
         return
     try:
         text, subjects = read_text(motion, texts.put(motion.text, clause, words))
     except InputError as refused:
-        why = _("%(how)s But the figures do not fit any more: %(why)s", how=how, why=refused)
+        why = _("%(how)s However, the figures no longer match: %(why)s", how=how, why=refused)
         settle(actor, amendment, AmendmentState.FALLEN, why)
         return
     settle(actor, amendment, AmendmentState.ADOPTED, how)

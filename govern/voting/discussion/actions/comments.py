@@ -102,11 +102,11 @@ def dispose_comment(actor: Actor, forum: Forum, comment: Comment, *, disposition
     """Answer a comment, and email its author the answer with the reason."""
     lock_vote(forum.vote.id)
     if forum.state is not VoteState.PREPARED:
-        raise RuleBrokenError(_("The vote has opened. The answers can no longer change."))
+        raise RuleBrokenError(_("The vote has opened. The answers can no longer be changed."))
     if comment.parent_id is not None:
         raise RuleBrokenError(_("This is a reply. Answer the comment above it."))
     if comment.late:
-        raise RuleBrokenError(_("This comment came too late. It is saved for the next review."))
+        raise RuleBrokenError(_("This comment arrived too late. It has been saved for the next review."))
     check_disposition(disposition, reason)
     before = {"disposition": comment.disposition.value if comment.disposition else None}
     comment.disposition = disposition

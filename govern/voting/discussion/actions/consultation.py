@@ -69,12 +69,12 @@ def _write_consultation(department: str, codes: Collection[str], until: str, *, 
     sentences = [will_review]
     if until:
         subject = _("Comment by %(until)s", until=until)
-        sentences.append(_("Its comments count until %(until)s.", until=until))
+        sentences.append(_("The department's comments will count if made by %(until)s.", until=until))
     else:
-        subject = _("Open to your comments")
-        sentences.append(_("It may comment until the vote opens."))
+        subject = _("Open for your comments")
+        sentences.append(_("The department may comment until the vote opens."))
     if vacant:
-        sentences.append(_("The department has no representative now. Name one."))
+        sentences.append(_("The department currently has no representative. Name one."))
     return mails.Letter(subject, " ".join(sentences), _("Read and discuss the text"))
 
 
@@ -85,11 +85,11 @@ def set_window(actor: Actor, forum: Forum, *, closes_at: datetime | None, grace_
     """
     vote = lock_vote(forum.vote.id)
     if forum.state is not VoteState.PREPARED:
-        raise RuleBrokenError(_("The vote has opened. New comments are saved for the next review."))
+        raise RuleBrokenError(_("The vote has opened. New comments will be saved for the next review."))
     if closes_at is not None and closes_at <= clock.now():
-        raise InputError(_("This day has passed. Choose a later one."))
+        raise InputError(_("This date has passed. Choose a later one."))
     if not 0 <= grace_days <= MOST_GRACE:
-        raise InputError(_("Enter 0 to %(MOST_GRACE)s more days for departments.", MOST_GRACE=MOST_GRACE))
+        raise InputError(_("Enter between 0 and %(MOST_GRACE)s extra days for departments.", MOST_GRACE=MOST_GRACE))
     discussion = db.session.get(Discussion, vote.motion_id) or Discussion(motion_id=vote.motion_id)
     discussion.closes_at = closes_at
     discussion.grace_days = grace_days

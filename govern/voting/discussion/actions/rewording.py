@@ -47,7 +47,7 @@ def _follow_clause(actor: Actor, amendment: Amendment, clause: Clause | None, nu
     if amendment.state is not AmendmentState.PROPOSED:
         return
     if words is None:
-        why = _("Its words were changed in version %(number)s: %(reason)s.", number=number, reason=reason)
+        why = _("Its wording was changed in version %(number)s: %(reason)s.", number=number, reason=reason)
     else:
         why = _("Version %(number)s already says this.", number=number)
     settle(actor, amendment, AmendmentState.FALLEN, why)

@@ -70,7 +70,7 @@ def new_amendment(vote: Forum) -> Response:
     if wants_fragment():
         # It was moved from the floor of a meeting, whose page listens for this event.
         return Response(status=204, headers={"HX-Trigger": "amended"})
-    flash_message(_("Your amendment is proposed. It will be decided before the motion."))
+    flash_message(_("Your amendment has been proposed. It will be decided before the motion."))
     return _redirect_to_amendment(vote, proposed)
 
 
@@ -100,7 +100,7 @@ def accept_amendment(vote: Forum, number: int) -> Response:
     amendment = get_amendment(vote.motion.id, number)
     actions.accept_amendment(actor(), vote, amendment)
     if amendment.state is AmendmentState.ADOPTED:  # else its page says why it has lapsed
-        flash_message(_("The text is changed. Other amendments to the same words have lapsed."))
+        flash_message(_("The text has been changed. Other amendments to the same wording have lapsed."))
     return _redirect_to_amendment(vote, amendment)
 
 
@@ -118,7 +118,7 @@ def withdraw_amendment(vote: Forum, number: int) -> Response:
 def vote_on_amendment(vote: Forum, number: int) -> Response:
     amendment = get_amendment(vote.motion.id, number)
     prepared = actions.put_amendment_to_vote(actor(), vote, amendment)
-    flash_message(_("The vote is prepared. Check it, then open it."))
+    flash_message(_("The vote has been prepared. Check it, then open it."))
     return redirect(url_for("votes.show", vote_id=prepared.id), code=303)
 
 

@@ -47,9 +47,9 @@ def new_comment(vote: Forum) -> Response:
         )
 
     if form.validate_on_submit() and (comment := attempt(form, act)):
-        message = _("Your comment is published.")
+        message = _("Your comment has been published.")
         if comment.late:
-            message += " " + _("It came too late for this vote. It is saved for the next review.")
+            message += " " + _("Your comment arrived too late for this vote. It has been saved for the next review.")
         flash_message(message)
         if wants_fragment():
             return _show_in_place(form, vote, comment)
@@ -87,7 +87,7 @@ def edit_comment(vote: Forum, number: int) -> Response:
     if submitted(
         form,
         lambda: comments_actions.edit_comment(actor(), vote, comment, text=form.text.data or ""),
-        _("Your comment is changed. The earlier wording is still in the record."),
+        _("Your comment has been changed. The earlier wording is still on record."),
     ):
         return _redirect_to_thread(vote, comment)
     wordings = list_wordings(comment.id)

@@ -83,7 +83,7 @@ def check_turn(amendment: StoredAmendment, others: Iterable[StoredAmendment]) ->
     first, *_later = furthest_first([amendment, *rivals])
     if first.id != amendment.id:
         raise RuleBrokenError(
-            _("Amendment %(id)s changes more of the same words. It must be decided first.", id=str(first.id))
+            _("Amendment %(id)s makes wider changes to the same wording. It must be decided first.", id=str(first.id))
         )
 
 

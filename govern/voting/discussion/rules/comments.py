@@ -18,7 +18,8 @@ LONGEST_COMMENT = 10_000
 LONGEST_REASON = 2000
 MOST_GRACE = 60
 CLAUSE_GONE = _(
-    "This clause was changed or deleted while you wrote. Copy your text, and choose the clause in the discussion again."
+    "This clause was changed or deleted while you were writing. Copy your text, and choose "
+    "the clause in the discussion again."
 )
 
 
@@ -102,7 +103,7 @@ def check_comment(state: VoteState, words: str, *, announced: bool) -> None:
 def check_disposition(disposition: Disposition, reason: str) -> None:
     """Refuse an answer without a reason, unless the comment is accepted in full."""
     if disposition is not Disposition.ACCEPTED and not reason.strip():
-        raise InputError(_("Give the reason."))
+        raise InputError(_("Give a reason."))
 
 
 def check_ready(*, open_until: datetime | None, unanswered: int, undecided: int) -> None:
@@ -116,27 +117,31 @@ def check_ready(*, open_until: datetime | None, unanswered: int, undecided: int)
     if unanswered:
         missing.append(
             ngettext(
-                "%(num)s comment has no answer yet. Answer it first.",
-                "%(num)s comments have no answer yet. Answer them first.",
+                "%(num)s comment has not been answered yet. Answer it first.",
+                "%(num)s comments have not been answered yet. Answer them first.",
                 unanswered,
             )
         )
     if undecided:
         missing.append(
-            ngettext("%(num)s amendment is not decided yet.", "%(num)s amendments are not decided yet.", undecided)
+            ngettext(
+                "%(num)s amendment has not been decided yet.",
+                "%(num)s amendments have not been decided yet.",
+                undecided,
+            )
         )
     if missing:
-        raise RuleBrokenError(_("The vote cannot open yet."), *missing)
+        raise RuleBrokenError(_("The vote cannot be opened yet."), *missing)
 
 
 def check_author(actor: Actor, comment: StoredComment, now: datetime) -> None:
     """Refuse to let anybody but its author change a comment, or the author once the time for that is over."""
     if comment.user_id != actor.user_id:
-        raise RuleBrokenError(_("Only its author can change a comment."))
+        raise RuleBrokenError(_("A comment can only be changed by its author."))
     if not may_edit_comment(actor, comment, now):
         raise RuleBrokenError(
             _(
-                "You can change a comment for %(edit_minutes)s minutes only. Add a reply instead.",
+                "You can only change a comment within %(edit_minutes)s minutes of posting it. Add a reply instead.",
                 edit_minutes=EDIT_MINUTES,
             )
         )

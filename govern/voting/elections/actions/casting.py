@@ -47,7 +47,7 @@ def _check_voter(actor: Actor, vote_id: int, mandate: str) -> BallotSlot:
     if paper.room is Room.PAPER:
         raise RuleBrokenError(ON_PAPER)
     if paper.secret:
-        raise RuleBrokenError(_("This vote is secret. Cast your ballot on its page."))
+        raise RuleBrokenError(_("This vote is secret. Cast your ballot on the vote's page."))
     return check_paper(actor, paper, now, mandate)
 
 
@@ -75,7 +75,7 @@ def enter_count(actor: Actor, vote: Vote, count: RoomCount) -> None:
     vote = lock_vote(vote.id)
     detail = get_contest(vote.id)
     if vote.room is None or vote.secret or vote.tallied_at or not is_added_up(detail.frozen):
-        raise RuleBrokenError(_("This vote cannot be counted by numbers."))
+        raise RuleBrokenError(_("This vote cannot be counted by entering totals."))
     voters = sum(voice.can_raise for voice in list_voices(vote))
     check_room_count(detail.frozen, count, voters, on_paper=vote.room is Room.PAPER)
     counted = asdict(count) | {"tellers": [plain_label(name) for name in count.tellers]}

@@ -47,7 +47,9 @@ def withdraw_candidate(actor: Actor, option: ContestOption) -> None:
 
     def write() -> mails.Letter:
         text = _("%(name)s has withdrawn and cannot be elected.", name=option.label)
-        return mails.Letter(_("A candidate has withdrawn"), _("The vote goes on with the others."), inside=text)
+        return mails.Letter(
+            _("A candidate has withdrawn"), _("The vote will continue with the other candidates."), inside=text
+        )
 
     if vote.room is None:
         mails.tell_roll(vote, f"withdrew-{option.id}", write)

@@ -69,6 +69,9 @@ def _bar_candidate(actor: Actor, vote: Vote, option: ContestOption, why: str) ->
 
 
 def _write_barred(why: str) -> mails.Letter:
-    text = _("The vote has opened. Under its rule only people whose members can all vote themselves can be elected.")
+    text = _(
+        "The vote has opened. Under the rule for this vote, people can be elected only if all the"
+        " members they act for can vote."
+    )
     then = _("Once that is settled you can be nominated again.")
     return mails.Letter(_("You are not a candidate"), f"{text}\n\n{why}\n\n{then}")

@@ -68,7 +68,7 @@ def revise_contest(actor: Actor, vote: Vote, draft: ContestDraft) -> None:
         raise RuleBrokenError(_("This vote has opened and cannot be changed."))
     detail = get_contest(vote.id)
     if detail.contest.follows:
-        raise RuleBrokenError(_("This ballot follows from the one before and cannot be changed."))
+        raise RuleBrokenError(_("This ballot follows on from the previous one and cannot be changed."))
     draft = _checked(draft)
     check_bylaw(draft, terms_of(get_profile(vote.profile_id)))
     before = detail.draft
@@ -87,7 +87,7 @@ def revise_contest(actor: Actor, vote: Vote, draft: ContestDraft) -> None:
 def add_nominee(actor: Actor, vote: Vote, nominee: OptionDraft) -> ContestOption:
     """Add one person to an election that has not opened. That needs no new notice, and the others keep their keys."""
     if state_of(lock_vote(vote.id), clock.now()) is not VoteState.PREPARED:
-        raise RuleBrokenError(_("Nominations are closed: this vote has opened or was withdrawn."))
+        raise RuleBrokenError(_("Nominations are closed: this vote has opened or been withdrawn."))
     detail = get_contest(vote.id)
     if detail.contest.follows or detail.contest.asked is not OptionKind.PERSONS:
         raise RuleBrokenError(_("Nobody can be nominated for this vote."))
@@ -109,7 +109,7 @@ def _checked(draft: ContestDraft) -> ContestDraft:
     draft = replace(draft, options=options)
     check_contest(draft, {college.code for college in list_colleges()})
     if draft.office_id is not None and get_seat(draft.office_id).body_id != draft.body_id:
-        raise InputError(_("Choose an office of the body whose seats are filled."))
+        raise InputError(_("Choose an office in the body whose seats are being filled."))
     return draft
 
 

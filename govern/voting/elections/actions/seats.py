@@ -84,7 +84,7 @@ def seat_one(actor: Actor, decision: Decision, label: str, *, seat_id: int | Non
     bench = get_bench(detail.contest.body_id or 0, today)
     wanted = detail.office_id or seat_id or (place.seat and place.seat.id)
     if wanted not in {seat.id for seat in bench.seats}:
-        raise InputError(_("Choose the seat that %(name)s takes.", name=label))
+        raise InputError(_("Choose the seat that %(name)s will take.", name=label))
     _seat(actor, decision, plan_place(bench, place.option, bench.seat(wanted)))
 
 
@@ -121,7 +121,7 @@ def decline_seat(actor: Actor, decision: Decision, label: str, *, move_up: bool)
 def unseat_winners(actor: Actor, decision: Decision) -> list[str]:
     """Take back the seats of an annulled election, and return a sentence for everybody who leaves or returns."""
     detail = _lock_body(decision)
-    document = _("Decision %(number)s is annulled.", number=decision.number)
+    document = _("Decision %(number)s has been annulled.", number=decision.number)
     sentences = []
     for place in list_given(decision, detail).values():
         sentences += _unseat(actor, decision, place, document=document)
@@ -132,7 +132,7 @@ def unseat_winners(actor: Actor, decision: Decision) -> list[str]:
 
 def _lock_in_force(decision: Decision) -> ContestDetail:
     if lock_vote(decision.vote_id).annulled_at is not None:
-        raise RuleBrokenError(_("This election was annulled, so it gives no seats."))
+        raise RuleBrokenError(_("This election was annulled, so no seats can be assigned."))
     return _lock_body(decision)
 
 
@@ -234,5 +234,5 @@ def _unseat(actor: Actor, decision: Decision, place: Place, *, document: str) ->
         if post.valid_from <= today:
             sentences.append(_("%(name)s no longer holds the seat %(seat)s.", name=post.user.name, seat=seat.label))
         else:
-            sentences.append(_("%(name)s does not take the seat %(seat)s.", name=post.user.name, seat=seat.label))
+            sentences.append(_("%(name)s will not take the seat %(seat)s.", name=post.user.name, seat=seat.label))
     return sentences + restore_terms(actor, seat.body_id, gave_way)

@@ -53,7 +53,7 @@ def list_barred(options: Iterable[ContestOption], profile: RuleProfile) -> dict[
     for user_id, member_id, name, has_left in acting:
         line = roll.get(member_id)
         if has_left and user_id not in with_current_member:
-            reasons.setdefault(option_ids[user_id], _name_with_reason(name, _("It has left the cluster.")))
+            reasons.setdefault(option_ids[user_id], _name_with_reason(name, _("The member has left the cluster.")))
         elif line is not None and line.reason:
             reasons.setdefault(option_ids[user_id], _name_with_reason(line.label, line.reason))
     return reasons
@@ -67,4 +67,4 @@ def list_candidacies(user_id: int) -> list[Duty]:
         ContestOption.standing.in_((Standing.NOMINATED, Standing.ACCEPTED)),
     )
     votes = list_running_votes("candidate", stands)
-    return [Duty(_('Is a candidate in the election "%(title)s".', title=vote.title)) for vote in votes]
+    return [Duty(_("Is a candidate in the election “%(title)s”.", title=vote.title)) for vote in votes]

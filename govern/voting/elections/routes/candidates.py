@@ -109,7 +109,7 @@ def _change_seats(decision: Decision) -> None:
         if name := decline_seat(actor(), decision, sent["declines"], move_up="move_up" in sent):
             flash_message(_("%(name)s moves up.", name=name))
         else:
-            flash_message(_("Nobody moves up. Prepare a by-election for this seat."), kind="warn")
+            flash_message(_("There is no runner-up to take over. Prepare a by-election for this seat."), kind="warn")
         return
     if "name" not in sent:
         seat_elected(actor(), decision, on=today_here())
@@ -118,4 +118,4 @@ def _change_seats(decision: Decision) -> None:
     else:
         # Choosing a seat or an address is appointing somebody, which a chair may not.
         raise NotAllowedError
-    flash_message(_("The seats are assigned."))
+    flash_message(_("The seats have been assigned."))

@@ -47,7 +47,7 @@ def new() -> Response:
     if _is_ready_to_save(form):
         vote = attempt(form, lambda: _prepare(form))
         if vote:
-            flash_message(_("The vote is prepared. Record who accepts the nomination, then open it."))
+            flash_message(_("The vote has been prepared. Record who accepts their nomination, then open it."))
             _warn_of_vacant_seats(vote.id)
             return redirect(url_for("votes.show", vote_id=vote.id), code=303)
     return _form_page(form, None)
@@ -92,7 +92,10 @@ def _warn_of_vacant_seats(vote_id: int) -> None:
     if vacant := surely_vacant(get_contest(vote_id).draft):
         left = " ".join(vacancies(vacant))
         flash_message(
-            _("There are too few options for the seats. %(left)s Add options, or change the seats.", left=left),
+            _(
+                "There are too few options for the seats. %(left)s Add options, or change the number of seats.",
+                left=left,
+            ),
             kind="warn",
         )
 

@@ -46,16 +46,16 @@ def method_name(method: str) -> str:
 def instruction(paper: BallotPaper) -> str:
     """Return the sentence that tells a voter how to fill in the ballot."""
     if paper.kind is ContentKind.CHOICE:
-        return str(_("Do you elect %(name)s?", name=paper.labels[0]))
+        return str(_("Do you want to elect %(name)s?", name=paper.labels[0]))
     if paper.kind is ContentKind.APPROVE:
         return str(ngettext("Mark one option.", "Mark up to %(num)s options.", paper.limit))
     if paper.kind is ContentKind.SCORES:
-        return str(_("Give each option 0 to %(top)s points. Options without points count as 0.", top=paper.top))
+        return str(_("Give each option 0 to %(top)s points. Options left blank will score 0.", top=paper.top))
     sentences = [
-        _("Give 1 to the one you want most, 2 to the next, and so on. Leave blank any that you do not want to rank.")
+        _("Put 1 for your first choice, 2 for the next, and so on. Leave blank any that you do not want to rank.")
     ]
     if paper.equal:
-        sentences.append(_("Several may share a rank."))
+        sentences.append(_("You can give several options the same rank."))
     elif paper.limit < len(paper.labels):
         sentences.append(_("Rank up to %(limit)s.", limit=paper.limit))
     return " ".join(sentences)
@@ -94,10 +94,10 @@ def headline(result: ContestResult) -> str:
         "elected": _("Elected: %(names)s", names=names),
         "chosen": _("Chosen: %(names)s", names=names),
         "selected": _("Selected: %(names)s", names=names),
-        "further_ballot": _("No result yet: a further ballot follows"),
+        "further_ballot": _("No result yet: a further ballot will follow"),
         "vacant": no_winner,
         "tied": _("Tied: %(names)s", names=" / ".join("; ".join(tied) for tied in result.count.ties)),
-        "no_quorum": _("No quorum: nothing is decided"),
+        "no_quorum": _("No quorum: nothing has been decided"),
     }
     return str(texts[result.outcome])
 
@@ -111,15 +111,15 @@ def vacancies(vacant: Mapping[str, int], outcome: str = "") -> list[str]:
     for college, number in vacant.items():
         if college:
             sentence = ngettext(
-                "%(num)s seat of college %(college)s stays vacant: a by-election follows.",
-                "%(num)s seats of college %(college)s stay vacant: a by-election follows.",
+                "%(num)s seat for college %(college)s remains vacant: a by-election will follow.",
+                "%(num)s seats for college %(college)s remain vacant: a by-election will follow.",
                 number,
                 college=college,
             )
         else:
             sentence = ngettext(
-                "%(num)s seat stays vacant: a by-election follows.",
-                "%(num)s seats stay vacant: a by-election follows.",
+                "%(num)s seat remains vacant: a by-election will follow.",
+                "%(num)s seats remain vacant: a by-election will follow.",
                 number,
             )
         sentences.append(str(sentence))
@@ -148,14 +148,18 @@ def handover_words(detail: ContestDetail) -> list[str]:
     begins = bench.free_from(office)
     if holder and begins > bench.day:
         name = holder.post.user.name
-        sentences.append(_("The new term begins on %(day)s, after that of %(name)s.", day=day_text(begins), name=name))
+        sentences.append(
+            _("The new term begins on %(day)s, after %(name)s's term ends.", day=day_text(begins), name=name)
+        )
     elif holder:
         sentences.append(_("%(name)s holds this seat until the result is declared.", name=holder.post.user.name))
     for option in detail.standing:
         for tenure in bench.tenures_of(option.user_id):
             if tenure.post.seat_id != office.id and not tenure.ends_before(begins):
                 seat = bench.seat(tenure.post.seat_id).label
-                sentences.append(_("If elected, %(name)s gives up the seat %(seat)s.", name=option.label, seat=seat))
+                sentences.append(
+                    _("If elected, %(name)s will give up the seat %(seat)s.", name=option.label, seat=seat)
+                )
     return list(dict.fromkeys(sentences))
 
 
@@ -163,10 +167,12 @@ def _ordinary_words(bench: Bench, detail: ContestDetail) -> list[str]:
     free = bench.coming_free[: detail.contest.seats]
     sentences = []
     if len(free) < detail.contest.seats:
-        sentences.append(_("Too few ordinary seats come free. A winner who has none waits until one does."))
+        sentences.append(
+            _("Too few ordinary seats are becoming vacant. A winner without a seat will wait until one is free.")
+        )
     for day in dict.fromkeys(map(bench.free_from, free)):
         if day > bench.day:
-            sentences.append(_("A new term begins when the running one has ended, on %(day)s.", day=day_text(day)))
+            sentences.append(_("A new term will begin on %(day)s, after the current one ends.", day=day_text(day)))
     return sentences
 
 
@@ -176,7 +182,7 @@ def rules_of(detail: ContestDetail) -> list[str]:
     paper = detail.paper
     lines: list[str] = []
     if paper.kind is ContentKind.CHOICE:
-        lines.append(_("One person stands: vote for or against."))
+        lines.append(_("One person is standing: vote for or against."))
     else:
         lines.append(f"{method_words(detail.frozen)[0]}.")
     if seats := seats_words(detail):
@@ -186,8 +192,8 @@ def rules_of(detail: ContestDetail) -> list[str]:
     if detail.electorate:
         lines.append(_("Only members of college %(college)s vote.", college=detail.electorate))
     if paper.kind is ContentKind.APPROVE and paper.labels:
-        lines.append(ngettext("A ballot marks one option.", "A ballot marks up to %(num)s options.", paper.limit))
-    lines.append(_("An empty ballot is a blank vote: it counts for the turnout."))
+        lines.append(ngettext("Voters can mark one option.", "Voters can mark up to %(num)s options.", paper.limit))
+    lines.append(_("An empty ballot is a blank vote: it counts towards the turnout."))
     lines += conditions_words(detail.frozen)
     return [str(line) for line in lines]
 
@@ -207,8 +213,9 @@ def warn_of_limits(detail: ContestDetail) -> list[str]:
         if option.user_id is None and option.standing is not Standing.DECLINED:
             warnings.append(
                 _(
-                    "%(name)s has no account, and so counts for no organisation in the limit of seats. If that is "
-                    "wrong, first add the person to the member under People, then nominate that account.",
+                    "%(name)s has no account, and so does not count towards any organisation's seat limit. If"
+                    " that is wrong, first add the person to the member under People, then nominate that "
+                    "account.",
                     name=option.label,
                 )
             )
@@ -219,8 +226,8 @@ def name_over_limit(limits: Iterable[Mapping[str, Any]]) -> list[str]:
     """Return a sentence for each organisation that has candidates, but no seat left."""
     return [
         _(
-            "%(member)s already has all the seats that one organisation may have. These candidates cannot win: "
-            "%(names)s.",
+            "%(member)s already holds the maximum number of seats for one organisation. These "
+            "candidates cannot win: %(names)s.",
             member=limit["name"],
             names="; ".join(limit["options"]),
         )
@@ -282,7 +289,7 @@ def stage_title(stage: dict[str, Any], number: int) -> str:
     if stage["excluded"]:
         return str(_("Exclusion of %(names)s", names="; ".join(stage["excluded"])))
     if stage["surplus_of"]:
-        return str(_("Surplus of %(name)s", name=stage["surplus_of"]))
+        return str(_("Surplus from %(name)s", name=stage["surplus_of"]))
     if number == 1:
         return str(_("First preferences"))
     return str(_("Stage %(number)s", number=number))

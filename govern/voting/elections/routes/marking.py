@@ -154,7 +154,7 @@ def mark(vote_id: int) -> Response:
         return _show_ballot_again(ballot, fields, refused.faults)
     if ballot.carried is not None:
         mark_other(vote_id, ballot.carried, content, mandate)
-        flash_message(_("The ballot of %(name)s is recorded.", name=ballot.carried.elector.label))
+        flash_message(_("The ballot on behalf of %(name)s has been recorded.", name=ballot.carried.elector.label))
         return redirect(url_for("votes.show", vote_id=vote_id), code=303)
     if ballot.vote.vote.secret:
         seal_ballot(actor(), vote_id, content, mandate=mandate)

@@ -29,21 +29,21 @@ def _shape_faults(draft: ContestDraft) -> list[str]:
     is_projects = draft.asked is OptionKind.PROJECTS
     is_equal_shares = draft.method is Method.EQUAL_SHARES
     if not 1 <= draft.seats <= MOST_SEATS:
-        faults.append(_("Enter 1 to %(most)s seats.", most=MOST_SEATS))
+        faults.append(_("Enter a number of seats from 1 to %(most)s.", most=MOST_SEATS))
     if draft.asked is OptionKind.PERSONS and draft.office_id is not None and draft.seats != 1:
-        faults.append(_("An office is one seat. Enter 1 seat, or choose the ordinary seats of the body."))
+        faults.append(_("An office has only one seat. Enter 1 seat, or choose the body's ordinary seats."))
     if is_equal_shares and not is_projects:
-        faults.append(_("Equal shares is for projects within a budget. Choose another method."))
+        faults.append(_("The equal shares method is for projects within a budget. Choose another method."))
     if is_projects and not is_equal_shares:
-        faults.append(_("Projects are chosen by equal shares. Choose that method."))
+        faults.append(_("Projects must be chosen using the equal shares method. Select that method."))
     if is_projects and draft.budget_minor <= 0:
         faults.append(_("Enter the budget for the projects."))
     if draft.method is Method.SCORE and not 1 <= draft.top <= HIGHEST_SCORE:
         faults.append(_("Enter a highest score from 1 to %(most)s.", most=HIGHEST_SCORE))
     if draft.most is not None and draft.most < 1:
-        faults.append(_("A ballot marks at least one option. Leave the limit empty for no limit."))
+        faults.append(_("A ballot must allow at least one mark. Leave the field empty for no limit."))
     if draft.method is Method.PLURALITY and draft.most not in {None, 1}:
-        faults.append(_("By plurality a ballot marks one option. Choose approval for several."))
+        faults.append(_("With plurality, voters can mark only one option. Choose approval to allow several."))
     return faults
 
 
@@ -60,10 +60,10 @@ def _option_faults(draft: ContestDraft, colleges: Collection[str]) -> list[str]:
             if option.cost_minor <= 0:
                 faults.append(_("%(name)s: enter a cost above 0.", name=option.label))
     if len(draft.options) > MOST_OPTIONS:
-        faults.append(_("A vote has at most %(most)s options.", most=MOST_OPTIONS))
+        faults.append(_("A vote can have at most %(most)s options.", most=MOST_OPTIONS))
     people = [option.user_id for option in draft.options if option.user_id is not None]
     if len(people) != len(set(people)):
-        faults.append(_("One person is entered twice. Nominate each person once."))
+        faults.append(_("The same person has been entered twice. Nominate each person once."))
     return faults
 
 
@@ -72,7 +72,7 @@ def _name_faults(labels: Sequence[str]) -> list[str]:
     faults: list[str] = []
     # Ballots files and results know an option only by its name.
     for label in _list_duplicates(labels):
-        faults.append(_("%(name)s is entered twice. Give each option its own name.", name=label))
+        faults.append(_("%(name)s has been entered twice. Give each option its own name.", name=label))
     for row, label in enumerate(labels, 1):
         if not label.strip():
             faults.append(_("Option %(row)s: enter a name.", row=row))
@@ -96,10 +96,12 @@ def _reserve_faults(draft: ContestDraft, colleges: Collection[str]) -> list[str]
         if college and college not in colleges:
             faults.append(_("There is no college %(college)s.", college=college))
     if any(seats < 0 for seats in reserved.values()):
-        faults.append(_("A number of reserved seats cannot be negative."))
+        faults.append(_("The number of reserved seats cannot be negative."))
     total = sum(reserved.values())
     if total > draft.seats:
-        faults.append(_("%(reserved)s seats are reserved, but there are %(seats)s.", reserved=total, seats=draft.seats))
+        faults.append(
+            _("%(reserved)s seats are reserved, but the total is only %(seats)s.", reserved=total, seats=draft.seats)
+        )
     return faults + method_faults(draft.method, draft.seats, reserved=bool(reserved))
 
 
@@ -119,14 +121,15 @@ def _bylaw_faults(draft: ContestDraft, terms: Terms) -> list[str]:
     """Return where the method, the seats and the reserved seats differ from what the by-law prescribes."""
     faults: list[str] = []
     if draft.method != terms.method:
-        faults.append(_("Under its rule the method is: %(method)s.", method=METHODS[terms.method]))
+        faults.append(_("Under the rule for this vote, the method must be: %(method)s.", method=METHODS[terms.method]))
     if draft.asked is not OptionKind.PROJECTS and draft.seats != terms.seats:
-        faults.append(_("Under its rule the number of seats is %(seats)s.", seats=terms.seats))
+        faults.append(_("Under the rule for this vote, the number of seats must be %(seats)s.", seats=terms.seats))
     for college, seats in terms.reserved:
         if draft.reserved.get(college, 0) != seats:
             faults.append(
                 _(
-                    "Under its rule the seats reserved for college %(college)s are %(seats)s.",
+                    "Under the rule for this vote, the number of seats reserved for college %(college)s must "
+                    "be %(seats)s.",
                     seats=seats,
                     college=college,
                 )
@@ -137,7 +140,7 @@ def _bylaw_faults(draft: ContestDraft, terms: Terms) -> list[str]:
 def check_answer(standing: Standing, *, prepared: bool) -> None:
     """Refuse an answer to a nomination once the vote has opened, and any answer but accepting or declining."""
     if not prepared:
-        raise RuleBrokenError(_("Nominations are closed: this vote has opened or was withdrawn."))
+        raise RuleBrokenError(_("Nominations are closed: this vote has opened or been withdrawn."))
     if standing not in {Standing.ACCEPTED, Standing.DECLINED}:
         raise InputError(_("Accept or decline the nomination."))
 
@@ -148,8 +151,8 @@ def check_ready(options: Sequence[tuple[str, Standing]]) -> None:
     if waiting:
         raise RuleBrokenError(
             ngettext(
-                "%(names)s has not answered yet. Record the answer, or remove the nomination.",
-                "%(names)s have not answered yet. Record the answer, or remove the nomination.",
+                "%(names)s has not responded yet. Record their response, or remove the nomination.",
+                "%(names)s have not responded yet. Record their responses, or remove the nominations.",
                 len(waiting),
                 names=waiting,
             )

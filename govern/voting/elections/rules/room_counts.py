@@ -40,8 +40,8 @@ def check_room_count(frozen: Frozen, count: RoomCount, voters: int, *, on_paper:
     if cast > voters:
         faults.append(
             _(
-                "You counted %(counted)s ballots, but %(voters)s in the room can cast one. Count again, or correct "
-                "who is in the room.",
+                "You counted %(counted)s ballots, but the number of voters in the room who can cast one "
+                "is %(voters)s. Count again, or correct the list of those present.",
                 counted=cast,
                 voters=voters,
             )
@@ -51,7 +51,9 @@ def check_room_count(frozen: Frozen, count: RoomCount, voters: int, *, on_paper:
     fewest_marks = 0 if paper.kind is ContentKind.CHOICE else count.valid
     most_marks = count.valid * paper.limit
     if max(count.marks.values()) > count.valid or not fewest_marks <= marks <= most_marks:
-        faults.append(_("%(valid)s ballots cannot have %(marks)s marks. Count again.", marks=marks, valid=count.valid))
+        faults.append(
+            _("%(valid)s ballots cannot contain %(marks)s marks. Count again.", marks=marks, valid=count.valid)
+        )
     tellers = {plain_label(name).casefold() for name in count.tellers} - {""}
     candidates = {label.casefold() for label in paper.labels}
     if on_paper and (len(tellers) < TELLERS or tellers & candidates):

@@ -101,15 +101,17 @@ def _check_carried(actor: Actor, vote: Vote, proxy: Proxy) -> CarriedBallot:
             rules.check_cap(terms_of(vote).proxies, actor.name, rules.carried_before(carried, all_carried))
             return carried
     if vote.room:
-        raise NotAllowedError(_("In a meeting a proxy counts only while its holder is present and the member is not."))
-    raise NotAllowedError(_("This proxy is not for this vote."))
+        raise NotAllowedError(
+            _("In a meeting, a proxy is valid only while its holder is present and the member is not.")
+        )
+    raise NotAllowedError(_("This proxy does not cover this vote."))
 
 
 def _check_may_replace(vote: Vote, rank: int) -> None:
     """Refuse to replace a ballot unless it was cast by proxy too, and the rule allows ballots to be changed."""
     check_rank(PROXY, rank, same_person=rank == PROXY)
     if not vote.may_change:
-        raise RuleBrokenError(_("This vote has been cast. The rule does not allow changes."))
+        raise RuleBrokenError(_("This vote has already been cast. The rule does not allow changes."))
 
 
 def _check_holder(actor: Actor, proxy: Proxy) -> None:

@@ -41,7 +41,7 @@ def grant_proxy(  # noqa: PLR0913 - the parts of a proxy
     vote = lock_vote(vote.id)
     speaks_for_member = actor.member_id == member_id or actor.is_staff
     if not (speaks_for_member and rules.may_grant_proxy(actor, get_vote_detail(vote.id))):
-        raise NotAllowedError(_("Only the delegate of the member can give a proxy, until the vote closes."))
+        raise NotAllowedError(_("Only the member's delegate can give a proxy, and only before the vote closes."))
     if whole_meeting:
         meeting_id = find_meeting_id(vote.id)
         if meeting_id is None:
@@ -87,7 +87,7 @@ def _draft_proxy(  # noqa: PLR0913 - the parts of a proxy
     possible_holders = {user_id for user_id, _person, _member in list_possible_holders(member_id)}
     if holder.id not in possible_holders:
         raise RuleBrokenError(
-            _("%(name)s cannot take a proxy. Choose a delegate or deputy of another member.", name=holder.name)
+            _("%(name)s cannot hold a proxy. Choose a delegate or deputy of another member.", name=holder.name)
         )
     return Proxy(
         member_id=member_id,
@@ -148,9 +148,9 @@ def check_elector_has_vote(elector: Elector, vote: Vote) -> None:
 def answer_proxy(actor: Actor, proxy: Proxy, *, accept: bool) -> None:
     """Record that the holder accepts the proxy, which then counts, or declines it, and tell the member."""
     if not rules.is_holder(actor, proxy):
-        raise NotAllowedError(_("Only the person named in the proxy can answer it."))
+        raise NotAllowedError(_("Only the person named in the proxy can respond to it."))
     if not rules.awaits_answer(proxy):
-        raise RuleBrokenError(_("This proxy has already been answered or revoked."))
+        raise RuleBrokenError(_("This proxy has already been accepted, declined or revoked."))
     rules.check_meeting_not_over(find_meeting(proxy))
     if accept:
         if proxy.vote_id is not None:

@@ -110,7 +110,7 @@ def find_carried(vote: VoteDetail, key: str) -> CarriedBallot:
     for carried in list_ballots_carried(actor(), vote.vote):
         if carried.holds and carried.key == key:
             return carried
-    raise NotAllowedError(_("You have no such proxy in this vote."))
+    raise NotAllowedError(_("You do not hold that proxy for this vote."))
 
 
 def _list_ballots(vote: VoteDetail) -> Sequence[BallotForOther]:
@@ -147,10 +147,10 @@ def cast(ballot_id: int, proxy: Proxy) -> Response:
     name = line.elector.label
     resolution = line.mandate.number if line.mandate else None
     if not form.is_complete(resolution):
-        fault = _("The vote of %(name)s was not cast: something is missing.", name=name)
+        fault = _("The vote on behalf of %(name)s was not cast: something is missing.", name=name)
         return show_again(vote, SentBallots(refused=place, form=form, fault=fault))
     cast_by_proxy(actor(), ballot_id, proxy, Choice(form.choice.data), mandate=form.mandate.data or "")
     if marked := find_marked(ballot_id, place):
         return show_again(marked, SentBallots(cast=place))
-    flash_message(_("The vote of %(name)s is recorded.", name=name))
+    flash_message(_("The vote on behalf of %(name)s has been recorded.", name=name))
     return redirect(url_for("votes.show", vote_id=ballot_id), code=303)

@@ -34,7 +34,7 @@ def index() -> Response:
     lines = sorted(list_proxies(me), key=_needs_no_answer)
     carried = [line for line in lines if rules.is_holder(me, line.proxy)]
     given = [line for line in lines if not rules.is_holder(me, line.proxy)]
-    given_title = _("Given on paper") if me.is_staff else _("Given by your member")
+    given_title = _("Given on paper") if me.is_staff else _("Given by your organisation")
     parts = [(_("Given to you"), "carried", carried), (given_title, "given", given)]
     return page("proxies/index.html", parts=parts, me=me, rules=rules)
 
@@ -61,7 +61,7 @@ def new(vote: VoteDetail) -> Response:
             whole_meeting=form.whole_meeting.data,
         )
 
-    if submitted(form, act, _("The proxy is given. It counts once it is accepted.")):
+    if submitted(form, act, _("The proxy has been given. It will take effect once it is accepted.")):
         return redirect(url_for(".index"), code=303)
     return page("proxies/new.html", form=form, vote=vote, cap=terms_of_vote(vote).proxies)
 
@@ -72,7 +72,7 @@ def answer(proxy: Proxy) -> Response:
     accept = request.form.get("answer") == "accept"
     answer_proxy(actor(), proxy, accept=accept)
     if accept:
-        flash_message(_("The proxy is accepted. You can now vote for the member."))
+        flash_message(_("You have accepted the proxy. You can now vote on the member's behalf."))
     else:
         flash_message(_("Proxy declined"))
     return redirect(url_for(".index"), code=303)

@@ -30,7 +30,7 @@ def give_share(actor: Actor, vote: Vote, private: bytes) -> bool:
     """
     vote = lock_vote(vote.id)
     if state_of(vote, clock.now()) is not VoteState.CLOSED or not vote.secret:
-        raise RuleBrokenError(_("The ballots of a secret vote can be opened once it has closed."))
+        raise RuleBrokenError(_("The ballots in a secret vote can only be opened once it has closed."))
     box = get_box(vote.id)
     holder = get_own_holder(actor, vote)
     if box.opened_at is not None:
@@ -66,7 +66,7 @@ def _parse_share(given: str) -> tuple[int, int]:
 def _open_box(actor: Actor, vote: Vote, box: BallotBox, private: bytes) -> None:
     """Unseal all ballots in memory, store what they say without their electors, and delete the sealed ones."""
     if sealing.public_of(private).hex() != box.public_key:
-        raise RuleBrokenError(_("The key does not open the ballots of this vote. Run govern check."))
+        raise RuleBrokenError(_("The key does not open the ballots for this vote. Run govern check."))
     commitments = list_commitments(vote)
     listed = {"ballots": len(commitments), "list_hash": secrecy.hash_of_list(commitments)}
     record(actor, "sealed_ballots.listed", "vote", vote.id, after=listed)

@@ -101,7 +101,7 @@ def set_passphrase(actor: Actor, vote: Vote, key: PassphraseKey) -> None:
 
 def _check_still_prepared(vote: Vote) -> None:
     if state_of(vote, clock.now()) is not VoteState.PREPARED:
-        raise RuleBrokenError(_("The vote is open, so the key holders cannot change."))
+        raise RuleBrokenError(_("The vote is open, so the key holders cannot be changed."))
 
 
 def make_key(actor: Actor, vote: Vote) -> None:

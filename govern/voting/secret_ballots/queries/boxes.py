@@ -29,7 +29,7 @@ def paper_of_vote(vote: Vote) -> BallotPaper:
 def get_own_holder(actor: Actor, vote: Vote) -> KeyHolder:
     holder = find_holder(actor, vote.id)
     if holder is None:
-        raise NotAllowedError(_("You are not a key holder of this vote."))
+        raise NotAllowedError(_("You are not a key holder for this vote."))
     return holder
 
 
@@ -136,10 +136,13 @@ def list_key_duties(user_id: int) -> list[Duty]:
     for title, opens_at in db.session.execute(statement):
         if opens_at:
             # The key was split at opening, so this holder can no longer be replaced.
-            text = _('Holds a key to the secret vote "%(title)s", and is needed to open its ballots.', title=title)
+            text = _("Holds a key to the secret vote “%(title)s”, and is needed to open its ballots.", title=title)
             duties.append(Duty(text, binds=True))
         else:
-            text = _('Is a key holder of the secret vote "%(title)s". Choose another one before it opens.', title=title)
+            text = _(
+                "Is a key holder for the secret vote “%(title)s”. Choose another key holder before it opens.",
+                title=title,
+            )
             duties.append(Duty(text))
     return duties
 

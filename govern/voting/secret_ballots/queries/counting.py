@@ -24,7 +24,9 @@ def _check_opened(vote: Vote) -> None:
     check_has_closed(vote)
     box = find_box(vote.id)
     if box is None or box.opened_at is None:
-        raise RuleBrokenError(_("The ballots of this secret vote are not open yet. The key holders open them."))
+        raise RuleBrokenError(
+            _("The ballots in this secret vote have not been opened yet. The key holders must open them.")
+        )
 
 
 def opened_piles(vote: Vote) -> list[tuple[str, int, int]]:

@@ -55,7 +55,7 @@ def passphrase(vote: KeyRing) -> Response:
     if submitted(
         form,
         lambda: _save_passphrase(form, vote_id),
-        _("Your passphrase is set. You need it when the ballots are opened."),
+        _("Your passphrase has been set. You will need it when the ballots are opened."),
     ):
         return redirect(url_for("votes.index"), code=303)
     return page("secret_ballots/passphrase.html", vote=vote.detail, form=form, own=find_holder(actor(), vote_id))

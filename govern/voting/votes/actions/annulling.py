@@ -38,7 +38,7 @@ def annul(actor: Actor, decision: Decision, *, reason: str) -> Annulment:
     vote = get_vote(decision.vote_id)
     reason = reason.strip()
     if not reason:
-        raise InputError(_("Give the reason."))
+        raise InputError(_("Give a reason."))
     vote.annulled_at = clock.now()
     # By-laws that it adopted lapse, decisions that it replaced come back, and other packages undo their part. Each step
     # returns sentences on what it did.
@@ -60,7 +60,7 @@ def annul(actor: Actor, decision: Decision, *, reason: str) -> Annulment:
     record(actor, "decision.annulled", "decision", decision.id, after=after)
 
     def write() -> mails.Letter:
-        outcome = Outcome(_("Decision %(number)s is annulled.", number=decision.number), good=False)
+        outcome = Outcome(_("Decision %(number)s has been annulled.", number=decision.number), good=False)
         listing = Listing([Item(effect) for effect in effects])
         return mails.Letter(_("Annulled"), [outcome], inside=[Quote(reason, _("Reason")), listing])
 
@@ -72,7 +72,7 @@ def annul(actor: Actor, decision: Decision, *, reason: str) -> Annulment:
 def _end_acts_of(actor: Actor, decision: Decision) -> list[str]:
     """Bring back the decisions that an annulled one had superseded or rescinded; return a sentence for each."""
     today = today_here()
-    reason = in_cluster_language(_("Decision %(number)s is annulled.", number=decision.number))
+    reason = in_cluster_language(_("Decision %(number)s has been annulled.", number=decision.number))
     effects: list[str] = []
     for act, number in list_done_by(decision.id):
         # An act cannot end before it begins, so one dated in the future ends on its first day.

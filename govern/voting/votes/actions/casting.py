@@ -198,9 +198,9 @@ def _check_motion_ballot(actor: Actor, vote_id: int, work: Work | None, mandate:
     now = clock.now()
     check_open(state_of(paper, now))
     if paper.secret:
-        raise RuleBrokenError(_("This vote is secret. Vote on its own page."))
+        raise RuleBrokenError(_("This vote is secret. Cast your ballot on the vote's page."))
     if paper.kind is not VoteKind.MOTION:
-        raise RuleBrokenError(_("This is an election. Vote on its own page."))
+        raise RuleBrokenError(_("This is an election. Cast your ballot on the election's page."))
     return check_paper(actor, paper, now, mandate)
 
 
@@ -223,7 +223,10 @@ def check_paper(actor: Actor, paper: Any, now: datetime, mandate: str) -> Ballot
     # The person has already voted here for another member or seat, whose name this is.
     if paper.elsewhere is not None:
         raise RuleBrokenError(
-            _("You have already voted for %(elsewhere)s. One person can vote only once.", elsewhere=paper.elsewhere)
+            _(
+                "You have already voted on behalf of %(elsewhere)s. Each person can vote only once.",
+                elsewhere=paper.elsewhere,
+            )
         )
     # This refuses a person who must confirm their interests, has a conflict, is absent, or would replace the ballot of
     # somebody of higher rank (a deputy that of the delegate, say).

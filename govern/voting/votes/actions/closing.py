@@ -45,7 +45,7 @@ def withdraw_vote(actor: Actor, vote: Vote, *, reason: str = "") -> None:
     end_undecided(actor, vote, why)
 
     def write() -> mails.Letter:
-        message = _("The vote is withdrawn. Its ballots are not counted.")
+        message = _("The vote has been withdrawn. Its ballots will not be counted.")
         reason_line = _("Reason: %(reason)s", reason=why)
         return mails.Letter(_("Vote withdrawn"), message, inside=reason_line if why else "")
 
@@ -87,8 +87,8 @@ def extend_vote(actor: Actor, vote: Vote, *, closes_at: datetime, reason: str) -
     record(actor, "vote.extended", "vote", vote.id, before={"closes_at": extension.closed_at}, after=after)
 
     def write() -> mails.Letter:
-        message = _("This vote closes later than announced.\n\nReason: %(reason)s", reason=extension.reason)
-        stays = _("If you have voted, there is nothing to do: your vote still counts.")
+        message = _("This vote will close later than announced.\n\nReason: %(reason)s", reason=extension.reason)
+        stays = _("If you have already voted, you do not need to do anything: your vote still counts.")
         return mails.Letter(_("Vote extended"), f"{message}\n\n{stays}")
 
     mails.tell_roll(vote, f"extended-{extension.id}", write)
@@ -128,9 +128,9 @@ def check_extension(vote: Vote, *, closes_at: datetime, reason: str) -> datetime
     if state_of(vote, clock.now()) is not VoteState.OPEN or vote.closes_at is None or vote.record_date is None:
         raise RuleBrokenError(_("Only an open vote can be extended."))
     if not reason.strip():
-        raise InputError(_("Give the reason. All voters can read it."))
+        raise InputError(_("Give a reason. All voters can read it."))
     if closes_at <= vote.closes_at:
-        raise InputError(_("Choose a later time than the present closing."))
+        raise InputError(_("Choose a time after the current closing time."))
     last = last_day(closes_at, get_cluster().zone)
     # The rule limits for how many days a vote may be open, counted from the day on which it opened.
     check_days(terms_of(vote), vote.record_date, last, holidays_between(vote.record_date, last))

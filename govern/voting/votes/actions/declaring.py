@@ -75,7 +75,7 @@ def declare(actor: Actor, vote: Vote, *, seen: str = "") -> Decision:
     check_declaring(state)
     if vote.room and vote.tallied_at is None:
         # Its time has run out, but the quorum needs to know who was in the room, which only closing it there records.
-        raise RuleBrokenError(_("This vote takes place in a meeting. Close it from its agenda item."))
+        raise RuleBrokenError(_("This vote is being held in a meeting. Close it from its agenda item."))
     if seen and seen != hash_verdict(verdict_of(vote)):
         raise RuleBrokenError(_("The result has changed since you saw it. Read it again, then certify it."))
 

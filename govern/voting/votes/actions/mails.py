@@ -112,7 +112,7 @@ def _state_facts(vote: Vote) -> list[Fact]:
         return [Fact(_("State"), _("Not open yet"))]
     if state is VoteState.OPEN and vote.room is not None:
         # Its stored end is only a limit for a vote that the chair forgets to close.
-        return [Fact(_("State"), _("Closes when the chair says so"))]
+        return [Fact(_("State"), _("Open until the chair closes it"))]
     if state is VoteState.OPEN:
         return [Fact(_("Closes"), closing_of(vote))]
     return []
@@ -165,7 +165,7 @@ def tell_delegate(arguments: Mapping[str, Any]) -> None:
             delegates.append((user, capacity_of(post)))
 
     def write() -> Letter:
-        message = _("%(name)s has cast the vote of %(member)s.", name=name, member=elector.label)
+        message = _("%(name)s has voted on behalf of %(member)s.", name=name, member=elector.label)
         is_open = state_of(vote, clock.now()) is VoteState.OPEN
         button_text = _("See whether you can still change it") if is_open else _("See the vote")
         return Letter(_("Somebody else has cast your vote"), message, button_text)

@@ -154,7 +154,7 @@ def revise_motion(  # noqa: PLR0913 - the fields of a motion
     votes = votes_of(motion.id)
     if any(vote.opens_at is not None for vote in votes):
         raise RuleBrokenError(
-            _("The vote on this text has opened, so it can no longer change. Start a new vote on it.")
+            _("The vote on this text has opened, so the text can no longer be changed. Start a new vote on it.")
         )
     check_subjects(subjects)
     stored_subjects = subjects_of(motion.id)

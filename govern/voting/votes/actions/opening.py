@@ -73,7 +73,7 @@ def _withdraw_planned_call(opened: Vote, earlier_id: int) -> None:
     vote.withdrawn_at = clock.now()
     db.session.delete(planned)
     db.session.flush()
-    reason = in_cluster_language(_("It was opened by hand as vote %(id)s.", id=str(opened.id)))
+    reason = in_cluster_language(_("It was opened manually as vote %(id)s.", id=str(opened.id)))
     record(SYSTEM, "vote.withdrawn", "vote", vote.id, after={"reason": reason})
 
 

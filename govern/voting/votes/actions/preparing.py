@@ -76,7 +76,7 @@ def set_secret(actor: Actor, vote: Vote, *, secret: bool) -> None:
     """Order a secret ballot under a rule with named ones, or take that back. Majority, quorum and notice stay."""
     vote = lock_vote(vote.id)
     if state_of(vote, clock.now()) is not VoteState.PREPARED:
-        raise RuleBrokenError(_("This vote has opened. Its rule can no longer change."))
+        raise RuleBrokenError(_("This vote has opened. Its rule can no longer be changed."))
     if vote.made_secret != secret:
         vote.made_secret = secret
         db.session.flush()
@@ -107,7 +107,7 @@ def change_profile(actor: Actor, vote: Vote, profile: RuleProfile) -> None:
     """Put a prepared vote under another rule, and so perhaps to another body, which had no notice of it."""
     vote = lock_vote(vote.id)
     if state_of(vote, clock.now()) is not VoteState.PREPARED:
-        raise RuleBrokenError(_("This vote has opened. Its rule can no longer change."))
+        raise RuleBrokenError(_("This vote has opened. Its rule can no longer be changed."))
     if vote.profile_id == profile.id:
         return
     question = hash_question(vote)
@@ -135,7 +135,7 @@ def announce_vote(
     if state_of(vote, now) is not VoteState.PREPARED:
         raise RuleBrokenError(_("This vote has already opened, so it is too late to give notice."))
     if expires_at is not None and expires_at <= now:
-        raise InputError(_("This day has passed. Choose a later one."))
+        raise InputError(_("This date has passed. Choose a later one."))
     motion = get_motion(vote.motion_id)
     check_wording(motion)
     vote.announced_at = now
@@ -150,7 +150,7 @@ def announce_vote(
     def write() -> mails.Letter:
         message = _("A vote has been announced. You will get an email when it opens.")
         if vote.kind is VoteKind.OPTIONS:
-            button_text = _("See what can be chosen")
+            button_text = _("See the options")
         else:
             button_text = _("Read and discuss the text")
         return mails.Letter(_("Notice of a vote"), message, button_text)

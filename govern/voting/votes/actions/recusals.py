@@ -29,7 +29,9 @@ def contest(actor: Actor, vote: Vote, code: str, *, reason: str) -> None:
     found = get_recusals(vote.id)
     proposal = found.of(code)
     if proposal is None or not proposal.is_of(actor):
-        raise NotAllowedError(_("You have no conflict of interest in this vote to object to."))
+        raise NotAllowedError(
+            _("No conflict of interest is recorded for you in this vote, so there is nothing to object to.")
+        )
     if not recusals.may_contest_recusal(actor, found.detail, proposal):
         raise RuleBrokenError(_("You can object only once, and only before the vote opens."))
     row = RecusalContest(
@@ -56,9 +58,14 @@ def rule_on(actor: Actor, vote: Vote, code: str, *, lifted: bool, reason: str) -
     proposal = found.of(code)
     row = found.contests.get(code)
     if proposal is None or row is None:
-        raise RuleBrokenError(_("There is no objection to decide."))
+        raise RuleBrokenError(_("There is no objection to rule on."))
     if not recusals.may_rule_on_objection(actor, found.detail, proposal):
-        raise NotAllowedError(_("Only the chair decides on objections, before the vote opens, and not on its own."))
+        raise NotAllowedError(
+            _(
+                "Only the chair can rule on objections, and only before the vote opens. The chair cannot "
+                "rule on their own objection."
+            )
+        )
     row.ruling = recusals.check_reason(reason)
     row.lifted = lifted
     row.ruled_at = clock.now()
@@ -95,12 +102,12 @@ def mail_proposed_recusals(vote: Vote) -> None:
 def _write_proposal(vote: Vote, proposal: recusals.ProposedRecusal) -> mails.Letter:
     """Word the mail that tells an elector of its proposed recusal, which follows from its declared interests."""
     message = _(
-        "%(name)s cannot vote on this: conflict of interest. The reason in the register of interests:"
-        " %(ground)s.\n\nYou will not see the documents of the item, only its result.",
+        "%(name)s cannot vote on this: conflict of interest. Reason given in the register of "
+        "interests: %(ground)s.\n\nYou will not see the documents for the item, only its result.",
         name=proposal.label,
         ground=proposal.ground,
     )
-    message += "\n\n" + _("If the reason is wrong, object before the vote opens.")
+    message += "\n\n" + _("If you dispute the reason, object before the vote opens.")
     return mails.Letter(
         _("You cannot vote (conflict of interest)"), message, _("See the reason"), f"/votes/{vote.id}/recusals"
     )
@@ -140,14 +147,16 @@ def _write_recusal(vote: Vote, line: RollLine) -> mails.Letter:
     Before the opening it can object; afterwards only withdrawing the vote helps.
     """
     message = _(
-        "%(name)s cannot vote on this: conflict of interest. The reason: %(ground)s.\n\nYou will not "
-        "see the documents of the item, only its result.",
+        "%(name)s cannot vote on this: conflict of interest. Reason: %(ground)s.\n\nYou will not "
+        "see the documents for the item, only its result.",
         name=line.label,
         ground=line.recusal_ground,
     )
     subject = _("You cannot vote (conflict of interest)")
     if vote.opens_at is None:
-        remedy = _("If the reason is wrong, object before the vote opens.")
+        remedy = _("If you dispute the reason, object before the vote opens.")
         return mails.Letter(subject, f"{message}\n\n{remedy}", _("See the reason"), f"/votes/{vote.id}/recusals")
-    remedy = _("If the reason is wrong, write to the secretariat at once. It can withdraw the vote while it is open:")
+    remedy = _(
+        "If you dispute the reason, write to the secretariat at once. It can withdraw the vote while it is open:"
+    )
     return mails.Letter(subject, f"{message}\n\n{remedy} {get_cluster().help_email}")

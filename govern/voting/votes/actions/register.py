@@ -93,9 +93,9 @@ def end_act(actor: Actor, act: RegisterAct, *, reason: str, effective_on: date) 
     if act.kind is ActKind.ENDED or any(line.act.ends_id == act.id for line in acts_of(decision.id)):
         raise RuleBrokenError(_("This entry has already ended."))
     if not reason.strip():
-        raise InputError(_("Give the reason."))
+        raise InputError(_("Give a reason."))
     if effective_on < act.effective_on:
-        raise InputError(_("The entry cannot end before it begins. Choose a later day."))
+        raise InputError(_("The entry cannot end before it begins. Choose a later date."))
     end = RegisterAct(
         decision_id=decision.id,
         kind=ActKind.ENDED,

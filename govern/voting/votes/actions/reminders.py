@@ -170,7 +170,7 @@ def _queue_reminder(reminder: Reminder, elector: Elector, post: Appointment, use
     subject, lead = _subject_and_lead(
         stage, _title_for(vote, reminder.motion, post), closing_text(vote.closes_at, get_cluster().zone)
     )
-    facts = [Fact(_("You vote for"), elector.label, wraps=True), Fact(_("Closes"), closing_of(vote))]
+    facts = [Fact(_("You are voting on behalf of"), elector.label, wraps=True), Fact(_("Closes"), closing_of(vote))]
     more: list[Part] = []
     # A matter that is kept from somebody is quoted only to a confirmed address, and to nobody with a conflict.
     if not reminder.guarded or (post.awaits is None and may_read_words(user, vote)):
@@ -183,7 +183,7 @@ def _queue_reminder(reminder: Reminder, elector: Elector, post: Appointment, use
     else:
         button_text = _("Open your ballot")
         if post.role is Role.DELEGATE:
-            more.append(_("Should somebody else vote? You can name a deputy on the vote's page."))
+            more.append(_("If you need somebody else to vote, you can name a deputy on the vote's page."))
     queue_mail(
         key=f"vote-{vote.id}-{stage.value}-{_moment_reminded_of(vote, stage):%Y%m%d%H%M%S}-{elector.id}-{user.id}",
         to=user.email,
@@ -192,7 +192,8 @@ def _queue_reminder(reminder: Reminder, elector: Elector, post: Appointment, use
         button=(button_text, make_ballot_link(user, post, next_url=path, expires_at=vote.closes_at)),
         more=more,
         small=_(
-            "The link is personal and works once. Do not forward it. Later, sign in here: %(page)s",
+            "This link is just for you and only works once. Do not forward it. Once you have used it,"
+            " sign in here: %(page)s",
             page=link(path, capacity_of(post)),
         ),
         user_id=user.id,
@@ -225,7 +226,7 @@ def _subject_and_lead(stage: ReminderStage, title: str, until: str) -> tuple[str
     if stage is ReminderStage.THREE_DAYS:
         subject = _("Please vote by %(until)s: %(title)s", until=until, title=title)
         return subject, _("You have not voted yet: %(title)s", title=title)
-    subject = _("Last day to vote, until %(until)s: %(title)s", until=until, title=title)
+    subject = _("Last day to vote, closing %(until)s: %(title)s", until=until, title=title)
     return subject, _("The vote closes soon and you have not voted yet: %(title)s", title=title)
 
 
@@ -250,7 +251,10 @@ def ballots_waiting(user: User, post: Appointment) -> list[Part]:
             items.append(Item(_title_for(vote, get_motion(vote.motion_id), post), note=closes, link=address))
     if not items:
         return []
-    return [_("These votes are open. Each link is personal and works once. Do not forward it."), Listing(items)]
+    return [
+        _("These votes are open. Each link is just for you and only works once. Do not forward it."),
+        Listing(items),
+    ]
 
 
 def _hears_of_open_votes(post: Appointment) -> bool:

@@ -93,7 +93,7 @@ def close_in_room(
     """
     vote = lock_vote(vote.id)
     if vote.room is None or vote.closes_at is None or vote.opens_at is None:
-        raise RuleBrokenError(_("This vote is not held in a meeting. It closes automatically."))
+        raise RuleBrokenError(_("This vote is not being held in a meeting. It will close automatically."))
     if state_of(vote, clock.now()) not in {VoteState.OPEN, VoteState.CLOSED} or waits_for_key(vote):
         raise RuleBrokenError(_("This vote is already closed. Reload the page to see its result."))
     # Everybody votes on a phone in a secret vote, so no hands can be added.
@@ -199,7 +199,7 @@ def _store_numbers(vote: Vote, voices: Sequence[Voice], numbers: Numbers) -> Non
     That is possible only under a rule for which it does not matter whose hand was which.
     """
     if not counts_heads(get_vote_detail(vote.id).rule, vote.counting):
-        raise RuleBrokenError(_("Under this rule hands are counted by name."))
+        raise RuleBrokenError(_("Under this rule, a show of hands must be recorded by name."))
     check_numbers(numbers, sum(voice.can_raise for voice in voices))
     vote.room = Room.NUMBERS
     db.session.add(HandCount(vote_id=vote.id, yes=numbers.yes, no=numbers.no, abstain=numbers.abstain))

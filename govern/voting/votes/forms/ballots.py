@@ -21,7 +21,7 @@ CHOICES = {Choice.YES: _l("For"), Choice.NO: _l("Against"), Choice.ABSTAIN: _l("
 class MarksForm(FlaskForm):
     """What stands beside the marks of any ballot."""
 
-    mandate = StringField(_l("Number of your organisation's resolution"), validators=[Length(max=LONGEST_RESOLUTION)])
+    mandate = StringField(_l("Your organisation's resolution number"), validators=[Length(max=LONGEST_RESOLUTION)])
 
     def ask_again(self, known: str | None) -> None:
         """Say that the number is missing, where one is asked for. ``known``: the one given before."""

@@ -12,5 +12,7 @@ def competition_field() -> BooleanField:
             "I confirm that nothing here, apart from released items, concerns members' own prices, commissions, "
             "wages or capacity, or sharing out patients"
         ),
-        validators=[DataRequired(_l("Confirm that nothing here is for each competitor to decide alone."))],
+        validators=[
+            DataRequired(_l("Confirm that nothing here is a matter that competitors must decide independently."))
+        ],
     )

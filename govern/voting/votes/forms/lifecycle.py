@@ -27,7 +27,7 @@ class ClosingForm(FlaskForm):
         """The first instant that is too late: the time given, or 24:00 of the day."""
         day = self.closes_on.data
         if day is None:
-            raise InputError(_("Give the last day of voting."))
+            raise InputError(_("Enter the last day of voting."))
         if self.closes_at.data:
             return clock.at_local(day, self.closes_at.data, zone)
         return clock.end_of_day(day, zone)
@@ -48,7 +48,7 @@ class ReasonForm(FlaskForm):
 
 
 class NoticeForm(FlaskForm):
-    expires_on = DayToCome(_l("Must have opened by"), validators=[Optional()])
+    expires_on = DayToCome(_l("Must open by"), validators=[Optional()])
 
     def expiry(self, zone: str) -> datetime | None:
         if not self.expires_on.data:
@@ -57,4 +57,4 @@ class NoticeForm(FlaskForm):
 
 
 class ExtensionForm(ClosingForm, ReasonForm):
-    closes_on = DayToCome(_l("New last day"), validators=[Required()])
+    closes_on = DayToCome(_l("New deadline"), validators=[Required()])

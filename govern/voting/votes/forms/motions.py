@@ -66,7 +66,7 @@ class MotionForm(EditForm):
     """A motion and the rule it is put to the vote under. Made by ``motion_form``."""
 
     title = StringField(_l("Question"), validators=[Required(), Length(max=LONGEST_TITLE)])
-    text = TextAreaField(_l("Text to be decided"), validators=[Required(), Length(max=LONGEST_TEXT)])
+    text = TextAreaField(_l("Text to be voted on"), validators=[Required(), Length(max=LONGEST_TEXT)])
     mover = StringField(_l("Proposed by"), validators=[Length(max=LONGEST_TITLE)])
     profile = SelectField(_l("Rule"), validators=[Required()])
     confidential = BooleanField(_l("Closed to others"))

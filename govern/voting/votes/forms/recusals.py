@@ -31,14 +31,17 @@ class RecusingForm(FlaskForm):
 
 class ContestForm(FlaskForm):
     code = HiddenField()
-    reason = TextAreaField(lazy("Why the reason is wrong"), validators=[Required()])
+    reason = TextAreaField(lazy("Why you dispute the reason given"), validators=[Required()])
 
 
 class RulingForm(FlaskForm):
     code = HiddenField()
     lifted = RadioField(
         lazy("Ruling"),
-        choices=[SelectChoice("stands", lazy("It may not vote")), SelectChoice("lifted", lazy("It may vote"))],
+        choices=[
+            SelectChoice("stands", lazy("They may not vote")),
+            SelectChoice("lifted", lazy("They may vote")),
+        ],
         validators=[Required()],
     )
     reason = TextAreaField(lazy("Reason for the ruling"), validators=[Required(), Length(max=2000)])

@@ -29,8 +29,8 @@ from govern.voting.votes.queries.subjects import subjects_of
 
 Proposed = RuleProfile | TariffDraft | Application
 FIXED_WORDING = _(
-    "These words come from the rule, the tariff or the application that is voted on, so they cannot be changed. "
-    "To propose something else, withdraw this vote and start again from there."
+    "This wording comes from the rule, tariff or application being voted on, so it cannot be "
+    "changed. To propose something else, withdraw this vote and start again from there."
 )
 
 
@@ -98,7 +98,10 @@ def check_proposal(motion: Motion, rule: RuleProfile, day: date) -> None:
         has_drifted |= says != sentences_of_version(proposed)
     if has_drifted:
         raise RuleBrokenError(
-            _("The text is not what would come into force. Withdraw this vote and put the matter to the vote again.")
+            _(
+                "The text does not match what would come into force. Withdraw this vote and put the "
+                "matter to the vote again."
+            )
         )
     if isinstance(proposed, TariffDraft):
         _check_tariff_body(proposed, get_body_by_id(rule.body_id))
@@ -106,7 +109,7 @@ def check_proposal(motion: Motion, rule: RuleProfile, day: date) -> None:
         needed = rule_for_bylaws(proposed.code, day)
         if needed.code != rule.code:
             raise RuleBrokenError(
-                _("A rule is changed under the rule %(name)s. Choose it for this vote.", name=needed.name)
+                _("Rule changes must be decided under the rule %(name)s. Choose it for this vote.", name=needed.name)
             )
 
 
@@ -124,7 +127,7 @@ def _check_tariff_body(draft: TariffDraft, body: Body) -> None:
     if db.session.scalar(adopted) != body.id:
         raise RuleBrokenError(
             _(
-                "A vote adopted the tariff in force. Only the same body or the assembly can replace it: choose one of "
-                "their rules."
+                "The tariff in force was adopted by a vote. Only the same body or the assembly can "
+                "replace it: choose one of their rules."
             )
         )

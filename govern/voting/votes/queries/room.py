@@ -131,10 +131,10 @@ def list_voices(vote: Vote, *, with_people: bool = True) -> list[Voice]:
         # without an account.
         name, trouble = people.get(user_id or 0, _Person())
         if row.mandate is not None:
-            trouble = _("Votes by a resolution of its own organ, on its own page.")
+            trouble = _("Votes by a resolution of its governing body, on its own page.")
         elif user_id and votes_for[user_id] is not elector:
             trouble = _(
-                "%(person)s already votes for %(name)s. Somebody else must vote here.",
+                "%(person)s is already voting on behalf of %(name)s. Somebody else must vote here.",
                 person=name,
                 name=votes_for[user_id].label,
             )
@@ -197,7 +197,7 @@ def is_left_open(vote: Vote) -> bool:
 def check_not_left_open(vote: Vote) -> None:
     """Refuse to show a count that would lack the hands and the attendance, which only closing records."""
     if is_left_open(vote):
-        raise RuleBrokenError(_("This vote takes place in a meeting. Close it from its agenda item."))
+        raise RuleBrokenError(_("This vote is being held in a meeting. Close it from its agenda item."))
 
 
 def has_conflicted_listener(vote: Vote) -> bool:
@@ -255,7 +255,7 @@ def _why_no_hand(row: Any, now: datetime) -> str:
     if row.bound:
         return _("Also acts for somebody with a conflict of interest. Another representative must vote.")
     if is_due(row.asked_at, row.valid_until, now):
-        return _("Has not confirmed their interests this year. They must do that on their own page first.")
+        return _("Has not confirmed their interests this year. They must first do so on their own page.")
     return ""
 
 

@@ -30,7 +30,7 @@ from govern.web.pages import page
 BALLOT_FIELDS = {
     "choice": lazy("Vote"),
     "reason": lazy("Reason"),
-    "mandate": lazy("Number of the member's resolution"),
+    "mandate": lazy("Member's resolution number"),
 }
 
 

@@ -64,7 +64,12 @@ def new() -> Response:
         return _redirect_to_prepared(vote)
     terms = terms_of(chosen_rule(form.profile.data))
     if terms.notice_days or terms.consultation_days:
-        flash_message(_("The vote is prepared. Its rule asks for notice first: choose the last day when you open it."))
+        flash_message(
+            _(
+                "The vote has been prepared. The rule requires notice to be given first: choose the "
+                "closing date when you open the vote."
+            )
+        )
         return redirect(url_for("votes.show", vote_id=vote.id), code=303)
     return redirect(url_for("votes.opening", vote_id=vote.id, closes_on=form.closes_on.data), code=303)
 
@@ -90,9 +95,9 @@ def to_opening(vote: Vote) -> Response:
     detail = get_vote_detail(vote.id)
     terms = terms_of(detail.profile)
     if terms.notice_days or terms.consultation_days:
-        flash_message(_("The vote is prepared. The secretariat can now give notice of it."))
+        flash_message(_("The vote has been prepared. The secretariat can now give notice of it."))
         return redirect(url_for("votes.show", vote_id=vote.id), code=303)
-    flash_message(_("The vote is prepared. Check it, then open it."))
+    flash_message(_("The vote has been prepared. Check it, then open it."))
     closes_on = today_here() + timedelta(days=days_proposed(detail))
     return redirect(url_for("votes.opening", vote_id=vote.id, closes_on=closes_on), code=303)
 
@@ -102,12 +107,12 @@ def to_notice_or_opening(vote: Vote) -> Response:
     terms = terms_of(get_vote_detail(vote.id).profile)
     if not terms.notice_days and not terms.consultation_days:
         return to_opening(vote)
-    flash_message(_("The vote is prepared. The secretariat can now give notice of it."))
+    flash_message(_("The vote has been prepared. The secretariat can now give notice of it."))
     return redirect(url_for("votes.notice", vote_id=vote.id), code=303)
 
 
 def _redirect_to_prepared(vote: Vote) -> Response:
-    flash_message(_("The vote is prepared. Check it, then open it."))
+    flash_message(_("The vote has been prepared. Check it, then open it."))
     return redirect(url_for("votes.show", vote_id=vote.id), code=303)
 
 
@@ -147,7 +152,8 @@ def say_saved(vote: VoteDetail, *, announced: bool) -> None:
     said = _("Saved.")
     if vote.differs_from_notice or (announced and not vote.announced):
         said += " " + _(
-            "You changed the vote, so it has no notice now. Give notice again, or put back the words that went out."
+            "You have changed the vote, so the notice no longer applies. Give notice again, or "
+            "restore the wording that was sent out."
         )
     flash_message(said)
 
@@ -270,7 +276,7 @@ def _form_page(form: MotionForm, vote: VoteDetail | None, source: VoteDetail | N
         carried_lines = write_text("", _carried_budget_lines(form, source))
     why_fixed: str = FIXED_WORDING
     if source and _has_notation(source):
-        why_fixed = _("You can change the text once the vote is prepared.")
+        why_fixed = _("You can change the text once the vote has been prepared.")
     return page(
         "votes/edit.html",
         form=form,

@@ -39,7 +39,7 @@ def _quorum_in_words(quorum: Mapping[str, Any]) -> str:
     if quorum["count"] == "heads":
         sentence = _("Quorum: %(took)s of %(all)s took part.", took=took_part, all=entitled)
     else:
-        sentence = _("Quorum: %(took)s of %(all)s votes took part.", took=took_part, all=entitled)
+        sentence = _("Quorum: %(took)s of %(all)s votes were represented.", took=took_part, all=entitled)
     if not quorum.get("within"):
         return str(sentence)
     college = quorum["within"].partition(":")[2]

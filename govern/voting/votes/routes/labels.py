@@ -48,7 +48,7 @@ STATES = {
     VoteState.WITHDRAWN: Tag("mute", lazy("Withdrawn"), "undo-2"),
 }
 STAGES = {
-    Stage.DISCUSSION: Tag("plain", lazy("In discussion"), "message-square"),
+    Stage.DISCUSSION: Tag("plain", lazy("Under discussion"), "message-square"),
     Stage.TALLIED: Tag("warn", lazy("Counted, not declared"), "lock"),
     Stage.FINAL: Tag("mute", lazy("Final"), "stamp"),
     Stage.EXPIRED: Tag("mute", lazy("Expired"), "clock"),
@@ -140,7 +140,7 @@ def base_name(criterion: Criterion, figures: CriterionResult) -> str:
         ("heads", "cast"): _("of the votes cast"),
         ("weight", "cast"): _("of the votes cast"),
         ("heads", "present"): _("of those voting"),
-        ("weight", "present"): _("of all votes cast or abstained"),
+        ("weight", "present"): _("of all votes cast, including abstentions"),
         ("heads", "entitled"): _("of all who can vote"),
         ("weight", "entitled"): _("of all votes"),
     }
@@ -186,7 +186,7 @@ def bar_of(criterion: Criterion, figures: CriterionResult, took_no_part: Fractio
     answers = _("%(yes)s for, %(no)s against", yes=readable(figures.yes), no=readable(figures.no))
     note = ""
     if criterion.count == "weight":
-        note = _("These figures are votes, not members: a member can have several.")
+        note = _("These figures show votes, not members: a member can have several votes.")
     return Bar(
         headline=title,
         sentence=f"{title}. {answers}.",
@@ -247,7 +247,7 @@ def _missed_quorum_words(quorum: QuorumResult) -> str:
     figures = {"took": readable(quorum.took_part), "all": readable(quorum.entitled), "needed": readable(needed)}
     if quorum.count == "heads":
         return str(_("%(took)s of %(all)s took part, %(needed)s needed", **figures))
-    return str(_("%(took)s of %(all)s votes took part, %(needed)s needed", **figures))
+    return str(_("%(took)s of %(all)s votes represented, %(needed)s needed", **figures))
 
 
 def voted(choice: Choice, name: str = "") -> str:
@@ -323,8 +323,8 @@ def _quorum_so_far(quorum: QuorumResult) -> str:
 def secrecy_words(*, secret: bool) -> str:
     """Who sees how somebody votes."""
     if secret:
-        return str(_("Secret: nobody sees your vote"))
-    return str(_("Not secret: members see your vote after closing"))
+        return str(_("Secret: nobody can see how you vote"))
+    return str(_("Not secret: members will see your vote after voting closes"))
 
 
 def majority(rule: Rule) -> str:
@@ -337,12 +337,12 @@ def majority(rule: Rule) -> str:
     if criterion.of != "yes":
         return ""
     if criterion.count == "heads" and criterion.base == "entitled":
-        return str(_("It passes if %(share)s of all members vote For.", share=share))
+        return str(_("It passes if %(share)s of all members vote in favour.", share=share))
     if criterion.count == "heads":
-        return str(_("It passes if %(share)s of those who vote say For.", share=share))
+        return str(_("It passes if %(share)s of those voting are in favour.", share=share))
     if criterion.base == "entitled":
-        return str(_("It passes if %(share)s of all votes are For.", share=share))
-    return str(_("It passes if %(share)s of the votes cast are For.", share=share))
+        return str(_("It passes if %(share)s of all votes are in favour.", share=share))
+    return str(_("It passes if %(share)s of the votes cast are in favour.", share=share))
 
 
 def _turnout_words(quorum: QuorumResult, noun: str) -> str:
@@ -373,23 +373,25 @@ def cast_words(elector: Elector, ballot: object, *, named: object) -> str:
     """
     if ballot:
         if named:
-            return str(_("Change the vote of %(name)s", name=elector.label))
+            return str(_("Change the vote on behalf of %(name)s", name=elector.label))
         return str(_("Change my vote"))
-    wording = _("Cast %(votes)s of %(name)s") if named else _("Cast %(votes)s")
+    wording = _("Cast %(votes)s on behalf of %(name)s") if named else _("Cast %(votes)s")
     return str(wording) % {"votes": votes_words(elector.weight), "name": elector.label}
 
 
 def seal_words(elector: Elector, ballot: object, *, named: object) -> str:
     """The same for a secret ballot."""
     if named:
-        wording = _("Change the vote of %(name)s") if ballot else _("Cast the secret vote of %(name)s")
+        wording = (
+            _("Change the vote on behalf of %(name)s") if ballot else _("Cast a secret vote on behalf of %(name)s")
+        )
         return str(wording) % {"name": elector.label}
     return str(_("Change my vote") if ballot else _("Cast my secret vote"))
 
 
 def fill_words(elector: Elector, ballot: object) -> str:
     """The way to one of several ballots between options."""
-    wording = _("Change the ballot of %(name)s") if ballot else _("Fill in the ballot of %(name)s")
+    wording = _("Change the ballot on behalf of %(name)s") if ballot else _("Fill in the ballot on behalf of %(name)s")
     return str(wording) % {"name": elector.label}
 
 
@@ -404,17 +406,17 @@ def voting_as(line: OwnElector, *, by_weight: bool) -> Markup:
         return Markup("")
     name = Markup("<b><bdi>{}</bdi></b>").format(line.elector.label)
     if not by_weight:
-        return escape(_("Voting for %(name)s")) % {"name": name}
+        return escape(_("Voting on behalf of %(name)s")) % {"name": name}
     votes = Markup("<b>{}</b>").format(votes_words(line.elector.weight))
-    return escape(_("Voting for %(name)s with %(votes)s")) % {"name": name, "votes": votes}
+    return escape(_("Voting on behalf of %(name)s with %(votes)s")) % {"name": name, "votes": votes}
 
 
 def meanings(rule: Rule) -> dict[str, str]:
     """Return the hint under each answer on a ballot: what it does under this rule."""
     # An abstention weighs against the motion, unless every majority is a share of only the votes for and against.
     bases = {criterion.base for criterion in rule.criteria}
-    without_effect = _("Counts for the quorum, not for the result")
-    raises_the_bar = _("Counts for the quorum, and makes the majority harder to reach")
+    without_effect = _("Counts towards the quorum, but not the result")
+    raises_the_bar = _("Counts towards the quorum, and makes the majority harder to reach")
     return {
         Choice.YES.value: _("Adopt the text"),
         Choice.NO.value: _("Do not adopt it"),

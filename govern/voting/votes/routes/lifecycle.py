@@ -50,7 +50,7 @@ def notice(vote: VoteDetail) -> Response:
     if submitted(
         form,
         lambda: announce_vote(actor(), vote.vote, expires_at=form.expiry(current_user.cluster.zone)),
-        _("Notice is given. All voters are told by email."),
+        _("Notice has been given. All voters will be told by email."),
     ):
         return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
     return page("votes/notice.html", vote=vote, form=form, terms=terms_of(vote.profile), faults=faults_of(vote.motion))
@@ -66,7 +66,7 @@ def extension(vote: VoteDetail) -> Response:
         closes_at = form.closing(current_user.cluster.zone)
         extend_vote(actor(), vote.vote, closes_at=closes_at, reason=form.reason.data or "")
 
-    if submitted(form, act, _("The vote closes later. All voters are told by email.")):
+    if submitted(form, act, _("The vote has been extended. All voters will be told by email.")):
         return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
     return page("votes/extension.html", vote=vote, form=form, vote_labels=labels)
 
@@ -122,7 +122,7 @@ def annul(vote: VoteDetail) -> Response:
             raise NotFoundError
         annul_decision(actor(), vote.decision, reason=form.reason.data or "")
 
-    if submitted(form, act, _("The result is annulled. Its number stays in the register.")):
+    if submitted(form, act, _("The result has been annulled. The decision number will stay in the register.")):
         return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
     annulling = terms_of_vote(vote).annulling
     may = vote.vote.annulled_at is None and may_annul_result(actor(), annulling, vote, list_appeal_bodies())
@@ -136,7 +136,7 @@ def withdraw(vote: VoteDetail) -> Response:
     form = ReasonForm()
     if form.validate_on_submit():
         withdraw_vote(actor(), vote.vote, reason=form.reason.data or "")
-        flash_message(_("The vote is withdrawn. Its ballots are not counted."))
+        flash_message(_("The vote has been withdrawn. Its ballots will not be counted."))
         return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
     return page("votes/withdraw.html", form=form, vote=vote)
 

@@ -41,9 +41,9 @@ def find_ballot_lock(vote: VoteDetail, own: OwnElector) -> BallotLock | None:
     address = current_user.cluster.help_email
     mailto = f"mailto:{address}" if address else None
     if own.recused:
-        cause = _("Reason: %(ground)s. The documents of this item are not shown to you.", ground=own.ground)
+        cause = _("Reason: %(ground)s. You cannot see the documents for this item.", ground=own.ground)
         way_out = _(
-            "If the reason is wrong, write to the secretariat soon: it can withdraw the vote and open it again."
+            "If you dispute the reason, write to the secretariat soon: it can withdraw the vote and open it again."
         )
         return BallotLock(
             _("You may not vote on this: conflict of interest"),
@@ -58,12 +58,12 @@ def find_ballot_lock(vote: VoteDetail, own: OwnElector) -> BallotLock | None:
     if not is_of_body:
         return None
     if own.elector is None:
-        cause = _("Your organisation could not vote on the day this vote opened.")
+        cause = _("Your organisation was not entitled to vote on the day this vote opened.")
         return BallotLock(_("You cannot vote here"), cause, mailto, _("Write to the secretariat"))
     if not own.elector.entitled:
         return _lock_without_vote(vote, own)
     if not may_cast_ballot(actor()):
-        cause = _("Only the delegate or a deputy votes for %(name)s.", name=own.elector.label)
+        cause = _("Only the delegate or a deputy can vote on behalf of %(name)s.", name=own.elector.label)
         return BallotLock(_("You cannot vote here"), cause, mailto, _("Write to the secretariat"))
     # The member or seat can vote, but this person may be absent, have a conflict, or be outranked.
     return _lock_by_gates(own)
@@ -79,15 +79,18 @@ def _lock_without_vote(vote: VoteDetail, own: OwnElector) -> BallotLock:
     reason = explain_no_vote(elector.reason, frozen_on, "you have")
     # Only a reason about late dues is reworded, so an unchanged one has another cause.
     if reason == elector.reason:
-        fixed = _("Changes since the vote opened count from the next vote on.")
+        fixed = _("Changes made since the vote opened will apply from the next vote.")
         return BallotLock(title, f"{reason} {fixed}")
     if elector.member_id is None:
         return BallotLock(title, reason)
     standing = standing_of(elector.member_id, today_here())
     if not standing.good:
-        still = _("It is still unpaid. Once it is paid, or a plan is agreed, you can vote from the next vote on.")
-        return BallotLock(title, f"{reason} {still}", url_for("dues.restore"), _("Get the vote back"))
-    settled = _("It has been paid or settled since. You can vote from the next vote on.")
+        still = _(
+            "The amount is still unpaid. Once it is paid, or a payment plan is agreed, you can take "
+            "part from the next vote onwards."
+        )
+        return BallotLock(title, f"{reason} {still}", url_for("dues.restore"), _("Regain voting rights"))
+    settled = _("The amount has since been paid or settled. You can take part from the next vote onwards.")
     return BallotLock(title, f"{reason} {settled}")
 
 

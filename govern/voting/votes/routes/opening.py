@@ -153,8 +153,8 @@ def _say_who_is_mailed(opened: Opening) -> str:
         return str(_("The vote is open. People can vote once they have accepted their invitation."))
     return str(
         ngettext(
-            "The vote is open. %(num)s member is being told by email.",
-            "The vote is open. %(num)s members are being told by email.",
+            "The vote is open. %(num)s member is being notified by email.",
+            "The vote is open. %(num)s members are being notified by email.",
             with_voter + _count_invited(without_voter),
         )
     )
@@ -253,11 +253,18 @@ def _remark_on_no_effect(planned: Opening) -> list[Remark]:
     """Warn of a motion that looks as if it changed a rule or a tariff or admitted somebody, and would not."""
     earlier = planned.motion.follows_id
     if earlier and has_brought_into_force(get_motion(earlier)) and find_proposed(planned.motion) is None:
-        return [Remark(_("This vote changes no rule and no tariff"), _("To change one, start from its own page."))]
+        return [
+            Remark(
+                _("This vote will not change any rule or tariff"),
+                _("To change a rule or tariff, start from its own page."),
+            )
+        ]
     named = any(subject.kind == ADMISSION for subject in subjects_of(planned.motion.id))
     if not named or find_proposed(planned.motion) is not None:
         return []
-    return [Remark(_("This vote admits nobody"), _("To admit an applicant, start the vote from its application."))]
+    return [
+        Remark(_("This vote will not admit anybody"), _("To admit an applicant, start the vote from its application."))
+    ]
 
 
 def _remark_on_arrears(planned: Opening) -> list[Remark]:
@@ -267,11 +274,13 @@ def _remark_on_arrears(planned: Opening) -> list[Remark]:
     if not number:
         return []
     known = bank_known_until()
-    title = ngettext("%(num)s member cannot vote: dues are late", "%(num)s members cannot vote: dues are late", number)
+    title = ngettext(
+        "%(num)s member cannot vote: dues are overdue", "%(num)s members cannot vote: dues are overdue", number
+    )
     read = _("No bank statement has been imported.")
     if known is not None:
         read = _("You have bank statements up to %(day)s.", day=formats.current().day(known))
-    since = _("Book later payments first, so that these members can vote.")
+    since = _("First book any recent payments, so that these members can vote.")
     return [Remark(title, f"{read} {since}")]
 
 
@@ -293,7 +302,7 @@ def _remark_on_missing_delegates(planned: Opening) -> list[Remark]:
     if names := [line.label for line in without if line.member_id not in invited]:
         title = ngettext("%(num)s member has no delegate", "%(num)s members have no delegate", len(names))
         advice = _(
-            "Nobody can vote for %(names)s. Invite a delegate: it can vote until the vote closes.",
+            "Nobody can vote on behalf of %(names)s. Invite a delegate: they can vote until the vote closes.",
             names=formats.current().value(names),
         )
         found.append(Remark(title, advice))

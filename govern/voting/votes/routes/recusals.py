@@ -29,7 +29,7 @@ def contest_recusal(vote: Recusals) -> Response:
     form = ContestForm()
     code = form.code.data or ""
     reason = form.reason.data or ""
-    done = _("Your objection is saved. The chair decides before the vote opens.")
+    done = _("Your objection has been saved. The chair will decide before the vote opens.")
     if submitted(form, lambda: contest(actor(), vote.detail.vote, code, reason=reason), done):
         return redirect(url_for("votes.recusals", vote_id=vote.detail.vote.id), code=303)
     return _recusals_page(get_recusals(vote.detail.vote.id), form)

@@ -28,10 +28,12 @@ def list_closing_remarks(closes_at: datetime, usual_days: int) -> list[Remark]:
         title = ngettext(
             "The vote would be open for %(num)s more day", "The vote would be open for %(num)s more days", days
         )
-        usual = ngettext("Usual under this rule: %(num)s day.", "Usual under this rule: %(num)s days.", usual_days)
+        usual = ngettext(
+            "Usual period under this rule: %(num)s day.", "Usual period under this rule: %(num)s days.", usual_days
+        )
         look = _("Check the date: an open vote can only be extended, not shortened.")
         found.append(Remark(title, f"{usual} {look}"))
     if clock.comes_twice(closes_at, zone):
-        explanation = _("The clocks go back on that day. The vote closes when it is this time for the first time.")
+        explanation = _("The clocks go back on that day. The vote will close at the first occurrence of this time.")
         found.append(Remark(_("This time occurs twice"), explanation))
     return found

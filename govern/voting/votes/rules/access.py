@@ -133,11 +133,11 @@ def check_annulling(
 ) -> None:
     """Refuse to annul unless the rule names this person, and the result is declared and not annulled yet."""
     if not may_annul_result(actor, annulling, vote, appeal_bodies):
-        raise NotAllowedError(_("Under the rule of this vote you cannot annul its result."))
+        raise NotAllowedError(_("Under the rule for this vote, you cannot annul its result."))
     if annulled:
         raise RuleBrokenError(_("This result has already been annulled."))
     if vote.state is not VoteState.DECLARED:
-        raise RuleBrokenError(_("Only a declared result can be annulled. Withdraw an open vote instead."))
+        raise RuleBrokenError(_("Only a declared result can be annulled. If the vote is open, withdraw it instead."))
 
 
 def may_propose_annulling(actor: Actor, vote: VoteHead) -> bool:

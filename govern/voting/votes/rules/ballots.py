@@ -95,7 +95,7 @@ def _read_option_fields(paper: BallotPaper, fields: Mapping[str, Sequence[str]],
     entered = {}
     for number, values in sent.items():
         if len(values) > 1:
-            faults.append(_("%(option)s was sent twice.", option=_label_of(paper, int(number))))
+            faults.append(_("%(option)s was submitted twice.", option=_label_of(paper, int(number))))
         if text := "".join(values).strip():
             entered[int(number)] = text
     _refuse_faults(faults)
@@ -144,7 +144,7 @@ def _read_ranks(paper: BallotPaper, entered: Mapping[int, str]) -> Content:
         else:
             faults.append(
                 _(
-                    "%(option)s: %(text)s is not a rank. Enter a number of 1 or more, or leave it empty.",
+                    "%(option)s: %(text)s is not a valid rank. Enter a number of 1 or more, or leave it empty.",
                     option=_label_of(paper, number),
                     text=repr(text[:20]),
                 )
@@ -157,7 +157,7 @@ def _read_ranks(paper: BallotPaper, entered: Mapping[int, str]) -> Content:
             labels = [_label_of(paper, number) for number in options_by_rank[rank]]
             if len(labels) > 1:
                 faults.append(
-                    _("%(options)s have the same rank %(rank)s. Give each its own rank.", options=labels, rank=rank)
+                    _("%(options)s share rank %(rank)s. Give each a different rank.", options=labels, rank=rank)
                 )
         faults += _gap_faults(ranks)
     if len(entered) > paper.limit:
@@ -174,7 +174,7 @@ def _gap_faults(ranks: Sequence[int]) -> list[str]:
         if wanted != found:
             return [
                 _(
-                    "No option has rank %(wanted)s, but one has rank %(found)s. Leave no gap.",
+                    "No option has rank %(wanted)s, but one has rank %(found)s. Do not skip any ranks.",
                     wanted=wanted,
                     found=found,
                 )
@@ -186,7 +186,7 @@ def _read_scores(paper: BallotPaper, entered: Mapping[int, str]) -> Content:
     """Read a score ballot from the score typed for each option's number; InputError with every fault."""
     faults: list[str] = [
         _(
-            "%(option)s: %(text)s is not a score. Enter a whole number from 0 to %(top)s.",
+            "%(option)s: %(text)s is not a valid score. Enter a whole number from 0 to %(top)s.",
             option=_label_of(paper, number),
             text=repr(text[:20]),
             top=paper.top,

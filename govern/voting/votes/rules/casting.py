@@ -16,8 +16,10 @@ from govern.people.interests.rules import check_confirmed
 FIRST = 0
 PROXY = 1_000_000
 """The rank of ballots cast under a proxy: behind every representative of the member itself."""
-ON_PAPER = _("This vote is held on paper. Give your ballot to the tellers.")
-AWAY = _("Only those who take part in the meeting can vote. If you do, ask the secretariat to record you as present.")
+ON_PAPER = _("This vote is being held on paper. Give your ballot to the tellers.")
+AWAY = _(
+    "Only those attending the meeting can vote. If you are attending, ask the secretariat to record you as present."
+)
 
 
 class Gates(Protocol):
@@ -54,18 +56,18 @@ def check_rank(own: int, standing: int | None, *, same_person: bool) -> None:
     if may_replace(own, standing, same_person=same_person):
         return
     if own == PROXY:
-        raise RuleBrokenError(_("The member has voted itself. Its own vote counts."))
+        raise RuleBrokenError(_("The member has voted directly. Its own vote counts."))
     if standing == FIRST:
         raise RuleBrokenError(_("Your delegate has already voted. A deputy cannot change that vote."))
     raise RuleBrokenError(
-        _("Another deputy has already voted. Only the delegate or a higher deputy can change that vote.")
+        _("Another deputy has already voted. Only the delegate or a higher-ranking deputy can change that vote.")
     )
 
 
 def check_final(standing_rank: int | None, *, may_change: bool) -> None:
     """Refuse a second ballot where the rule allows no change. The member's own still replaces that of its proxy."""
     if not may_change and standing_rank not in {None, PROXY}:
-        raise RuleBrokenError(_("You have already voted. The rule of this vote does not allow changes."))
+        raise RuleBrokenError(_("You have already voted. The rule for this vote does not allow changes."))
 
 
 def check_gates(actor: Actor, paper: Gates, now: datetime) -> int:

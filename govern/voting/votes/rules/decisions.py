@@ -87,11 +87,11 @@ def check_act(  # noqa: PLR0913 - all that an act rests on
     if outcome not in TAKES_EFFECT:
         raise RuleBrokenError(_("This decision was never in force."))
     if annulled:
-        raise RuleBrokenError(_("This decision is annulled. It can no longer change."))
+        raise RuleBrokenError(_("This decision has been annulled. It can no longer be changed."))
     if not reason.strip():
-        raise InputError(_("Give the reason."))
+        raise InputError(_("Give a reason."))
     if effective_on < decided_on:
-        raise InputError(_("Choose the day of the decision or a later one."))
+        raise InputError(_("Choose a date on or after the date of the decision."))
     if ends_on is not None and ends_on < effective_on:
         raise InputError(_("The last day is before the first. Change one of them."))
 

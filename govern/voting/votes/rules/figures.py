@@ -175,7 +175,7 @@ def _read_subject(line: str, currency: str, departments: Mapping[str, int]) -> S
             shares[departments[payer]] = minor
         else:
             raise InputError(
-                _("No department has the code %(who)s. There are: %(names)s.", who=payer, names=sorted(departments))
+                _("No department has the code %(who)s. The codes are: %(names)s.", who=payer, names=sorted(departments))
             )
     return SubjectDraft(
         kind=next(kind for kind, name in KINDS.items() if name == match["kind"]),

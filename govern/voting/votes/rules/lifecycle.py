@@ -117,15 +117,17 @@ def check_open(state: VoteState) -> None:
     if state is VoteState.PREPARED:
         raise RuleBrokenError(_("This vote has not opened yet."))
     if state is VoteState.WITHDRAWN:
-        raise TooLateError(_("This vote was withdrawn. No ballot can be cast."))
+        raise TooLateError(_("This vote has been withdrawn. No ballots can be cast."))
     if state is not VoteState.OPEN:
-        raise TooLateError(_("This vote has closed. No ballot can be cast or changed any more."))
+        raise TooLateError(_("This vote has closed. Ballots can no longer be cast or changed."))
 
 
 def check_elector(*, on_roll: bool, entitled: bool, reason: str, recused: bool, ground: str) -> None:
     """Refuse a ballot of an elector that has no vote here, and say why and what to do."""
     if not on_roll:
-        raise NotAllowedError(_("You cannot vote here. Your organisation could not vote on the day this vote opened."))
+        raise NotAllowedError(
+            _("You cannot vote here. Your organisation was not entitled to vote on the day this vote opened.")
+        )
     if not entitled:
         raise NotAllowedError(reason)
     if recused:

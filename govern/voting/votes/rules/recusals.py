@@ -32,7 +32,7 @@ GROUND_WORDING = {
     InterestKind.FUNDER: _("funder of %(what)s"),
     InterestKind.OFFICE: _("holds an office at %(what)s"),
     InterestKind.FAMILY: _("family tie to %(what)s"),
-    InterestKind.OTHER: _("tied to %(what)s"),
+    InterestKind.OTHER: _("connected to %(what)s"),
 }
 Holder = tuple[str, int]
 """("member", key), ("seat", key) or ("user", key)."""
@@ -248,11 +248,11 @@ def settle_recusals(proposals: Sequence[ProposedRecusal], by_hand: Mapping[str, 
     """
     waiting = [proposal.code for proposal in proposals if proposal.contested and proposal.lifted is None]
     if waiting:
-        raise RuleBrokenError(_("The chair must first decide on the objection of: %(names)s.", names=waiting))
+        raise RuleBrokenError(_("The chair must first rule on the objection from: %(names)s.", names=waiting))
     lifted = [proposal.code for proposal in proposals if proposal.lifted and proposal.code in by_hand]
     if lifted:
         raise RuleBrokenError(
-            _("The chair has decided that these may vote: %(names)s. Remove them from the list.", names=lifted)
+            _("The chair has decided that the following may vote: %(names)s. Remove them from the list.", names=lifted)
         )
     proposed = {proposal.code: proposal.ground for proposal in proposals if not proposal.lifted}
     return proposed | dict(by_hand)
@@ -303,7 +303,7 @@ def check_reason(reason: str) -> str:
     """The reason as it is kept; InputError without one."""
     kept = reason.strip()
     if not kept:
-        raise InputError(_("Give the reason."))
+        raise InputError(_("Give a reason."))
     if len(kept) > LONGEST_REASON:
         raise InputError(_("Shorten the reason to %(longest_reason)s characters.", longest_reason=LONGEST_REASON))
     return kept

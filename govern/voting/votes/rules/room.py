@@ -61,8 +61,8 @@ def why_not_in_room(terms: Terms) -> str:
     """Say why a vote cannot be decided during a meeting; return "" if it can."""
     if terms.least_days:
         return _(
-            "Under its rule this vote is open at least %(days)s, so it cannot be decided in the meeting. "
-            "Open it on its own page.",
+            "The rule requires this vote to be open for at least %(days)s, so it cannot be decided in"
+            " the meeting. Open it from its own page.",
             days=days(terms.least_days),
         )
     return ""
@@ -75,9 +75,11 @@ def check_room(terms: Terms, room: Room, *, motion: bool) -> None:
     if motion and terms.secrecy == "secret" and room is not Room.PHONES:
         raise RuleBrokenError(ON_PHONES)
     if motion and room is Room.PAPER:
-        raise RuleBrokenError(_("Only elections are held on paper. Choose hands or phones."))
+        raise RuleBrokenError(_("Only elections can be held on paper. Choose a show of hands or phones."))
     if terms.secrecy == "secret" and room not in {Room.PHONES, Room.PAPER}:
-        raise RuleBrokenError(_("This election is secret. Everybody votes on a phone, or everybody on paper."))
+        raise RuleBrokenError(
+            _("This election is secret. Either everybody votes on a phone, or everybody votes on paper.")
+        )
 
 
 def counts_heads(rule: Rule, counting: str) -> bool:
@@ -98,8 +100,8 @@ def check_numbers(numbers: Numbers, heads: int) -> None:
     if numbers.together != heads:
         raise InputError(
             _(
-                "You counted %(counted)s, but %(heads)s in the room can raise a hand. Count again with the "
-                "abstentions, or correct who is in the room.",
+                "You counted %(counted)s, but the number in the room who can raise a hand is %(heads)s. "
+                "Count again, including abstentions, or correct the list of those present.",
                 counted=numbers.together,
                 heads=heads,
             )
@@ -113,12 +115,12 @@ def check_list(hands: Mapping[int, object], names: Mapping[int, str], gone: int)
     """
     came = [name for key, name in names.items() if key not in hands]
     if came:
-        raise InputError(_("Now also in the room: %(names)s. Look at the list, then count again.", names=came))
+        raise InputError(_("Now also in the room: %(names)s. Check the list, then count again.", names=came))
     if gone:
         raise InputError(
             ngettext(
-                "%(num)s person has left the room. Look at the list, then count again.",
-                "%(num)s people have left the room. Look at the list, then count again.",
+                "%(num)s person has left the room. Check the list, then count again.",
+                "%(num)s people have left the room. Check the list, then count again.",
                 gone,
             )
         )

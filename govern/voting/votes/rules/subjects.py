@@ -32,11 +32,11 @@ def check_subjects(subjects: Sequence[SubjectDraft]) -> None:
     # Semicolons and commas separate the parts of a subject's line in the text, which must be read back.
     for subject in subjects:
         if ";" in subject.cost:
-            faults.append(_("%(code)s: no semicolon in the kind of cost.", code=subject.code))
+            faults.append(_("%(code)s: the cost type must not contain a semicolon.", code=subject.code))
     codes = [subject.code for subject in subjects if subject.code]
     for code in codes:
         if "," in code:
-            faults.append(_("%(code)s: no comma in the code.", code=code))
+            faults.append(_("%(code)s: the code must not contain a comma.", code=code))
     for code in sorted(set(codes)):
         if codes.count(code) > 1:
             faults.append(_("Two subjects have the code %(code)s.", code=code))

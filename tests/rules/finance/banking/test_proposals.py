@@ -100,33 +100,47 @@ def test_a_word_that_many_members_share_points_to_none(clinics, found):
 @pytest.mark.parametrize(
     ("minor", "line", "member", "invoices", "score", "reasons"),
     [
-        (1, {"text": REFERENCE}, 1, (FIRST,), 100, [f"reference is that of {FIRST}"]),
-        (100_00, {"text": REFERENCE}, 1, (FIRST,), 100, ["reference", f"open on {FIRST}"]),
-        (99_99, {"text": FIRST}, 1, (FIRST,), 50, [f"text names {FIRST}"]),
-        (100_00, {"text": FIRST}, 1, (FIRST,), 90, ["text names", f"open on {FIRST}"]),
-        (140_00, {"text": f"{FIRST} {SECOND}"}, 1, (FIRST, SECOND), 90, ["text names", SECOND]),
-        (40_00, {"text": FIRST}, 1, (FIRST,), 90, [f"text names {FIRST}", f"open on {SECOND}"]),
-        (5_00, {"text": SETTLED}, 1, (SETTLED,), 50, [f"text names {SETTLED}"]),
+        (1, {"text": REFERENCE}, 1, (FIRST,), 100, [f"reference matches {FIRST}"]),
+        (100_00, {"text": REFERENCE}, 1, (FIRST,), 100, ["reference", f"outstanding on {FIRST}"]),
+        (99_99, {"text": FIRST}, 1, (FIRST,), 50, [f"text mentions {FIRST}"]),
+        (100_00, {"text": FIRST}, 1, (FIRST,), 90, ["text mentions", f"outstanding on {FIRST}"]),
+        (140_00, {"text": f"{FIRST} {SECOND}"}, 1, (FIRST, SECOND), 90, ["text mentions", SECOND]),
+        (40_00, {"text": FIRST}, 1, (FIRST,), 90, [f"text mentions {FIRST}", f"outstanding on {SECOND}"]),
+        (5_00, {"text": SETTLED}, 1, (SETTLED,), 50, [f"text mentions {SETTLED}"]),
         (5_00, {"account": "CLINIC"}, 1, (), 55, ["from this account"]),
-        (40_00, {"account": "CLINIC"}, 1, (SECOND,), 95, ["from this account", "open on"]),
-        (5_00, {"account": "CLINIC", "name": "Clinic North"}, 1, (), 90, ["from this account", "sender has"]),
+        (40_00, {"account": "CLINIC"}, 1, (SECOND,), 95, ["from this account", "outstanding on"]),
+        (
+            5_00,
+            {"account": "CLINIC", "name": "Clinic North"},
+            1,
+            (),
+            90,
+            ["from this account", "sender's name matches"],
+        ),
         (5_00, {"text": "dues m001"}, 1, (), 35, ["member's code"]),
         (5_00, {"text": "dues M-001"}, 1, (), 35, ["member's code"]),
-        (250_00, {"text": "dues h-2"}, 2, (HOTEL,), 75, ["member's code", f"open on {HOTEL}"]),
-        (5_00, {"name": "Valley Spa", "text": "Valley Spa"}, 3, (), 35, ["sender has"]),
+        (250_00, {"text": "dues h-2"}, 2, (HOTEL,), 75, ["member's code", f"outstanding on {HOTEL}"]),
+        (5_00, {"name": "Valley Spa", "text": "Valley Spa"}, 3, (), 35, ["sender's name matches"]),
         (5_00, {"text": "TRF VALLEY SPA"}, 3, (), 35, ["text contains the member's name"]),
-        (140_00, {"name": "Clinic North"}, 1, (FIRST, SECOND), 75, ["sender has", "open on"]),
-        (250_00, {"name": "Valley Spa", "text": "M003"}, 3, (SPA,), 100, ["code", "sender has", "open on"]),
-        (100_00, {"text": "2026-0999"}, 1, (FIRST,), 30, [f"open on {FIRST}"]),
-        (5_00, {"text": FIRST, "name": "Valley Spa"}, 1, (FIRST,), 50, ["text names", "another member"]),
-        (5_00, {"text": SPA, "name": "Clinic North"}, 3, (SPA,), 50, ["text names", "another member"]),
-        (250_00, {"account": "GROUP"}, 2, (HOTEL,), 74, ["account", "open on", "another member fits"]),
-        (5_00, {"account": "GROUP"}, 2, (), 55, ["account", "another member fits"]),
+        (140_00, {"name": "Clinic North"}, 1, (FIRST, SECOND), 75, ["sender's name matches", "outstanding on"]),
+        (
+            250_00,
+            {"name": "Valley Spa", "text": "M003"},
+            3,
+            (SPA,),
+            100,
+            ["code", "sender's name matches", "outstanding on"],
+        ),
+        (100_00, {"text": "2026-0999"}, 1, (FIRST,), 30, [f"outstanding on {FIRST}"]),
+        (5_00, {"text": FIRST, "name": "Valley Spa"}, 1, (FIRST,), 50, ["text mentions", "another member"]),
+        (5_00, {"text": SPA, "name": "Clinic North"}, 3, (SPA,), 50, ["text mentions", "another member"]),
+        (250_00, {"account": "GROUP"}, 2, (HOTEL,), 74, ["account", "outstanding on", "another member also matches"]),
+        (5_00, {"account": "GROUP"}, 2, (), 55, ["account", "another member also matches"]),
     ],
 )
 def test_facts_add_up(minor, line, member, invoices, score, reasons):  # noqa: PLR0913, PLR0917 - columns
     found = proposal_for(minor, **line)
-    is_doubted = "the sender has the name of another member" in map(str, found.reasons)
+    is_doubted = "the sender's name matches another member's" in map(str, found.reasons)
     assert found == ProposedBooking(7, ((member, minor),), invoices, score, found.reasons, is_doubted=is_doubted)
     assert gives_reasons(found, reasons)
 
@@ -153,9 +167,9 @@ def test_each_line_has_its_own_proposal():
 @pytest.mark.parametrize(
     ("minor", "parts", "score", "reason"),
     [
-        (390_00, ((1, 140_00), (2, 250_00)), 90, "of 2 members"),
-        (389_99, ((1, 389_99),), 50, "of 2 members, but the sum is different"),
-        (390_01, ((1, 390_01),), 50, "of 2 members, but the sum is different"),
+        (390_00, ((1, 140_00), (2, 250_00)), 90, "for 2 members"),
+        (389_99, ((1, 389_99),), 50, "for 2 members, but the total is different"),
+        (390_01, ((1, 390_01),), 50, "for 2 members, but the total is different"),
     ],
 )
 def test_one_transfer_for_several_members_is_split_only_when_exact(minor, parts, score, reason):
@@ -237,7 +251,7 @@ def test_an_account_that_members_with_equal_debts_share_proves_nothing(sharing):
     senders = [Sender("GROUP", member.member_id) for member in members]
     proposal = propose([Received(7, 250_00, "", account="GROUP")], invoices, members, senders)[7]
     assert not proposal.likely
-    assert proposal.reasons.count("another member fits as well") == 1
+    assert proposal.reasons.count("another member also matches") == 1
 
 
 def test_a_member_whose_named_invoice_is_paid_gets_no_part():

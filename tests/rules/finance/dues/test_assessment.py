@@ -204,5 +204,5 @@ def test_a_row_that_cannot_be_taken_is_named(row, field, words):
 
 
 def test_only_the_reference_may_be_missing():
-    assert says(refusal(lambda: opening(("M1",), headers=("member",))), "No column holds due, amount.")
+    assert says(refusal(lambda: opening(("M1",), headers=("member",))), "No column contains due, amount.")
     assert opening(("M1", "2025-03-04", "9.00"), headers=("member", "due", "amount")).items[0].reference == ""

@@ -54,18 +54,18 @@ FEE = f"The fee of {eur(100)}"
         ([due(0)], (True, 0, 0), f"{FEE} is due today.", ""),
         ([due(1, 40)], (True, 0, 0), f"{eur(40)} is due on {shown(day(1))}.", ""),
         ([due(-1)], (True, 1, 0), f"{FEE} is 1 day late.", f"{eur(100)} or ask for instalments or relief by "),
-        ([due(-90)], (True, 90, 0), f"{FEE} is 90 days late.", f"by {shown(TODAY)}; after that day"),
-        ([due(-1, 40)], (True, 1, 0), f"{FEE}, {eur(40)} of it still open, is 1 day late.", eur(40)),
-        ([due(-2, 40)], (True, 2, 0), f"{FEE}, {eur(40)} of it still open, is 2 days late.", eur(40)),
+        ([due(-90)], (True, 90, 0), f"{FEE} is 90 days late.", f"by {shown(TODAY)}; after that date"),
+        ([due(-1, 40)], (True, 1, 0), f"{FEE}, with {eur(40)} still outstanding, is 1 day late.", eur(40)),
+        ([due(-2, 40)], (True, 2, 0), f"{FEE}, with {eur(40)} still outstanding, is 2 days late.", eur(40)),
         (
             [due(-91), due(-90, 5)],
             (False, 91, 100),
             "91 days late, and the vote is suspended after more than 90 days.",
-            f"{eur(105)} is late in all. To get the vote back today, pay at least {eur(100)}.",
+            f"{eur(105)} is overdue in total. To have the vote restored today, pay at least {eur(100)}.",
         ),
         ([due(-92), due(-91, 5)], (False, 92, 105), "92 days late", f"{eur(105)} or ask for instalments or relief;"),
-        ([due(-91, held=True)], (True, 91, 0), "relief keeps the vote", ""),
-        ([due(-90, held=True)], (True, 90, 0), "90 days late.", "after that day"),
+        ([due(-91, held=True)], (True, 91, 0), "continue for as long as the approved relief lasts", ""),
+        ([due(-90, held=True)], (True, 90, 0), "90 days late.", "after that date"),
         ([due(-99, **DEFERRED)], (True, 0, 0), f"{eur(100)} is deferred until {shown(day(9))}", ""),
         ([due(-99, **COLLECTED)], (True, 0, 0), f"{eur(100)} will be collected on {shown(day(3))}", ""),
     ],
@@ -102,7 +102,7 @@ def test_sums_and_what_to_pay_next():
 @pytest.mark.parametrize(("due_offset", "last_offset"), [(-99, 9), (-10, 80)])
 def test_a_deferral_does_not_move_the_due_day(due_offset, last_offset):
     warning = standing([due(due_offset, **DEFERRED)], 0, Policy("EUR"), TODAY).after_deferral
-    assert says(warning, f"by {shown(day(9))}, it counts as late from its due date, {shown(day(due_offset))}.")
+    assert says(warning, f"by {shown(day(9))}, it will count as overdue from its due date, {shown(day(due_offset))}.")
     assert warning.endswith(f"after {shown(day(last_offset))}.")
     assert after_deferral(Standing(deferred_until=TODAY), 90) == ""
 
@@ -149,10 +149,10 @@ def test_small_rules(rule, arguments, expected):
         ("waiver", 0, 1, 1098, ""),
         ("waiver", 100, 0, 1099, "three years"),
         ("waiver", 101, 0, 1, "between 1 and 100"),
-        ("waiver", 0, 0, 1, "how much"),
-        ("reduction", 1, 1, 1, "how much"),
-        ("zero", 1, 0, 1, "no percentage"),
-        ("hold", 0, 1, 1, "no percentage"),
+        ("waiver", 0, 0, 1, "either a percentage or an amount"),
+        ("reduction", 1, 1, 1, "either a percentage or an amount"),
+        ("zero", 1, 0, 1, "cannot have a percentage"),
+        ("hold", 0, 1, 1, "cannot have a percentage"),
         ("hold", 0, 0, -1, "must end after"),
         ("write_off", 0, 1, 0, ""),
     ],
@@ -193,4 +193,4 @@ def test_what_a_relief_takes_off(kind, percent, minor, taken_off, words):
 def test_a_frozen_roll_asks_for_neither_of_two_sums():
     found = standing([due(-91), due(-5)], 0, Policy("EUR"), TODAY)
     told = explain_no_vote(f"{found.reason} {found.way_out}", TODAY)
-    assert told.endswith("dues were 91 days late, so it has no vote in it.")
+    assert told.endswith("dues were 91 days overdue, so it cannot take part.")

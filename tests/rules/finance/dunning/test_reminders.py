@@ -55,11 +55,11 @@ def test_the_next_step(parts, exceptions, level, fee, why_not):
     [
         ([("Main", ago(5))], 0, 5, ""),
         ([("Main", ago(6))], 0, 5, f"of Main end on {shown(ago(6))}. Import those up to {shown(ago(5))}"),
-        ([("Main", ago(6)), ("Second", None)], 0, 5, f"statement of Second. Import those up to {shown(ago(5))}"),
+        ([("Main", ago(6)), ("Second", None)], 0, 5, f"statements for Second. Import those up to {shown(ago(5))}"),
         ([], 0, 5, f"statements up to {shown(ago(5))}"),
         ([], 0, None, ""),
-        ([], 1, None, "1 payment is not matched"),
-        ([("Main", TODAY)], 2, 5, "2 payments are not matched"),
+        ([], 1, None, "1 payment has not been matched"),
+        ([("Main", TODAY)], 2, 5, "2 payments have not been matched"),
     ],
 )
 def test_nobody_is_reminded_who_may_have_paid(accounts, waiting, bank_days, words):
@@ -79,7 +79,7 @@ def test_the_bank_is_known_as_far_as_its_oldest_account(days, known):
         ([], {}, "1 to 5"),
         ([1, 2, 3, 4, 5, 6], {}, "1 to 5"),
         *[(days, {}, "later than") for days in ([0, 5], [5, 5], [6, 5], [1, 2, 1001])],
-        *[([1], {name: -1}, "below 0") for name in ("tolerance_minor", "gap_days", "bank_days")],
+        *[([1], {name: -1}, "cannot be negative") for name in ("tolerance_minor", "gap_days", "bank_days")],
     ],
 )
 def test_terms(days, more, words):
@@ -87,7 +87,7 @@ def test_terms(days, more, words):
 
 
 def test_a_fee_is_not_negative():
-    assert says(refusal(schedule.check_terms, Terms((Level(15, -1),))), "below 0")
+    assert says(refusal(schedule.check_terms, Terms((Level(15, -1),))), "cannot be negative")
 
 
 def test_levels_are_stored_and_read_back():

@@ -32,7 +32,7 @@ HARMLESS = [ClosingPoint("B.", holds=False), ClosingPoint("C.", holds=True, bloc
         (
             entries.check_balanced,
             ([Leg("1", 1, fund="grant"), Leg("2", -1)], "EUR"),
-            f"In fund dues they differ by {CENT}. Book a transfer between funds on account 1900",
+            f"In fund dues they differ by {CENT}. To transfer between funds, book to account 1900",
         ),
         (entries.check_by_hand, ([Leg("1000", 1)],), ""),
         (entries.check_by_hand, ([Leg("2100", 1), Leg("1100", -1)],), "account 1100"),

@@ -63,21 +63,29 @@ def test_the_figures_are_exact(rule, roll):
 
 
 EIGHT = [Voice(None, "HOS", 1) for _member in range(8)]
-QUORUM_ONLY = "Abstentions count for the quorum only."
+QUORUM_ONLY = "Abstentions count only towards the quorum."
 
 
 @pytest.mark.parametrize(
     ("rule", "voices", "sentence"),
     [
-        (RULES["heads"], EIGHT, "Abstentions count for the quorum only: if 2 abstain, 4 of the other 6 are enough."),
+        (
+            RULES["heads"],
+            EIGHT,
+            "Abstentions count only towards the quorum: if 2 abstain, 4 of the other 6 are enough.",
+        ),
         (RULES["heads"], EIGHT[:3], QUORUM_ONLY),
         (RULES["weight"], EIGHT, QUORUM_ONLY),
         (RULES["both"], EIGHT, QUORUM_ONLY),
         (Rule((HEADS,), colleges=Colleges(1)), EIGHT, QUORUM_ONLY),
         (Rule((replace(HEADS, within="college:I"),)), EIGHT, QUORUM_ONLY),
-        (Rule((replace(HEADS, base="present"),)), EIGHT, "An abstention works like a vote against."),
+        (Rule((replace(HEADS, base="present"),)), EIGHT, "An abstention has the same effect as a vote against."),
         (RULES["heads"], EIGHT, "If everybody votes for or against, at least 5 of 8 members must vote for it."),
-        (Rule((HEADS,), colleges=Colleges(1)), EIGHT, "On this roll the motion cannot pass, even if everybody agrees."),
+        (
+            Rule((HEADS,), colleges=Colleges(1)),
+            EIGHT,
+            "With this list of voters, the motion cannot pass, even if everybody agrees.",
+        ),
         (
             RULES["weight"],
             [Voice("I", None, 3), Voice(None, None, 1), Voice(None, None, 1)],

@@ -54,7 +54,7 @@ def test_a_rule_for_elections_has_no_majority_for_motions_and_no_review():
         ({"second_call": SecondCall(0, after_minutes=30)}, "on second call, 30 minutes after its start."),
         (
             {"second_call": SecondCall(quorum=RULE.quorum, times=2)},
-            f"up to 2 times. Repeated vote. {QUORUM} The result",
+            f"up to 2 times. Repeat vote. {QUORUM} The result",
         ),
     ],
 )

@@ -31,10 +31,10 @@ FRIDAY = date(2026, 3, 6)
     ("status", "standing", "weight", "reason"),
     [
         (MemberStatus.ACTIVE, Standing(), 1, ""),
-        (MemberStatus.ACTIVE, Standing(), 0, "The dues of this year are not calculated"),
+        (MemberStatus.ACTIVE, Standing(), 0, "This year's dues have not been calculated"),
         (MemberStatus.ACTIVE, Standing(good=False, reason="Late."), 3, "Late."),
         (MemberStatus.ACTIVE, Standing(good=False, reason="Late.", way_out="Pay."), 3, "Late. Pay."),
-        (MemberStatus.SUSPENDED, Standing(), 3, "The membership is suspended"),
+        (MemberStatus.SUSPENDED, Standing(), 3, "The member is suspended"),
     ],
 )
 def test_the_line_of_a_member(status, standing, weight, reason):
@@ -49,7 +49,7 @@ def test_the_line_of_a_member(status, standing, weight, reason):
         (True, True, False, "", False),
         (True, True, True, "", True),
         (True, False, True, "This seat is vacant", False),
-        (False, True, True, "This seat takes part without a vote", False),
+        (False, True, True, "This is a non-voting seat", False),
     ],
 )
 def test_the_line_of_a_seat(votes, held, is_chair, reason, casting):
@@ -77,8 +77,8 @@ LATE = "Invoice 7 is 40 days late, and the vote is suspended until it is paid."
         (("", FRIDAY), ""),
         (("Vacant.", FRIDAY), "Vacant."),
         ((LATE, None), LATE),
-        ((LATE, FRIDAY), "On …2026…40 days late, so it has no vote"),
-        ((LATE, FRIDAY, "you have"), "On …2026…40 days late, so you have no vote"),
+        ((LATE, FRIDAY), "On …2026…40 days overdue, so it cannot take part"),
+        ((LATE, FRIDAY, "you have"), "On …2026…40 days overdue, so you cannot take part"),
     ],
 )
 def test_late_dues_are_told_as_of_the_record_date(arguments, expected):
@@ -90,8 +90,8 @@ def test_recusing():
         replace(LAKE, recused=True, recusal_ground="supplier"),
         HILL,
     ]
-    assert says(refusal(roll.recuse, [LAKE], {"M9": "supplier"}), "M9 is not among")
-    assert says(refusal(roll.recuse, [LAKE], {"M1": " "}), "Enter the conflict of interest of M1")
+    assert says(refusal(roll.recuse, [LAKE], {"M9": "supplier"}), "M9 is not one of the voters")
+    assert says(refusal(roll.recuse, [LAKE], {"M1": " "}), "Enter the conflict of interest for M1")
 
 
 @pytest.mark.parametrize(
@@ -99,14 +99,14 @@ def test_recusing():
     [
         ([LAKE, HILL], PLAIN, HALF, ""),
         ([LAKE, replace(HILL, weight=2)], PLAIN, None, ""),
-        ([LAKE, replace(HILL, weight=2)], PLAIN, HALF, "The vote cannot open. Category HOT has 2 of the 3"),
+        ([LAKE, replace(HILL, weight=2)], PLAIN, HALF, "The vote cannot be opened. Category HOT has 2 of the 3"),
         (
             [LAKE, replace(HILL, weight=2)],
             replace(PLAIN, category_cap=HALF),
             None,
-            "The vote cannot open. Category HOT",
+            "The vote cannot be opened. Category HOT",
         ),
-        ([replace(LAKE, recused=True)], PLAIN, None, "The vote cannot open: nobody is entitled"),
+        ([replace(LAKE, recused=True)], PLAIN, None, "The vote cannot be opened: nobody is entitled"),
         ([replace(LAKE, entitled=False, reason=why) for why in ("A.", "B.", "B.")], PLAIN, None, "The vote…date. B."),
     ],
 )
@@ -116,7 +116,7 @@ def test_a_vote_needs_voters_and_no_category_above_its_cap(lines, rule, cap, exp
 
 @pytest.mark.parametrize(
     ("cap", "weight", "expected"),
-    [(None, 9, ""), (HALF, 1, ""), (HALF, 2, "The vote cannot open. M2 has 2 of the 3 votes…half")],
+    [(None, 9, ""), (HALF, 1, ""), (HALF, 2, "The vote cannot be opened. M2 has 2 of the 3 votes…half")],
 )
 def test_no_member_is_above_its_cap(cap, weight, expected):
     assert says(refusal(roll.check_member_cap, [LAKE, replace(HILL, weight=weight)], Terms(member_cap=cap)), expected)
@@ -133,7 +133,7 @@ def test_the_number_of_a_resolution():
     ("line", "open_for", "second_call", "expected"),
     [
         (LAKE, 30, False, ""),
-        (LAKE, 29, False, "The vote must be open at least 30 days…: M1."),
+        (LAKE, 29, False, "The vote must be open for at least 30 days…: M1."),
         (LAKE, 29, True, ""),
         (HILL, 29, False, ""),
         (replace(LAKE, recused=True), 29, False, ""),
@@ -146,7 +146,7 @@ def test_members_have_time_for_their_own_resolution(line, open_for, second_call,
     )
 
 
-APART = "Under this rule colleges are counted apart"
+APART = "Under this rule, colleges are counted separately"
 
 
 @pytest.mark.parametrize(
@@ -155,7 +155,7 @@ APART = "Under this rule colleges are counted apart"
         (HILL, PLAIN, False, ""),
         (replace(HILL, weight=3), PLAIN, True, "In a secret vote…M1 has 1 and M2 3 votes. Choose a rule"),
         (replace(HILL, weight=3, recused=True), PLAIN, True, ""),
-        (HILL, replace(PLAIN, tie="casting_vote"), False, "Under this rule the chair's vote"),
+        (HILL, replace(PLAIN, tie="casting_vote"), False, "Under this rule, the chair's vote"),
         (HILL, replace(PLAIN, tie="casting_vote"), True, ""),
         (HILL, replace(PLAIN, colleges=Colleges(2)), False, APART),
         (HILL, Rule((replace(MAJORITY, within="college:I"),)), False, APART),
@@ -170,7 +170,9 @@ def test_secret_ballots_count_alike(other, rule, election, expected):
 @pytest.mark.parametrize("electorate", ["college:i", "category:HOS", "class:Full"])
 def test_those_outside_the_electorate_are_told_why(electorate):
     kind, name = electorate.split(":")
-    reason = f"Under its rule only members of {kind} {name} vote here."
+    reason = (
+        f"Under the rule for this vote, only members {'of' if kind == 'college' else 'in'} {kind} {name} can take part."
+    )
     outside = replace(HILL, entitled=False, casting=False, reason=reason)
     assert roll.restrict([LAKE, HILL], electorate, {"M1": "full"}) == [LAKE, outside]
     assert roll.restrict([LAKE, HILL], "all", {}) == [LAKE, HILL]
@@ -197,16 +199,16 @@ HOLIDAYS = {date(2026, 3, 10)}
     ("terms", "waited", "expected"),
     [
         (Terms(), None, ""),
-        (Terms(consultation_days=3), None, "Under its rule this vote needs notice"),
+        (Terms(consultation_days=3), None, "The rule requires notice"),
         (Terms(notice_days=3), 3, ""),
-        (Terms(notice_days=3), 2, "Notice was given on …2026…, 2 days ago. The rule needs 3 days."),
+        (Terms(notice_days=3), 2, "Notice was given on …2026…, 2 days ago. The rule requires 3 days."),
         (Terms(notice_days=2, day_kind="working"), 5, ""),
-        (Terms(notice_days=2, day_kind="working"), 4, "Notice…1 working day ago. The rule needs 2 working days."),
+        (Terms(notice_days=2, day_kind="working"), 4, "Notice…1 working day ago. The rule requires 2 working days."),
         (Terms(consultation_days=3, day_kind="working"), 3, ""),
         (
             Terms(consultation_days=3),
             2,
-            "The text has been open for comments since …2026…for 2 days. The rule needs 3 days.",
+            "The text has been open for comments for 2 days, since …2026…. The rule requires 3 days.",
         ),
     ],
 )
@@ -221,8 +223,8 @@ def test_notice_and_consultation(terms, waited, expected):
     [
         (Terms(), 400, ""),
         (Terms(least_days=3, most_days=3), 3, ""),
-        (Terms(least_days=3), 2, "Under its rule this vote is open at least 3 days, not 2."),
-        (Terms(most_days=3), 4, "Under its rule this vote is open at most 3 days, not 4."),
+        (Terms(least_days=3), 2, "The rule requires this vote to be open for at least 3 days, not 2."),
+        (Terms(most_days=3), 4, "The rule allows this vote to be open for at most 3 days, not 4."),
         (Terms(most_days=1, day_kind="working"), 4, ""),
     ],
 )
@@ -253,4 +255,4 @@ def test_a_vote_without_quorum_is_called_again(call, outcome, number):
     assert calls.call_number(twice, None, IN_SUMMER, BERLIN) == 1
     assert calls.call_number(Terms(), earlier, IN_SUMMER, BERLIN) == 1
     too_early = refusal(calls.call_number, twice, earlier, IN_SUMMER - TICK, BERLIN)
-    assert says(too_early, "The last vote had no quorum…2026" if number > 1 else "")
+    assert says(too_early, "The last vote did not reach a quorum…2026" if number > 1 else "")

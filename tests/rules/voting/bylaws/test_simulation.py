@@ -111,7 +111,7 @@ def test_quorum_and_abstentions_are_said_in_figures():
 )
 def test_no_number_is_called_enough_where_more_is_asked(rule):
     """Of 16, four abstain: seven of college I alone do not carry what college II must agree to."""
-    assert simulate(rule, [*heads(8), *heads(8, "II")]).sentences[-1] == "Abstentions count for the quorum only."
+    assert simulate(rule, [*heads(8), *heads(8, "II")]).sentences[-1] == "Abstentions count only towards the quorum."
 
 
 def test_a_bound_college_needs_its_own():
@@ -125,7 +125,9 @@ def test_a_bound_college_needs_its_own():
 
 def test_a_motion_that_cannot_pass_is_said_to():
     bound = Criterion("Bound", "heads", "cast", Fraction(1, 2), "more_than", within="college:IX")
-    assert simulate(Rule((bound,)), heads(3)).sentences[0].startswith("On this roll the motion cannot pass")
+    assert (
+        simulate(Rule((bound,)), heads(3)).sentences[0].startswith("With this list of voters, the motion cannot pass")
+    )
 
 
 def test_shares_name_category_weight_and_limit():

@@ -71,7 +71,7 @@ def test_the_furthest_comes_first_and_of_equal_ones_the_earlier():
 @pytest.mark.parametrize(
     ("other", "expected"),
     [
-        (amendment(1001, WEEKLY, distance=6), "Amendment 1001 changes more of the same words."),
+        (amendment(1001, WEEKLY, distance=6), "Amendment 1001 makes wider changes to the same wording."),
         (amendment(9, WEEKLY, distance=6, state="voting"), "Amendment 9 "),
         (amendment(1, WEEKLY, distance=5), "Amendment 1 "),
         (amendment(9, WEEKLY, distance=5), ""),

@@ -71,8 +71,8 @@ def test_without_an_end_comments_count_until_the_vote_opens(state, late):
     ("actor", "age", "expected"),
     [
         (DELEGATE, timedelta(minutes=15) - SECOND, ""),
-        (DELEGATE, timedelta(minutes=15), "You can change a comment for 15 minutes only."),
-        (LIAISON, SECOND, "Only its author"),
+        (DELEGATE, timedelta(minutes=15), "You can only change a comment within 15 minutes of posting it."),
+        (LIAISON, SECOND, "A comment can only be changed by its author"),
     ],
 )
 def test_the_author_changes_a_comment_for_a_quarter_of_an_hour(actor, age, expected):
@@ -101,7 +101,7 @@ def test_a_comment_needs_words_and_a_running_discussion(state, announced, words,
 
 @pytest.mark.parametrize(
     ("disposition", "without_reason"),
-    [("accepted", ""), ("partly", "Give the reason."), ("rejected", "Give the reason."), ("noted", "Give the reason.")],
+    [("accepted", ""), ("partly", "Give a reason."), ("rejected", "Give a reason."), ("noted", "Give a reason.")],
 )
 def test_every_answer_but_acceptance_needs_a_reason(disposition, without_reason):
     assert says(refusal(check_disposition, Disposition(disposition), " "), without_reason)
@@ -112,10 +112,10 @@ def test_every_answer_but_acceptance_needs_a_reason(disposition, without_reason)
     ("open_until", "unanswered", "undecided", "expected"),
     [
         (None, 0, 0, ""),
-        (june(10, 9), 0, 0, "The vote cannot open yet. Comments are open until…2026"),
-        (None, 1, 0, "The vote cannot open yet. 1 comment has no answer"),
-        (None, 0, 1, "The vote cannot open yet. 1 amendment is not decided"),
-        (june(10, 9), 2, 3, "The vote cannot open yet. Comments are open…2 comments have…3 amendments are"),
+        (june(10, 9), 0, 0, "The vote cannot be opened yet. Comments are open until…2026"),
+        (None, 1, 0, "The vote cannot be opened yet. 1 comment has not been answered"),
+        (None, 0, 1, "The vote cannot be opened yet. 1 amendment has not been decided"),
+        (june(10, 9), 2, 3, "The vote cannot be opened yet. Comments are open…2 comments have…3 amendments have"),
     ],
 )
 def test_a_vote_waits_for_the_end_of_comments_all_answers_and_all_amendments(

@@ -60,25 +60,31 @@ def test_an_election_within_every_limit_can_be_prepared(changes):
 @pytest.mark.parametrize(
     ("changes", "expected"),
     [
-        ({"seats": 0}, "Enter 1 to 100 seats."),
-        ({"seats": 101}, "Enter 1 to 100 seats."),
-        ({"method": Method.EQUAL_SHARES}, "Equal shares is for projects"),
+        ({"seats": 0}, "Enter a number of seats from 1 to 100."),
+        ({"seats": 101}, "Enter a number of seats from 1 to 100."),
+        ({"method": Method.EQUAL_SHARES}, "The equal shares method is for projects"),
         ({"method": Method.SCORE, "top": 0}, "Enter a highest score from 1 to 100."),
         ({"method": Method.SCORE, "top": 101}, "Enter a highest score from 1 to 100."),
-        ({"most": 0}, "A ballot marks at least one option."),
-        ({"method": Method.PLURALITY, "most": 2}, "By plurality a ballot marks one option."),
+        ({"most": 0}, "A ballot must allow at least one mark."),
+        ({"method": Method.PLURALITY, "most": 2}, "With plurality, voters can mark only one option."),
         ({"method": Method.IRV}, "This method fills one seat. For 2 choose"),
         ({"method": Method.SCORE, "reserved": {"I": 1}}, "Seats can be reserved with plurality and approval."),
-        ({"reserved": {"I": -1}}, "A number of reserved seats cannot be negative."),
-        ({"reserved": {"I": 2, "II": 1}}, "3 seats are reserved, but there are 2."),
+        ({"reserved": {"I": -1}}, "The number of reserved seats cannot be negative."),
+        ({"reserved": {"I": 2, "II": 1}}, "3 seats are reserved, but the total is only 2."),
         ({"reserved": {"IX": 1}}, "There is no college IX."),
         ({"electorate": "IX"}, "There is no college IX."),
-        ({"options": [OptionDraft("Marsh"), OptionDraft(" Marsh")]}, "Marsh is entered twice."),
+        ({"options": [OptionDraft("Marsh"), OptionDraft(" Marsh")]}, "Marsh has been entered twice."),
         ({"options": [OptionDraft("Marsh"), OptionDraft(" ")]}, "Option 2: enter a name."),
         ({"options": [OptionDraft("M" * 201)]}, "M" * 40 + "...: the name is longer than 200 characters."),
         ({"options": [OptionDraft("Marsh", college="IX")]}, "Marsh: there is no college IX."),
-        ({"options": [OptionDraft(f"Option {number}") for number in range(501)]}, "A vote has at most 500 options."),
-        ({"options": [OptionDraft("Marsh", user_id=1), OptionDraft("Dr Marsh", user_id=1)]}, "One person is entered"),
+        (
+            {"options": [OptionDraft(f"Option {number}") for number in range(501)]},
+            "A vote can have at most 500 options.",
+        ),
+        (
+            {"options": [OptionDraft("Marsh", user_id=1), OptionDraft("Dr Marsh", user_id=1)]},
+            "The same person has been entered",
+        ),
     ],
 )
 def test_an_election_beyond_a_limit_is_refused_for_that_alone(changes, expected):
@@ -90,7 +96,7 @@ def test_an_election_beyond_a_limit_is_refused_for_that_alone(changes, expected)
     ("changes", "expected"),
     [
         ({}, ""),
-        ({"method": Method.APPROVAL}, "Projects are chosen by equal shares."),
+        ({"method": Method.APPROVAL}, "Projects must be chosen using the equal shares method."),
         ({"budget_minor": 0}, "Enter the budget for the projects."),
         ({"options": [OptionDraft("Fair")]}, "Fair: enter a cost above 0."),
         ({"options": [OptionDraft("Fair", cost_minor=-1)]}, "Fair: enter a cost above 0."),
@@ -103,7 +109,7 @@ def test_projects_need_equal_shares_a_budget_and_costs(changes, expected):
 def test_all_faults_are_named_at_once_and_empty_names_are_no_doubles():
     draft = replace(BOARD, seats=0, options=[OptionDraft(""), OptionDraft("")], electorate="IX")
     assert faults_of(draft) == [
-        "Enter 1 to 100 seats.",
+        "Enter a number of seats from 1 to 100.",
         "Option 1: enter a name.",
         "Option 2: enter a name.",
         "There is no college IX.",
@@ -128,13 +134,29 @@ def test_the_notice_binds_projects_but_neither_candidates_nor_the_words_for_the_
         (BOARD, Terms(), ""),
         (BOARD, Terms(majority="valid"), ""),
         (BOARD, Terms(method="approval", seats=2), ""),
-        (BOARD, Terms(method="plurality", seats=2), f"Under its rule the method is: Plurality…{CHANGE}"),
-        (BOARD, Terms(method="approval", seats=3), f"Under its rule the number of seats is 3. {CHANGE}"),
-        (BOARD, Terms(method="approval", seats=2, reserved=(("I", 1),)), "Under its rule…for college I are 1."),
+        (
+            BOARD,
+            Terms(method="plurality", seats=2),
+            f"Under the rule for this vote, the method must be: Plurality…{CHANGE}",
+        ),
+        (
+            BOARD,
+            Terms(method="approval", seats=3),
+            f"Under the rule for this vote, the number of seats must be 3. {CHANGE}",
+        ),
+        (
+            BOARD,
+            Terms(method="approval", seats=2, reserved=(("I", 1),)),
+            "Under the rule for this vote…for college I must be 1.",
+        ),
         (replace(BOARD, reserved={"I": 1}), Terms(method="approval", seats=2, reserved=(("I", 1),)), ""),
         (replace(BOARD, reserved={"I": 2}), Terms(method="approval", seats=2, reserved=(("I", 1),)), "Under…I are 1."),
         (replace(BOARD, method=Method.SCORE), Terms(repeat_tie=True), f"This rule has a run-off…{CHANGE}"),
-        (replace(BOARD, method=Method.SCORE), Terms(method="approval", majority="all"), "This rule…method is…is 1."),
+        (
+            replace(BOARD, method=Method.SCORE),
+            Terms(method="approval", majority="all"),
+            "This rule…method must be…must be 1.",
+        ),
         (PROJECTS, Terms(majority="valid"), ""),
         (PROJECTS, Terms(method="equal-shares", seats=3), ""),
     ],
@@ -161,7 +183,7 @@ def test_only_accepting_and_declining_are_answers(answer):
     [
         ({"Marsh": "accepted"}, ""),
         ({"Marsh": "accepted", "Feld": "declined", "Vale": "withdrawn"}, ""),
-        ({"Marsh": "nominated", "Feld": "nominated", "Vale": "accepted"}, "Marsh…Feld have not answered"),
+        ({"Marsh": "nominated", "Feld": "nominated", "Vale": "accepted"}, "Marsh…Feld have not responded"),
         ({"Marsh": "declined", "Feld": "withdrawn"}, "This vote has no options"),
         ({}, "This vote has no options"),
     ],

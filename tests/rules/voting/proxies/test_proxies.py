@@ -116,12 +116,12 @@ def test_the_proxies_of_a_past_meeting_stay_as_they_are(meeting, expected):
 @pytest.mark.parametrize(
     ("cap", "carried", "expected"),
     [
-        (0, [], "The rule of this vote does not allow proxies."),
+        (0, [], "The rule for this vote does not allow proxies."),
         (1, [], ""),
-        (1, ["TAR"], "Ivo already has a proxy of: TAR."),
+        (1, ["TAR"], "Ivo already holds a proxy for: TAR."),
         (2, ["TAR"], ""),
-        (2, ["TAR", "VIC"], "Ivo already has a proxy of: TAR…VIC."),
-        (1, ["TAR", "VIC"], "Ivo already has a proxy of: TAR…VIC."),
+        (2, ["TAR", "VIC"], "Ivo already holds a proxy for: TAR…VIC."),
+        (1, ["TAR", "VIC"], "Ivo already holds a proxy for: TAR…VIC."),
     ],
 )
 def test_nobody_carries_more_than_the_rule_allows(cap, carried, expected):

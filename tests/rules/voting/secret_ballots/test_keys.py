@@ -11,7 +11,7 @@ from govern.voting.secret_ballots import rules
 from govern.voting.votes.rules.lifecycle import VoteState
 from tests.rules.voting.refusals import refusal, says
 
-WEAK = "Choose a passphrase of at least 14 characters"
+WEAK = "Choose a passphrase that has at least 14 characters"
 PANEL = 3
 PEOPLE = {
     "holder": Actor(1, "Ana", Capacity.MEMBER, roles=frozenset({Role.DELEGATE})),
@@ -52,8 +52,8 @@ def test_key_holders_open_the_box_and_overseers_only_watch(rule, subject, who):
         ([1, 2, 3], 0, "Enter a number from 1 to 3."),
         ([1, 2, 3], 4, "Enter a number from 1 to 3."),
         ([], 1, "Choose at least one key holder."),
-        ([1, 1], 2, "You chose the same person twice."),
-        ([1, 1], 0, "You chose the same person twice. Enter a number from 1 to 2."),
+        ([1, 1], 2, "You have chosen the same person twice."),
+        ([1, 1], 0, "You have chosen the same person twice. Enter a number from 1 to 2."),
     ],
 )
 def test_between_one_and_all_of_different_people_are_needed(holders, needed, expected):
@@ -68,9 +68,9 @@ def test_between_one_and_all_of_different_people_are_needed(holders, needed, exp
         pytest.param("abcdefg abcdef", "abcdefg abcdef", WEAK, id="spaces add no length"),
         pytest.param("abcdefabcdefab", "abcdefabcdefab", WEAK, id="6 different"),
         ("plum river oak tent", " plum  river oak tent\n", ""),
-        ("plum river oak tent", "plumriver oak tent", "The two passphrases are different."),
-        ("plum river oak tent", "Plum river oak tent", "The two passphrases are different."),
-        ("plum", "oak", f"{WEAK}…The two passphrases are different."),
+        ("plum river oak tent", "plumriver oak tent", "The passphrases do not match."),
+        ("plum river oak tent", "Plum river oak tent", "The passphrases do not match."),
+        ("plum", "oak", f"{WEAK}…The passphrases do not match."),
     ],
 )
 def test_a_passphrase_is_long_varied_and_typed_twice(passphrase, again, expected):

@@ -125,7 +125,7 @@ def test_the_rule_names_who_annuls(annulling, who):
     [
         ("appeal", "appeal", "declared", False, ""),
         ("chair", "chair", "declared", False, ""),
-        ("chair", "appeal", "declared", False, "Under the rule of this vote you cannot"),
+        ("chair", "appeal", "declared", False, "Under the rule for this vote, you cannot"),
         ("appeal", "appeal", "declared", True, "This result has already been annulled"),
         ("appeal", "appeal", "closed", False, "Only a declared result"),
     ],

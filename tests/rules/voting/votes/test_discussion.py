@@ -108,9 +108,9 @@ def test_an_end_set_by_hand_never_shortens_the_rule():
     ("given", "said"),
     [
         ({"open_until": NOW}, "Comments are open until"),
-        ({"unanswered": 1}, "1 comment has no answer"),
-        ({"unanswered": 2}, "2 comments have no answer"),
-        ({"undecided": 1}, "1 amendment is not decided"),
+        ({"unanswered": 1}, "1 comment has not been answered"),
+        ({"unanswered": 2}, "2 comments have not been answered"),
+        ({"undecided": 1}, "1 amendment has not been decided"),
     ],
 )
 def test_what_keeps_a_vote_from_opening(given, said):
@@ -138,7 +138,7 @@ def test_amendments_that_meet_are_flagged_and_the_furthest_is_decided_first():
     assert [one.id for one in furthest_first([small, far])] == [2, 1]
     check_turn(far, each)
     check_turn(apart, each)
-    with pytest.raises(RuleBrokenError, match="Amendment 2 changes more"):
+    with pytest.raises(RuleBrokenError, match="Amendment 2 makes wider changes"):
         check_turn(small, each)
 
 

@@ -62,7 +62,13 @@ def test_a_closing_at_midnight_belongs_to_the_day_that_ends():
         ("open", "", "This vote is still open", "", "The result is hidden"),
         ("closed", "This vote has closed", "", "This vote can no longer", ""),
         ("declared", "This vote has closed", "", "This vote can no longer", ""),
-        ("withdrawn", "This vote was withdrawn", "This vote was withdrawn", "This vote can no", "The result is hidden"),
+        (
+            "withdrawn",
+            "This vote has been withdrawn",
+            "This vote was withdrawn",
+            "This vote can no",
+            "The result is hidden",
+        ),
     ],
 )
 def test_what_each_state_allows(state, cast, declare, withdraw, result):
@@ -163,7 +169,7 @@ def test_deputies_rank_between_the_delegate_and_a_proxy(actor, rank):
         (2, 1, True, ""),
         (2, 2, False, "Another deputy has already voted"),
         (1, FIRST, False, "Your delegate has already voted"),
-        (PROXY, 1, False, "The member has voted itself"),
+        (PROXY, 1, False, "The member has voted directly"),
     ],
 )
 def test_whose_ballot_may_be_replaced(own, standing, same_person, expected):

@@ -123,7 +123,7 @@ def test_a_proposal_holds_unless_the_chair_lifts_it(change, by_hand, recused):
 
 
 @pytest.mark.parametrize(
-    ("lifted", "expected"), [(None, "The chair must first decide…M1"), (True, "The chair has decided…M1")]
+    ("lifted", "expected"), [(None, "The chair must first rule…M1"), (True, "The chair has decided…M1")]
 )
 def test_an_objection_waits_for_the_chair_whose_ruling_holds(lifted, expected):
     contested = replace(PROPOSED, contested=True, lifted=lifted)
@@ -131,7 +131,7 @@ def test_an_objection_waits_for_the_chair_whose_ruling_holds(lifted, expected):
 
 
 @pytest.mark.parametrize(
-    ("reason", "expected"), [("x" * 2000 + " ", ""), ("x" * 2001, "Shorten the reason to 2"), (" ", "Give the reason")]
+    ("reason", "expected"), [("x" * 2000 + " ", ""), ("x" * 2001, "Shorten the reason to 2"), (" ", "Give a reason")]
 )
 def test_an_objection_needs_a_reason(reason, expected):
     assert says(refusal(recusals.check_reason, reason), expected)
@@ -146,8 +146,8 @@ OTHER = SubjectDraft("other", "A", "Lease", shares={1: 0})
         ({}, ""),
         ({"code": ""}, "Subject 2: enter a code"),
         ({"title": ""}, "Subject 2: enter a code"),
-        ({"cost": "a;b"}, "B: no semicolon"),
-        ({"code": "B,C"}, "B,C: no comma"),
+        ({"cost": "a;b"}, "B: the cost type must not contain a semicolon"),
+        ({"code": "B,C"}, "B,C: the code must not contain a comma"),
         ({"code": "A"}, "Two subjects have the code A."),
         ({"own_minor": -1}, "B: an amount cannot be negative"),
         ({"shares": {1: -1}}, "B: an amount cannot be negative"),

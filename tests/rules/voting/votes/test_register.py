@@ -49,9 +49,9 @@ def test_the_act_that_counts_on_the_tenth(acts, key):
         ({"ends_on": may(5)}, ""),
         ({"kind": ActKind.ENDED}, "Choose what happened"),
         ({"outcome": "rejected"}, "This decision was never in force"),
-        ({"annulled": True}, "This decision is annulled"),
-        ({"reason": " "}, "Give the reason"),
-        ({"effective_on": may(4)}, "Choose the day of the decision"),
+        ({"annulled": True}, "This decision has been annulled"),
+        ({"reason": " "}, "Give a reason"),
+        ({"effective_on": may(4)}, "Choose a date on or after the date of the decision"),
         ({"ends_on": may(4)}, "The last day is before"),
     ],
 )

@@ -32,8 +32,8 @@ def test_the_second_call_begins_after_its_minutes(after, waited, is_second):
     [
         (Terms(), "hands", True, ""),
         (Terms(), "paper", False, ""),
-        (Terms(), "paper", True, "Only elections are held on paper"),
-        (Terms(least_days=3), "hands", True, "Under its rule this vote is open at least 3 days…own page."),
+        (Terms(), "paper", True, "Only elections can be held on paper"),
+        (Terms(least_days=3), "hands", True, "The rule requires this vote to be open for at least 3 days…own page."),
         (SECRET, "phones", True, ""),
         (SECRET, "hands", True, "This vote is secret"),
         (SECRET, "paper", False, ""),
@@ -65,7 +65,7 @@ def test_hands_are_counted_without_names_only_where_all_are_alike(rule, counting
     [
         ((3, 2, 1), ""),
         ((6, 0, 0), ""),
-        ((3, 2, 0), "You counted 5, but 6 in the room…who is in the room."),
+        ((3, 2, 0), "You counted 5, but the number in the room who can vote is 6…list of those present."),
         ((-1, 7, 0), "Enter numbers of 0 or more"),
         ((7, -1, 0), "Enter numbers of 0 or more"),
         ((7, 0, -1), "Enter numbers of 0 or more"),
