@@ -92,7 +92,7 @@ def test_a_cleared_member_has_its_days_to_answer_an_appeal(cluster):
     case = cluster.complain("rival", tried="y").hear().rule(0).do("rival", "appeal", text="Look again.").seat(APPEAL)
     assert (case.waits_on_home("clinic"), case.row.due_on) == (True, date(2026, 12, 11))
     with on(2026, 12, 11):
-        assert "has yet to respond" in refusal(case.send("professor", "draft", rung=0, reasons="No."))
+        assert "still has time to respond" in refusal(case.send("professor", "draft", rung=0, reasons="No."))
         assert case.refuses("office", "go_on")
     with on(2026, 12, 12):
         assert "reply" in case.do("office", "go_on").offered("clinic")

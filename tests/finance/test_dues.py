@@ -63,7 +63,7 @@ def test_an_impossible_unit_count_stops_the_opening_too(cluster):
         select(UnitReport).where(UnitReport.member_id == cluster[0]["M01"].id, UnitReport.year == 2027)
     )
     report.units = -5
-    with pytest.raises(InputError, match=r"M01 .*-5 licensed beds for 2027 is not possible"):
+    with pytest.raises(InputError, match=r"M01 .*-5 licensed beds for 2027 is outside the permitted range"):
         open_year(STAFF, 2027)
     with pytest.raises(RuleBrokenError, match="not valid"):
         report_units(STAFF, cluster[0]["M01"], year=2028, units=-1, reported_on=date(2026, 1, 1))

@@ -181,7 +181,7 @@ def test_a_budget_is_shared_by_all_and_a_later_change_moves_nobody_else(at_d, cl
 def test_only_approved_figures_bill(at_d, cluster):
     member = cluster[0]["M02"]
     made = declare_units(STAFF, member, year=2027, unit="licensed_bed", value="200", evidence="HF-0031", on=ON)
-    with pytest.raises(InputError, match="-5 licensed beds for 2027 is not possible"):
+    with pytest.raises(InputError, match="-5 licensed beds for 2027 is outside the permitted range"):
         declare_units(STAFF, member, year=2027, unit="licensed_bed", value="-5", evidence="", on=ON)
     asked = declare_units(STAFF, member, year=2027, unit="licensed_bed", value="999", evidence="", on=ON)
     query_units(STAFF, asked, remark="Your licence says 180", on=ON)

@@ -185,7 +185,7 @@ def test_an_application(house):
     box = Mailbox()
     application = apply("Bright Arch", NIA)
     facts = {"Application": "A-2026-001", "Organisation": "Bright Arch"}
-    assert box.one("application-received", to=NIA).facts == facts | {"Respond by": "Sat 20 Feb 2027"}
+    assert box.one("application-received", to=NIA).facts == facts | {"Answer due by": "Sat 20 Feb 2027"}
     apply("Bright Arch", "rival@example.org")
     box.one("application-again", to=NIA).says("Bright Arch", "A-2026-001")
 

@@ -36,7 +36,7 @@ def test_a_department_that_stays_silent(world):
         with on_day(day):
             remind_departments()
             mail = box.one(kind, to=world["to"]["tomas"])
-        assert mail.facts == {"Department": "Department of Health", "Respond by": LAST_DAY}
+        assert mail.facts == {"Department": "Department of Health", "Answer due by": LAST_DAY}
         assert mail.items == ["- L5 Line L5", "- L6 Line L6", "- L7 Line L7"]
         mail.says("Budget 2027 (decision 2026-001)")
     with on_day(16):
@@ -69,7 +69,9 @@ def test_a_department_that_asks_and_objects(world):
     with on_day(5):
         reply_to_question(world["staff"], pause, "Three fairs at 6,000.")
         mail = box.one("review-replied", to=helena)
-        assert mail.facts == {"Decision": "2026-001", "Respond by": "Tue 10 Nov 2026"}, "the clock stood for three days"
+        assert mail.facts == {"Decision": "2026-001", "Answer due by": "Tue 10 Nov 2026"}, (
+            "the clock stood for three days"
+        )
         mail.says("Line L2", "Why EUR 18,000?", "Three fairs at 6,000.")
 
         objection = {"ground": next(iter(Ground)), "remark": "Too much.", "remedy": "Lower it to 9,500."}

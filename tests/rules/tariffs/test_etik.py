@@ -38,5 +38,5 @@ def test_nobody_is_exempt_without_reason_and_approver():
     bad = TARIFF | {
         "rules": [{"for": {"class": "expert"}, "exempt": {"as": "in_kind", "reason": "Hosts the meetings"}}]
     }
-    with pytest.raises(InputError, match=r'rules\[1\]\.exempt: who pays nothing needs a "reason" and "approved_by"'):
+    with pytest.raises(InputError, match=r'rules\[1\]\.exempt: an exemption needs a "reason" and "approved_by"'):
         run(bad, HEADER, "E,expert,", year=2018)

@@ -194,7 +194,7 @@ def test_instalments_and_weights():
             "ends before it begins",
         ),
         ({"rules": [{"components": [{"fixed": None}]}]}, r"components\[1\]: 'fixed' is missing"),
-        ({"rules": [{"components": [{"fixed": 5}], "cap": 5, "floor": 6}]}, "the cap lies below the floor"),
+        ({"rules": [{"components": [{"fixed": 5}], "cap": 5, "floor": 6}]}, "the cap is below the floor"),
         ({"format": "govern-tariff/9"}, "'govern-tariff/1' is expected"),
         ({"instalments": [{"share": "1/2", "due": "02-28"}]}, "sum to 1"),
         ({"proration": "weekly"}, "one of none, day, month"),
@@ -237,7 +237,7 @@ def test_what_begins_with_an_underscore_or_is_a_comment_is_the_writers_own():
 @pytest.mark.parametrize("text", ["1.200", "12.000"])
 def test_a_count_that_can_be_two_stops_the_run(text):
     (fault,) = run(simple({"per_unit": "beds", "amount": 1}), "code,beds", f"A,{text}").faults
-    assert f"'{text}' can be two counts of beds" in fault
+    assert f"'{text}' could be read as two different numbers of beds" in fault
     assert amounts(simple({"percent": 10, "of": "turnover"}), "code,turnover", "A,12.500") == {"A": "1.25"}
 
 

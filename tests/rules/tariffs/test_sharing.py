@@ -65,13 +65,13 @@ def test_one_missing_figure_is_named_once_and_stops_the_run():
 @pytest.mark.parametrize(
     ("rule", "fault"),
     [
-        ({"components": [{"share_of": "beds * 2"}]}, "one for all members"),
-        ({"components": [{"share_of": 10, "cap": 5}]}, "no rounding, cap or floor of its own"),
-        ({"components": [{"share_of": 10}, {"share_of": 11}]}, "is one total"),
+        ({"components": [{"share_of": "beds * 2"}]}, "the same for all members"),
+        ({"components": [{"share_of": 10, "cap": 5}]}, "cannot have its own rounding, cap or floor"),
+        ({"components": [{"share_of": 10}, {"share_of": 11}]}, "must have one total"),
         ({"components": [{"share_of": 10}], "sites": "sites"}, "count the sites"),
         ({"components": [{"share_of": 10}], "proration": {"by": "day", "apply": "after_cap"}}, "before the cap"),
         ({"components": [{"share_of": 10, "by": "votes"}]}, '"votes": 1'),
-        ({"components": [1], "after_cap": [{"share_of": 10}]}, "of a rule only"),
+        ({"components": [1], "after_cap": [{"share_of": 10}]}, 'only allowed in the "components" of a rule'),
     ],
 )
 def test_what_would_leave_a_rest_is_refused(rule, fault):

@@ -49,7 +49,7 @@ def test_the_words_end_where_the_figures_begin():
     [
         ("own share EUR 20,000", ""),
         ("nothing", "This line cannot be read: - Budget line L2"),
-        ("health EUR 1.00", "No department has the code health. There are: tourism."),
+        ("health EUR 1.00", "No department has the code health. The codes are: tourism."),
         ("own share USD 1.00", "Use EUR for amounts, not USD."),
         ("own share EUR 20.000", "20.000 is not clear. Write amounts like EUR 20,000.00."),
     ],
