@@ -29,8 +29,12 @@ _UNDERLINE = re.compile(r"(?:={3,}|-{3,})\s*")
 _BOLD = re.compile(r"\*\*([^*]+)\*\*|__([^_]+)__")
 _STORED = re.compile(r"[A-Z]{1,3}-?\d{1,3}\s+SHALL\b")
 _FOLLOWING = re.compile(r"(?i)\b(?:following|follows|below|seguintes?|abaixo)\b[^.]{0,60}\.$")
-_DAY = re.compile(r"[0-3]?\d\.\s+(?P<month>[^\W\d]{4,}|[Mm]a[ij])\b")
-"""As in "1. desember". Other short names of months also begin points: "may", "set", "out"."""
+_DAY = re.compile(r"[0-3]?\d\.\s+(?P<month>[^\W\d]{3,})\b(?P<dot>\.)?")
+"""As in "1. desember" or "1. des."."""
+_ALSO_WORDS = frozenset({"may", "set", "out", "des", "dez", "mar", "ago"})
+"""Short names of months with which a point can begin too. They are months only before a full stop."""
+SHORTEST_SENTENCE = 5
+"""Words. Fewer above an empty line are rather a heading."""
 _GOES_ON = (",", " and", " or", " e", " ou")
 _STOPS = (".", ":", ";", "!", "?")
 
@@ -174,7 +178,7 @@ def _paragraphs(lines: list[tuple[int, str]], is_sentence: Callable[[str], objec
         if last and not after_gap and (last.is_stored or last.is_table) and _belongs(new, last):
             # In the notation, the indentation of a line has a meaning.
             last.text += "\n" + (line if last.is_stored else words)
-        elif last and not after_gap and _is_wrapped_date(last, new):
+        elif last and _is_wrapped_date(last, new, apart=after_gap):
             last.text += " " + words
         elif last and _goes_on(last, new, is_sentence, is_broken=was_full and not begins_anew, apart=after_gap):
             # A line that ends early after a colon or semicolon was broken on purpose.
@@ -219,12 +223,16 @@ def _belongs(new: Paragraph, last: Paragraph) -> bool:
 
 def _begins_with_date(words: str) -> bool:
     day = _DAY.match(words)
-    return day is not None and is_month(day["month"])
+    if day is None or not is_month(day["month"]):
+        return False
+    return bool(day["dot"]) or day["month"].lower() not in _ALSO_WORDS
 
 
-def _is_wrapped_date(last: Paragraph, new: Paragraph) -> bool:
+def _is_wrapped_date(last: Paragraph, new: Paragraph, *, apart: bool) -> bool:
     """Return whether a sentence was broken before a date, whose day would be lost as the number of a point."""
     if last.is_stored or last.is_table or not last.text[-1:].isalpha():
+        return False
+    if apart and len(last.text.split()) < SHORTEST_SENTENCE:
         return False
     # Dates below each other are a list.
     return _begins_with_date(new.text) and not _begins_with_date(last.text)

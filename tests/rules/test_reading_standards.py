@@ -286,7 +286,8 @@ def test_a_new_file_keeps_codes_and_sources_of_the_clauses_that_stay():
     assert [(block.clause.code, code) for block, code in lost_references(changes, text)] == [("C-3", "C-2")]
 
 
-@pytest.mark.parametrize("day", ["1. desember", "17. mai", "31. März"])
-def test_a_line_break_before_a_date_keeps_the_day_in_its_sentence(day):
-    reading = read_standard(f"Regnskapet sendes til styret innen\n{day} hvert år.")
+@pytest.mark.parametrize("day", ["1. desember", "17. mai", "31. März", "1. okt", "1. dez."])
+@pytest.mark.parametrize("gap", ["\n", "\n\n"])
+def test_a_line_break_before_a_date_keeps_the_day_in_its_sentence(day, gap):
+    reading = read_standard(f"Regnskapet sendes til styret innen{gap}{day} hvert år.")
     assert [passage["text"] for passage in reading.passages] == [f"Regnskapet sendes til styret innen {day} hvert år."]
