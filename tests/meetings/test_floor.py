@@ -113,7 +113,7 @@ def test_a_demanded_secret_ballot_keeps_rule_and_notice_and_holds_for_the_run_of
     assert (terms_of(first).secrecy, run_off.made_secret) == ("secret", True)
     assert "by paper ballot. The ballot was secret, at the request of 1 voter." in hall.get("~/minutes").text
     assert "Yan, nominated from the floor" in lxml.html.fromstring(hall.get("~/minutes").text).text_content()
-    assert "Yan is elected" not in hall.get("~/minutes").text
+    assert "was elected, having" not in hall.get("~/minutes").text
     hall.press(hall.block(3), "Put to the vote", "On paper", "Close with these totals", **second_marks, **TELLERS)
     assert "Yan was elected, having accepted" in hall.get("~/minutes").text
     assert [fault for check in CHECKS for fault in check().faults] == []

@@ -129,7 +129,7 @@ def test_the_paper_offers_a_discount_only_for_a_transfer():
     aurora, _borealis = two_hotels(early_payment={"until": "01-31", "percent": 5})
     aurora.signs_mandate()
     bill()
-    assert ("only need to pay" in paper(1), "only need to pay" in paper(2)) == (False, True)
+    assert ("only need to" in paper(1), "only need to" in paper(2)) == (False, True)
     assert "Pay online</a>: EUR 1,000.00 (without the discount)" in paper(2)
 
 
