@@ -33,6 +33,10 @@ _DAY = re.compile(r"[0-3]?\d\.\s+(?P<month>[^\W\d]{3,})\b(?P<dot>\.)?")
 """As in "1. desember" or "1. des."."""
 _ALSO_WORDS = frozenset({"may", "set", "out", "des", "dez", "mar", "ago"})
 """Short names of months with which a point can begin too. They are months only before a full stop."""
+_LEADS_TO_DATE = re.compile(
+    r"\b(?:by|on|before|after|until|from|than|the|até|em|dia|de|innen|inden|senest|før|fra|til|den|am|bis|zum|vom|ab)$"
+)
+"""Neither a heading nor a point of a list ends in such a word."""
 SHORTEST_SENTENCE = 5
 """Words. Fewer above an empty line are rather a heading."""
 _GOES_ON = (",", " and", " or", " e", " ou")
@@ -232,7 +236,12 @@ def _is_wrapped_date(last: Paragraph, new: Paragraph, *, apart: bool) -> bool:
     """Return whether a sentence was broken before a date, whose day would be lost as the number of a point."""
     if last.is_stored or last.is_table or not last.text[-1:].isalpha():
         return False
-    if apart and len(last.text.split()) < SHORTEST_SENTENCE:
+    day = _DAY.match(new.text)
+    if day is None or not is_month(day["month"]):
+        return False
+    if _LEADS_TO_DATE.search(last.text[-20:]):
+        return True
+    if apart and len(last.text[-200:].split()) < SHORTEST_SENTENCE:
         return False
     # Dates below each other are a list.
     return _begins_with_date(new.text) and not _begins_with_date(last.text)

@@ -291,3 +291,13 @@ def test_a_new_file_keeps_codes_and_sources_of_the_clauses_that_stay():
 def test_a_line_break_before_a_date_keeps_the_day_in_its_sentence(day, gap):
     reading = read_standard(f"Regnskapet sendes til styret innen{gap}{day} hvert år.")
     assert [passage["text"] for passage in reading.passages] == [f"Regnskapet sendes til styret innen {day} hvert år."]
+
+
+@pytest.mark.parametrize("text", ["Sendes innen\n\n1. desember hvert år.", "Reports are due by\n1. May each year."])
+def test_a_date_stays_with_the_word_that_leads_to_it(text):
+    assert [passage["text"] for passage in read_standard(text).passages] == [" ".join(text.split())]
+
+
+def test_a_point_that_begins_with_may_is_not_a_date():
+    reading = read_standard("Members\n1. may vote\n2. shall pay")
+    assert [passage["level"] for passage in reading.passages] == ["MAY", "MUST"]
