@@ -83,7 +83,19 @@ def _statements(table: Table, given: Mapping[str, Any]) -> BankFile:
             draft.warn(_("The file does not state a currency; its amounts are read with two decimal places."))
         running_balances(draft, beside.get(key, []))
     statements = tuple(draft.finish() for draft in drafts.values())
-    return BankFile("csv", statements, directions.questions, directions.proved)
+    return BankFile("csv", statements, directions.questions, directions.proved, _list_left_out(sheet))
+
+
+def _list_left_out(sheet: Sheet) -> tuple[str, ...]:
+    """Return the headings of the columns that are not read although they are not empty."""
+    read = {sheet.mark, sheet.find_words_column()}
+    for places in sheet.table.columns.values():
+        read.update(places)
+    headings = []
+    for place, heading in enumerate(sheet.table.headings):
+        if place not in read and any(cells[place] for _line, cells in sheet.rows):
+            headings.append(heading)
+    return tuple(headings)
 
 
 def _read_rows(sheet: Sheet, drafts: dict[tuple[str, str | None], Draft]) -> list[Row]:

@@ -160,12 +160,14 @@ class BankFile:
     """``format``: the full name of the camt message, "mt940", "ofx" or "csv".
 
     ``questions``: what a table does not prove of the direction of its money. ``proved``: what it does.
+    ``left_out``: the headings of a table's columns that hold something and were not read.
     """
 
     format: str
     statements: tuple[Statement, ...]
     questions: tuple[Question, ...] = ()
     proved: tuple[Question, ...] = ()
+    left_out: tuple[str, ...] = ()
 
     def as_json(self) -> dict[str, Any]:
         """Return the object that ``govern bank --json`` prints."""

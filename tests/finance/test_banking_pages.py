@@ -51,6 +51,13 @@ def send(client, content, **more):
     return client.post("/bank/imports", data={"file": (io.BytesIO(content), "statement.xml"), **more})
 
 
+def test_the_preview_names_the_columns_whose_words_would_be_lost(app, keys):
+    client = browse(app, keys)
+    table = b"Date;Amount;Currency;Message;Story;Spare\n2026-02-15;-8,00;EUR;Rent;Harbour Hotel;\n"
+    preview = client.get(send(client, table).location)
+    assert text_in(preview, "left-out").endswith(": Story.")
+
+
 def test_a_file_is_previewed_imported_and_undone(app, keys):
     client = browse(app, keys)
     assert "Main account" in client.get("/bank/").text
@@ -228,7 +235,7 @@ def test_the_queue_costs_the_same_for_few_and_many(app, keys, count):
     bring_in(camt(*[transaction(f"{index + 1}.00", f"M00{1 + index % 2}") for index in range(count)]))
     client = browse(app, keys)
     client.get("/bank/queue")
-    assert len(client.statements) == 12
+    assert len(client.statements) == 13
 
 
 def test_past_payments_are_uploaded_mapped_checked_recorded_and_undone(app, keys):

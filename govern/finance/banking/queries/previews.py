@@ -68,6 +68,8 @@ class Preview:
     statements: tuple[PreviewStatement, ...]
     refused: tuple[str, ...] = ()
     questions: tuple[Question, ...] = ()
+    left_out: tuple[str, ...] = ()
+    """Columns of tables that were not read."""
 
     @property
     def open_questions(self) -> list[Question]:
@@ -150,9 +152,11 @@ def preview_for(parts: Sequence[Part], given: Mapping[str, Any]) -> Preview:
     for part, pairs in accepted:
         for previewed in _compare_with_known(part, pairs, known, ends):
             previews.append(_mark_misread(previewed, misread))
-    formats = dict.fromkeys(part.file.format for part, _pairs in accepted if part.file)
+    files = [part.file for part, _pairs in accepted if part.file]
+    formats = dict.fromkeys(file.format for file in files)
+    left_out = dict.fromkeys(heading for file in files for heading in file.left_out)
     questions = _list_questions([part for part, _pairs in accepted])
-    return Preview(", ".join(formats), tuple(previews), tuple(refused), questions)
+    return Preview(", ".join(formats), tuple(previews), tuple(refused), questions, tuple(left_out))
 
 
 def _list_questions(parts: Sequence[Part]) -> tuple[Question, ...]:
