@@ -93,7 +93,7 @@ def test_a_reference_books_itself_and_the_account_is_remembered(app, at_d):
     (later,) = list_open()
     found = propose_bookings([later])[later.line.id]
     assert found.parts == ((members[0].id, 20_00),)
-    assert found.reasons == ("the member has paid from this account before",)
+    assert found.reasons[0] == "the member has paid from this account before"
     assert not found.certain
 
 

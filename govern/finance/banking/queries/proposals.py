@@ -1,6 +1,6 @@
 """Whose money the open lines are: loads what the matching rules need, and refines their proposals."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
@@ -21,9 +21,9 @@ from govern.finance.banking.rules.matching import (
     Sender,
     propose,
     recognise,
-    with_nothing_owed,
     with_older_debts,
     with_opening_days,
+    with_purpose_in_doubt,
 )
 from govern.finance.dues.models import OpenItem, Payment
 from govern.finance.dues.queries.accounts import open_on
@@ -59,14 +59,14 @@ def propose_bookings(rows: Sequence[LineRow]) -> dict[int, ProposedBooking]:
     # Each later step overrules the earlier ones: money that is recorded or collected already is no new payment.
     proposals |= _recognise(lines, proposals, recorded)
     proposals |= get_collector().propose(lines, proposals)
-    debts = _list_debts() if any(proposal.invoices for proposal in proposals.values()) else {}
+    debts = _list_debts() if proposals else {}
     opening_days = list_opening_days()
-    owing_ids = {invoice.member_id for invoice in invoices if invoice.open_minor} | set(debtors)
+    owed = _sum_owed(debts, debtors)
     for row in rows:
         if row.line.id in proposals:
             proposal = with_older_debts(proposals[row.line.id], debts)
             proposal = with_opening_days(proposal, row.movement.booked_on, opening_days)
-            proposal = with_nothing_owed(proposal, owing_ids)
+            proposal = with_purpose_in_doubt(proposal, owed[proposal.first_member_id])
             proposals[row.line.id] = _with_recoveries(proposal, row, debtors)
     return proposals
 
@@ -83,6 +83,16 @@ def _list_debts() -> dict[int, list[Debt]]:
     for member_id, number, open_minor in db.session.execute(statement):
         debts[member_id].append(Debt(number, open_minor))
     return debts
+
+
+def _sum_owed(debts: Mapping[int, Sequence[Debt]], debtors: Mapping[int, Debtor]) -> Counter[int]:
+    """Return by member all that a payment could settle, including what was written off."""
+    owed: Counter[int] = Counter()
+    for member_id, open_debts in debts.items():
+        owed[member_id] += sum(debt.open_minor for debt in open_debts)
+    for member_id, debtor in debtors.items():
+        owed[member_id] += sum(loss.minor for loss in debtor.losses)
+    return owed
 
 
 def _list_written_off(debtors: Mapping[int, Debtor], still_open: Collection[str]) -> list[OpenInvoice]:

@@ -9,7 +9,7 @@ that stands there in full goes before any that is only similar.
 
 import re
 from collections import defaultdict
-from collections.abc import Container, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from itertools import combinations
@@ -252,11 +252,15 @@ def with_opening_days(proposal: ProposedBooking, day: date, opening_days: Mappin
     return _doubt(proposal, reason, most=LIKELY - 1)
 
 
-def with_nothing_owed(proposal: ProposedBooking, owing_ids: Container[int]) -> ProposedBooking:
-    """Doubt money that names no invoice, from a member that owes nothing: it may be a gift, or pay for a sale."""
-    if proposal.known or proposal.debits or proposal.invoices or proposal.first_member_id in owing_ids:
+def with_purpose_in_doubt(proposal: ProposedBooking, owed_minor: int) -> ProposedBooking:
+    """Doubt money that fits no invoice. Account and name prove who paid, but it may be a gift, or pay for a sale."""
+    if proposal.known or proposal.debits or proposal.invoices:
         return proposal
-    return _doubt(proposal, _("but the member owes nothing, so this would be held as credit"), most=LIKELY - 1)
+    if not owed_minor:
+        return _doubt(proposal, _("but the member owes nothing, so this would be held as credit"), most=LIKELY - 1)
+    if sum(minor for _member_id, minor in proposal.parts) > owed_minor:
+        return _doubt(proposal, _("but the member owes less, so the rest would be held as credit"), most=LIKELY - 1)
+    return _doubt(proposal, _("but it matches no invoice, so check that it is for dues"), most=CERTAIN - 1)
 
 
 def _build_index(invoices: Sequence[OpenInvoice], members: Sequence[Known], senders: Sequence[Sender]) -> _Index:

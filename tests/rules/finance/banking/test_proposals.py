@@ -13,7 +13,7 @@ from govern.finance.banking.rules.matching import (
     Sender,
     propose,
     recognise,
-    with_nothing_owed,
+    with_purpose_in_doubt,
 )
 from govern.finance.banking.rules.names import Names, plain_name
 from govern.kernel.messages import shown
@@ -41,10 +41,15 @@ def gives_reasons(proposal, reasons):
     return len(proposal.reasons) == len(reasons) and all(map(says, map(str, proposal.reasons), reasons))
 
 
-def test_a_gift_from_a_member_that_owes_nothing_is_not_ticked_as_dues():
-    gift = proposal_for(20_000_00, "Gift for the camp", name="Clinic North", account="CLINIC")
-    assert with_nothing_owed(gift, {1}).certain
-    assert not with_nothing_owed(gift, {2}).likely
+@pytest.mark.parametrize(("owed_minor", "is_ticked"), [(0, False), (74_99, False), (75_00, True), (140_00, True)])
+def test_money_that_fits_no_invoice_is_never_booked_as_dues_unseen(owed_minor, is_ticked):
+    gift = proposal_for(75_00, "Gift for the camp", name="Clinic North", account="CLINIC")
+    proposal = with_purpose_in_doubt(gift, owed_minor)
+    assert (proposal.certain, proposal.likely) == (False, is_ticked)
+
+
+def test_the_amount_of_an_invoice_leaves_no_doubt_about_the_purpose():
+    assert with_purpose_in_doubt(proposal_for(100_00, account="CLINIC"), 140_00).certain
 
 
 def names_of(*names):
