@@ -7,12 +7,15 @@ import pytest
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Capacity, Role
+from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import InputError, RuleBrokenError
+from govern.people.accounts.actions.mails import post_text
 from govern.people.accounts.actions.people import agree, appoint, end_appointment
 from govern.people.accounts.queries.people import list_seat_holders
 from govern.people.bodies.queries import get_seat
 from govern.people.bodies.rules import BodyKind
+from govern.people.members.actions.status import move_member
+from govern.people.members.rules.status import MemberStatus
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.elections.actions.nominations import answer_nomination
@@ -108,6 +111,7 @@ def test_officers_elected_one_by_one_get_their_own_offices(board):
     assert board.holders() == [("Chair", "Ada"), ("Treasurer", "Cy"), ("Vice chair", "Bo")]
     [(chair, _ada)] = list_seat_holders([board.seats["Chair"]], today_here())
     assert chair.role is Role.CHAIR
+    assert post_text(chair) == "Board (chair)"
     assert "Office to fill: Treasurer (Board)." in loads(find_certificate(decision.id).document)["sentences"]
 
 
@@ -152,7 +156,7 @@ def test_a_winner_whose_term_is_to_come_counts_for_elections_and_appointments(bo
     board.elect("Chair", "Ada", "Cy")
     assert board.elect("Treasurer", "Abe", "Cy").outcome != "elected"
     treasurer = board.seats["Treasurer"]
-    with pytest.raises(RuleBrokenError, match="Member M01 has Chair already"):
+    with pytest.raises(RuleBrokenError, match="Member M01 already has Chair"):
         appoint(board.staff, board.people["Abe"], Capacity.SEAT, Role.SEAT, valid_from=today_here(), seat_id=treasurer)
 
 
@@ -284,6 +288,27 @@ def test_the_form_names_the_office(lite_app, board):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(
+    ("leaves_in", "acts_for_another", "is_warned"), [(31, False, True), (32, False, False), (31, True, False)]
+)
+def test_a_winner_whose_member_leaves_before_the_term_is_pointed_out(
+    lite_app, board, leaves_in, acts_for_another, is_warned
+):
+    board.sit("Cy", "Chair", days_left=30)
+    leaver = board.house.members["M02"]
+    move_member(SYSTEM, leaver, MemberStatus.RESIGNED, on=today_here() + leaves_in * DAY, reason="Closes", document="")
+    if acts_for_another:
+        factories.appointment(
+            board.people["Bo"], Capacity.MEMBER, Role.ALTERNATE, member_id=board.house.members["M04"].id
+        )
+    vote_id = board.elect("Chair", "Bo", "Ada").vote_id
+    pages = (f"/votes/{vote_id}", f"/votes/{vote_id}/seats", f"/bodies/{board.body.id}")
+    warning = f"{leaver.name} is no longer a member"
+    staff = lite_app.test_client().as_user(board.staff.user_id, "staff")
+    db.session.commit()
+    assert [warning in staff.get(page).text for page in pages] == [is_warned] * 3
+
+
 def test_ballot_result_and_certificate_name_the_office(lite_app, board):
     board.body.most_seats = 1
     board.sit("Cy", "Chair", days_left=160)

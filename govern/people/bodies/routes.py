@@ -7,6 +7,7 @@ from flask import Blueprint, redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
+from govern.people.accounts.queries.former_members import warn_of_former_members
 from govern.people.accounts.queries.terms import list_terms
 from govern.people.accounts.routes.terms import day_asked
 from govern.people.accounts.rules.access import may_read_person
@@ -124,7 +125,9 @@ def _show(body: Body, form: RulesForm | RenewalForm) -> Response:
     # The assembly has no seats, and so no terms or limits to change.
     may_change = rules.may_change_bodies(actor()) and body.kind is not BodyKind.ASSEMBLY
     ending: Sequence[Any] = ()
+    seat_warnings = []
     if may_change and chosen_day is None:
+        seat_warnings = warn_of_former_members([term.post.id for term in terms], today)
         ending = queries.list_ending(body.id, today)
     return page(
         "bodies/show.html",
@@ -132,6 +135,7 @@ def _show(body: Body, form: RulesForm | RenewalForm) -> Response:
         renewal=renewal_form,
         limits=limits_form,
         ending=ending,
+        seat_warnings=seat_warnings,
         body=body,
         on=chosen_day,
         seats=queries.list_seats(body.id),

@@ -7,12 +7,14 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 
 from govern import config
+from govern.extensions import db
 from govern.kernel import clock, messages
 from govern.kernel.actor import Actor, Role
 from govern.people.accounts import signals
 from govern.people.accounts.keys import token_hash
 from govern.people.accounts.models import Appointment, SignInLink, User
 from govern.people.accounts.queries.people import get_appointment_label
+from govern.people.bodies.models import Seat
 from govern.services.cluster.models import Cluster
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.services.notifications.actions.formats import day_text
@@ -50,7 +52,11 @@ PASSWORD_NEEDED = messages.gettext("Choose a password, because other people also
 
 def post_text(held: Appointment) -> str:
     """Say for whom and in which role somebody acts: "Sorriso Dental Centre (delegate)"."""
-    return f"{get_appointment_label(held)} ({ROLE_NAMES[held.role]})"
+    label = get_appointment_label(held)
+    if held.seat_id and held.role is Role.CHAIR:
+        # The seat is often just called "Chair", which does not say of what.
+        label = db.session.get_one(Seat, held.seat_id).body.name
+    return f"{label} ({ROLE_NAMES[held.role]})"
 
 
 def span(held: Appointment) -> str:

@@ -5,6 +5,7 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.kernel.errors import NotAllowedError, NotFoundError
+from govern.people.accounts.queries.former_members import warn_of_former_members
 from govern.services.cluster.queries import today_here
 from govern.voting.elections.actions.nominations import answer_nomination, withdraw_candidate
 from govern.voting.elections.actions.seats import decline_seat, seat_elected, seat_one
@@ -93,6 +94,7 @@ def seats(vote: VoteDetail) -> Response:
         "elections/seats.html",
         vote=vote,
         places=places,
+        seat_warnings=warn_of_former_members([place.post.id for place in places if place.post], today),
         today=today,
         bench=get_bench(detail.contest.body_id, today) if detail.contest.body_id else None,
         without_account=[place.label for place in places if not place.post and find_account(place.option) is None],

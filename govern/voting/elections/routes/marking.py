@@ -11,6 +11,7 @@ from flask_babel import lazy_gettext as _l
 from werkzeug.wrappers import Response
 
 from govern.kernel.errors import InputError, NotAllowedError, NotFoundError, RuleBrokenError
+from govern.people.accounts.queries.former_members import warn_of_former_members
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.queries.profiles import noun_of
 from govern.voting.bylaws.rules.roll import check_resolution, explain_no_vote
@@ -350,6 +351,7 @@ def _show_result(vote: VoteDetail, own: OwnElector, detail: ContestDetail) -> Re
     return page(
         "elections/result.html",
         places=places,
+        seat_warnings=warn_of_former_members([place.post.id for place in places if place.post], today_here()),
         today=today_here(),
         me=actor().user_id,
         own=own,
