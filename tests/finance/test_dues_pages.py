@@ -4,7 +4,7 @@ import csv
 import io
 import json
 import re
-from datetime import date
+from datetime import UTC, date, datetime
 
 import pytest
 from sqlalchemy import func, select
@@ -17,6 +17,7 @@ from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.unbilled import first_unbilled
 from govern.finance.invoices.models import Invoice, InvoiceSending
 from govern.finance.invoices.queries.papers import sender_on
+from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.people.members.actions.register import report_units
 from govern.people.members.models import Member
@@ -169,7 +170,7 @@ def test_missing_figures_are_filled_in_with_those_of_the_year_before(app, keys):
 def test_a_year_with_missing_data_names_the_member_and_stays_closed(app, keys):
     db.session.execute(db.text("DELETE FROM unit_report WHERE year = 2027 AND member_id = :id"), {"id": keys["late"]})
     client = browse(app, keys["staff"])
-    assert "Licensed rooms or chairs of Clinic 002" in client.get("/dues/years/2027").text
+    assert "Licensed rooms or chairs for Clinic 002" in client.get("/dues/years/2027").text
     refused = client.post("/dues/years/2027/open")
     assert refused.status_code == 422
     assert "M002 Clinic 002: no count" in refused.text
@@ -279,6 +280,13 @@ def test_a_tariff_that_lets_one_category_dominate_is_refused_with_its_figures(ap
     shown = client.get("/dues/tariffs").text
     assert "after more than 60 days late" in shown
     assert "Clinics (CLI)" in shown
+
+
+@pytest.mark.parametrize(("month", "year"), [(1, 2027), (9, 2027), (10, 2028)])
+def test_the_first_tariff_is_for_this_year_until_the_last_quarter(lite_app, month, year):
+    with clock.frozen_at(datetime(2027, month, 4, 12, tzinfo=UTC)):
+        factories.cluster()
+        assert f'value="Tariff {year}"' in browse(lite_app, factories.staff()).get("/dues/tariffs/drafts/new").text
 
 
 def test_the_first_tariff_begins_with_a_rule_for_each_category(lite_app, at_d):

@@ -43,6 +43,7 @@ from govern.web.paging import PAGE_SIZE
 
 ITS_OWN = ("name", "adopted_by", "valid_from", "valid_to")
 """What a new version of a tariff does not take over."""
+OCTOBER = 10
 YEAR = re.compile(r"\b20\d\d\b")
 
 
@@ -73,8 +74,9 @@ def _beginning() -> tuple[str, int]:
     """Return what a new draft starts with: a copy of the newest tariff or a blank one, and the first unbilled year."""
     tariffs = list_tariffs()
     if not tariffs:
-        # Nobody can be billed for this year until a tariff covers it.
-        year = today_here().year
+        today = today_here()
+        # This year needs a tariff to be billed. But a cluster that starts late in the year has usually billed it.
+        year = today.year + 1 if today.month >= OCTOBER else today.year
         return _blank_tariff(year), year
     year = first_unbilled(today_here())
     newest = tariffs[0]
