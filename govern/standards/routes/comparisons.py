@@ -20,7 +20,7 @@ from govern.web.access import actor, allow
 from govern.web.pages import page
 from govern.web.paging import PAGE_SIZE
 
-COLUMNS = 60
+COLUMNS = 30
 """So many clauses stand side by side in the matrix. Only a longer standard has further pages."""
 SELF_EVIDENT = {State.SHOWN, State.KEPT, State.EXEMPT}
 
