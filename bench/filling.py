@@ -3,7 +3,6 @@
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import timedelta
-from secrets import token_hex
 from typing import Any
 
 from sqlalchemy import func, insert, select
@@ -25,7 +24,7 @@ from govern.meetings.models import AgendaItem, Meeting
 from govern.people.accounts.models import Appointment, User
 from govern.people.members.models import Member, UnitReport
 from govern.reviews.models import Review
-from govern.services.audit.models import AuditEntry
+from govern.services.audit.actions import record, seal
 from govern.tasks.models import Task, TaskEvent
 from govern.voting.votes.models import Decision, Motion, Vote
 
@@ -51,6 +50,10 @@ class Story:
         first, count = self.rows + 1, rows - self.rows
         self.rows = rows
         _add(first, count)
+        db.session.commit()
+        # On a running server the worker keeps the log sealed.
+        while seal():
+            db.session.commit()
         db.session.commit()
 
 
@@ -101,7 +104,8 @@ def _add(first: int, count: int) -> None:
     _copies(TaskEvent, numbers, task_id=dict(zip(numbers, tasks, strict=True)).get)
     _figures(members)
     _books(numbers, of["member"])
-    _copies(AuditEntry, numbers, payload=lambda n: f"{n} {token_hex(16)}".encode())
+    for member_id in members:
+        record(SYSTEM, "member.added", "member", member_id)
 
 
 def _meetings(numbers: range) -> list[int]:
