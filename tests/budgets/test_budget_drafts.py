@@ -122,7 +122,7 @@ def test_a_draft_that_breaks_a_limit_is_kept_and_refused_with_its_figures_until_
     assert (page.text.count("Line L2"), "Budget line L2," in page.text) == (1, False)
     first, second = list_versions_of(find_draft(2027))
     assert "own share EUR 15,000.00; tourism EUR 45,000.00; kind of cost promotion" in first.text
-    assert "refused. Department of Tourism: 75 % of line L2" in second.reason
+    assert "rejected. Department of Tourism: 75 % of line L2" in second.reason
 
 
 def test_a_budget_of_one_line_is_held_to_the_limit_on_all_lines(house):

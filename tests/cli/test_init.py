@@ -124,7 +124,7 @@ def test_a_department_is_added_once():
     db.session.rollback()
     results = [CliRunner().invoke(department, ["Health", "Department of Health"]) for _ in range(2)]
     assert "Department of Health can be named" in results[0].stdout
-    assert "taken" in str(results[1].exception)
+    assert "already in use" in str(results[1].exception)
     assert list(db.session.scalars(select(Department.code))) == ["health"]
 
 

@@ -136,6 +136,8 @@ def test_what_was_read_with_two_decimals_is_known_again_named_and_corrected(app,
     with monkeypatch.context() as earlier:
         earlier.setattr(imports, "_currency_of", lambda _given: "")
         first = imported(text.encode())
+    # As the released versions worded it.
+    first.warnings = '["The file names no currency; its amounts are read with two decimals."]'
     before = movements()
     assert before[0][1] == wrong
     assert len(check_misread().notes) == len(before)

@@ -185,7 +185,7 @@ def test_a_closed_period_refuses_create_edit_delete_and_relabel(books):
         book(on=END)
     with pytest.raises(RuleBrokenError, match="closed up to"):
         reverse_by_hand(SYSTEM, entry, booked_on=END, reason="x")
-    with pytest.raises(RuleBrokenError, match="closed up to Wed 31 Dec 2025 already"):
+    with pytest.raises(RuleBrokenError, match="already closed up to Wed 31 Dec 2025"):
         shut()
     values = "(booked_on, text, source, recorded_at, posted) VALUES ('2025-06-01', 'x', 'x', '2026-01-01', false)"
     refused(f"INSERT INTO entry {values}", "period is closed")

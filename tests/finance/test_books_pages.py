@@ -224,7 +224,7 @@ def test_the_day_that_was_typed_is_checked_before_it_is_closed(app, keys):
     other = client.post("/ledger/closings", data={"last_on": "2025-03-31", "seen": seen})
     assert other.status_code == 422
     assert client.post("/ledger/closings", data={"last_on": "2026-03-31"}).status_code == 303
-    assert "Quarter 1 of 2026 is closed" in client.get("/ledger/closings").text
+    assert "Quarter 1 of 2026 has been closed" in client.get("/ledger/closings").text
 
 
 @pytest.mark.parametrize(
@@ -235,7 +235,7 @@ def test_the_day_that_was_typed_is_checked_before_it_is_closed(app, keys):
         ("2027-02-02", "2026-12-31", ("2027-01-31", "January 2027")),
         ("2027-04-01", "2026-12-31", ("2027-03-31", "Quarter 1 of 2027")),
         ("2027-04-01", "2027-02-28", ("2027-03-31", "March 2027")),
-        ("2027-01-29", "2026-02-23", ("2026-12-31", "Until Thu 31 Dec 2026")),
+        ("2027-01-29", "2026-02-23", ("2026-12-31", "Up to Thu 31 Dec 2026")),
         ("2028-01-01", "2027-09-30", ("2027-12-31", "Quarter 4 of 2027")),
         ("2028-03-01", "2028-01-31", ("2028-02-29", "February 2028")),
     ],

@@ -270,7 +270,7 @@ def test_home_shows_an_earlier_year_until_it_is_paid(app, keys):
         home = secretary.get("/")
         money = text_in(home, "money").replace("\u00a0", " ")
         assert "Dues 2026" in money
-        assert "Open EUR 1,560.00, of which EUR 1,560.00 is late" in money
+        assert "Outstanding: EUR 1,560.00, of which EUR 1,560.00 is overdue" in money
         assert leads_to(home, "/reminders/", within="needs")
         late = db.session.get(Member, keys["late"])
         record_payment(SYSTEM, late, received_on=date(2027, 1, 5), amount_minor=1560_00)

@@ -227,7 +227,7 @@ def test_the_private_calendar_holds_the_own_closings_until_its_address_is_stoppe
     text = found.get_data(as_text=True)
     assert text.count("BEGIN:VEVENT") == 1
     assert end in text
-    assert app.test_client().get(path[:-5] + "x.ics").status_code == 404
+    assert app.test_client().get(path.replace(".ics", "x.ics")).status_code == 404
     client.post("/reminders/calendar", data={"feed": "off"})
     assert app.test_client().get(path).status_code == 404
     assert client.get(f"{page}/closing.ics").status_code == 200

@@ -194,8 +194,9 @@ def founded(tmp_path, monkeypatch):
     house.stop()
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def browser():
+    """Not for the whole run: Playwright holds the thread's event loop, which later tests need to sign PDF files."""
     if CHROMIUM is None:
         reason = "Chromium is not installed (apt-get install chromium)"
         if os.environ.get("GOVERN_REQUIRE_ALL"):

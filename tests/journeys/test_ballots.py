@@ -109,12 +109,12 @@ def test_a_proxy_holder_casts_two_ballots_and_loses_no_mark(house, visitor, widt
     own.get_by_role("radio", name="Against").check()
     own.get_by_label("Reason").fill(REASON)
     carried.get_by_role("radio", name="For").check()
-    miguel.press("Cast 1 vote of Lumen Eye Clinic")
+    miguel.press("Cast 1 vote on behalf of Lumen Eye Clinic")
     assert page.locator("#uncast li").count() == 2
     assert "You voted For" in carried.inner_text()
     assert own.get_by_role("radio", name="Against").is_checked()
     assert own.get_by_label("Reason").input_value() == REASON
-    miguel.press("Cast 1 vote of Sorriso Dental Centre")
+    miguel.press("Cast 1 vote on behalf of Sorriso Dental Centre")
     assert page.locator("#uncast li").count() == 1
     with house.app.app_context():
         cast = db.session.execute(db.select(Elector.label, Ballot.choice).join(Ballot).where(Elector.vote_id == vote))

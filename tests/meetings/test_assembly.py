@@ -124,7 +124,7 @@ def test_a_share_of_the_members_demands_an_assembly(hall):
     hall.post("/meetings/proposals", hall.client("grace"), **given)
     (key,), dora = [each.id for each in list_proposals()], hall.client("dora")
     assert (
-        "1, 2 needed" in part(hall.get("/meetings/proposals", dora).text, f"demand-{key}"),
+        "1 (2 needed)" in part(hall.get("/meetings/proposals", dora).text, f"demand-{key}"),
         mails("assembly-d"),
     ) == (True, [])
     for _twice in range(2):
@@ -196,7 +196,7 @@ def test_from_the_second_call_to_an_extract_that_verifies(hall):
         words in part(minutes, f"vote-{hours}") for words in ("2026-004", "It closes at six.", "1 for, 0 against")
     )
     assert all(words in part(minutes, f"vote-{election}") for words in ("2026-005", "Ada Reis: 3", "Bo Lind: 2"))
-    assert part(minutes, "represented").endswith("Clinic M03 through Hana; Clinic M04 through Owen.")
+    assert part(minutes, "represented").endswith("Clinic M03, represented by Hana; Clinic M04, represented by Owen.")
     assert ("Grace" in minutes, "Emil" in minutes, "10 given, 7 required" in part(minutes, "notice")) == (
         False,
         True,
@@ -267,7 +267,7 @@ def test_words_put_in_the_room_pass_the_guard_and_the_rule_is_asked_about(hall):
     hall.press(hall.press(held, "Show of hands", release="The auditor agreed."), "Withdraw the vote")
     assert hall.item(3).released_words == "All clinics fix their prices at EUR 900"
     doubted = hall.press(hall.block(4), "Put to the vote", "Show of hands")
-    assert ("the rule “Statutes”" in doubted, hall.votes(4)) == (True, [])
+    assert ("rule “Statutes”" in doubted, hall.votes(4)) == (True, [])
     hall.press(doubted, "Show of hands", rule=hall.statutes)
     assert [vote.profile_id for vote in hall.votes(4)] == [hall.statutes]
 

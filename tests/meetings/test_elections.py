@@ -87,7 +87,8 @@ def test_hands_a_run_off_its_repeat_and_then_the_lot(hall, tmp_path):
     meet(hall, prepare(hall, ["Ada", "Bo", "Cy"], Terms(**STATUTES)))
     counting = hall.press(hall.block(3), "Put to the vote", "Show of hands")
     counting = hall.press(counting, "Close with these totals", marks1=4, marks2=3, marks3=1, blank=0)
-    assert "You counted 8 ballots, but 7" in counting
+    assert "You counted 8 ballots" in counting
+    assert "is 7." in counting
     block = hall.press(counting, "Close with these totals", marks1=3, marks2=2, marks3=1, blank=1)
     for _ballot in range(2):
         block = hall.press(

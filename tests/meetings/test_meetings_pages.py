@@ -292,7 +292,9 @@ def test_corrections_and_approval(house, sign_in):
         assert chair.post(f"/meetings/{meeting}/approve").status_code == 303
         approved = db.session.get(Meeting, meeting)
         assert approved.minutes_state is MinutesState.APPROVED
-        assert "Approved by Irene on Fri 11 Dec 2026, 17:00" in chair.get(page).text
+        approval = text_in(chair.get(page), "approval")
+        assert approval.startswith("Approved by Irene")
+        assert "on Fri 11 Dec 2026, 17:00" in approval
         assert staff.get(f"/meetings/{meeting}/minutes/edit").status_code == 409
         late = {f"minute{item}-minute": "Offer C."}
         swapped = staff.post(f"/meetings/items/{item}/minute", data=late, headers=SWAP)

@@ -110,8 +110,8 @@ def test_the_agenda_marks_a_vote_under_another_rule_until_the_called_one_is_back
 
 
 def test_after_the_meeting_the_draft_minutes_say_that_a_vote_was_not_held(hall):
-    assert "not been opened" in hall.get("~/minutes").text
+    assert "not open yet" in hall.get("~/minutes").text
     hall.post("~/end")
     minutes = hall.get("~/minutes").text
     assert "was not held" in minutes
-    assert "not been opened" not in minutes
+    assert "not open yet" not in minutes

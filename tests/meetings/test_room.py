@@ -216,7 +216,7 @@ def test_an_alternate_takes_the_place_of_a_delegate_at_the_door(house, app):
     key, board = (material.hold(house, body=body).id for body in (house.assembly, house.board))
     staff = app.test_client().as_user(house.people["petra"])
     with clock.frozen_at(START):
-        assert "Rita is here" in staff.get(f"/meetings/{key}/attendance/people").text
+        assert "Rita is present" in staff.get(f"/meetings/{key}/attendance/people").text
         assert "Rita" not in staff.get(f"/meetings/{board}/attendance/people").text
         assert staff.post(f"/meetings/{key}/attendance/alternates", data={"person": rita}).status_code == 303
         assert [line.member_id for line in list_attendance(key) if line.presence is Presence.PRESENT] == [

@@ -114,7 +114,7 @@ def test_a_seat_needs_its_document(secretary):
     [
         ("Petra Lund,Vice-president,Board,2026-01-01,,{petra}", "cannot appoint yourself"),
         ("Ina Holm,Vice-president,Board,2026-01-01,,{ina}", "at most 1 seat"),
-        ("Ana Lind,Vice-president,Board,2026-01-01,,{ina}", "address of Ina Holm"),
+        ("Ana Lind,Vice-president,Board,2026-01-01,,{ina}", "belongs to Ina Holm"),
         ("Ana Lind,Vice-president,Board,2026-01-01,,", "email address"),
         ("Ana Lind,Vice-president,Board,2020-01-01,,a@example.org", "ended on"),
         ("Ana Lind,President,Board,2026-06-01,,a@example.org", "held by Delegate V01"),

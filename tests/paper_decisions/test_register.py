@@ -152,7 +152,7 @@ def test_a_table_keeps_numbers_results_and_ends(clerk, second):
         ("2,2019-05-14,Senate,Logo,adopted", "not one of your bodies"),
         ("2,2019-05-14,GA,Logo,suspended", "would be imported as being in force"),
         ("2,2019-05-14,GA,Logo,", "adopted, rejected or elected"),
-        ("1,2019-05-14,GA,Other words,adopted", "other details"),
+        ("1,2019-05-14,GA,Other words,adopted", "different details"),
     ],
 )
 def test_a_row_that_is_not_clear_is_refused(clerk, row, why):

@@ -108,7 +108,7 @@ def test_members_are_asked_and_everybody_reads_the_sums(house):
     ask(house)
     asked = Mailbox().take("patients-asked")
     assert sorted(mail.to for mail in asked) == sorted(house.emails[:6])
-    asked[0].says("for 2025 by Fri 20 Nov 2026", "Count each person once")
+    asked[0].says("the 2025 figures", "by Fri 20 Nov 2026", "Count each person once")
     assert pages.leads_to(delegate(house, 0).get("/"), "/patients/2025/answer")
     assert not pages.leads_to(delegate(house, 6).get("/"), "/patients/2025/answer")
 
@@ -153,7 +153,7 @@ def test_an_answer_is_checked_corrected_and_taken_back(house):
     assert "In 2024: 100" in clinic.get("/patients/2025/answer").text
     assert "Enter 0 if you had none" in pages.refusal(send(clinic))
     assert "Spain" in pages.refusal(send(clinic, Total=120, Germany=60))
-    assert "more than your 120" in pages.refusal(send(clinic, Total=120, Germany=60, Spain=61))
+    assert "more than your total of 120" in pages.refusal(send(clinic, Total=120, Germany=60, Spain=61))
 
     doubted = send(clinic, Total=1200, Germany=60, Spain=0)
     assert "ten times larger or smaller than the previous year's: Total number of patients." in pages.refusal(doubted)

@@ -79,7 +79,7 @@ def test_who_is_replaced_has_no_rights_at_the_member(app, house):
     conor = browse(app, house["conor"], f"member:{house['member']}")
     assert conor.get("/people").status_code == 200
     shown, answer = replace(app, house)
-    for post, place in (("Dues contact", "Lumen Eye Clinic"), ("Holder of a seat", "Board: clinics")):
+    for post, place in (("Dues contact", "Lumen Eye Clinic"), ("Seat holder", "Board: clinics")):
         assert f"<b>{post}</b><span>{place}</span>" in shown
     assert answer.status_code == 303
     left = select(Appointment.member_id, Appointment.role).filter_by(user_id=house["conor"], ended_at=None)
@@ -326,7 +326,8 @@ def test_the_secretariat_sees_the_document_before_a_named_delegate_votes(app, ho
     _to, texts = mails()
     link = re.search(r"/invitations/\S+", texts["bruno@example.org"])[0]
     assert (
-        "Bruno Dias is appointed" in texts[address_of(db.session.scalar(select(User.id).filter_by(name="Ines Faro")))]
+        "Bruno Dias has been appointed"
+        in texts[address_of(db.session.scalar(select(User.id).filter_by(name="Ines Faro")))]
     )
     visitor = app.test_client()
     assert visitor.post(link, data={"name": "Bruno Dias"}).status_code == 303

@@ -186,7 +186,7 @@ def test_an_address_typed_wrong_invites_nobody_and_loses_nothing(client):
     written(client)
     answer = press(client, **{f"email-{keys()['Ines Brandt']}": "ines@"})
     assert answer.status_code == 422
-    assert "Ines Brandt: ines@ is no email address." in answer.text
+    assert "Ines Brandt: ines@ is not an email address." in answer.text
     assert 'value="ines@"' in answer.text
     assert posts() == set()
     assert press(client, document="").status_code == 422

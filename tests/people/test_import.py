@@ -127,7 +127,7 @@ def test_each_fault_is_named_and_nothing_is_written(cluster):
         "row 3, category: a new member needs a category",
         "row 4, name: no name",
         'row 6, public_body: "perhaps" is neither yes nor no',
-        "row 8, name: 'EPSILON' is also in row 7 already",
+        "row 8, name: 'EPSILON' is already in row 7",
     ]
     db.session.rollback()
     assert count(Member) == 0
@@ -359,7 +359,7 @@ def test_two_organisations_of_one_name_are_told_apart_by_their_code(lite_app):
     text = "id,name,type\nX1,Mercy Hospital,Acute\nX2,MERCY HOSPITAL,Acute\nX2,Saint Ann,Acute\n,Mercy hospital,Acute\n"
     _run, plan = put(text, skip_refused=True)
     assert [change.code for change in plan.created] == ["X1", "X2"]
-    assert [(each.row, each.why.split(" too")[0]) for each in plan.warned] == [(3, "'MERCY HOSPITAL' is also in row 2")]
+    assert [(each.row, each.why.split(",")[0]) for each in plan.warned] == [(3, "'MERCY HOSPITAL' is also in row 2")]
     assert [each.row for each in plan.refused] == [4, 5]
     _run, again = put(text, skip_refused=True)
     assert (len(again.created), again.unchanged) == (0, 2)

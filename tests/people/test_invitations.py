@@ -93,7 +93,7 @@ def test_the_notice_is_an_invitation_that_moves_and_ends(app, house, called):
 def test_another_day_needs_notice_or_a_reason(house, called, at_d):
     soon = at_d + timedelta(days=2)
     given = {"starts_at": soon, "ends_at": soon + timedelta(hours=1), "place": "", "mode": Mode.ONLINE}
-    with pytest.raises(RuleBrokenError, match=r"The by-laws require 7 days of notice\. This leaves 2"):
+    with pytest.raises(RuleBrokenError, match=r"The by-laws require 7 days' notice\. This date gives 2"):
         move_meeting(house["staff"], called, **given)
     move_meeting(house["staff"], called, **given, short_notice="All agreed.")
     assert called.short_notice == "All agreed."

@@ -112,7 +112,7 @@ def test_the_secretariat_fetches_ballots_of_closed_votes_only_and_the_person_is_
         assert "x.test" not in fetched.text
         entry = db.session.scalars(select(AuditEntry).where(AuditEntry.action == "person.data_fetched")).one()
         assert (entry.user_id, entry.object_kind, entry.object_id) == (staff_key, "user", str(own))
-        told = db.session.scalars(select(Mail).where(Mail.subject.contains("fetched"))).one()
+        told = db.session.scalars(select(Mail).where(Mail.subject.contains("downloaded"))).one()
         assert told.user_id == own
         assert "Petra Lund" in told.text
         mine = json.loads(app.test_client().as_user(own, f"member:{member}").get("/account/data").text)

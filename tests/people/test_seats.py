@@ -196,5 +196,5 @@ def test_who_was_elected_before_the_limit_was_set_is_refused_the_seat_by_name(ho
     with story.after_closing(vote):
         house.board.most_seats = 1
         decision = declare(house.staff, vote)
-        with pytest.raises(RuleBrokenError, match="Member M01 has Board: Member M01 already"):
+        with pytest.raises(RuleBrokenError, match="Member M01 already has Board: Member M01"):
             seat_elected(house.staff, decision, on=clock.now().date())

@@ -143,7 +143,7 @@ def test_a_proxy(house):
     vote = story.open_now(house, prepare(house))
     given = {"member_id": house.members["M01"].id, "holder": house.delegates["M02"], "document": "Letter"}
     proxy = grant_proxy(house.delegate("M01"), vote, **given)
-    box.one("proxy", to=house.to["M02"]).says("Member M01 has asked you to vote on its behalf", TITLE, CLOSES)
+    box.one("proxy", to=house.to["M02"]).says("Member M01 has asked you to vote as its proxy", TITLE, CLOSES)
     answer_proxy(house.delegate("M02"), proxy, accept=True)
     box.one("proxy-answer", to=house.to["M01"]).says("Delegate M02 will vote on behalf of Member M01", TITLE)
     revoke_proxy(house.delegate("M01"), proxy)
@@ -186,7 +186,7 @@ def test_rejected_closed_and_long_words_in_one_mail(house):
         "Decision 2026-002 has been taken",
         "Adopted: Long (2026-003)",
     ]
-    mail.says(f"What was put to the vote {WORDS}", "EUR 1,000,000.00. … The whole text is on the decision")
+    mail.says(f"What was put to the vote {WORDS}", "EUR 1,000,000.00. … The full text is on the decision")
     mail.never_says("Dismissal", "director", clauses[-1])
 
 
@@ -207,7 +207,7 @@ def test_an_election():
     see_off(house.staff, person, document="Letter")
     mail = box.one("duties", to=house.staff_user.email)
     mail.says(person.user.name)
-    assert mail.items == ['- Is a candidate in the election "Two board seats".']
+    assert mail.items == ["- Is a candidate in the election “Two board seats”."]
 
 
 @pytest.mark.reads_back("mail:paper-vote")

@@ -36,7 +36,7 @@ def test_a_list_numbered_anew_renames_nobody():
     found = plan("No.,Name\n1,Aqua Clinic\n2,Lakeside Clinic\n3,Hotel Aurora\n4,Blue Tours\n", LAST_YEAR, CODES)
     assert refused(found) == [(3, "code"), (4, "code"), (2, "code")]
     assert (len(found.created), len(found.changed), found.unchanged) == (0, 0, 1)
-    assert "1 is 'Lakeside Clinic' here" in found.refused[-1].why
+    assert "1 is 'Lakeside Clinic' in the register" in found.refused[-1].why
 
 
 def test_a_list_of_strangers_under_known_codes_renames_nobody():

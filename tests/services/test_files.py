@@ -69,10 +69,14 @@ def test_no_name_leads_out_of_its_folder(name):
 
 
 def test_an_upload_that_is_empty_too_large_or_unknown_is_refused():
-    for content, said in ((b"", "empty"), (b"x" * (8 * 1024 * 1024 + 1), "larger than 8 MB"), (b"MZ\0\0", "kind")):
+    for content, said in (
+        (b"", "empty"),
+        (b"x" * (8 * 1024 * 1024 + 1), "larger than 8 MB"),
+        (b"MZ\0\0", "type of file"),
+    ):
         with pytest.raises(InputError, match=said):
             check_upload("file.doc", content)
-    with pytest.raises(InputError, match="kind"):
+    with pytest.raises(InputError, match="type of file"):
         check_upload("scan.pdf", b"words", allowed={PDF})
 
 

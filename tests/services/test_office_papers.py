@@ -136,7 +136,7 @@ def test_a_file_above_the_limit_is_refused_with_the_limit(staff, item):
         check_paper("scan.jpg", PHOTO + bytes(LARGEST))
     sent = {"content_type": "multipart/form-data; boundary=x", "environ_overrides": {"CONTENT_LENGTH": "60000000"}}
     answer = staff.post("/papers/on/agenda_item-1", data=b"--x", **sent)
-    assert (answer.status_code, "at most 50 MB" in answer.text) == (413, True)
+    assert (answer.status_code, "up to 50 MB" in answer.text) == (413, True)
 
 
 def test_a_replaced_paper_stays_readable_and_is_replaced_once(staff, reader, item):

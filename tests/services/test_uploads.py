@@ -125,4 +125,4 @@ def test_form_list_and_refusal_state_the_same_sizes(room):
     assert "TXT, 25.0 MB" in room.staff.get(address).text
     announced = {"CONTENT_LENGTH": str(9 * MEGABYTE)}
     answer = room.staff.post("/members/imports", data={"title": "x"}, environ_overrides=announced)
-    assert ("up to 8 MB" in room.staff.get("/members/imports").text, "at most 8 MB" in answer.text) == (True, True)
+    assert ("up to 8 MB" in room.staff.get("/members/imports").text, "up to 8 MB" in answer.text) == (True, True)

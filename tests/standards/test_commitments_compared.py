@@ -86,7 +86,7 @@ def test_a_month_before_an_exception_or_a_proof_ends_its_member_is_warned_once(a
     assert len(mails(lumen)) == 2
     follow(10)
     follow(11)
-    assert mails(lumen)[2:] == ["Call sheet ends on Wed 30 Dec 2026"]
+    assert mails(lumen)[2:] == ["Call sheet expires on Wed 30 Dec 2026"]
 
 
 def test_what_is_followed_by_another_proof_warns_nobody(answered):

@@ -14,7 +14,7 @@ BUTTONS = {
     "secretariat": ", secretariat",
     "treasurer": ", treasurer",
     "auditor": ", auditor",
-    "liaison": ", liaison",
+    "liaison": ", department liaison",
     "observer": ", observer",
 }
 NOT_PAGES = {"static", "installation.health", "installation.health_all"}

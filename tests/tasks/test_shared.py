@@ -189,7 +189,7 @@ def test_a_row_says_how_late_a_repeating_task_is_and_how_many_are_reminded(world
     task.due_on = TODAY - timedelta(days=4)
     key = task.id
     row = text_in(app.test_client().as_user(world["petra"]).get("/tasks/"), f"task-row-{key}")
-    assert [words in row for words in ("4 days", "Every month", "Emails 1 owner")] == [True, True, True]
+    assert [words in row for words in ("4 days", "Every month", "email to 1 owner")] == [True, True, True]
 
 
 def test_the_forms_say_who_can_open_the_files(world, app):

@@ -66,7 +66,7 @@ def test_a_time_that_clocks_skip_is_refused_and_one_they_show_twice_is_told(offi
     spring, autumn = ({"closes_on": day, "closes_at": "01:30", "reason": "x"} for day in ("2027-03-28", "2027-10-31"))
     for address in (f"/votes/{prepared}/check", f"/votes/{running}/extension/check"):
         refused = staff.post(address, data=spring)
-        assert (refused.status_code, "skip 01:30" in refused.text) == (422, True)
+        assert (refused.status_code, "01:30 does not exist" in refused.text) == (422, True)
         assert "This time occurs twice" in staff.post(address, data=autumn).text
         assert "occurs twice" not in staff.post(address, data=autumn | {"closes_at": "02:00"}).text
     assert staff.post(f"/votes/{running}/extension", data=autumn).status_code == 303

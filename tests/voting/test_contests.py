@@ -273,7 +273,7 @@ def test_a_by_law_for_elections_binds_method_seats_and_reserved_seats(house):
     for given, said in (
         ({"method": Method.SCORE, "reserved": {}}, "the method must be: Approval"),
         ({"seats": 3}, "the number of seats must be 2"),
-        ({"reserved": {"II": 1}}, "reserved for college II are 2"),
+        ({"reserved": {"II": 1}}, "reserved for college II must be 2"),
     ):
         with pytest.raises(RuleBrokenError, match=said):
             prepare_contest(house.staff, motion, profile, material.board_election(house, **given))

@@ -360,7 +360,7 @@ def test_roll_result_dossier_certificate_and_export_say_who_carried_the_vote(app
         assert reader.get(f"/votes/{key}").text.count(said) == 1
         assert reader.get(f"/votes/{key}/roll").text.count(said) == 1
         dossier = reader.get(f"/decisions/{number}").text
-        assert "Member M01 through Delegate M02" in dossier
+        assert "Member M01, represented by Delegate M02" in dossier
         assert "<bdi>Member M03</bdi> (<bdi>supplier of the hall</bdi>)" in dossier
         assert "cast by Delegate M02" in reader.get(f"/votes/{key}/certificate").text
         while seal():

@@ -250,7 +250,7 @@ def test_the_electorate_can_be_a_college_or_a_category(house):
     profile = story.adopt(house, story.simple(), terms=terms(electorate="college:II"))
     vote = story.open_now(house, story.prepare(house, profile))
     assert turnout_of(vote).heads_entitled == 6
-    with pytest.raises(NotAllowedError, match="only members of college II vote"):
+    with pytest.raises(NotAllowedError, match="only members of college II can take part"):
         cast_ballot(house.delegate("M01"), vote, YES)
 
 

@@ -78,7 +78,7 @@ def test_an_invoice_states_the_credit_of_its_day_and_asks_for_the_rest():
 
     content = staff.get("/dues/invoices/3/pdf").data
     says(content, "Credit note 2026-0003", "Hotel Aurora", "Credited EUR 120.00")
-    says(content, "Cancels part of invoice 2026-0001 of Sat 10 Jan 2026: Fewer rooms")
+    says(content, "Cancels part of invoice 2026-0001 dated Sat 10 Jan 2026: Fewer rooms")
 
 
 def test_credit_pays_the_first_instalments():

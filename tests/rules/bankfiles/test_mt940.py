@@ -123,7 +123,7 @@ def test_entries_without_a_balance_are_read_with_a_warning():
     (found,) = read_bank_file(b":20:A\n:25:1\n:61:261230C10,NTRFNONREF\n").statements
     assert (found.currency, found.opening_minor, found.closing_minor, found.chain_ok) == (None, None, None, None)
     assert found.entries[0].amount_minor == 1000
-    assert "does not state a currency" in found.warnings[0]
+    assert "does not give a currency" in found.warnings[0]
 
 
 def test_small_letters_and_a_line_broken_before_the_amount():

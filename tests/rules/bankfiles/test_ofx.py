@@ -58,7 +58,7 @@ def test_files_without_a_bank_statement_are_refused_by_name():
 
 
 def test_a_transaction_without_a_date_is_refused():
-    with pytest.raises(InputError, match="not a date"):
+    with pytest.raises(InputError, match="has no date"):
         read(text=SGML.replace("<DTPOSTED>20270302", ""))
 
 

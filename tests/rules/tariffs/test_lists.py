@@ -36,7 +36,7 @@ def test_however_the_list_was_saved(encoding, day):
 
 
 def test_a_sum_is_not_billed_and_is_told():
-    assert billed(f"{CLEAN}Total,,130,\n".encode()) == (WANTED, ("Line 4: 'Total' is left out: it is a sum.",))
+    assert billed(f"{CLEAN}Total,,130,\n".encode()) == (WANTED, ("Line 4: 'Total' is left out: it is a total.",))
 
 
 def test_headings_of_other_languages_and_real_days_of_a_spreadsheet():

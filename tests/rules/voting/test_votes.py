@@ -140,7 +140,7 @@ def test_refusals_of_electors_say_why():
     fine = {"on_roll": True, "entitled": True, "reason": "", "recused": False, "ground": ""}
     check_elector(**fine)
     told = {
-        "could not vote on the day": {"on_roll": False},
+        "not entitled to vote on the day": {"on_roll": False},
         "Pay": {"entitled": False, "reason": "Pay"},
         "supplier": {"recused": True, "ground": "supplier"},
     }

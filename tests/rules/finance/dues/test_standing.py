@@ -66,7 +66,7 @@ FEE = f"The fee of {eur(100)}"
         ([due(-92), due(-91, 5)], (False, 92, 105), "92 days late", f"{eur(105)} or ask for instalments or relief;"),
         ([due(-91, held=True)], (True, 91, 0), "continue for as long as the approved relief lasts", ""),
         ([due(-90, held=True)], (True, 90, 0), "90 days late.", "after that date"),
-        ([due(-99, **DEFERRED)], (True, 0, 0), f"{eur(100)} is deferred until {shown(day(9))}", ""),
+        ([due(-99, **DEFERRED)], (True, 0, 0), f"{eur(100)} has been deferred until {shown(day(9))}", ""),
         ([due(-99, **COLLECTED)], (True, 0, 0), f"{eur(100)} will be collected on {shown(day(3))}", ""),
     ],
 )

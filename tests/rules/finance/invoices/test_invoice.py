@@ -178,7 +178,7 @@ def test_e_invoices_keep_the_elements_and_the_order_that_payers_programs_read():
     [
         ({"sender": replace(SENDER, country="")}, "billing details"),
         ({"currency": "KWD"}, "KWD has more"),
-        ({"party": replace(PARTY, country="")}, "of Clinic. It is missing"),
+        ({"party": replace(PARTY, country="")}, "for Clinic. It is missing"),
         ({"party": replace(PARTY, country="Atlantis")}, "'Atlantis' is not in the list of countries"),
         ({"party": replace(PARTY, country="Atlantis", country_now="PT")}, ""),
     ],

@@ -27,7 +27,7 @@ HARMLESS = [ClosingPoint("B.", holds=False), ClosingPoint("C.", holds=True, bloc
     [
         (entries.check_balanced, ([Leg("1", 1), Leg("2", -1)], "EUR"), ""),
         (entries.check_balanced, ([Leg("1", 1)], "EUR"), "a debit and a credit"),
-        (entries.check_balanced, ([Leg("1", 0), Leg("2", 0)], "EUR"), "above 0"),
+        (entries.check_balanced, ([Leg("1", 0), Leg("2", 0)], "EUR"), "more than 0"),
         (entries.check_balanced, ([Leg("1", 1), Leg("2", -2)], "EUR"), f"They differ by {CENT}."),
         (
             entries.check_balanced,
@@ -41,7 +41,7 @@ HARMLESS = [ClosingPoint("B.", holds=False), ClosingPoint("C.", holds=True, bloc
         (periods.check_open, (END, END), f"up to {shown(END)}, so you cannot book on {shown(END)}."),
         (periods.check_closing, (HARMLESS, END, AFTER, BEFORE), ""),
         (periods.check_closing, ([], END, END, None), "after its last day"),
-        (periods.check_closing, ([], END, AFTER, END), f"up to {shown(END)} already"),
+        (periods.check_closing, ([], END, AFTER, END), f"already closed up to {shown(END)}"),
         (periods.check_closing, ([BLOCKS, *HARMLESS, BLOCKS], END, AFTER, None), "closed: A. A."),
         (periods.check_second_person, (1, 2), ""),
         (periods.check_second_person, (1, 1), "Another person"),

@@ -84,7 +84,7 @@ QUORUM_ONLY = "Abstentions count only towards the quorum."
         (
             Rule((HEADS,), colleges=Colleges(1)),
             EIGHT,
-            "With this list of voters, the motion cannot pass, even if everybody agrees.",
+            "With this list of voters, the motion cannot pass even if everybody agrees.",
         ),
         (
             RULES["weight"],

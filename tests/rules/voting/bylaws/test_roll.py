@@ -153,7 +153,7 @@ APART = "Under this rule, colleges are counted separately"
     ("other", "rule", "election", "expected"),
     [
         (HILL, PLAIN, False, ""),
-        (replace(HILL, weight=3), PLAIN, True, "In a secret vote…M1 has 1 and M2 3 votes. Choose a rule"),
+        (replace(HILL, weight=3), PLAIN, True, "In a secret vote…M1 has 1 and M2 has 3 votes. Choose a rule"),
         (replace(HILL, weight=3, recused=True), PLAIN, True, ""),
         (HILL, replace(PLAIN, tie="casting_vote"), False, "Under this rule, the chair's vote"),
         (HILL, replace(PLAIN, tie="casting_vote"), True, ""),

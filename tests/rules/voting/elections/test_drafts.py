@@ -150,7 +150,11 @@ def test_the_notice_binds_projects_but_neither_candidates_nor_the_words_for_the_
             "Under the rule for this vote…for college I must be 1.",
         ),
         (replace(BOARD, reserved={"I": 1}), Terms(method="approval", seats=2, reserved=(("I", 1),)), ""),
-        (replace(BOARD, reserved={"I": 2}), Terms(method="approval", seats=2, reserved=(("I", 1),)), "Under…I are 1."),
+        (
+            replace(BOARD, reserved={"I": 2}),
+            Terms(method="approval", seats=2, reserved=(("I", 1),)),
+            "Under…I must be 1.",
+        ),
         (replace(BOARD, method=Method.SCORE), Terms(repeat_tie=True), f"This rule has a run-off…{CHANGE}"),
         (
             replace(BOARD, method=Method.SCORE),

@@ -41,7 +41,7 @@ def test_totals_are_enough_only_for_marks_of_equal_weight(question, added_up):
     ("question", "count", "expected"),
     [
         (ONE_MARK, RoomCount({"Marsh": 4, "Feld": 3}, 7, blank=2, invalid=1), ""),
-        (ONE_MARK, RoomCount({"Marsh": 4, "Feld": 3}, 7, blank=2, invalid=2), "You counted 11 ballots, but 10 in"),
+        (ONE_MARK, RoomCount({"Marsh": 4, "Feld": 3}, 7, blank=2, invalid=2), "You counted 11 ballots, but…is 10."),
         (ONE_MARK, RoomCount({"Marsh": 0}, 0), ""),
         (ONE_MARK, RoomCount({"Marsh": 0}, -1), "Enter numbers of 0 or more."),
         (ONE_MARK, RoomCount({"Marsh": 1}, 1, blank=-1), "Enter numbers of 0 or more."),
