@@ -13,6 +13,7 @@ from werkzeug.wrappers import Response
 
 from govern import database
 from govern.extensions import db
+from govern.web.template_loader import TemplateLoader
 from govern.web.typed import TypedRequest
 
 SAFE = frozenset({"GET", "HEAD", "OPTIONS"})
@@ -30,6 +31,9 @@ class GovernApp(Flask):
     """Flask whose dispatch ends the request's transaction."""
 
     request_class = TypedRequest
+
+    def create_global_jinja_loader(self) -> TemplateLoader:
+        return TemplateLoader(self)
 
     def dispatch_request(self) -> Response:
         """Run the view, then commit or roll back."""
