@@ -34,6 +34,9 @@ def document_rows(invoices: int) -> Iterator[Row]:
     with installed(SQLITE):
         tell()
         _issue(invoices)
+        # The story leaves reminders and other jobs, which would be timed with the invoices.
+        while run_chains():
+            pass
         try:
             floor, seconds = _printing_alone(invoices), _job(invoices)
         finally:
