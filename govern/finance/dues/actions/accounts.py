@@ -29,7 +29,7 @@ from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.rules.claims import CHARGE, InvoiceDraft, Line
 from govern.finance.ledger.actions.chart import seed_chart
 from govern.finance.ledger.actions.posting import post_entries, post_entry
-from govern.finance.ledger.queries.balances import balances_by_member
+from govern.finance.ledger.queries.balances import list_daily_changes
 from govern.finance.ledger.queries.periods import closed_through
 from govern.finance.ledger.rules.booking_texts import compose_text, translate_text
 from govern.finance.ledger.rules.chart import CHARGES_PASSED_ON, PREPAYMENTS, RECEIVABLES
@@ -86,7 +86,7 @@ def recompute_accounts(actor: Actor, members: Collection[int], *, on: date) -> N
     mergers = [merger for merger in list_mergers() if merger.from_id in facts]
     for merger in mergers:
         _move_to_successor(actor, merger.from_id, merger.to_id, merger.on)
-    _separate_debt_from_credit(actor, facts, on)
+    _separate_debt_from_credit(actor, facts)
     if mergers:
         facts = load_facts(members)
     _store_accounts(facts)
@@ -258,21 +258,26 @@ def _move_to_successor(actor: Actor, member_id: int, successor_id: int, merged_o
         moved += missing_minor
 
 
-def _separate_debt_from_credit(actor: Actor, members: Collection[int], on: date) -> None:
-    """Keep what a member owes on receivables (an asset), and what it paid beyond that on prepayments (a liability)."""
-    receivables = balances_by_member(RECEIVABLES, members)
-    prepayments = balances_by_member(PREPAYMENTS, members)
+def _separate_debt_from_credit(actor: Actor, members: Collection[int]) -> None:
+    """Keep what a member owes on receivables (an asset), and what it paid beyond that on prepayments (a liability).
+
+    That must hold on every open day, not only today: a December payment is often booked after January's invoice.
+    """
+    owed = Counter[int]()
+    credit = Counter[int]()
     drafts = []
-    for member_id in sorted(members):
-        owed_minor = receivables.get(member_id, 0)
-        credit_minor = -prepayments.get(member_id, 0)
+    for member_id, day, to_receivables, to_prepayments in list_daily_changes(members, first_bookable_day(date.min)):
+        owed[member_id] += to_receivables
+        credit[member_id] -= to_prepayments
         # Above 0, credit pays a debt. Below 0, receivables were overpaid and the surplus becomes credit.
-        used_minor = min(owed_minor, credit_minor)
+        used_minor = min(owed[member_id], credit[member_id])
         if not used_minor:
             continue
+        owed[member_id] -= used_minor
+        credit[member_id] -= used_minor
         text_kind = "credit_used" if used_minor > 0 else "credit_kept"
         draft = EntryDraft(
-            booked_on=first_bookable_day(on),
+            booked_on=day,
             text=compose_text(text_kind),
             source=compose_text("from_settlement"),
             legs=(LegDraft(PREPAYMENTS, used_minor, member_id), LegDraft(RECEIVABLES, -used_minor, member_id)),

@@ -1,5 +1,6 @@
 """Accounts, funds and their balances, derived from posted legs; what costs were for, and what payers promised."""
 
+from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
@@ -9,7 +10,7 @@ from sqlalchemy import ColumnElement, Row, Select, and_, case, func, select
 
 from govern.extensions import db
 from govern.finance.ledger.models import Account, Entry, Leg
-from govern.finance.ledger.rules.chart import AccountKind
+from govern.finance.ledger.rules.chart import PREPAYMENTS, RECEIVABLES, AccountKind
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,14 +57,32 @@ def select_balance(accounts: Iterable[str], until: date | None) -> Select[int]:
     return statement.where(Leg.account_code.in_(list(accounts)))
 
 
-def balances_by_member(account: str, members: Collection[int] | None = None) -> dict[int, int]:
-    """Debits minus credits of an account for each member that has legs there, or for these."""
+def list_daily_changes(members: Collection[int], first: date) -> list[tuple[int, date, int, int]]:
+    """Return member, day, and what was booked then on its receivables and on its prepayments, in that order.
+
+    Everything before ``first`` is counted on that day.
+    """
+    statement = (
+        select(Leg.member_id, Entry.booked_on, Leg.account_code, func.sum(Leg.minor))
+        .join(Entry, posted())
+        .where(Leg.account_code.in_([RECEIVABLES, PREPAYMENTS]), Leg.member_id.in_(members))
+        .group_by(Leg.member_id, Entry.booked_on, Leg.account_code)
+    )
+    rows: Sequence[Any] = db.session.execute(statement).all()
+    changes: dict[tuple[int, date], Counter[str]] = defaultdict(Counter)
+    for member_id, day, account, minor in rows:
+        changes[member_id, max(day, first)][account] += int(minor)
+    return [
+        (member_id, day, sums[RECEIVABLES], sums[PREPAYMENTS]) for (member_id, day), sums in sorted(changes.items())
+    ]
+
+
+def balances_by_member(account: str) -> dict[int, int]:
+    """Debits minus credits of an account for each member that has legs there."""
     statement = (
         select(Leg.member_id, func.sum(Leg.minor))
         .join(Entry, posted())
-        .where(
-            Leg.account_code == account, Leg.member_id.is_not(None) if members is None else Leg.member_id.in_(members)
-        )
+        .where(Leg.account_code == account, Leg.member_id.is_not(None))
         .group_by(Leg.member_id)
     )
     return {member_id: int(total) for member_id, total in db.session.execute(statement) if member_id is not None}
