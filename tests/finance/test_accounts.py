@@ -237,7 +237,7 @@ def test_a_payment_typed_by_hand_is_recognised_when_the_bank_brings_it(four, min
     assert propose_bookings([row])[row.line.id].known
     assert book_certain(SYSTEM, [row.line.id]) == 1
     assert (now(member)[0], balance_of(BANK)) == (DUES - minor, minor)
-    take_back(SYSTEM, row.line, on=TODAY)
+    take_back(SYSTEM, row.line)
     assert balance_of(BANK) == minor, "what was typed stays"
     bring_in(camt(line, line))
     assert book_certain(SYSTEM, [one.line.id for one in list_open()]) == 2

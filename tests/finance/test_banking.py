@@ -104,7 +104,7 @@ def test_what_a_wrong_booking_taught_is_forgotten_with_it(app, at_d):
     bring_in(camt(one, two))
     first, second = list_open()
     book_payment(SYSTEM, first.line, [(members[0].id, 20_00)])
-    take_back(SYSTEM, first.line, on=TODAY)
+    take_back(SYSTEM, first.line)
     assert propose_bookings([second]) == {}
     book_payment(SYSTEM, first.line, [(members[1].id, 20_00)])
     assert propose_bookings([second])[second.line.id].parts == ((members[1].id, 30_00),)
@@ -147,7 +147,7 @@ def test_too_much_stays_as_credit_and_parts_must_sum(app, at_d):
     with pytest.raises(RuleBrokenError, match="already been booked"):
         book_payment(SYSTEM, row.line, [(members[0].id, 2000_00)])
     assert standing_of(members[0].id, TODAY).owed_minor == 0
-    take_back(SYSTEM, row.line, on=TODAY)
+    take_back(SYSTEM, row.line)
     assert (count_open(), standing_of(members[0].id, TODAY).owed_minor) == (1, 1560_00)
     assert not check_books().faults
 
@@ -182,7 +182,7 @@ def test_a_returned_debit_reopens_the_invoice_and_books_the_charges(app, at_d):
     assert standing_of(members[0].id, date(2026, 3, 4)).owed_minor == 0
     assert (balance_of(BANK_CHARGES), balance_of(BANK)) == (1_90, -1_90)
     with pytest.raises(RuleBrokenError, match="return"):
-        take_back(SYSTEM, back.line, on=TODAY)
+        take_back(SYSTEM, back.line)
     assert [booking.kind for booking in list_bookings(charge.line)] == ["charge"]
     assert account.ledger_account == BANK
     assert not check_books().faults
@@ -261,7 +261,7 @@ def test_the_credit_of_our_own_direct_debits_settles_every_invoice_at_once(app, 
     assert book_certain(SYSTEM, [row.line.id]) == 1
     assert [standing_of(member.id, date(2026, 12, 10)).owed_minor for member in members] == [0, 0, 0]
     assert batch.booked_on == date(2026, 12, 10)
-    take_back(SYSTEM, row.line, on=date(2026, 12, 11))
+    take_back(SYSTEM, row.line)
     assert (batch.booked_on, standing_of(members[0].id, date(2026, 12, 11)).owed_minor) == (None, 1560_00)
     assert propose_bookings([row])[row.line.id].certain, "it waits for its money again"
     assert [check().faults for check in CHECKS] == [(), ()]
@@ -304,7 +304,7 @@ def test_an_import_is_undone_while_nothing_builds_on_it(app, at_d):
     book_payment(SYSTEM, row.line, [(members[0].id, 1560_00)])
     with pytest.raises(RuleBrokenError, match="Booked transactions"):
         undo_import(SYSTEM, first)
-    take_back(SYSTEM, row.line, on=TODAY)
+    take_back(SYSTEM, row.line)
     undo_import(SYSTEM, first)
     assert (count_open(), list_bank_days()) == (0, [("Main account", None)])
     with pytest.raises(RuleBrokenError, match="This import does not exist, or has already been undone"):
@@ -320,8 +320,8 @@ def test_not_ours_charges_and_thrown_away_files(app, at_d):
         book_charge(SYSTEM, sold)
     set_aside(SYSTEM, sold, reason="A sale")
     assert count_open() == 0
-    take_back(SYSTEM, sold, on=TODAY)
-    take_back(SYSTEM, fee, on=TODAY)
+    take_back(SYSTEM, sold)
+    take_back(SYSTEM, fee)
     assert (count_open(), balance_of(BANK_CHARGES)) == (2, 0)
     run = upload_statement(SYSTEM, file_name="a", content=camt(transaction(day="2026-04-01")), given={})
     discard_import(SYSTEM, run)

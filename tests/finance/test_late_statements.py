@@ -50,7 +50,7 @@ def test_every_line_is_booked_on_the_first_open_day(aurora):
 def test_such_a_booking_can_be_undone_and_its_payment_can_come_back(aurora):
     dues = list_open()[0].line
     book_payment(SYSTEM, dues, [(aurora.id, 1560_00)])
-    take_back(SYSTEM, dues, on=date(2026, 11, 20), reason="Wrong member")
+    take_back(SYSTEM, dues, reason="Wrong member")
     assert (balance_of(BANK, until=CLOSED), balance_of(BANK)) == (0, 0)
     assert not standing_of(aurora.id, date(2026, 11, 20)).good
     [payment] = book_payment(SYSTEM, dues, [(aurora.id, 1560_00)])

@@ -161,7 +161,7 @@ def test_a_bank_line_that_names_the_invoice_recovers_it_for_the_successor(lost):
     assert "written off" in proposal.reasons[-1]
     assert book_certain(SYSTEM, [row.line.id]) == 1
     assert books(heir) == (DUES, 0, 960_00)
-    take_back(SYSTEM, row.line, on=TODAY)
+    take_back(SYSTEM, row.line)
     assert books(heir) == (DUES, 0, DUES)
     record_payment(SYSTEM, heir, received_on=TODAY, amount_minor=DUES + 100_00)
     assert books(heir) == (0, 0, 1460_00)

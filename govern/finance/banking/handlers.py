@@ -15,7 +15,6 @@ from govern.finance.dues.models import Payment
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.services.cluster.queries import today_here
 
 
 def follow_withdrawn(actor: Actor, payment: Payment, on: date, reason: str) -> None:
@@ -30,7 +29,7 @@ def follow_withdrawn(actor: Actor, payment: Payment, on: date, reason: str) -> N
     if len(payments) > 1:
         # A line is reopened as a whole, which would also take back the payments of the other members.
         raise RuleBrokenError(_("This payment is one of several in a bank transaction. Undo its entry under Bank."))
-    take_back(actor, line, on=on, reason=reason)
+    take_back(actor, line, reason=reason)
 
 
 def follow_returned(actor: Actor, payment: Payment, on: date, reason: str) -> None:
@@ -46,4 +45,4 @@ def follow_movement(actor: Actor, entry_id: int) -> None:
         .where(LineBooking.entry_id == entry_id, LineBooking.undone_at.is_(None), LineBooking.amount_minor < 0)
     )
     if line is not None:
-        take_back(actor, line, on=today_here())
+        take_back(actor, line)

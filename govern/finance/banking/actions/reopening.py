@@ -1,7 +1,5 @@
 """Taking the bookings of a line back, so that it is open again."""
 
-from datetime import date
-
 from sqlalchemy import delete, select
 
 from govern.extensions import db
@@ -12,7 +10,7 @@ from govern.finance.banking.queries.lines import (
     load_row,
 )
 from govern.finance.banking.rules.bookings import BookingKind
-from govern.finance.dues.actions.accounts import lock_accounts
+from govern.finance.dues.actions.accounts import first_bookable_day, lock_accounts
 from govern.finance.dues.actions.movements import reverse_movement
 from govern.finance.dues.actions.notices import has_vote, payment_taken_back, tell_member
 from govern.finance.dues.actions.payments import reverse_payment
@@ -27,9 +25,10 @@ from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language
 
 
-def take_back(actor: Actor, line: BankLine, *, on: date, reason: str = "") -> None:
-    """Take the bookings of a line back, so that it is open again: payments and charges are reversed on ``on``.
+def take_back(actor: Actor, line: BankLine, *, reason: str = "") -> None:
+    """Take the bookings of a line back, so that it is open again.
 
+    Each is reversed on its own day. The line is booked again on that day, so with a later one it would count twice.
     Refuse a return, and a line whose payment has been returned since.
     """
     lock_accounts()
@@ -53,7 +52,7 @@ def take_back(actor: Actor, line: BankLine, *, on: date, reason: str = "") -> No
     db.session.flush()
     for booking in bookings:
         why = reason or in_cluster_language(_("The bank transaction was booked incorrectly"))
-        _reverse_booking(actor, booking, on, why)
+        _reverse_booking(actor, booking, why)
     db.session.flush()
     _forget_account(line.counter_account)
     booking_ids = [booking.id for booking in bookings]
@@ -73,17 +72,17 @@ def _forget_account(account: str) -> None:
     )
 
 
-def _reverse_booking(actor: Actor, booking: LineBooking, on: date, reason: str) -> None:
-    """Reverse what one booking did in the books, on ``on`` but never before the day on which it was booked."""
+def _reverse_booking(actor: Actor, booking: LineBooking, reason: str) -> None:
+    """Reverse what one booking did in the books, on its own day or else the first open one."""
     if booking.kind == BookingKind.KNOWN:
         # It was recorded by hand before the line came, so it stays.
         return
     if booking.kind in (BookingKind.REFUND, BookingKind.WITHHELD):
         made = db.session.scalars(select(AccountMovement).where(AccountMovement.entry_id == booking.entry_id)).one()
         if made.can_be_reversed:
-            reverse_movement(actor, made, on=max(on, made.on), reason=reason)
+            reverse_movement(actor, made, on=first_bookable_day(made.on), reason=reason)
     elif payment := booking.payment:
-        day = max(on, payment.received_on)
+        day = payment.received_on
         # The collector reverses the payment of its own debit, which then waits for the bank again.
         was_our_debit = get_collector().uncredit(actor, payment, on=day, reason=reason)
         if not was_our_debit and payment.reversed_on is None:
@@ -95,4 +94,4 @@ def _reverse_booking(actor: Actor, booking: LineBooking, on: date, reason: str) 
         currency = load_row(booking.line_id).movement.currency
         # Somebody may have reversed it in the books already.
         if find_reversal(entry) is None:
-            reverse_entry(actor, entry, booked_on=max(on, entry.booked_on), text=reason, currency=currency)
+            reverse_entry(actor, entry, booked_on=first_bookable_day(entry.booked_on), text=reason, currency=currency)

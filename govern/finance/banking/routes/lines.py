@@ -223,8 +223,6 @@ def return_payment(line: LineRow) -> Response:
 @allow(may_manage_bank, line=load_row)
 def take_back(line: LineRow) -> Response:
     form = PlainForm()
-    if submitted(
-        form, lambda: reopening.take_back(actor(), line.line, on=today_here()), _("The transaction has been reopened.")
-    ):
+    if submitted(form, lambda: reopening.take_back(actor(), line.line), _("The transaction has been reopened.")):
         return redirect(url_for("banking.line", line_id=line.line.id), code=303)
     return _line_page(load_row(line.line.id), form)

@@ -353,11 +353,14 @@ def take_back_by_hand(  # noqa: PLR0913 - the fields of the form
 ) -> None:
     """Take back a payment that the bank ``returned`` or that was recorded wrongly, and tell the member.
 
-    ``key`` identifies the form: if that is sent again, nothing more happens.
+    ``on`` is the day of the return. ``key`` identifies the form: if that is sent again, nothing more happens.
     """
     lock_accounts()
     if find_made(key) is not None:
         return
+    if not returned:
+        # It never counted. Taken back from a later day, it would count beside the corrected payment until then.
+        on = payment.received_on
     _check_reversal(payment, on, reason)
     had_vote = has_vote(payment.member_id, on)
     # The direct debit or bank line behind the payment has to follow, and may take the payment back as it does so.
@@ -375,7 +378,11 @@ def reverse_payment(actor: Actor, payment: Payment, *, on: date, reason: str) ->
     """Take a payment back from ``on``. Another entry answers its entry. The caller tells the member."""
     lock_accounts()
     _check_reversal(payment, on, reason)
-    _take_back(actor, payment, on=on, reason=reason)
+    booked_on = on
+    if on == payment.received_on:
+        # A mistake can be corrected even after its period was closed.
+        booked_on = first_bookable_day(get_entry(payment.entry_id).booked_on)
+    _take_back(actor, payment, on=on, reason=reason, booked_on=booked_on)
     review_discounts(actor, payment.member_id, on=on)
 
 
@@ -393,9 +400,9 @@ def _check_reversal(payment: Payment, on: date, reason: str) -> None:
         raise RuleBrokenError(_("This is an early payment discount. Reverse the payment that earned it."))
 
 
-def _take_back(actor: Actor, payment: Payment, *, on: date, reason: str, booked_on: date | None = None) -> None:
-    """Let a payment stop counting from ``on``, and book that on the same day or on ``booked_on``."""
-    draft = _draft_reversal(payment, _debit_legs(payment), reason, booked_on or on)
+def _take_back(actor: Actor, payment: Payment, *, on: date, reason: str, booked_on: date) -> None:
+    """Let a payment stop counting from ``on``, and book that on ``booked_on``."""
+    draft = _draft_reversal(payment, _debit_legs(payment), reason, booked_on)
     entry = post_entry(
         actor,
         booked_on=draft.booked_on,
@@ -409,7 +416,9 @@ def _take_back(actor: Actor, payment: Payment, *, on: date, reason: str, booked_
     db.session.flush()
     # What it had recovered of a written-off debt is a loss again.
     undo_recoveries(actor, Recovery.payment_id == payment.id, on=on)
-    recompute_accounts(actor, [payment.member_id], on=on)
+    # A refund that came from a mistaken payment is invoiced today, so that the member has time to pay it.
+    noticed_on = today_here() if on == payment.received_on else on
+    recompute_accounts(actor, [payment.member_id], on=noticed_on)
     record(actor, "payment.reversed", "payment", payment.id, after={"on": on, "reason": reason})
 
 

@@ -60,7 +60,7 @@ def undo_recoveries(actor: Actor, which: ColumnElement[bool], *, on: date) -> se
             text=movement.text,
             reverses_id=movement.id,
         )
-        add_movement(actor, counter, against=WRITTEN_OFF)
+        add_movement(actor, counter, against=WRITTEN_OFF, booked_on=first_bookable_day(counter.on))
         db.session.expire(movement, ["counter"])
         members.add(movement.member_id)
     return members

@@ -9,6 +9,7 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.finance.dues.actions import movements, payments
+from govern.finance.dues.actions.accounts import first_bookable_day
 from govern.finance.dues.actions.declarations import propose_relief
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.forms.payments import MovementForm, PaymentForm, ReversalForm, UndoForm, WriteOffForm
@@ -191,7 +192,11 @@ def write_off(member: Member) -> Response:
 @allow(may_manage_dues, movement=get_movement)
 def reverse_movement(movement: AccountMovement) -> Response:
     """Take back a movement of a member's account, such as a refund or a write-off, by adding its opposite."""
-    form = prefilled(UndoForm, on=today_here())
+    day = today_here()
+    if movement.kind in (MovementKind.REFUND, MovementKind.WITHHELD):
+        # Money is recorded again on the day it moved. With a later reversal it would count twice in between.
+        day = first_bookable_day(movement.on)
+    form = prefilled(UndoForm, on=day)
     member = get_member(movement.member_id)
 
     def act() -> None:

@@ -1,5 +1,7 @@
 """The page of one entry, and the forms that write or reverse an entry by hand."""
 
+from datetime import date
+
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
@@ -16,6 +18,7 @@ from govern.finance.ledger.queries import reports
 from govern.finance.ledger.queries.chart import list_accounts, list_funds
 from govern.finance.ledger.queries.costs import offer_uses
 from govern.finance.ledger.queries.entries import find_moved, find_reversal, find_voucher, get_entry
+from govern.finance.ledger.queries.periods import closed_through
 from govern.finance.ledger.routes.blueprint import bp
 from govern.finance.ledger.rules.access import may_manage_books, may_read_books
 from govern.finance.ledger.rules.chart import KEPT_BY_DUES, AccountKind
@@ -138,7 +141,9 @@ def document(entry: Entry) -> Response:
 @allow(may_manage_books, entry=get_entry)
 def reverse(entry: Entry) -> Response:
     """Undo an entry that was written by hand, by posting its opposite."""
-    form = prefilled(ReasonForm, on=today_here())
+    # The right entry will have the same day. With a later reversal, both would count in between.
+    is_open = entry.booked_on > (closed_through() or date.min)
+    form = prefilled(ReasonForm, on=entry.booked_on if is_open else today_here())
 
     def act() -> Entry:
         # With this key, a form that is sent twice posts one reversal.
