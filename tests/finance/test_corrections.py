@@ -8,6 +8,7 @@ from sqlalchemy import func, select
 from govern.extensions import db
 from govern.finance.banking.models import BankLine
 from govern.finance.dues.actions.invoicing import issue_invoices
+from govern.finance.dues.actions.movements import refund
 from govern.finance.dues.actions.payments import record_payment, take_back_by_hand
 from govern.finance.dues.actions.tariffs import open_year
 from govern.finance.dues.queries.accounts import standing_of
@@ -61,6 +62,13 @@ def test_returned_money_was_there_for_a_while_and_a_mistake_never(clinic, return
     payment = record_payment(SYSTEM, clinic, received_on=PAID_ON, amount_minor=100_00)
     take_back_by_hand(SYSTEM, payment, on=today_here(), reason="Gone", returned=returned)
     assert books_on(MIDYEAR) == [in_the_bank, 1560_00 - in_the_bank, 0]
+
+
+def test_the_reversal_of_a_refund_is_proposed_for_its_own_day(app, clinic):
+    record_payment(SYSTEM, clinic, received_on=PAID_ON, amount_minor=2000_00)
+    made = refund(SYSTEM, clinic, on=MIDYEAR, amount_minor=440_00, reason="Too much")
+    staff = app.test_client().as_user(factories.staff().id, "staff")
+    assert f'value="{MIDYEAR}"' in staff.get(f"/dues/movements/{made.id}/reverse").text
 
 
 def test_an_overpayment_is_a_prepayment_until_the_next_invoice_even_if_it_is_recorded_later(clinic):

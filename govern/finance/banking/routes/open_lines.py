@@ -54,7 +54,7 @@ def book_certain() -> Response:
         return redirect(url_for("banking.queue"), code=303)
     if "all" in request.form:
         start_booking(actor())
-        flash_message(_("The definite matches are being booked. Reload this page to see the rest."))
+        flash_message(_("The certain matches are being booked. Reload this page to see the rest."))
         return redirect(url_for("banking.queue"), code=303)
     # A tick carries the proposal that the person saw, so that nothing else is booked if it has changed since.
     ticked = {}

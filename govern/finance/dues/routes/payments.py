@@ -193,7 +193,8 @@ def write_off(member: Member) -> Response:
 def reverse_movement(movement: AccountMovement) -> Response:
     """Take back a movement of a member's account, such as a refund or a write-off, by adding its opposite."""
     day = today_here()
-    if movement.kind in (MovementKind.REFUND, MovementKind.WITHHELD):
+    is_money = movement.kind in (MovementKind.REFUND, MovementKind.WITHHELD)
+    if is_money:
         # Money is recorded again on the day it moved. With a later reversal it would count twice in between.
         day = first_bookable_day(movement.on)
     form = prefilled(UndoForm, on=day)
@@ -207,6 +208,8 @@ def reverse_movement(movement: AccountMovement) -> Response:
     amount = formats.current().money(abs(movement.amount_minor), get_cluster().currency)
     title = _("Reverse: %(what)s, %(amount)s", what=NAMES[movement.kind], amount=amount)
     lead = _("The entry will stay on the statement, and a reversing entry will be added.")
+    if is_money:
+        lead += " " + _("It counts until the date below. To correct a mistake, keep that date.")
     if movement.kind is MovementKind.RECOVERY:
         lead = _(
             "The money will then go towards unpaid invoices or be held as credit, and the debt will "
