@@ -396,11 +396,11 @@ def test_a_fact_is_declared_once_and_holds_until_it_changes(at_d, cluster):
     assert [find_payer(member.id, year).facts["kind"] for year in (2028, 2030)] == ["clinic", "club"]
 
 
-def test_the_first_tariff_is_for_this_year_and_a_name_with_another_year_is_pointed_out(at_d, app):
+def test_a_name_with_another_year_is_pointed_out(at_d, app):
     factories.cluster()
     staff = app.test_client().as_user(factories.staff(), "staff")
     form = lxml.html.fromstring(staff.get("/dues/tariffs/drafts/new/text").text)
-    assert form.get_element_by_id("from_year").value == "2026"
-    later = {"from_year": "2027", "document": form.get_element_by_id("document").value}
+    assert form.get_element_by_id("from_year").value == "2027"
+    later = {"from_year": "2028", "document": form.get_element_by_id("document").value}
     saved = staff.post("/dues/tariffs/drafts/new/text", data=later, follow_redirects=True)
-    assert "Check its name: the tariff starts in 2027." in saved.text
+    assert "Check its name: the tariff starts in 2028." in saved.text

@@ -260,6 +260,8 @@ def with_purpose_in_doubt(proposal: ProposedBooking, owed_minor: int) -> Propose
         return _doubt(proposal, _("but the member owes nothing, so this would be held as credit"), most=LIKELY - 1)
     if sum(minor for _member_id, minor in proposal.parts) > owed_minor:
         return _doubt(proposal, _("but the member owes less, so the rest would be held as credit"), most=LIKELY - 1)
+    if proposal.is_doubted:
+        return proposal
     return _doubt(proposal, _("but it matches no invoice, so check that it is for dues"), most=CERTAIN - 1)
 
 

@@ -36,8 +36,8 @@ def warn_of_former_members(appointment_ids: Collection[int], today: date) -> lis
         .join(Member, Member.id == acted.member_id)
         .where(Appointment.id.in_(appointment_ids), stands_on(today))
         .where(has_left(Member.id, first_day), stands_on(Member.left_on, acted), ~acts_for_another)
-        .distinct()
-        .order_by(User.name, Member.name)
+        .group_by(User.id, Member.id, first_day)
+        .order_by(first_day, User.id, Member.id)
     )
     return [
         _(
