@@ -40,6 +40,7 @@ HINTS = (
     ("text", BY_NAME, _("the text contains the member's name")),
 )
 LARGEST_SET = 10
+_GIFT = re.compile(r"(?i)\b(?:gift|donation|donativo|doa[cç][aã]o|donaci[oó]n|donazione|donatie|spende)\b")
 _CODE = re.compile(r"[A-Z]{1,4}-?\d{1,5}")
 
 
@@ -297,6 +298,9 @@ def _propose(index: _Index, line: Received) -> ProposedBooking | None:
         return None
     if named.is_ambiguous:
         proposal = _doubt(proposal, _("the number matches two invoices"), most=CERTAIN - 1)
+    # The word may also be part of the sender's name.
+    if _GIFT.search(line.text) and not _GIFT.search(line.name) and not named.invoices:
+        proposal = _doubt(proposal, _("but the text mentions a gift"), most=LIKELY - 1)
     payers = hints["name"] or hints["text"]
     if payers and payers.isdisjoint(member_id for member_id, _minor in proposal.parts):
         # One member may pay for another, but it may also have quoted a wrong number. Only a person can find out.

@@ -43,9 +43,13 @@ def gives_reasons(proposal, reasons):
 
 @pytest.mark.parametrize(("owed_minor", "is_ticked"), [(0, False), (74_99, False), (75_00, True), (140_00, True)])
 def test_money_that_fits_no_invoice_is_never_booked_as_dues_unseen(owed_minor, is_ticked):
-    gift = proposal_for(75_00, "Gift for the camp", name="Clinic North", account="CLINIC")
+    gift = proposal_for(75_00, "For the camp", name="Clinic North", account="CLINIC")
     proposal = with_purpose_in_doubt(gift, owed_minor)
     assert (proposal.certain, proposal.likely) == (False, is_ticked)
+
+
+def test_a_gift_of_exactly_the_open_dues_is_not_ticked():
+    assert not proposal_for(100_00, "Spende", account="CLINIC").likely
 
 
 def test_the_amount_of_an_invoice_leaves_no_doubt_about_the_purpose():
