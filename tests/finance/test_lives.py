@@ -11,8 +11,10 @@ import pytest
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.banking.actions import booking
+from govern.finance.banking.actions import booking, reopening
+from govern.finance.banking.models import BankLine, LineBooking
 from govern.finance.banking.queries.lines import list_open
+from govern.finance.banking.rules.bookings import BookingKind
 from govern.finance.direct_debits.actions import outcomes
 from govern.finance.direct_debits.actions.batches import prepare_batch, remake_batch, send_batch
 from govern.finance.direct_debits.actions.mandates import add_mandate
@@ -21,7 +23,7 @@ from govern.finance.direct_debits.models import Debit, DebitBatch
 from govern.finance.direct_debits.queries.batches import list_changed, list_debits
 from govern.finance.direct_debits.rules.mandates import Scheme
 from govern.finance.dues.actions import movements
-from govern.finance.dues.actions.accounts import book_mergers
+from govern.finance.dues.actions.accounts import book_mergers, first_bookable_day
 from govern.finance.dues.actions.declarations import approve_relief, propose_relief
 from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs
 from govern.finance.dues.actions.movements import record_withheld
@@ -42,8 +44,9 @@ from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.invoices import never_cancelled
 from govern.finance.invoices.rules.claims import NOTES
 from govern.finance.ledger.actions.periods import close_period
+from govern.finance.ledger.models import Entry
 from govern.finance.ledger.queries.balances import balance_of
-from govern.finance.ledger.rules.chart import PREPAYMENTS, RECEIVABLES, WRITTEN_OFF
+from govern.finance.ledger.rules.chart import BANK, PREPAYMENTS, RECEIVABLES, WRITTEN_OFF
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts.models import Appointment, User
@@ -91,6 +94,8 @@ class Life:
         """The members that must get one notice of the present step."""
         self.told_of = self.day
         """The day of which those notices speak: that of a merger to come, or else today."""
+        self.mistakes = set()
+        """Member and day of each payment that never counted."""
         self.papers = {}
         """What each invoice said when it was first seen."""
         set_billing(SYSTEM, SENDER, from_day=date(2026, 1, 1))
@@ -122,6 +127,11 @@ class Life:
         assert effect is None or effect.has_vote == standing_of(payer, self.day).good
         self.told.append(payer)
 
+    def note_payment(self, key, day):
+        """A member hears of a payment only if it takes the place of one that was removed."""
+        if (key, day) in self.mistakes:
+            self.tells(key)
+
     def charge(self, member):
         minor = self.amount()
         charge_costs(SYSTEM, member, amount_minor=minor, text="Costs", issued_on=self.day)
@@ -135,6 +145,7 @@ class Life:
             row.written_off_minor for row in list_invoices(STAFF) if self.model.payer(row.member_id, self.day) == heir
         )
         record_payment(SYSTEM, member, received_on=day, amount_minor=minor)
+        self.note_payment(member.id, day)
         assert loss - balance_of(WRITTEN_OFF) == min(lost, too_much)
         return {member.id: -minor}
 
@@ -144,6 +155,7 @@ class Life:
         row, loss = next(row for row in list_invoices(STAFF) if row.id == invoice_id), balance_of(WRITTEN_OFF)
         member, more = db.session.get(Member, row.member_id), (int(row.written_off_minor) + 1) // 2
         record_payment(SYSTEM, member, received_on=self.day, amount_minor=row.open_minor + more, reference=row.number)
+        self.note_payment(member.id, self.day)
         assert loss - balance_of(WRITTEN_OFF) == more
         return {member.id: -row.open_minor - more}
 
@@ -157,6 +169,7 @@ class Life:
     def pay_what_is_asked(self, member):
         before = standing_of(member.id, self.day)
         record_payment(SYSTEM, member, received_on=self.day, amount_minor=before.next_minor)
+        self.note_payment(member.id, self.day)
         after = standing_of(member.id, self.day)
         assert (after.good, after.overdue_minor, after.deferred_minor) == (True, 0, before.deferred_minor)
         assert after.next_on is None or after.next_on > before.next_on
@@ -172,12 +185,33 @@ class Life:
             record_payment(SYSTEM, member, received_on=self.day, amount_minor=minor)
         bring_in(camt(transaction(f"{minor // 100}.{minor % 100:02}", member.code, day=self.day.isoformat())))
         booking.book_payment(SYSTEM, list_open()[-1].line, [(member.id, minor)])
+        self.note_payment(member.id, self.day)
         return {member.id: -minor}
+
+    def book_again(self, member):
+        """A line of the bank was another member's. That changes nothing of what was in the bank on any day."""
+        made = self.any(LineBooking, LineBooking.kind == BookingKind.PAYMENT, LineBooking.undone_at.is_(None))
+        payment = made.payment
+        if payment.reversed_on is not None:
+            raise RuleBrokenError("It was returned.")
+        line = db.session.get(BankLine, made.line_id)
+        in_the_bank = [balance_of(BANK, until=day) for day in (payment.received_on, self.day)]
+        reopening.take_back(SYSTEM, line)
+        booking.book_payment(SYSTEM, line, [(member.id, line.amount_minor)], another=True)
+        assert [balance_of(BANK, until=day) for day in (payment.received_on, self.day)] == in_the_bank
+        self.tells(payment.member_id)
+        self.mistakes.add((payment.member_id, payment.received_on))
+        self.note_payment(member.id, payment.received_on)
+        changes = Counter({payment.member_id: line.amount_minor})
+        changes[member.id] -= line.amount_minor
+        return changes
 
     def take_payment_back(self, _member):
         payment = self.any(Payment, Payment.reversed_on.is_(None))
         take_back_by_hand(SYSTEM, payment, on=self.day, reason="No", returned=bool(self.chance.randint(0, 1)))
         self.tells(payment.member_id)
+        if payment.reversed_on == payment.received_on:
+            self.mistakes.add((payment.member_id, payment.received_on))
         return {payment.member_id: payment.amount_minor}
 
     def credit(self, _member):
@@ -304,6 +338,9 @@ DEEDS = [
     "pay_what_is_asked",
     "pay_what_is_asked",
     "pay_by_bank",
+    "pay_by_bank",
+    "book_again",
+    "book_again",
     "send",
     "send",
     "take_payment_back",
@@ -360,6 +397,19 @@ def compare(life):
     assert {row.member_id for row in rows if row.suspends} <= suspended
 
 
+def compare_past(life):
+    """On an earlier day that is still open, too, the books show each member's debt or credit of that day."""
+    day = first_bookable_day(life.day - timedelta(days=life.chance.randint(1, 40)))
+    # A note on last year's dues goes into last year's books, although the member only gets it later.
+    later = select(Invoice).join(Entry, Entry.id == Invoice.entry_id).where(Invoice.issued_on > day)
+    notes = db.session.scalars(later.where(Invoice.kind.in_(NOTES), Entry.booked_on <= day)).all()
+    for member in life.members:
+        balance = get_statement(member, date(2026, 1, 1), day).closing_minor
+        balance += sum(note.amount_minor for note in notes if note.member_id == member.id)
+        in_the_books = [balance_of(code, member_id=member.id, until=day) for code in (RECEIVABLES, PREPAYMENTS)]
+        assert in_the_books == [max(balance, 0), min(balance, 0)]
+
+
 def compare_totals(life):
     """The sums of each year are those of the ledger's rows, and together those of the books."""
     years, rows = list_year_totals(life.day, fewest=1), [row for row in list_invoices(STAFF) if row.live]
@@ -402,7 +452,12 @@ def compare_mails(life, addresses):
         assert row.to_pay_minor <= max(0, life.model.balance(members[mail.to], life.day))
         assert (euros(row.to_pay_minor) if row.to_pay_minor else "nothing to pay") in mail.subject
         assert ("Amount" in mail.facts) == bool(row.to_pay_minor)
-        assert list(mail.files.values()) == [life.papers[row.id][0].encode()]
+        (enclosed,) = mail.files.values()
+        notes = db.session.scalars(select(Invoice.number).filter_by(corrects_id=row.id)).all()
+        if notes:
+            assert all(number in enclosed.decode() for number in notes)
+        else:
+            assert enclosed == life.papers[row.id][0].encode()
 
 
 def read_papers(invoices):
@@ -454,6 +509,7 @@ def test_everything_names_the_same_sum_after_every_step(app, at_d, seed, monkeyp
                 done[deed] += 1
             db.session.commit()
             compare(life)
+            compare_past(life)
             compare_totals(life)
             note_new_papers(life)
             compare_mails(life, addresses)

@@ -189,8 +189,9 @@ def _reclaim_refund(actor: Actor, member_id: int, facts: Facts, on: date) -> Inv
         days_paid_back += [span.first for span in relative.money if span.minor < 0]
     if not days_paid_back:
         return None
-    day = first_bookable_day(max(on, *days_paid_back))
-    missing_minor = -reckon(facts, max(day, today_here())).credit_minor
+    # However old the cause, the member hears of it today and must have the usual time to pay.
+    day = first_bookable_day(max(on, today_here(), *days_paid_back))
+    missing_minor = -reckon(facts, day).credit_minor
     if missing_minor <= 0:
         return None
 

@@ -175,6 +175,28 @@ def payment_taken_back(payment: Payment, on: date, *, returned: bool) -> Change:
     return Change(f"payment:{payment.id}", payment.member_id, on, subject, text)
 
 
+def was_told_of_mistake(member_id: int, received_on: date) -> bool:
+    """Return whether the member was told that a payment of this day never counted."""
+    mistakes = select(Payment.id).filter_by(member_id=member_id, received_on=received_on, reversed_on=received_on)
+    causes = [f"payment:{payment_id}" for payment_id in db.session.scalars(mistakes)]
+    if not causes:
+        return False
+    notices = select(AccountNotice.id).where(AccountNotice.cause.in_(causes))
+    return db.session.scalar(notices.limit(1)) is not None
+
+
+def payment_corrected(payment: Payment) -> Change:
+    """Say that a payment is recorded for a day of which another was removed."""
+    amount = Money(payment.amount_minor, payment.currency)
+    subject = _("A payment of %(amount)s has been added to your account", amount=amount)
+    text = _(
+        "We have corrected your account. It now includes your payment of %(amount)s dated %(day)s.",
+        amount=amount,
+        day=payment.received_on,
+    )
+    return Change(f"correction:{payment.id}", payment.member_id, payment.received_on, subject, text)
+
+
 def payment_recovered(payment: Payment, minor: int, on: date) -> Change:
     """Say that a part of a payment, which paid open invoices or was credit, counts for a written-off debt."""
     amount = Money(minor, payment.currency)

@@ -12,9 +12,11 @@ from govern.finance.dues.actions.accounts import first_bookable_day, lock_accoun
 from govern.finance.dues.actions.notices import (
     forget_notified_votes,
     has_vote,
+    payment_corrected,
     payment_recovered,
     payment_taken_back,
     tell_member,
+    was_told_of_mistake,
 )
 from govern.finance.dues.actions.recoveries import book_recoveries, link_recoveries, undo_recoveries
 from govern.finance.dues.models import EarlyDiscount, Payment, Recovery
@@ -131,6 +133,10 @@ def record_payment(  # noqa: PLR0913 - the fields of a payment
     if ask_if_known:
         _check_not_recorded(member, amount_minor, received_on)
 
+    # An ordinary payment sends no email. But a member that was told that it owes this money again must hear the rest.
+    is_correction = was_told_of_mistake(member.id, received_on)
+    had_vote = is_correction and has_vote(member.id, received_on)
+
     recovered = {}
     # Only a member with a written-off debt is found. What the payer wrote decides how much goes to that.
     debtor = find_debtor(member.id)
@@ -150,6 +156,8 @@ def record_payment(  # noqa: PLR0913 - the fields of a payment
     review_discounts(actor, member.id, on=received_on)
     # A new member that has thereby paid its first dues becomes active.
     activate_paid_members(actor, {member.id: received_on})
+    if is_correction:
+        tell_member(payment_corrected(payment), had_vote=had_vote)
     return payment
 
 
@@ -416,9 +424,7 @@ def _take_back(actor: Actor, payment: Payment, *, on: date, reason: str, booked_
     db.session.flush()
     # What it had recovered of a written-off debt is a loss again.
     undo_recoveries(actor, Recovery.payment_id == payment.id, on=on)
-    # A refund that came from a mistaken payment is invoiced today, so that the member has time to pay it.
-    noticed_on = today_here() if on == payment.received_on else on
-    recompute_accounts(actor, [payment.member_id], on=noticed_on)
+    recompute_accounts(actor, [payment.member_id], on=on)
     record(actor, "payment.reversed", "payment", payment.id, after={"on": on, "reason": reason})
 
 
