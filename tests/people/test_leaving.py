@@ -249,6 +249,14 @@ def test_the_page_lists_what_it_holds_and_one_act_records_it(app, house):
     assert (mail.to, "Board: M02" in mail.text) == (email, True)
 
 
+def test_only_those_who_can_open_its_dues_are_led_there(app, house):
+    holder = factories.seat_holder(house.seats["M02"])
+    leaves(house, "M02", on=LAST)
+    mails = db.session.scalars(select(Mail).where(Mail.key.startswith("leaving:")))
+    has_link = {mail.user_id: "/dues/mine" in mail.text for mail in mails}
+    assert has_link == {house.people["M02"]: True, holder.id: False}
+
+
 def test_an_exclusion_without_a_decision_is_refused_and_a_merger_names_its_successor(app, house):
     key, heir = house.keys["M02"], house.keys["M03"]
     client, page = app.test_client().as_user(house.keeper.user_id), f"/members/{key}/leaving"

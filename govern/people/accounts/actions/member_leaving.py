@@ -41,12 +41,16 @@ def tell_leaving(  # noqa: PLR0913 - the facts of the change
                 cluster=cluster.name,
                 day=day_text(on),
             )
+            button = None
+            # Somebody who only holds its seat cannot open its dues.
+            if any(post.member_id == member_id for post in posts):
+                button = (_("See what is owed"), link("/dues/mine", capacity_key(Capacity.MEMBER, member_id)))
             queue_mail(
                 key=f"leaving:{change_id}:{user.id}",
                 to=user.email,
                 subject=_("%(member)s is leaving the cluster on %(day)s", member=name, day=day_text(on)),
                 text=[said, Listing([Item(post_text(post)) for post in posts]), dues],
-                button=(_("See what is owed"), link("/dues/mine", capacity_key(Capacity.MEMBER, member_id))),
+                button=button,
                 small=_("Votes you have cast remain valid."),
                 user_id=user.id,
             )

@@ -270,7 +270,10 @@ def check_invitation(actor: Actor, role: Role, kind: Capacity, target: int | Non
         raise NotAllowedError(_("You can only invite people from your own organisation."))
     if (target is not None) is not (kind in appointments.KINDS_WITH_TARGET):
         raise RuleBrokenError(
-            _("Choose who this role is for: a member, a seat or a department, or nothing for an office.")
+            _(
+                "Choose who this role is for: a member, a department or a seat (also for a chair). For other "
+                "offices, choose nothing."
+            )
         )
     if appointments.needs_document(role) and not document.strip():
         raise RuleBrokenError(_("Name the document that appoints this person."))
