@@ -2,14 +2,14 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import CompoundSelect, select, union
 
 from govern.extensions import db
-from govern.finance.dues.models import Tariff
+from govern.finance.dues.models import AccountMovement, Payment, Tariff
 from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.invoices.rules.sender import Sender
 from govern.finance.ledger.models import Entry
@@ -50,6 +50,8 @@ class AnnualAccounts:
     closed: bool
     sender: Sender
     balances: Sequence[Balance]
+    cash: Sequence[Balance]
+    """Bank and cash, with what really came in and went out."""
     balance_sheet: dict[AccountKind, list[Position]]
     budget: Sequence[Any]
     spent_by_line: dict[str, int]
@@ -111,6 +113,7 @@ def read_annual_accounts(year: int, today: date, result_label: str) -> AnnualAcc
         closed=last_closed_day is not None and last_closed_day >= end_of_year,
         sender=sender_on(last),
         balances=balances,
+        cash=_list_cash(booked),
         balance_sheet=balance_sheets(balances, result_label).get(currency, {}),
         budget=list_budget_lines(year, last),
         spent_by_line=_sum_spent_by_line(year, last),
@@ -119,6 +122,24 @@ def read_annual_accounts(year: int, today: date, result_label: str) -> AnnualAcc
         booked=booked,
         opened_later=opened_later,
     )
+
+
+def _list_cash(booked: Sequence[AccountLines]) -> list[Balance]:
+    """Return bank and cash net of corrections. To reverse a mistaken receipt is less money in, not money out."""
+    statement: CompoundSelect[int | None] = union(
+        select(Entry.id).where(Entry.reverses_id.is_not(None)),
+        select(AccountMovement.entry_id).where(AccountMovement.reverses_id.is_not(None)),
+        # A payment that the bank returned later did come in and go out.
+        select(Payment.reversal_entry_id).where(Payment.reversed_on == Payment.received_on),
+    )
+    corrections = set(db.session.scalars(statement))
+    cash = []
+    for one in booked:
+        account = one.account
+        if account.cash:
+            minor = sum(abs(line.minor) for line in one.lines if line.entry_id in corrections)
+            cash.append(replace(account, debit=account.debit - minor, credit=account.credit - minor))
+    return cash
 
 
 def holds_amounts() -> bool:
