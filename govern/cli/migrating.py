@@ -51,7 +51,7 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
     WrongKeyError when the keys are not those of the database: the tables are migrated then, and nothing is recorded.
     """
     from govern.finance.banking.queries.misread import check_misread
-    from govern.finance.dues.actions.accounts import carry_over
+    from govern.finance.dues.actions.upgrading import carry_over
     from govern.overview.handlers.search_texts import renew_search_texts
     from govern.services.audit.actions import note_keys, record, replace_keys
     from govern.services.audit.handlers import enter_as_found

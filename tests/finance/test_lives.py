@@ -32,7 +32,7 @@ from govern.finance.dues.actions.sending import send_invoice
 from govern.finance.dues.models import AccountMovement, Payment
 from govern.finance.dues.queries.accounts import list_standing, standing_of
 from govern.finance.dues.queries.forecast import Forecast
-from govern.finance.dues.queries.invoices import list_invoices
+from govern.finance.dues.queries.invoices import asks_refund_back, list_invoices
 from govern.finance.dues.queries.statements import get_statement
 from govern.finance.dues.queries.totals import list_year_totals, open_figures, year_figures
 from govern.finance.dues.rules.account import MovementKind
@@ -161,8 +161,11 @@ class Life:
 
     def recovered(self):
         """What of its payments went against losses: any step that books or undoes a payment may change it."""
+        return self.moved(MovementKind.RECOVERY)
+
+    def moved(self, kind):
         found = Counter()
-        for movement in db.session.scalars(select(AccountMovement).filter_by(kind=MovementKind.RECOVERY)):
+        for movement in db.session.scalars(select(AccountMovement).filter_by(kind=kind)):
             found[movement.member_id] += movement.amount_minor
         return found
 
@@ -214,6 +217,21 @@ class Life:
             self.mistakes.add((payment.member_id, payment.received_on))
         return {payment.member_id: payment.amount_minor}
 
+    def pay_too_much(self, member):
+        """The surplus is paid back at once."""
+        minor = standing_of(member.id, self.day).owed_minor + self.amount()
+        record_payment(SYSTEM, member, received_on=self.day, amount_minor=minor)
+        refunded = self.refund(member)[member.id]
+        self.note_payment(member.id, self.day)
+        return {member.id: refunded - minor}
+
+    def record_again(self, _member):
+        """A payment was taken back although it was right."""
+        payment = self.any(Payment, Payment.reversed_on == Payment.received_on)
+        record_payment(SYSTEM, payment.member, received_on=payment.received_on, amount_minor=payment.amount_minor)
+        self.note_payment(payment.member_id, payment.received_on)
+        return {payment.member_id: -payment.amount_minor}
+
     def credit(self, _member):
         invoice, part = self.any(Invoice), self.chance.choice([None, self.chance.randint(1, 300_00)])
         note = cancel_invoice(SYSTEM, invoice, reason="Wrong", on=self.day, amount_minor=part)
@@ -239,8 +257,13 @@ class Life:
 
     def write_off(self, member):
         minor = self.chance.randint(1, 300_00)
+        earlier = self.moved(MovementKind.WRITE_OFF)
         self.grant(member, ReliefKind.WRITE_OFF, amount_minor=minor)
-        return {member.id: -minor}
+        # It stays with the member that was invoiced, which matters once a merger is undone.
+        changes = self.moved(MovementKind.WRITE_OFF)
+        changes.subtract(earlier)
+        assert changes.total() == -minor
+        return changes
 
     def withhold(self, member):
         record_withheld(SYSTEM, member, on=self.day, amount_minor=12_00, reason="Certificate")
@@ -344,6 +367,9 @@ DEEDS = [
     "send",
     "send",
     "take_payment_back",
+    "take_payment_back",
+    "pay_too_much",
+    "record_again",
     "credit",
     "take_credit_back",
     "defer",
@@ -397,12 +423,18 @@ def compare(life):
     assert {row.member_id for row in rows if row.suspends} <= suspended
 
 
+def cancels_reclaim(note):
+    """Such a note comes unasked, with a movement that makes up for it."""
+    return note.cancels_id is not None and asks_refund_back(db.session.get(Invoice, note.cancels_id))
+
+
 def compare_past(life):
     """On an earlier day that is still open, too, the books show each member's debt or credit of that day."""
     day = first_bookable_day(life.day - timedelta(days=life.chance.randint(1, 40)))
     # A note on last year's dues goes into last year's books, although the member only gets it later.
     later = select(Invoice).join(Entry, Entry.id == Invoice.entry_id).where(Invoice.issued_on > day)
     notes = db.session.scalars(later.where(Invoice.kind.in_(NOTES), Entry.booked_on <= day)).all()
+    notes = [note for note in notes if not cancels_reclaim(note)]
     for member in life.members:
         balance = get_statement(member, date(2026, 1, 1), day).closing_minor
         balance += sum(note.amount_minor for note in notes if note.member_id == member.id)
@@ -468,7 +500,10 @@ def read_papers(invoices):
 
 
 def note_new_papers(life):
-    life.papers |= read_papers(db.session.scalars(select(Invoice).where(Invoice.id.not_in(life.papers))).all())
+    new = db.session.scalars(select(Invoice).where(Invoice.id.not_in(life.papers))).all()
+    life.papers |= read_papers(new)
+    for note in filter(cancels_reclaim, new):
+        life.tells(note.member_id)
 
 
 def compare_pages(app, life, contacts):

@@ -161,7 +161,8 @@ def test_delegates_hear_of_the_vote_and_a_notice_that_waited_is_up_to_date(hotel
     take_back_by_hand(SYSTEM, payment, on=TODAY, reason="No funds", returned=True)
     payment = aurora.pays(400_00)
     mails = Mailbox().take()
-    assert [mail.to for mail in mails] == [aurora.email, delegate]
+    # The third says that a payment of the same day has taken its place.
+    assert [mail.to for mail in mails] == [aurora.email, delegate, aurora.email]
     assert (mails[1].subject, mails[1].facts["Amount"]) == (
         "Your payment of EUR 1,000.00 has been returned",
         "EUR 600.00",

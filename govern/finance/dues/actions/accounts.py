@@ -5,41 +5,39 @@ from collections.abc import Collection
 from datetime import date, timedelta
 from typing import Any
 
-from sqlalchemy import delete, insert, or_, select, text
+from sqlalchemy import delete, insert, select, text
 
 from govern.extensions import db
-from govern.finance.dues.actions.notices import merger_recorded, merger_taken_back, tell_member
-from govern.finance.dues.actions.sending import send_invoices
+from govern.finance.dues.actions.notices import has_vote, merger_recorded, merger_taken_back, tell_member
+from govern.finance.dues.actions.sending import send_invoices, send_note
 from govern.finance.dues.models import AccountMovement, Credit, OpenItem, Relief
 from govern.finance.dues.queries.accounts import (
     list_mergers,
-    list_outdated,
     load_facts,
     reckon_rows,
     standing_of,
-    with_relatives,
 )
 from govern.finance.dues.queries.asking import payer_of
+from govern.finance.dues.queries.invoices import list_reclaims, sum_movements
 from govern.finance.dues.queries.statements import list_lines
-from govern.finance.dues.rules.account import NEVER, Facts, MovementKind, history, reckon
-from govern.finance.dues.rules.declarations import ReliefKind, sum_to_defer
+from govern.finance.dues.rules.account import NEVER, Facts, MovementKind, Span, can_do_without, reckon
 from govern.finance.dues.rules.standing import due_day
-from govern.finance.invoices.actions.issuing import fix_papers, issue_invoice
+from govern.finance.invoices.actions.issuing import fix_papers, issue_invoice, issue_note
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.rules.claims import CHARGE, InvoiceDraft, Line
 from govern.finance.ledger.actions.chart import seed_chart
 from govern.finance.ledger.actions.posting import post_entries, post_entry
 from govern.finance.ledger.queries.balances import list_daily_changes
+from govern.finance.ledger.queries.entries import get_entry
 from govern.finance.ledger.queries.periods import closed_through
 from govern.finance.ledger.rules.booking_texts import compose_text, translate_text
 from govern.finance.ledger.rules.chart import CHARGES_PASSED_ON, PREPAYMENTS, RECEIVABLES
 from govern.finance.ledger.rules.entries import EntryDraft, LegDraft
-from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor
-from govern.kernel.currency import grouped
+from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member, Succession
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import find_cluster, get_cluster, today_here
+from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
 
 # Any number will do; it only has to be the same in every worker.
 _BOOKS_LOCK = 622_006_963
@@ -69,12 +67,16 @@ def lock_accounts() -> None:
 def recompute_accounts(actor: Actor, members: Collection[int], *, on: date) -> None:
     """Bring these members' accounts up to date after a change on ``on``, such as an invoice or a payment.
 
-    Book what follows from it: an invoice for a refund that no credit covers any more, the balance that goes to a
-    successor after a merger, and the split between debt and credit. Then store what each owes now.
+    Book what follows from it: an invoice for a refund that no credit covers any more (or its cancellation), the balance
+    that goes to a successor after a merger, and the split between debt and credit. Then store what each owes now.
     """
     lock_accounts()
     # Everything that ever moved these accounts. It is read again after each booking that adds to it.
     facts = load_facts(members)
+    notes = []
+    while note := _cancel_needless_reclaim(actor, facts):
+        notes.append((note, has_vote(note.member_id, on)))
+        facts = load_facts(members)
     reclaims = []
     for member_id, member_facts in facts.items():
         invoice = _reclaim_refund(actor, member_id, member_facts, on)
@@ -95,6 +97,8 @@ def recompute_accounts(actor: Actor, members: Collection[int], *, on: date) -> N
     if reclaims:
         fix_papers(reclaims)
         send_invoices(actor, reclaims, on=today_here())
+    for note, had_vote in notes:
+        send_note(actor, note, had_vote=had_vote)
 
 
 def store_open_items(members: Collection[int]) -> None:
@@ -183,10 +187,7 @@ def _reclaim_refund(actor: Actor, member_id: int, facts: Facts, on: date) -> Inv
 
     Only an invoice has a due day and can be reminded of. A credit below 0 would never be asked for.
     """
-    days_paid_back: list[date] = []
-    # The member and all that ever merged into it. Money below 0 was paid back.
-    for relative in facts.family(NEVER):
-        days_paid_back += [span.first for span in relative.money if span.minor < 0]
+    days_paid_back = _days_paid_back(facts)
     if not days_paid_back:
         return None
     # However old the cause, the member hears of it today and must have the usual time to pay.
@@ -218,6 +219,42 @@ def _reclaim_refund(actor: Actor, member_id: int, facts: Facts, on: date) -> Inv
     )
     add_movement(actor, movement, against=CHARGES_PASSED_ON)
     return invoice
+
+
+def _days_paid_back(facts: Facts) -> list[date]:
+    """Return the days on which money went back to the member, or to any that ever merged into it."""
+    days: list[date] = []
+    for relative in facts.family(NEVER):
+        days += [span.first for span in relative.money if span.minor < 0]
+    return days
+
+
+def _cancel_needless_reclaim(actor: Actor, facts: dict[int, Facts]) -> Invoice | None:
+    """Cancel one invoice for a refund whose payment is back, or that was reversed; return the credit note, if any."""
+    if not any(_days_paid_back(member_facts) for member_facts in facts.values()):
+        return None
+    today = today_here()
+    for movement, invoice in list_reclaims(facts, today):
+        reclaimed = Span(invoice.amount_minor, first=movement.on)
+        if not can_do_without(facts[movement.member_id], reclaimed, today):
+            continue
+        # It must not be given up twice. Reversing the write-off leads here again.
+        if sum_movements(invoice, MovementKind.WRITE_OFF):
+            continue
+        reason = in_cluster_language(_("The refund no longer needs to be paid back."))
+        note = issue_note(actor, invoice, reason=reason, on=today)
+        counter = AccountMovement(
+            member_id=movement.member_id,
+            kind=MovementKind.RECLAIMED,
+            on=today,
+            amount_minor=invoice.amount_minor,
+            text=invoice.number,
+            reverses_id=movement.id,
+        )
+        # On the note's day in the books, so that the two cancel out in the same year.
+        add_movement(actor, counter, against=CHARGES_PASSED_ON, booked_on=get_entry(note.entry_id).booked_on)
+        return note
+    return None
 
 
 def _move_to_successor(actor: Actor, member_id: int, successor_id: int, merged_on: date) -> None:
@@ -333,67 +370,3 @@ def defer(actor: Actor, relief: Relief, on: date, minor: int) -> None:
         text="",
     )
     add_movement(actor, deferral)
-
-
-def carry_over() -> list[str]:
-    """Finish an upgrade: make movements of older waivers and mergers, and reckon what is not stored yet.
-
-    Return a sentence for the operator about each account that was corrected.
-    """
-    cluster = find_cluster()
-    if cluster is None:  # not founded yet
-        return []
-    lock_accounts()
-    # Whatever is added below has a higher key, by which it is found for the report.
-    newest_id = db.session.scalar(select(AccountMovement.id).order_by(AccountMovement.id.desc()).limit(1)) or 0
-
-    with_movement = select(AccountMovement.relief_id).where(AccountMovement.relief_id.is_not(None))
-    waivers = select(Relief).where(Relief.kind == ReliefKind.WAIVER, Relief.id.not_in(with_movement))
-    for relief in db.session.scalars(waivers.order_by(Relief.approved_at, Relief.id)).all():
-        if relief.approved_at is not None:
-            approved_on = clock.local_day(relief.approved_at, cluster.zone)
-            _fix_waiver(relief, max(relief.valid_from, approved_on))
-    book_mergers()
-    outdated = list_outdated(load_facts(None))
-    if outdated:
-        store_open_items(with_relatives(outdated, list_mergers()))
-
-    is_affected = or_(Member.id == AccountMovement.member_id, Member.id == AccountMovement.successor_id)
-    new_movements = (
-        select(AccountMovement, Member)
-        .join(Member, is_affected)
-        .where(AccountMovement.id > newest_id)
-        .order_by(Member.code, AccountMovement.id)
-    )
-    rows = db.session.execute(new_movements)
-    return [_describe_correction(movement, member, cluster.currency) for movement, member in rows]
-
-
-def _fix_waiver(relief: Relief, first: date) -> None:
-    """Turn a waiver of an earlier version, which had no fixed sum, into a deferral that has one.
-
-    The sum is fixed on the first day, from ``first`` on, on which the member was asked to pay something.
-    """
-    facts = load_facts([relief.member_id])[relief.member_id]
-    later = [(day, account) for day, account in history(facts) if day > first]
-    for day, account in [(first, reckon(facts, first)), *later]:
-        asked_minor = sum(item.asked_minor for item in account.items)
-        minor = sum_to_defer(asked_minor, relief.percent, relief.amount_minor)
-        if minor and day <= relief.valid_to:
-            defer(SYSTEM, relief, day, minor)
-            return
-
-
-def _describe_correction(movement: AccountMovement, member: Member, currency: str) -> str:
-    """Tell the operator, in English, what a movement added by an upgrade changes for ``member``.
-
-    It is a deferral, which has a last day, or a merger's move, which counts the other way round for the successor.
-    """
-    minor = movement.amount_minor
-    if member.id != movement.member_id:
-        minor = -minor
-    amount = f"{currency} {grouped(abs(minor), currency)}"
-    if movement.last_on is not None:
-        return f"{member.code} {member.name}: its waiver defers {amount} from {movement.on} to {movement.last_on}."
-    change = "more" if minor > 0 else "less"
-    return f"{member.code} {member.name}: owes {amount} {change} from {movement.on}, by a merger ({movement.text})."

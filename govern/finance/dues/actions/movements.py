@@ -36,23 +36,26 @@ from govern.services.jobs.actions.submissions import find_made, note_made
 
 
 def refund(  # noqa: PLR0913 - the fields of a movement
-    actor: Actor, member: Member, *, on: date, amount_minor: int, reason: str, key: str = "", out_of: str = BANK
+    actor: Actor,
+    member: Member,
+    *,
+    on: date,
+    amount_minor: int,
+    reason: str,
+    key: str = "",
+    out_of: str = BANK,
+    bank_day: date | None = None,
 ) -> AccountMovement:
     """Record that credit was paid back to a member on ``on``; RuleBrokenError for more than its credit.
 
     ``out_of`` is the chart's account that the money left. ``key`` identifies the form: if that is sent again, the first
-    refund is returned.
+    refund is returned. ``bank_day`` is when the money left, if a statement of the bank proves that.
     """
     lock_accounts()
     earlier_id = find_made(key)
     if earlier_id is not None:
         return db.session.get_one(AccountMovement, earlier_id)
-    # A refund can be dated back. Credit that an invoice has used since then is not there to be paid back.
-    facts = load_facts([member.id])[member.id]
-    today = today_here()
-    credits_since = [account.credit_minor for day, account in history(facts) if on < day <= today]
-    lowest_credit = min([reckon(facts, on).credit_minor, *credits_since])
-    credit_minor = max(0, lowest_credit)
+    credit_minor = max(0, _refundable(member.id, on, bank_day))
     if not 0 < amount_minor <= credit_minor:
         credit = _money(credit_minor)
         raise RuleBrokenError(
@@ -65,6 +68,27 @@ def refund(  # noqa: PLR0913 - the fields of a movement
     _record_movement(actor, movement, out_of, key)
     tell_member(credit_refunded(movement), had_vote=had_vote)
     return movement
+
+
+def _refundable(member_id: int, on: date, bank_day: date | None) -> int:
+    """Return the most that can be recorded as paid back on ``on``, which may lie in the past."""
+    facts = load_facts([member_id])[member_id]
+    today = today_here()
+    # Credit that an invoice has used since then is not there to be paid back.
+    credits_since = [account.credit_minor for day, account in history(facts) if on < day <= today]
+    unused_minor = min([reckon(facts, on).credit_minor, *credits_since])
+
+    paid_back = [span for span in facts.money if span.minor < 0]
+    is_correction = any(span.first == span.until == on for span in paid_back)
+    if bank_day is None and not is_correction:
+        return unused_minor
+    # This money did leave, so a later invoice is open again. A later refund may be the same money, though.
+    left_on = bank_day or on
+    refunded_since = -sum(span.minor for span in paid_back if left_on < span.first and today < span.until)
+    credit_then = reckon(facts, left_on).credit_minor
+    # In a closed period, a refund that was taken back still counts on its day.
+    credit_then -= sum(span.minor for span in paid_back if span.first <= left_on < span.until <= on)
+    return max(unused_minor, credit_then - refunded_since)
 
 
 def record_withheld(  # noqa: PLR0913 - the fields of a movement

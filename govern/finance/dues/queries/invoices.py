@@ -1,12 +1,26 @@
 """Invoices with what is paid and open of each, and payments."""
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from typing import Any, NamedTuple
 
-from sqlalchemy import BigInteger, ColumnElement, Select, and_, case, exists, extract, false, func, or_, select, tuple_
+from sqlalchemy import (
+    BigInteger,
+    ColumnElement,
+    Row,
+    Select,
+    and_,
+    case,
+    exists,
+    extract,
+    false,
+    func,
+    or_,
+    select,
+    tuple_,
+)
 from sqlalchemy.orm import aliased, joinedload, lazyload
 
 from govern.database import fetch, holds_text
@@ -17,7 +31,7 @@ from govern.finance.dues.rules.access import may_read_ledger, may_read_own_dues
 from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.standing import InvoiceState, days_late, state_of
 from govern.finance.invoices.models import Instalment, Invoice, InvoiceSending
-from govern.finance.invoices.queries.invoices import agreed_on, live_on
+from govern.finance.invoices.queries.invoices import agreed_on, live_on, never_cancelled
 from govern.finance.invoices.queries.numbers import NOT_UNDONE
 from govern.finance.invoices.rules.claims import NOTES, OPENING
 from govern.kernel.actor import Actor
@@ -187,6 +201,18 @@ def asks_refund_back(invoice: Invoice) -> bool:
     return db.session.scalar(found.limit(1)) is not None
 
 
+def list_reclaims(members: Collection[int], on: date) -> Sequence[Row[AccountMovement, Invoice]]:
+    """Return the invoices that ask these members for a refund back, newest first, each after its movement."""
+    statement = (
+        select(AccountMovement, Invoice)
+        .join(Invoice, Invoice.number == AccountMovement.text)
+        .where(AccountMovement.kind == MovementKind.RECLAIMED, AccountMovement.member_id.in_(members))
+        .where(Invoice.issued_on <= on, never_cancelled())
+        .order_by(AccountMovement.id.desc())
+    )
+    return db.session.execute(statement).all()
+
+
 def has_open(day: Any, *where: ColumnElement[bool]) -> ColumnElement[bool]:
     """Condition: something of the invoice is open on ``day``."""
     return exists().where(OpenItem.invoice_id == Invoice.id, open_on(day), *where).correlate(Invoice)
@@ -197,7 +223,14 @@ def is_to_send(day: date) -> ColumnElement[bool]:
 
     One that was paid later has evidently arrived. One that credit paid is still needed for the member's tax.
     """
-    return or_(has_open(day), and_(live_on(day), ~has_open(Invoice.issued_on)))
+    # An invoice can be dated back to before a payment that was already there, and that proves no arrival either.
+    was_dated_back = exists().where(
+        Payment.member_id == Invoice.member_id,
+        Payment.entry_id < Invoice.entry_id,
+        Payment.received_on > Invoice.issued_on,
+    )
+    was_prepaid = or_(~has_open(Invoice.issued_on), was_dated_back.correlate(Invoice))
+    return or_(has_open(day), and_(live_on(day), was_prepaid))
 
 
 def is_overdue(day: date) -> ColumnElement[bool]:

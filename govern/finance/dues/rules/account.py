@@ -189,6 +189,19 @@ def claims_on(facts: Facts, on: date) -> dict[LiveInstalment, int]:
     return claims
 
 
+def can_do_without(facts: Facts, reclaimed: Span, on: date) -> bool:
+    """Return whether a refund that was asked back is covered after all, because a mistake has been corrected.
+
+    Money that came after the invoice does not count: it pays that invoice.
+    """
+    money: list[Span] = []
+    for relative in facts.family(on):
+        money += _in_force(relative.money, on)
+    # Both sums include what was reclaimed. The second is lower if more has been paid back since.
+    at_the_time = _total(span for span in money if span.first <= reclaimed.first)
+    return min(at_the_time, _total(money)) >= reclaimed.minor
+
+
 def _apply_money(facts: Facts, on: date) -> tuple[dict[LiveInstalment, int], int]:
     """Pay the oldest due days first; return what stays unpaid of each instalment, and the money that is left."""
     unpaid = claims_on(facts, on)
