@@ -298,7 +298,6 @@ def test_a_line_whose_entry_was_reversed_in_the_books_is_opened_again(app, keys)
     entry = db.session.scalars(select(LineBooking.entry_id)).one()
     reason = {"on": "2026-11-20", "reason": "Wrong account"}
     assert client.post(f"/ledger/entries/{entry}/reverse", data=reason).status_code == 303
-    assert client.post(f"/bank/lines/{line}/take-back").status_code == 303
     assert (balance_of("6900"), balance_of(BANK), count_open()) == (0, 0, 1)
 
 
@@ -317,7 +316,7 @@ def test_the_bank_page_says_whether_the_books_agree(app, keys):
     assert client.post(f"/bank/lines/{second}/aside", data={"reason": "not ours"}).status_code == 303
     assert "ok" in tags(client.get("/bank/"), "accounts")
     said = [point.text for point in closing_points(date(2026, 3, 31)) if point.holds]
-    assert "The books agree with the bank, apart from EUR\N{NO-BREAK SPACE}3.00 marked as not ours." in said
+    assert "The books agree with the bank on Sun 1 Mar 2026, apart from EUR\N{NO-BREAK SPACE}3.00" in said[0]
     legs = [LegDraft("6900", 7_00), LegDraft(BANK, -7_00)]
     book_by_hand(SYSTEM, booked_on=date(2026, 3, 1), text="Stamps", document="Receipt 4", legs=legs)
     db.session.commit()

@@ -6,24 +6,38 @@ import pytest
 from sqlalchemy import func, select
 
 from govern.extensions import db
+from govern.finance.banking.actions.booking import book_refund, match_entry
+from govern.finance.banking.actions.reopening import take_back
 from govern.finance.banking.models import BankLine
+from govern.finance.banking.queries.agreement import closing_points
+from govern.finance.banking.queries.lines import count_open
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.movements import record_withheld, refund, reverse_movement
 from govern.finance.dues.actions.payments import record_payment, reverse_payments, take_back_by_hand
 from govern.finance.dues.actions.tariffs import open_year
 from govern.finance.dues.queries.accounts import standing_of
+from govern.finance.dues.queries.invoices import list_unsent
+from govern.finance.dues.queries.totals import year_figures
 from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.queries.invoices import is_cancelled
 from govern.finance.invoices.rules.claims import CHARGE
+from govern.finance.ledger.actions.manual_entries import book_by_hand, reverse_by_hand
 from govern.finance.ledger.actions.periods import close_period
 from govern.finance.ledger.models import Entry, Leg
-from govern.finance.ledger.rules.chart import BANK, PREPAYMENTS, RECEIVABLES
+from govern.finance.ledger.queries.balances import balance_of
+from govern.finance.ledger.rules.chart import BANK, CHARGES_PASSED_ON, PREPAYMENTS, RECEIVABLES
+from govern.finance.ledger.rules.entries import LegDraft
 from govern.kernel.actor import SYSTEM, Role
+from govern.kernel.errors import RuleBrokenError
+from govern.overview.queries.accounts import read_annual_accounts
 from govern.people.members.actions.register import report_units
 from govern.people.members.actions.status import move_member
 from govern.people.members.rules.status import MemberStatus
+from govern.services.audit.signals import checks
 from govern.services.cluster.queries import today_here
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
+from tests.support.dues import on_day
 from tests.support.mailbox import Mailbox
 
 PAID_ON = date(2026, 3, 1)
@@ -83,6 +97,134 @@ def test_a_refund_is_asked_back_today_however_old_the_cause(clinic, cause):
     assert standing_of(clinic.id, today_here()).overdue_minor == 1560_00
 
 
+@pytest.mark.parametrize(
+    ("then", "owed", "stands"), [("booked", 0, False), ("reversed", 1560_00, False), ("paid", 0, True)]
+)
+def test_a_refund_is_not_asked_back_once_the_mistake_is_corrected(clinic, then, owed, stands):
+    factories.delegate(clinic, role=Role.DUES_CONTACT)
+    payment = record_payment(SYSTEM, clinic, received_on=PAID_ON, amount_minor=2000_00)
+    made = refund(SYSTEM, clinic, on=MIDYEAR, amount_minor=440_00, reason="Too much")
+    take_back_by_hand(SYSTEM, payment, on=PAID_ON, reason="A slip", returned=False)
+    invoice = db.session.scalars(select(Invoice).filter_by(kind=CHARGE)).one()
+    january = date(2027, 1, 10)
+    with on_day(january):
+        if then == "reversed":
+            reverse_movement(SYSTEM, made, on=january, reason="Never sent")
+        else:
+            record_payment(SYSTEM, clinic, received_on=PAID_ON if then == "booked" else january, amount_minor=2000_00)
+        assert is_cancelled(invoice) is not stands
+        assert standing_of(clinic.id, january).balance_minor == owed
+        assert books_on(january)[1:] == [owed, 0]
+        assert year_figures(2026, january).invoiced_minor == (2000_00 if stands else 1560_00)
+        assert balance_of(CHARGES_PASSED_ON, until=date(2026, 12, 31)) == balance_of(CHARGES_PASSED_ON) == 0
+        assert [
+            fault for check in checks.receivers() if "finance" in check.__module__ for fault in check().faults
+        ] == []
+
+
+def bill_next_year(clinic, issued_on):
+    report_units(SYSTEM, clinic, year=2027, units=6, reported_on=issued_on)
+    open_year(SYSTEM, 2027)
+    return issue_invoices(SYSTEM, 2027, issued_on=issued_on)
+
+
+@pytest.mark.parametrize("is_closed", [False, True])
+def test_a_refund_on_the_banks_statement_is_booked_although_an_invoice_has_used_the_credit(clinic, is_closed):
+    record_payment(SYSTEM, clinic, received_on=PAID_ON, amount_minor=2000_00)
+    bill_next_year(clinic, MIDYEAR)
+    bring_in(camt(transaction("-440.00", day="2026-04-20"), transaction("-440.00", day="2026-04-01")))
+    line, other = db.session.scalars(select(BankLine).order_by(BankLine.id))
+    book_refund(SYSTEM, line, clinic)
+    if is_closed:
+        close_period(SYSTEM, name="First half", last_on=MIDYEAR, today=today_here())
+    take_back(SYSTEM, line)
+    book_refund(SYSTEM, line, clinic)
+    assert books_on(MIDYEAR) == books_on(today_here()) == [1560_00, 1560_00, 0]
+    with pytest.raises(RuleBrokenError, match="cannot refund more"):
+        book_refund(SYSTEM, other, clinic)
+
+
+def test_a_mistyped_refund_is_corrected_after_the_next_invoice(clinic):
+    record_payment(SYSTEM, clinic, received_on=PAID_ON, amount_minor=2000_00)
+    made = refund(SYSTEM, clinic, on=MIDYEAR, amount_minor=44_00, reason="Too much")
+    bill_next_year(clinic, today_here())
+    reverse_movement(SYSTEM, made, on=MIDYEAR, reason="A digit is missing")
+    refund(SYSTEM, clinic, on=MIDYEAR, amount_minor=440_00, reason="Too much")
+    assert books_on(today_here()) == [1560_00, 1560_00, 0]
+
+
+def test_an_invoice_that_is_dated_back_to_before_its_payment_is_still_sent(clinic):
+    record_payment(SYSTEM, clinic, received_on=today_here(), amount_minor=3120_00)
+    invoices = bill_next_year(clinic, MIDYEAR)
+    assert list_unsent(2027, today_here()) == invoices
+    assert list_unsent(2026, today_here()) == []
+
+
+def test_reversing_an_entry_reopens_the_line_that_was_matched_to_it(clinic):
+    entry = pay_rent()
+    bring_in(camt(transaction("-120.00")))
+    match_entry(SYSTEM, db.session.scalars(select(BankLine)).one(), entry.id)
+    assert count_open() == 0
+    reverse_by_hand(SYSTEM, entry, booked_on=PAID_ON, reason="Wrong account")
+    assert (count_open(), balance_of(BANK)) == (1, 0)
+
+
+def pay_rent():
+    legs = [LegDraft("6900", 120_00), LegDraft(BANK, -120_00)]
+    return book_by_hand(SYSTEM, booked_on=PAID_ON, text="Hall", document="Bill 4", legs=legs)
+
+
+def test_the_annual_accounts_count_only_money_that_came_in_or_went_out(clinic):
+    mistake = record_payment(SYSTEM, clinic, received_on=PAID_ON, amount_minor=200_00)
+    take_back_by_hand(SYSTEM, mistake, on=MIDYEAR, reason="A slip", returned=False)
+    record_payment(SYSTEM, clinic, received_on=PAID_ON, amount_minor=2000_00)
+    bounced = record_payment(SYSTEM, clinic, received_on=PAID_ON, amount_minor=7_00)
+    take_back_by_hand(SYSTEM, bounced, on=MIDYEAR, reason="No cover", returned=True)
+    made = refund(SYSTEM, clinic, on=MIDYEAR, amount_minor=440_00, reason="Too much")
+    reverse_movement(SYSTEM, made, on=MIDYEAR, reason="Never sent")
+    pay_rent()
+    reverse_by_hand(SYSTEM, pay_rent(), booked_on=PAID_ON, reason="Twice")
+    (bank,) = read_annual_accounts(2026, today_here(), "Result").cash
+    assert (bank.debit, bank.credit, bank.balance) == (2007_00, 127_00, 1880_00)
+
+
+@pytest.mark.parametrize("is_same", [True, False])
+def test_a_cost_that_was_entered_by_hand_is_not_booked_again_unasked(app, clinic, is_same):
+    entry_id = pay_rent().id
+    bring_in(camt(transaction("-120.00", "Hall"), transaction("-120.00", "Balls")))
+    first, second = (f"/bank/lines/{key}" for key in db.session.scalars(select(BankLine.id).order_by(BankLine.id)))
+    staff = app.test_client().as_user(factories.staff().id, "staff")
+    assert f'value="{PAID_ON}"' in staff.get(f"/ledger/entries/{entry_id}/reverse").text
+    assert f"{first}/match" in staff.get(first).text
+    cost = {"account": "6900", "fund": "dues"}
+    assert staff.post(f"{first}/other", data=cost).status_code == 422
+    if is_same:
+        assert staff.post(f"{first}/match", data={"entry": entry_id}).status_code == 303
+        assert staff.post(f"{second}/match", data={"entry": entry_id}).status_code == 422
+    else:
+        assert staff.post(f"{first}/other", data=cost | {"another": "y"}).status_code == 303
+    assert balance_of("6900") == (120_00 if is_same else 240_00)
+    assert staff.post(f"{first}/take-back").status_code == 303
+    assert balance_of("6900") == 120_00
+
+
+def balances(opening, closing, day):
+    text = '<Bal><Tp><CdOrPrtry><Cd>{}</Cd></CdOrPrtry></Tp><Amt Ccy="EUR">{}</Amt><CdtDbtInd>CRDT</CdtDbtInd>'
+    text += f"<Dt><Dt>{day}</Dt></Dt></Bal>"
+    return text.format("OPBD", opening) + text.format("CLBD", closing)
+
+
+@pytest.mark.parametrize("names_balance", [True, False])
+def test_books_and_bank_are_compared_on_the_closing_day_although_the_statement_runs_past_it(clinic, names_balance):
+    bring_in(camt(balances(0, 500, "2026-02-01"), transaction("500.00", day="2026-02-01")))
+    ends = balances(500, 580, "2026-07-05") if names_balance else ""
+    bring_in(camt(ends, transaction("30.00"), transaction("50.00", day="2026-07-05")))
+    assert closing_points(MIDYEAR)[0].text == "The books agree with the bank on Tue 30 Jun 2026."
+    pay_rent()
+    assert "differ by EUR\N{NO-BREAK SPACE}120.00 on Tue 30 Jun 2026" in closing_points(MIDYEAR)[0].text
+    assert not any("books" in point.text for point in closing_points(date(2026, 1, 15)))
+
+
 def test_a_member_that_heard_of_a_mistake_hears_of_its_correction(clinic):
     factories.delegate(clinic, role=Role.DUES_CONTACT)
     mailbox = Mailbox()
@@ -108,9 +250,7 @@ def test_the_reversal_of_a_refund_is_proposed_for_its_own_day(app, clinic):
 
 
 def test_an_overpayment_is_a_prepayment_until_the_next_invoice_even_if_it_is_recorded_later(clinic):
-    report_units(SYSTEM, clinic, year=2027, units=6, reported_on=today_here())
-    open_year(SYSTEM, 2027)
-    issue_invoices(SYSTEM, 2027, issued_on=today_here())
+    bill_next_year(clinic, today_here())
     record_payment(SYSTEM, clinic, received_on=PAID_ON, amount_minor=2000_00)
     assert books_on(MIDYEAR) == [2000_00, 0, -440_00]
     assert books_on(today_here()) == [2000_00, 1120_00, 0]
@@ -118,7 +258,10 @@ def test_an_overpayment_is_a_prepayment_until_the_next_invoice_even_if_it_is_rec
 
 @pytest.mark.parametrize("has_left", [False, True])
 def test_only_a_member_is_promised_its_vote_back(app, clinic, has_left):
+    factories.delegate(clinic)
     if has_left:
         move_member(SYSTEM, clinic, MemberStatus.RESIGNED, on=today_here(), reason="Closed")
     staff = app.test_client().as_user(factories.staff().id, "staff")
-    assert ("will be restored" in staff.get(f"/members/{clinic.id}").text) is not has_left
+    page = staff.get(f"/members/{clinic.id}").text
+    assert ("will be restored" in page) is not has_left
+    assert ('id="former"' in page) is has_left

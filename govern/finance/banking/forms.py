@@ -128,6 +128,7 @@ class OtherForm(FlaskForm):
     text = StringField(_l("What it is"), [Length(max=LONG)])
     use = SelectField(_l("Budget line"), validate_choice=False)
     invoice = StringField(_l("Invoice number"), [Length(max=LONG)])
+    another = BooleanField(_l("This is a different payment"))
 
     def offer(self, accounts: Iterable[Any], funds: Iterable[Any], uses: Iterable[tuple[str, str]]) -> "OtherForm":
         """Fill in the accounts and funds to choose from, and what a cost can be for."""
@@ -137,6 +138,10 @@ class OtherForm(FlaskForm):
             self.account.choices.append(SelectChoice(value=account.code, label=f"{account.code} {account.name}"))
         self.fund.choices = [SelectChoice(value=fund.code, label=fund.name) for fund in funds]
         return self
+
+
+class MatchForm(FlaskForm):
+    entry = IntegerField(_l("Entry"), [InputRequired(_l("That entry does not match this transaction. Choose again."))])
 
 
 class ReturnForm(FlaskForm):

@@ -3,6 +3,7 @@
 from flask import Flask
 
 from govern.finance.banking.actions.proposals import JOB, book_in_worker
+from govern.finance.banking.actions.reopening import reopen_lines_of
 from govern.finance.banking.handlers import follow_movement, follow_returned, follow_withdrawn
 from govern.finance.banking.pending import list_pending_items
 from govern.finance.banking.queries.agreement import closing_points
@@ -10,7 +11,7 @@ from govern.finance.banking.queries.invariants import CHECKS
 from govern.finance.banking.queries.misread import check_misread
 from govern.finance.banking.routes.blueprint import bp
 from govern.finance.dues.signals import entry_withdrawn, payment_returned, payment_withdrawn
-from govern.finance.ledger.signals import before_closing
+from govern.finance.ledger.signals import before_closing, entry_reversed
 from govern.pending import pending_items
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import jobs
@@ -24,4 +25,5 @@ def register(app: Flask) -> None:
     payment_withdrawn.connect(app, follow_withdrawn)
     payment_returned.connect(app, follow_returned)
     entry_withdrawn.connect(app, follow_movement)
+    entry_reversed.connect(app, reopen_lines_of)
     pending_items.connect(app, list_pending_items)

@@ -31,6 +31,8 @@ class Uses:
 
 before_closing: Signal[[date], Sequence[ClosingPoint]] = Signal()
 """Asks for further points of the checklist before everything up to a day is closed."""
+entry_reversed: Signal[[Actor, int], None] = Signal()
+"""Somebody has reversed an entry (by key) that was written by hand."""
 income_years: Slot[Callable[[], CompoundSelect[*tuple[Any, ...]]]] = Slot()
 """Selects (entry_id, year) of what is income of a certain year, such as dues."""
 cost_uses: Slot[Uses] = Slot()

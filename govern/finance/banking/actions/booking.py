@@ -7,6 +7,7 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.finance.banking.models import AccountMemory, BankLine, LineBooking
+from govern.finance.banking.queries.entries import list_entries_by_hand
 from govern.finance.banking.queries.lines import (
     LineRow,
     find_recorded,
@@ -147,6 +148,7 @@ def book_refund(actor: Actor, line: BankLine, member: Member) -> None:
             amount_minor=-line.amount_minor,
             reason=line.reference[:LONGEST_TEXT] or member.name,
             out_of=row.account.ledger_account,
+            bank_day=row.movement.booked_on,
         )
         _add_booking(actor, line, BookingKind.REFUND, line.amount_minor, entry_id=made.entry_id, reason=member.name)
     _book_charges_beside(actor, line)
@@ -323,6 +325,15 @@ def book_other(  # noqa: PLR0913 - the fields of a booking
         legs=legs,
     )
     _add_booking(actor, line, BookingKind.OTHER, line.amount_minor, entry_id=entry.id, reason=text)
+
+
+def match_entry(actor: Actor, line: BankLine, entry_id: int) -> None:
+    """Tie a line to the entry that was written by hand for it. Nothing more is entered in the books."""
+    row = _lock_open_line(line)
+    entries = {entry.id: entry for entry in list_entries_by_hand(row)}
+    if entry_id not in entries:
+        raise RuleBrokenError(_("That entry does not match this transaction. Choose again."))
+    _add_booking(actor, line, BookingKind.KNOWN, line.amount_minor, entry_id=entry_id, reason=entries[entry_id].text)
 
 
 def set_aside(actor: Actor, line: BankLine, *, reason: str = "") -> None:

@@ -59,6 +59,13 @@ def take_back(actor: Actor, line: BankLine, *, reason: str = "") -> None:
     record(actor, "bank_line.reopened", "bank_line", line.id, after={"bookings": booking_ids})
 
 
+def reopen_lines_of(actor: Actor, entry_id: int) -> None:
+    """Reopen the lines that were booked as an entry, or matched to it, now that it is reversed."""
+    lines = select(BankLine).join(LineBooking).where(LineBooking.entry_id == entry_id, LineBooking.undone_at.is_(None))
+    for line in db.session.scalars(lines).all():
+        take_back(actor, line)
+
+
 def _forget_account(account: str) -> None:
     """Forget an account for the members that no longer have a payment from it, so that a mistake is not repeated."""
     payers = (
@@ -95,3 +102,5 @@ def _reverse_booking(actor: Actor, booking: LineBooking, reason: str) -> None:
         # Somebody may have reversed it in the books already.
         if find_reversal(entry) is None:
             reverse_entry(actor, entry, booked_on=first_bookable_day(entry.booked_on), text=reason, currency=currency)
+            # The other half of a transfer between our own accounts may be matched to it.
+            reopen_lines_of(actor, entry.id)

@@ -1,7 +1,7 @@
 """The cluster's bank accounts, and how far their statements reach."""
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
@@ -15,11 +15,12 @@ from govern.finance.banking.rules.account_numbers import is_same_account
 
 @dataclass(frozen=True, slots=True)
 class AccountRow:
-    """An account with the last day its statements speak of, and the newest balance (minor units) they name."""
+    """An account with the last day its statements speak of, and the balance they name for ``balance_on``."""
 
     account: BankAccount
     last_day: date | None
     balance_minor: int | None
+    balance_on: date | None = None
 
 
 def get_account(account_id: int) -> BankAccount:
@@ -58,15 +59,23 @@ def read_statements() -> Sequence[Any]:
 
 
 def rows_up_to(statements: Iterable[Any], until: date | None) -> list[AccountRow]:
-    """Return each account with its last day and balance, from the rows of ``read_statements`` up to ``until``."""
+    """Return each account with its last day and balance, from the rows of ``read_statements`` up to ``until``.
+
+    A statement that runs past that day reaches to it, and lends its later balance.
+    """
+    until = until or date.max
     rows: dict[int, AccountRow] = {}
     for account, last_day, closing in statements:
         before = rows.setdefault(account.id, AccountRow(account, None, None))
-        if last_day is None or (until is not None and last_day > until):
+        if last_day is None:
             continue
+        if last_day > until and before.last_day == until:
+            continue
+        row = replace(before, last_day=min(last_day, until))
         # Many tables name no balance. The last one that was named then stays.
-        balance = before.balance_minor if closing is None else closing
-        rows[account.id] = AccountRow(account, last_day, balance)
+        if closing is not None:
+            row = replace(row, balance_minor=closing, balance_on=last_day)
+        rows[account.id] = row
     return list(rows.values())
 
 

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
+from typing import Any
 
 from sqlalchemy import ColumnElement, ScalarSelect, case, exists, func, or_, select
 
@@ -56,16 +57,23 @@ def find_agreement(rows: Sequence[AccountRow]) -> Agreement | None:
         select_balance(ledger_accounts, day).scalar_subquery(),
         _sum_lines(or_(is_open(), _is_booked_after(day)), day),
         _sum_lines(is_set_aside(), day),
+        *[_bank_balance(row, day) for row in rows],
     )
-    books, waiting, aside = db.session.execute(statement).one()
+    books, waiting, aside, *balances = db.session.execute(statement).one()
     return Agreement(
         on=day,
         currency=currencies.pop(),
-        bank_minor=sum(row.balance_minor or 0 for row in rows),
+        bank_minor=int(sum(balances)),
         books_minor=int(books),
         waiting_minor=int(waiting),
         aside_minor=int(aside),
     )
+
+
+def _bank_balance(row: AccountRow, day: date) -> ColumnElement[int]:
+    """Select an account's balance on ``day``: the one that the bank named, with the lines between the two days."""
+    own = BankMovement.account_id == row.account.id
+    return _sum_lines(own, day) - _sum_lines(own, row.balance_on or day) + (row.balance_minor or 0)
 
 
 def _sum_lines(condition: ColumnElement[bool], until: date) -> ScalarSelect[int]:
@@ -97,11 +105,19 @@ def closing_points(last_on: date) -> list[ClosingPoint]:
         return []
     points = []
     agreement = find_agreement(rows_up_to(statements, last_on))
-    if agreement is not None:
+    if agreement is not None and _is_known(statements, last_on):
         points.append(_describe_agreement(agreement))
     points.append(_describe_statements(accounts, last_on))
     points.append(_describe_open_lines(last_on))
     return points
+
+
+def _is_known(statements: Sequence[Any], day: date) -> bool:
+    """Return whether the bank's files reach back to ``day``. Those that begin later say nothing of its balance."""
+    if any(statement.last_day <= day for statement in statements):
+        return True
+    earlier = select(BankMovement.id).where(BankMovement.booked_on <= day)
+    return db.session.scalar(earlier.limit(1)) is not None
 
 
 def _describe_agreement(agreement: Agreement) -> ClosingPoint:
@@ -110,9 +126,13 @@ def _describe_agreement(agreement: Agreement) -> ClosingPoint:
         text = _("The books and the bank differ by %(amount)s on %(day)s.", amount=difference, day=agreement.on)
     elif agreement.aside_minor:
         aside = Money(abs(agreement.aside_minor), agreement.currency)
-        text = _("The books agree with the bank, apart from %(amount)s marked as not ours.", amount=aside)
+        text = _(
+            "The books agree with the bank on %(day)s, apart from %(amount)s marked as not ours.",
+            day=agreement.on,
+            amount=aside,
+        )
     else:
-        text = _("The books agree with the bank.")
+        text = _("The books agree with the bank on %(day)s.", day=agreement.on)
     return ClosingPoint(text, not agreement.missing_minor)
 
 

@@ -15,9 +15,11 @@ from govern.finance.banking.actions.proposals import book_proposal
 from govern.finance.banking.forms import (
     AsideForm,
     LineForm,
+    MatchForm,
     OtherForm,
     ReturnForm,
 )
+from govern.finance.banking.queries.entries import list_entries_by_hand
 from govern.finance.banking.queries.lines import (
     LineRow,
     get_collector,
@@ -31,8 +33,10 @@ from govern.finance.banking.queries.returns import list_returnable
 from govern.finance.banking.routes.blueprint import bp
 from govern.finance.banking.routes.open_lines import members_by_id
 from govern.finance.banking.rules.access import may_manage_bank
+from govern.finance.banking.rules.bookings import BookingKind
 from govern.finance.banking.rules.matching import ProposedBooking
 from govern.finance.dues.models import Payment
+from govern.finance.dues.queries.accounts import was_refunded
 from govern.finance.dues.queries.forecast import Effect, Forecast
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.dues.routes.recoveries import flash_recovery
@@ -87,6 +91,8 @@ def _line_page(row: LineRow, form: FlaskForm | None = None) -> Response:
         form = line_form
     returns = list_returnable(row) if row.line.amount_minor < 0 else []
     not_reversed = [candidate.Payment for candidate in returns if candidate.Payment.reversed_on is None]
+    bookings = list_bookings(row.line)
+    payers = [made.payment.member_id for made in bookings if made.payment and made.kind == BookingKind.PAYMENT]
     return page(
         "banking/line.html",
         fragment="booking",
@@ -96,7 +102,9 @@ def _line_page(row: LineRow, form: FlaskForm | None = None) -> Response:
         row=row,
         proposal=proposal,
         names=names,
-        bookings=list_bookings(row.line),
+        bookings=bookings,
+        refunded=len(payers) == 1 and was_refunded(payers[0]),
+        entries=[] if bookings else list_entries_by_hand(row),
         returns=returns,
         effects=_forecast_returns(not_reversed),
         refunds=list_refunds(row),
@@ -189,8 +197,17 @@ def aside(line: LineRow) -> Response:
 def other(line: LineRow) -> Response:
     """Book money that is no member's on an account of the books."""
     form = OtherForm()
+    entries = list_entries_by_hand(line)
 
     def act() -> None:
+        if entries and not form.another.data:
+            raise InputError(
+                _(
+                    "Entry %(number)s already has this amount. Go back and match it, or tick the box if this is a "
+                    "different payment.",
+                    number=str(entries[0].id),
+                )
+            )
         use = None
         if budget_line := text_value(form.use):
             use = Use(budget_line, line.line.counterparty, text_value(form.invoice))
@@ -199,7 +216,19 @@ def other(line: LineRow) -> Response:
 
     if submitted(form, act, _("Bank transaction booked")):
         return _redirect_to_next(line)
-    return page("banking/other.html", form=form.offer(*list_choices(), offer_uses()), row=line)
+    return page("banking/other.html", form=form.offer(*list_choices(), offer_uses()), row=line, entries=entries)
+
+
+@bp.post("/lines/<int:line_id>/match")
+@allow(may_manage_bank, line=load_row)
+def match(line: LineRow) -> Response:
+    """Tie the line to an entry that was written by hand."""
+    form = MatchForm()
+
+    def act() -> None:
+        booking.match_entry(actor(), line.line, int_value(form.entry))
+
+    return _book_as(line, form, act, _("Bank transaction booked"))
 
 
 @bp.post("/lines/<int:line_id>/charge")

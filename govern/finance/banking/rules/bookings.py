@@ -7,7 +7,7 @@ from govern.kernel.messages import gettext as _
 
 
 class BookingKind(StrEnum):
-    """What a line was booked as. known: it is a payment or a refund that was recorded before the bank brought it."""
+    """What a line was booked as. known: a payment, refund or entry that was recorded before the bank brought it."""
 
     PAYMENT = "payment"
     KNOWN = "known"

@@ -6,6 +6,7 @@ from datetime import date
 from sqlalchemy import select
 
 from govern.extensions import db
+from govern.finance.ledger import signals
 from govern.finance.ledger.actions.chart import seed_chart
 from govern.finance.ledger.actions.posting import post_entry, reverse_entry
 from govern.finance.ledger.models import Account, Entry, Fund, Voucher
@@ -144,4 +145,5 @@ def reverse_by_hand(actor: Actor, entry: Entry, *, booked_on: date, reason: str,
     reversal = reverse_entry(actor, entry, booked_on=booked_on, text=text, currency=get_cluster().currency)
     _add_voucher(actor, reversal, document=reason.strip(), file_id=None)
     note_made(key, reversal.id)
+    signals.entry_reversed.send(actor, entry.id)
     return reversal
