@@ -219,7 +219,7 @@ def test_a_correction_changes_the_text_and_keeps_both(house):
         change = ListChange(line.id, presence=Presence.EXCUSED)
         answer_correction(house["staff"], people, accepted=True, change=change)
         record_attendance(house["staff"], meeting, {line.id: Presence.ONLINE})
-    with clock.frozen_at(AFTER + timedelta(days=11)), pytest.raises(RuleBrokenError, match="until Thu 10 Dec 2026"):
+    with clock.frozen_at(AFTER + timedelta(days=11)), pytest.raises(RuleBrokenError, match="was Thu 10 Dec 2026"):
         ask_correction(house["chair"], meeting, text="too late")
 
 

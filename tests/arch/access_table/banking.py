@@ -19,6 +19,7 @@ KEPT = (
     "aside",
     "charge",
     "other",
+    "match",
     "return_payment",
     "take_back",
     "past_imports",
