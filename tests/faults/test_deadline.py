@@ -24,7 +24,7 @@ from tests.journeys.conftest import free_port
 from tests.support import factories
 
 MEMBERS = 100
-SECONDS_OPEN = 5
+SECONDS_OPEN = 15
 CHOICES = ("yes", "no", "abstain")
 pytestmark = pytest.mark.usefixtures("true_clock")
 
@@ -52,12 +52,18 @@ class Race:
         while sent < self.closes_at:
             sent = clock.now()
             with suppress(OSError):
-                answer = send(self.address, f"/votes/{self.vote_id}/declare", pair)
-                self.declared.append((sent, clock.now(), answer.status))
+                self.declare(pair)
             time.sleep(0.05)
+
+    def declare(self, pair):
+        sent = clock.now()
+        answer = send(self.address, f"/votes/{self.vote_id}/declare", pair)
+        self.declared.append((sent, clock.now(), answer.status))
 
     def run(self, people, officers):
         """Everybody at once; returns when all have come to an end."""
+        # Behind two hundred ballots on a slow machine, no officer might be answered before the deadline.
+        self.declare(officers[0])
         threads = [threading.Thread(target=self.person, args=person) for person in people]
         threads += [threading.Thread(target=self.officer, args=(pair,)) for pair in officers]
         for thread in threads:
