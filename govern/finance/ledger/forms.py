@@ -1,6 +1,7 @@
 """Shapes of what is typed on the pages of the books. Amounts are typed in major units with a dot."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 from datetime import date
 from secrets import token_hex
 from typing import Any
@@ -23,6 +24,7 @@ from wtforms import (
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length
 
+from govern.finance.ledger.queries.same_money import KnownPaymentError
 from govern.finance.ledger.rules.chart import AccountKind, FundKind
 from govern.finance.ledger.rules.entries import LegDraft, Use
 from govern.finance.ledger.rules.periods import ClosingPoint
@@ -79,7 +81,23 @@ class LineForm(Form):
     credit = StringField(_l("Credit"))
 
 
-class EntryForm(OnceForm):
+class MoneyForm(OnceForm):
+    """A form that records money, which may turn out to be in the books already."""
+
+    another = BooleanField(_l("This is a different payment"))
+    asks_if_another = False
+
+    @contextmanager
+    def asking_if_another(self) -> Iterator[None]:
+        """Have the page show the box if the action inside finds a like payment."""
+        try:
+            yield
+        except KnownPaymentError:
+            self.asks_if_another = True
+            raise
+
+
+class EntryForm(MoneyForm):
     """An entry written by hand; empty lines are left out."""
 
     booked_on = DateField(_l("Booked on"), [Required()])

@@ -31,6 +31,8 @@ class Uses:
 
 before_closing: Signal[[date], Sequence[ClosingPoint]] = Signal()
 """Asks for further points of the checklist before everything up to a day is closed."""
+before_entering: Signal[[str, int, date], None] = Signal()
+"""Somebody enters minor units on an account for a day. A receiver that has this money already raises."""
 entry_reversed: Signal[[Actor, int], None] = Signal()
 """Somebody has reversed an entry (by key) that was written by hand."""
 income_years: Slot[Callable[[], CompoundSelect[*tuple[Any, ...]]]] = Slot()

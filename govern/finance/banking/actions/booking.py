@@ -15,6 +15,7 @@ from govern.finance.banking.queries.lines import (
     is_booked_from_line,
     is_open,
     list_refunds,
+    load_row,
     open_among,
     received_of,
 )
@@ -267,7 +268,9 @@ def _book_charges_beside(actor: Actor, line: BankLine) -> None:
     """Book the charges that the bank lists in the same movement. They are the cluster's cost, not the member's."""
     charges = select(BankLine).where(BankLine.movement_id == line.movement_id, BankLine.charge.is_(True), is_open())
     for charge in db.session.scalars(charges.order_by(BankLine.id)).all():
-        book_charge(actor, charge)
+        # One that may have been entered by hand stays open, so that a person can match it.
+        if not list_entries_by_hand(load_row(charge.id)):
+            book_charge(actor, charge)
 
 
 def book_charge(actor: Actor, line: BankLine) -> None:

@@ -1,39 +1,87 @@
-"""Entries that were written by hand before the bank's statement came, and that a line of it may be."""
+"""Where a line of the bank and something entered by hand may be the same money, whichever came first."""
 
+from collections import defaultdict
 from collections.abc import Sequence
+from datetime import date
 
-from sqlalchemy import func, select
+from sqlalchemy import exists, select
 
 from govern.extensions import db
-from govern.finance.banking.models import LineBooking
-from govern.finance.banking.queries.lines import LineRow
-from govern.finance.dues.queries.invoices import SAME_MONEY_DAYS
-from govern.finance.ledger.models import Entry, Leg, Voucher
-from govern.finance.ledger.queries.reports import select_opening_entries
+from govern.finance.banking.models import BankAccount, BankLine, BankMovement, LineBooking
+from govern.finance.banking.queries.lines import LineRow, is_open, is_set_aside, list_recorded, list_refunds_near
+from govern.finance.ledger.models import Entry
+from govern.finance.ledger.queries.same_money import (
+    SAME_MONEY_DAYS,
+    KnownPaymentError,
+    known_payment_error,
+    select_money_by_hand,
+)
+from govern.finance.ledger.rules.chart import BANK
+from govern.kernel.messages import gettext as _
+
+
+def list_entries_by_line(rows: Sequence[LineRow]) -> dict[int, list[Entry]]:
+    """Return by line the entries that move its amount on its account around its day, and that have no line yet."""
+    days = [row.movement.booked_on for row in rows]
+    money = select_money_by_hand(min(days), max(days)).subquery()
+    # A transfer between two of our accounts is one entry with two lines, of opposite amounts.
+    has_line = exists().where(
+        LineBooking.entry_id == money.c.entry_id,
+        LineBooking.undone_at.is_(None),
+        LineBooking.amount_minor == money.c.minor,
+    )
+    statement = (
+        select(Entry, money.c.account_code, money.c.currency, money.c.minor)
+        .join(money, money.c.entry_id == Entry.id)
+        .where(~has_line)
+        .order_by(Entry.booked_on, Entry.id)
+    )
+    by_money = defaultdict(list)
+    for entry, account, currency, minor in db.session.execute(statement):
+        by_money[account, currency, int(minor)].append(entry)
+
+    by_line = {}
+    for row, day in zip(rows, days, strict=True):
+        alike = by_money[row.account.ledger_account, row.movement.currency, row.line.amount_minor]
+        by_line[row.line.id] = [entry for entry in alike if abs(entry.booked_on - day) <= SAME_MONEY_DAYS]
+    return by_line
 
 
 def list_entries_by_hand(row: LineRow) -> Sequence[Entry]:
-    """Return the entries that move the line's amount on its account around its day, and that have no line yet."""
-    day = row.movement.booked_on
-    moved = select(func.sum(Leg.minor)).where(
-        Leg.entry_id == Entry.id,
-        Leg.account_code == row.account.ledger_account,
-        Leg.currency == row.movement.currency,
+    return list_entries_by_line([row])[row.line.id]
+
+
+def find_recorded_day(minor: int, day: date) -> date | None:
+    """Return the day of a member's payment or refund of this amount that was recorded by hand and has no line yet."""
+    if minor < 0:
+        days = [refund.on for refund in list_refunds_near(-minor, day)]
+    else:
+        days = [payment.received_on for payment in list_recorded(day, day) if payment.amount_minor == minor]
+    return min(days, default=None)
+
+
+def check_not_booked(account: str, minor: int, day: date) -> None:
+    """Refuse money that the books already have from a line of the bank, or as a member's payment or refund."""
+    booked = (
+        select(BankMovement.booked_on)
+        .join(BankLine, BankLine.movement_id == BankMovement.id)
+        .join(BankAccount, BankAccount.id == BankMovement.account_id)
+        .where(
+            BankAccount.ledger_account == account,
+            BankLine.amount_minor == minor,
+            BankMovement.booked_on.between(day - SAME_MONEY_DAYS, day + SAME_MONEY_DAYS),
+            ~is_open(),
+            ~is_set_aside(),
+        )
     )
-    # A transfer between two of our accounts is one entry with two lines, of opposite amounts.
-    with_line = select(LineBooking.entry_id).where(
-        LineBooking.entry_id.is_not(None),
-        LineBooking.undone_at.is_(None),
-        LineBooking.amount_minor == row.line.amount_minor,
-    )
-    reversed_entries = select(Entry.reverses_id).where(Entry.reverses_id.is_not(None)).correlate(None)
-    statement = select(Entry).where(
-        Entry.id.in_(select(Voucher.entry_id)),
-        Entry.booked_on.between(day - SAME_MONEY_DAYS, day + SAME_MONEY_DAYS),
-        Entry.reverses_id.is_(None),
-        Entry.id.not_in(reversed_entries),
-        Entry.id.not_in(select_opening_entries()),
-        Entry.id.not_in(with_line),
-        moved.scalar_subquery() == row.line.amount_minor,
-    )
-    return db.session.scalars(statement.order_by(Entry.booked_on, Entry.id)).all()
+    if booked_on := db.session.scalar(booked.order_by(BankLine.id).limit(1)):
+        raise KnownPaymentError(
+            _(
+                "A bank transaction of this amount on %(day)s has already been booked. If this is a different "
+                "payment, tick the box below.",
+                day=booked_on,
+            )
+        )
+    # What is recorded by hand for a member is on the main bank account until its line comes.
+    if account == BANK and (recorded_on := find_recorded_day(minor, day)):
+        raise known_payment_error(recorded_on)

@@ -16,8 +16,7 @@ from govern.finance.banking.rules.matching import (
 )
 from govern.finance.banking.signals import Collector
 from govern.finance.dues.models import AccountMovement, Payment
-from govern.finance.dues.queries.invoices import SAME_MONEY_DAYS, select_payments_near
-from govern.finance.dues.rules.account import MovementKind
+from govern.finance.dues.queries.invoices import select_payments_near, select_refunds_near
 from govern.kernel.errors import NotFoundError
 
 
@@ -68,15 +67,13 @@ def find_recorded(row: LineRow, member_id: int, minor: int) -> Payment | None:
 
 def list_refunds(row: LineRow) -> Sequence[AccountMovement]:
     """Return the refunds recorded by hand that a line of money out can be."""
-    day = row.movement.booked_on
+    return list_refunds_near(-row.line.amount_minor, row.movement.booked_on)
+
+
+def list_refunds_near(minor: int, day: date) -> Sequence[AccountMovement]:
+    """Return the refunds of this amount around this day that no line is booked as."""
     has_line = exists().where(LineBooking.entry_id == AccountMovement.entry_id, LineBooking.undone_at.is_(None))
-    statement = select(AccountMovement).where(
-        AccountMovement.kind == MovementKind.REFUND,
-        AccountMovement.amount_minor == -row.line.amount_minor,
-        AccountMovement.on.between(day - SAME_MONEY_DAYS, day + SAME_MONEY_DAYS),
-        ~has_line,
-    )
-    refunds = db.session.scalars(statement.order_by(AccountMovement.id))
+    refunds = db.session.scalars(select_refunds_near(minor, day).where(~has_line))
     return [refund for refund in refunds if refund.can_be_reversed]
 
 

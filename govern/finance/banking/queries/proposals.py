@@ -9,6 +9,7 @@ from sqlalchemy import case, func, select
 
 from govern.extensions import db
 from govern.finance.banking.models import AccountMemory
+from govern.finance.banking.queries.entries import list_entries_by_line
 from govern.finance.banking.queries.lines import LineRow, get_collector, list_recorded, received_of
 from govern.finance.banking.rules.matching import (
     CERTAIN,
@@ -21,18 +22,20 @@ from govern.finance.banking.rules.matching import (
     Sender,
     propose,
     recognise,
+    with_entries,
     with_older_debts,
     with_opening_days,
     with_purpose_in_doubt,
 )
 from govern.finance.dues.models import OpenItem, Payment
 from govern.finance.dues.queries.accounts import open_on
-from govern.finance.dues.queries.invoices import SAME_MONEY_DAYS, has_open
+from govern.finance.dues.queries.invoices import has_open
 from govern.finance.dues.queries.opening import list_opening_days
 from govern.finance.dues.queries.recoveries import list_debtors
 from govern.finance.dues.rules.recoveries import Debtor, recovered_by
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.numbers import NOT_UNDONE, list_old_numbers
+from govern.finance.ledger.queries.same_money import SAME_MONEY_DAYS
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
 from govern.people.members.queries.register import list_names
@@ -62,11 +65,13 @@ def propose_bookings(rows: Sequence[LineRow]) -> dict[int, ProposedBooking]:
     debts = _list_debts() if proposals else {}
     opening_days = list_opening_days()
     owed = _sum_owed(debts, debtors)
+    entries = list_entries_by_line(rows) if proposals else {}
     for row in rows:
         if row.line.id in proposals:
             proposal = with_older_debts(proposals[row.line.id], debts)
             proposal = with_opening_days(proposal, row.movement.booked_on, opening_days)
             proposal = with_purpose_in_doubt(proposal, owed[proposal.first_member_id])
+            proposal = with_entries(proposal, [entry.id for entry in entries[row.line.id]])
             proposals[row.line.id] = _with_recoveries(proposal, row, debtors)
     return proposals
 

@@ -4,7 +4,7 @@ from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any
 
-from flask import redirect, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
@@ -19,7 +19,7 @@ from govern.finance.banking.forms import (
     OtherForm,
     ReturnForm,
 )
-from govern.finance.banking.queries.entries import list_entries_by_hand
+from govern.finance.banking.queries.entries import find_recorded_day, list_entries_by_hand
 from govern.finance.banking.queries.lines import (
     LineRow,
     get_collector,
@@ -43,6 +43,7 @@ from govern.finance.dues.routes.recoveries import flash_recovery
 from govern.finance.invoices.queries.payers import get_payer
 from govern.finance.ledger.queries.chart import list_choices
 from govern.finance.ledger.queries.costs import offer_uses
+from govern.finance.ledger.queries.same_money import known_payment_error
 from govern.finance.ledger.rules.chart import DUES_FUND
 from govern.finance.ledger.rules.entries import Use
 from govern.kernel import messages
@@ -69,13 +70,24 @@ def _book_as(line: LineRow, form: FlaskForm, act: Callable[[], None], done: str)
     return _redirect_to_next(line)
 
 
+def _book_as_new(line: LineRow, form: FlaskForm, act: Callable[[], None], done: str) -> Response:
+    """Book the line like ``_book_as``, but ask first if an entry by hand may be the same money."""
+    if list_entries_by_hand(line) and _is_unanswered(line):
+        return _line_page(line, form, asks=True)
+    return _book_as(line, form, act, done)
+
+
+def _is_unanswered(line: LineRow) -> bool:
+    return not request.form.get("unmatched") and not list_bookings(line.line)
+
+
 @bp.get("/lines/<int:line_id>")
 @allow(may_manage_bank, line=load_row)
 def line(line: LineRow) -> Response:
     return _line_page(line)
 
 
-def _line_page(row: LineRow, form: FlaskForm | None = None) -> Response:
+def _line_page(row: LineRow, form: FlaskForm | None = None, *, asks: bool = False) -> Response:
     """Show a line with its several forms. ``form`` is the one that was sent and refused, which keeps what was typed."""
     proposal = propose_bookings([row]).get(row.line.id)
     names = members_by_id()
@@ -105,6 +117,8 @@ def _line_page(row: LineRow, form: FlaskForm | None = None) -> Response:
         bookings=bookings,
         refunded=len(payers) == 1 and was_refunded(payers[0]),
         entries=[] if bookings else list_entries_by_hand(row),
+        # The answer to the question sends the same form again.
+        answer={**request.form.to_dict(), "unmatched": "y"} if asks else None,
         returns=returns,
         effects=_forecast_returns(not_reversed),
         refunds=list_refunds(row),
@@ -148,7 +162,7 @@ def book(line: LineRow) -> Response:
         done = _("The payment has been booked. It goes towards the oldest dues first.")
     else:
         done = _("Saved.")
-    return _book_as(line, form, lambda: _book(line, form), done)
+    return _book_as_new(line, form, lambda: _book(line, form), done)
 
 
 def _book(row: LineRow, form: LineForm) -> None:
@@ -198,6 +212,7 @@ def other(line: LineRow) -> Response:
     """Book money that is no member's on an account of the books."""
     form = OtherForm()
     entries = list_entries_by_hand(line)
+    recorded_on = find_recorded_day(line.line.amount_minor, line.movement.booked_on)
 
     def act() -> None:
         if entries and not form.another.data:
@@ -208,6 +223,8 @@ def other(line: LineRow) -> Response:
                     number=str(entries[0].id),
                 )
             )
+        if recorded_on and not form.another.data:
+            raise known_payment_error(recorded_on)
         use = None
         if budget_line := text_value(form.use):
             use = Use(budget_line, line.line.counterparty, text_value(form.invoice))
@@ -216,7 +233,8 @@ def other(line: LineRow) -> Response:
 
     if submitted(form, act, _("Bank transaction booked")):
         return _redirect_to_next(line)
-    return page("banking/other.html", form=form.offer(*list_choices(), offer_uses()), row=line, entries=entries)
+    form.offer(*list_choices(), offer_uses())
+    return page("banking/other.html", form=form, row=line, is_known=bool(entries or recorded_on))
 
 
 @bp.post("/lines/<int:line_id>/match")
@@ -234,7 +252,9 @@ def match(line: LineRow) -> Response:
 @bp.post("/lines/<int:line_id>/charge")
 @allow(may_manage_bank, line=load_row)
 def charge(line: LineRow) -> Response:
-    return _book_as(line, PlainForm(), lambda: book_charge(actor(), line.line), _("The charge has been booked."))
+    if list_refunds(line) and _is_unanswered(line):
+        return _line_page(line, asks=True)
+    return _book_as_new(line, PlainForm(), lambda: book_charge(actor(), line.line), _("The charge has been booked."))
 
 
 @bp.post("/lines/<int:line_id>/return")
@@ -245,7 +265,7 @@ def return_payment(line: LineRow) -> Response:
     def act() -> None:
         book_return(actor(), line.line, get_payment(int_value(form.payment)), reason=text_value(form.reason))
 
-    return _book_as(line, form, act, _("The payment has been reversed; the amount it covered is owed again."))
+    return _book_as_new(line, form, act, _("The payment has been reversed; the amount it covered is owed again."))
 
 
 @bp.post("/lines/<int:line_id>/take-back")

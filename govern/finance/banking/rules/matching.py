@@ -253,6 +253,13 @@ def with_opening_days(proposal: ProposedBooking, day: date, opening_days: Mappin
     return _doubt(proposal, reason, most=LIKELY - 1)
 
 
+def with_entries(proposal: ProposedBooking, entry_ids: Sequence[int]) -> ProposedBooking:
+    """Leave a new payment to a person if an entry that was written by hand may be the same money."""
+    if proposal.known or not entry_ids:
+        return proposal
+    return _doubt(proposal, _("entry %(number)s already has this amount", number=str(entry_ids[0])), most=LIKELY - 1)
+
+
 def with_purpose_in_doubt(proposal: ProposedBooking, owed_minor: int) -> ProposedBooking:
     """Doubt money that fits no invoice. Account and name prove who paid, but it may be a gift, or pay for a sale."""
     if proposal.known or proposal.debits or proposal.invoices:

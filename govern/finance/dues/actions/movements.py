@@ -16,10 +16,12 @@ from govern.finance.dues.actions.payments import activate_paid_members, review_d
 from govern.finance.dues.actions.recoveries import undo_recoveries
 from govern.finance.dues.models import AccountMovement, Recovery, Relief
 from govern.finance.dues.queries.accounts import list_open_items, load_facts, standing_of
+from govern.finance.dues.queries.invoices import select_refunds_near
 from govern.finance.dues.rules.account import MovementKind, history, reckon
 from govern.finance.dues.rules.declarations import sum_to_defer
 from govern.finance.invoices.models import Invoice
 from govern.finance.ledger.queries.entries import get_entry, legs_of
+from govern.finance.ledger.queries.same_money import check_not_entered, known_payment_error
 from govern.finance.ledger.rules.chart import (
     BANK,
     RECEIVABLES,
@@ -45,11 +47,13 @@ def refund(  # noqa: PLR0913 - the fields of a movement
     key: str = "",
     out_of: str = BANK,
     bank_day: date | None = None,
+    ask_if_known: bool = False,
 ) -> AccountMovement:
     """Record that credit was paid back to a member on ``on``; RuleBrokenError for more than its credit.
 
     ``out_of`` is the chart's account that the money left. ``key`` identifies the form: if that is sent again, the first
     refund is returned. ``bank_day`` is when the money left, if a statement of the bank proves that.
+    ``ask_if_known`` refuses money that seems to be in the books already.
     """
     lock_accounts()
     earlier_id = find_made(key)
@@ -61,6 +65,8 @@ def refund(  # noqa: PLR0913 - the fields of a movement
         raise RuleBrokenError(
             _("%(name)s has a credit of %(amount)s. You cannot refund more than that.", name=member.name, amount=credit)
         )
+    if ask_if_known:
+        _check_not_recorded(member, amount_minor, on)
     movement = AccountMovement(
         member_id=member.id, kind=MovementKind.REFUND, on=on, amount_minor=amount_minor, text=reason
     )
@@ -68,6 +74,14 @@ def refund(  # noqa: PLR0913 - the fields of a movement
     _record_movement(actor, movement, out_of, key)
     tell_member(credit_refunded(movement), had_vote=had_vote)
     return movement
+
+
+def _check_not_recorded(member: Member, amount_minor: int, on: date) -> None:
+    """Refuse a refund if one to the member, or an entry by hand, has the same amount within a few days."""
+    for known in db.session.scalars(select_refunds_near(amount_minor, on).filter_by(member_id=member.id)):
+        if known.can_be_reversed:
+            raise known_payment_error(known.on)
+    check_not_entered(-amount_minor, on)
 
 
 def _refundable(member_id: int, on: date, bank_day: date | None) -> int:

@@ -31,6 +31,7 @@ from govern.finance.invoices.rules.tax import tax_in
 from govern.finance.ledger.actions.posting import post_dues, post_entries, post_entry, take_from_year
 from govern.finance.ledger.queries.balances import balance_of, balances_by_member
 from govern.finance.ledger.queries.entries import get_entry, legs_of, year_of_income
+from govern.finance.ledger.queries.same_money import check_not_entered, known_payment_error
 from govern.finance.ledger.rules.booking_texts import compose_text, wording_of
 from govern.finance.ledger.rules.chart import (
     BANK,
@@ -98,10 +99,6 @@ def activate_without_dues(actor: Actor, member: Member, on: date) -> None:
         )
 
 
-class KnownPaymentError(RuleBrokenError):
-    """A payment seems to be recorded already."""
-
-
 def record_payment(  # noqa: PLR0913 - the fields of a payment
     actor: Actor,
     member: Member,
@@ -162,17 +159,12 @@ def record_payment(  # noqa: PLR0913 - the fields of a payment
 
 
 def _check_not_recorded(member: Member, amount_minor: int, received_on: date) -> None:
-    """Refuse a payment if the member has one of the same amount within a few days: it may be the same money."""
+    """Refuse a payment if one of the member, or an entry by hand, has the same amount within a few days."""
     alike = select_payments_near(received_on, received_on).filter_by(member_id=member.id, amount_minor=amount_minor)
     known = db.session.scalar(alike.limit(1))
     if known:
-        raise KnownPaymentError(
-            _(
-                "A payment of this amount has already been recorded for %(day)s. If this is a different "
-                "one, tick the box below.",
-                day=known.received_on,
-            )
-        )
+        raise known_payment_error(known.received_on)
+    check_not_entered(amount_minor, received_on)
 
 
 def count_as_recovery(actor: Actor, payment: Payment, *, amount_minor: int, key: str = "") -> None:

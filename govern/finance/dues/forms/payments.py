@@ -11,17 +11,15 @@ from wtforms import (
 from wtforms.validators import InputRequired, Length
 
 from govern.finance.dues.forms.fields import LONG, until_today
-from govern.finance.ledger.forms import OnceForm
+from govern.finance.ledger.forms import MoneyForm, OnceForm
 from govern.web.forms import Required
 
 
-class PaymentForm(OnceForm):
+class PaymentForm(MoneyForm):
     member = StringField(_l("From"), [InputRequired(_l("Enter the member's name or code."))])
     amount = StringField(_l("Amount"), [Required()])
     received_on = DateField(_l("Received on"), [Required(), until_today])
     reference = StringField(_l("Reference"), [Length(max=LONG)])
-    another = BooleanField(_l("This is a different payment"))
-    asks_if_another = False
 
 
 class UndoForm(OnceForm):
@@ -41,6 +39,10 @@ class CreditNoteForm(UndoForm):
 
 class MovementForm(UndoForm):
     amount = StringField(_l("Amount"), [Required(), Length(max=LONG)])
+
+
+class RefundForm(MovementForm, MoneyForm):
+    """Credit that was paid back."""
 
 
 class RecoveryForm(OnceForm):

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
-from datetime import date, timedelta
+from datetime import date
 from typing import Any, NamedTuple
 
 from sqlalchemy import (
@@ -34,6 +34,7 @@ from govern.finance.invoices.models import Instalment, Invoice, InvoiceSending
 from govern.finance.invoices.queries.invoices import agreed_on, live_on, never_cancelled
 from govern.finance.invoices.queries.numbers import NOT_UNDONE
 from govern.finance.invoices.rules.claims import NOTES, OPENING
+from govern.finance.ledger.queries.same_money import SAME_MONEY_DAYS
 from govern.kernel.actor import Actor
 from govern.people.accounts.queries.validity import has_left
 from govern.people.members.models import Succession
@@ -41,8 +42,6 @@ from govern.people.members.queries.mergers import absorbed_by
 from govern.people.members.queries.register import member_card
 from govern.services.cluster.queries import today_here
 
-SAME_MONEY_DAYS = timedelta(days=7)
-"""A payment of the same member and amount so near to another may be the same money."""
 AT_ONCE = 1000
 """So many keys go into one statement."""
 
@@ -483,6 +482,16 @@ def list_payments(actor: Actor, member_id: int) -> Sequence[Payment]:
     statement = select(Payment).where(Payment.member_id == member_id if allowed else false())
     statement = statement.options(joinedload(Payment.discount))
     return db.session.scalars(statement.order_by(Payment.received_on.desc(), Payment.id.desc())).all()
+
+
+def select_refunds_near(minor: int, day: date) -> Select[AccountMovement]:
+    """Select the refunds of this amount within a few days of ``day``, including those that were reversed."""
+    statement = select(AccountMovement).where(
+        AccountMovement.kind == MovementKind.REFUND,
+        AccountMovement.amount_minor == minor,
+        AccountMovement.on.between(day - SAME_MONEY_DAYS, day + SAME_MONEY_DAYS),
+    )
+    return statement.order_by(AccountMovement.id)
 
 
 def select_payments_near(first: date, last: date) -> Select[Payment]:

@@ -12,7 +12,14 @@ from govern.finance.dues.actions import movements, payments
 from govern.finance.dues.actions.accounts import first_bookable_day
 from govern.finance.dues.actions.declarations import propose_relief
 from govern.finance.dues.actions.payments import record_payment
-from govern.finance.dues.forms.payments import MovementForm, PaymentForm, ReversalForm, UndoForm, WriteOffForm
+from govern.finance.dues.forms.payments import (
+    MovementForm,
+    PaymentForm,
+    RefundForm,
+    ReversalForm,
+    UndoForm,
+    WriteOffForm,
+)
 from govern.finance.dues.models import AccountMovement, Payment
 from govern.finance.dues.queries.accounts import get_movement, standing_of, was_refunded
 from govern.finance.dues.queries.discounts import is_discount
@@ -59,7 +66,7 @@ def new_payment() -> Response:
         form.amount.data = major_text(row.to_pay_minor or row.open_minor, row.currency)
 
     def act() -> Payment:
-        try:
+        with form.asking_if_another():
             return record_payment(
                 actor(),
                 get_payer(text_value(form.member)),
@@ -70,10 +77,6 @@ def new_payment() -> Response:
                 ask_if_known=not form.another.data,
                 named=text_value(form.member),
             )
-        except payments.KnownPaymentError:
-            # A like payment is recorded already, so the form now shows a box to confirm that this is another.
-            form.asks_if_another = True
-            raise
 
     if form.validate_on_submit() and (payment := attempt(form, act)):
         flash_message(_("Payment recorded"))
@@ -130,8 +133,13 @@ def refund(member: Member) -> Response:
     """Record that a member's credit was paid back. The form proposes all of it."""
     today = today_here()
     currency = get_cluster().currency
-    form = prefilled(MovementForm, on=today, amount=major_text(standing_of(member.id, today).credit_minor, currency))
-    if submitted(form, lambda: _record(movements.refund, member, form), _("Saved.")):
+    form = prefilled(RefundForm, on=today, amount=major_text(standing_of(member.id, today).credit_minor, currency))
+
+    def act() -> None:
+        with form.asking_if_another():
+            _record(movements.refund, member, form, ask_if_known=not form.another.data)
+
+    if submitted(form, act, _("Saved.")):
         return _to_statement(member.id)
     lead = _("For credit that the cluster has refunded. Govern will recognise it on the bank statement.")
     # The page points out a written-off debt of this member, if there is one.
@@ -160,10 +168,14 @@ def withheld(member: Member) -> Response:
     return _movement_page(form, member, title=_("Tax withheld by the payer"), lead=lead, submit=_("Record the tax"))
 
 
-def _record(action: Callable[..., AccountMovement], member: Member, form: MovementForm) -> AccountMovement:
+def _record(
+    action: Callable[..., AccountMovement], member: Member, form: MovementForm, **options: bool
+) -> AccountMovement:
     minor = minor_typed(text_value(form.amount), get_cluster().currency)
     key = form.key(action.__name__, actor().user_id, member.id)
-    return action(actor(), member, on=date_value(form.on), amount_minor=minor, reason=text_value(form.reason), key=key)
+    return action(
+        actor(), member, on=date_value(form.on), amount_minor=minor, reason=text_value(form.reason), key=key, **options
+    )
 
 
 @bp.route("/statements/<int:member_id>/write-off", methods=["GET", "POST"])

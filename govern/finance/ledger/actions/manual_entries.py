@@ -1,5 +1,6 @@
 """Entries that a person writes by hand, each with the document it books, and their reversal."""
 
+from collections import Counter
 from collections.abc import Sequence
 from datetime import date
 
@@ -11,6 +12,7 @@ from govern.finance.ledger.actions.chart import seed_chart
 from govern.finance.ledger.actions.posting import post_entry, reverse_entry
 from govern.finance.ledger.models import Account, Entry, Fund, Voucher
 from govern.finance.ledger.queries.entries import find_reversal, find_voucher
+from govern.finance.ledger.queries.same_money import check_not_entered
 from govern.finance.ledger.rules.booking_texts import BookingText, compose_text
 from govern.finance.ledger.rules.entries import (
     LegDraft,
@@ -41,12 +43,13 @@ def book_by_hand(  # noqa: PLR0913 - the fields of a booking
     file: CheckedUpload | None = None,
     source: str = BY_HAND,
     key: str = "",
+    ask_if_known: bool = False,
 ) -> Entry:
     """Post an entry together with the document it books, in the cluster's currency.
 
     Raises RuleBrokenError when it does not balance in every fund, touches an account of members, or falls on a closed
     day; InputError for an account or fund that is missing or closed. ``key`` identifies the form: if that is sent
-    again, the first entry is returned.
+    again, the first entry is returned. ``ask_if_known`` refuses money that seems to be in the books already.
     """
     earlier_id = find_made(key)
     if earlier_id is not None:
@@ -61,6 +64,8 @@ def book_by_hand(  # noqa: PLR0913 - the fields of a booking
     seed_chart(actor)
     check_by_hand(legs)
     _check_accounts_and_funds(legs)
+    if ask_if_known:
+        _check_new_money(legs, booked_on)
 
     currency = get_cluster().currency
     entry = post_entry(actor, booked_on=booked_on, text=text, source=source, currency=currency, legs=legs)
@@ -70,6 +75,17 @@ def book_by_hand(  # noqa: PLR0913 - the fields of a booking
     _add_voucher(actor, entry, document.strip(), file_id)
     note_made(key, entry.id)
     return entry
+
+
+def _check_new_money(legs: Sequence[LegDraft], booked_on: date) -> None:
+    # One payment can be split over several funds, so the legs of an account count together.
+    moved: Counter[str] = Counter()
+    for leg in legs:
+        moved[leg.account] += leg.minor
+    for account, minor in moved.items():
+        if minor:
+            check_not_entered(minor, booked_on, account=account)
+            signals.before_entering.send(account, minor, booked_on)
 
 
 def _add_voucher(actor: Actor, entry: Entry, document: str, file_id: int | None) -> None:

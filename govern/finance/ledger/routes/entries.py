@@ -125,7 +125,17 @@ def _book(form: EntryForm) -> Entry:
     if _opening():
         return book_opening(actor(), booked_on=on, document=paper, legs=legs, file=file, key=key)
     text = text_value(form.text)
-    return book_by_hand(actor(), booked_on=on, text=text, document=paper, legs=legs, file=file, key=key)
+    with form.asking_if_another():
+        return book_by_hand(
+            actor(),
+            booked_on=on,
+            text=text,
+            document=paper,
+            legs=legs,
+            file=file,
+            key=key,
+            ask_if_known=not form.another.data,
+        )
 
 
 @bp.get("/entries/<int:entry_id>/document")

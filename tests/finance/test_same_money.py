@@ -1,0 +1,118 @@
+"""Money that moved once is in the books once, by whichever two ways somebody tries to enter it."""
+
+from datetime import date
+from itertools import product
+
+import pytest
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.finance.banking.actions.proposals import book_certain
+from govern.finance.banking.models import BankLine
+from govern.finance.dues.actions.payments import record_payment
+from govern.finance.ledger.queries.balances import balance_of
+from govern.finance.ledger.rules.chart import BANK
+from govern.kernel.actor import SYSTEM
+from tests.support import factories
+from tests.support.banking import billed, bring_in, camt, transaction
+
+DAY = "2026-03-03"
+DIFFERENT = {"another": "y", "unmatched": "y"}
+TYPED = ("entry", "for_member")
+FROM_BANK = ("line_for_member", "line_to_account", "line_as_charge")
+
+
+class Treasurer:
+    """Has a bank line of 1 March over 1,560.00, in or out, and five ways to put that money in the books."""
+
+    def __init__(self, app, sign):
+        (member,), (invoice,), _account = billed(1)
+        if sign < 0:
+            record_payment(SYSTEM, member, received_on=date(2026, 2, 1), amount_minor=9000_00)
+        bring_in(camt(transaction(f"{sign * 1560}.00", invoice.number)))
+        self.sign = sign
+        self.member_id = member.id
+        self.line_id = db.session.scalars(select(BankLine.id)).one()
+        self.before = balance_of(BANK)
+        self.client = app.test_client().as_user(factories.staff().id, "staff")
+
+    def times_counted(self):
+        return (balance_of(BANK) - self.before) / (self.sign * 1560_00)
+
+    def entry(self, bank=BANK, **more):
+        debit, credit = (bank, "6900") if self.sign > 0 else ("6900", bank)
+        data = {"booked_on": DAY, "text": "Hall", "document": "Bill 4"}
+        data |= {"lines-0-account": debit, "lines-0-fund": "dues", "lines-0-debit": "1560"}
+        data |= {"lines-1-account": credit, "lines-1-fund": "dues", "lines-1-credit": "1560"}
+        return self.client.post("/ledger/entries", data=data | more)
+
+    def for_member(self, **more):
+        path = "/dues/payments/new" if self.sign > 0 else f"/dues/statements/{self.member_id}/refund"
+        data = {"member": "M001", "amount": "1560", "received_on": DAY, "on": DAY, "reason": "Too much"}
+        return self.client.post(path, data=data | more)
+
+    def line(self, action, **data):
+        return self.client.post(f"/bank/lines/{self.line_id}/{action}", data=data)
+
+    def line_for_member(self, **more):
+        return self.line("book", member="M001", **more)
+
+    def line_to_account(self, **more):
+        return self.line("other", account="6900", fund="dues", **more)
+
+    def line_as_charge(self, **more):
+        return self.line("charge", **more)
+
+
+PAIRS = [*product(TYPED, TYPED + FROM_BANK), *product(FROM_BANK, TYPED)]
+CASES = [(sign, *pair) for sign, pair in product((1, -1), PAIRS) if sign < 0 or "line_as_charge" not in pair]
+
+
+@pytest.mark.parametrize(("sign", "first", "second"), CASES)
+def test_money_counts_twice_only_if_a_person_says_that_it_is_different(app, at_d, sign, first, second):
+    treasurer = Treasurer(app, sign)
+    assert getattr(treasurer, first)().status_code == 303
+    asked = getattr(treasurer, second)()
+    assert treasurer.times_counted() == 1
+    if (first, second) == ("for_member", "line_for_member"):
+        # The same member and amount: the line is tied to what was recorded.
+        assert asked.status_code == 303
+        return
+    answer = {name: value for name, value in DIFFERENT.items() if f'name="{name}"' in asked.text}
+    assert getattr(treasurer, second)(**answer).status_code == 303
+    assert treasurer.times_counted() == 2
+
+
+@pytest.mark.parametrize(
+    ("change", "status"),
+    [({"booked_on": "2026-03-08"}, 422), ({"booked_on": "2026-03-09"}, 303), ({"bank": "1010"}, 303)],
+)
+def test_money_of_another_week_or_account_is_other_money(app, at_d, change, status):
+    treasurer = Treasurer(app, -1)
+    treasurer.line_as_charge()
+    assert treasurer.entry(**change).status_code == status
+
+
+@pytest.mark.parametrize(("first", "second"), list(product(FROM_BANK, TYPED)))
+def test_a_booking_that_was_undone_raises_no_question(app, at_d, first, second):
+    treasurer = Treasurer(app, -1)
+    getattr(treasurer, first)()
+    treasurer.line("take-back")
+    assert getattr(treasurer, second)().status_code == 303
+    assert treasurer.times_counted() == 1
+
+
+@pytest.mark.parametrize("is_entered", [False, True])
+def test_a_line_that_may_have_been_entered_is_never_certain(app, at_d, is_entered):
+    treasurer = Treasurer(app, 1)
+    if is_entered:
+        treasurer.entry()
+    assert book_certain(SYSTEM, [treasurer.line_id]) == (0 if is_entered else 1)
+    assert treasurer.times_counted() == 1
+
+
+@pytest.mark.parametrize("day", ["0001-01-01", "9999-12-31"])
+def test_a_day_at_the_end_of_the_calendar_is_refused(app, at_d, day):
+    treasurer = Treasurer(app, 1)
+    assert treasurer.entry(booked_on=day).status_code == 422
+    assert treasurer.for_member(received_on=day).status_code == 422
