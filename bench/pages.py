@@ -5,7 +5,7 @@ import re
 import time
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from contextlib import closing
+from contextlib import closing, contextmanager
 from http import HTTPStatus
 from http.client import HTTPConnection
 from statistics import median
@@ -72,19 +72,31 @@ def page_rows(most: int) -> Iterator[Row]:
         yield _statement_row(counted, seen)
 
 
-def ledger_rows(most: int) -> Iterator[Row]:
-    """The ledger of dues with the 50 open invoices that fill its page, and with ``most``."""
+@contextmanager
+def _ledger_reader(invoices: int, most: int) -> Iterator["Reader"]:
+    """The secretariat at a server of its own, with so many open invoices."""
     with installed(SQLITE) as inst:
         story = filling.tell()
         story.grow(min(MEMBERS - _members(), most))
-        person, times = story.people["secretariat"], {}
+        person = story.people["secretariat"]
         cookies = {"secretariat": Browsers(inst.app, person).cookie(person)}
+        filling.leave_open(invoices)
         with serving(inst.environment, inst.folder) as server:
-            for count in (PAGE_SIZE, most):
-                filling.leave_open(count)
-                reader = Reader(server, cookies)
-                with closing(reader.connection):
-                    times[count] = median(reader.seconds(("secretariat", "/dues/")) for _ in range(TIMES)) * KILO
+            reader = Reader(server, cookies)
+            with closing(reader.connection):
+                yield reader
+
+
+def ledger_rows(most: int) -> Iterator[Row]:
+    """The ledger of dues with the 50 open invoices that fill its page, and with ``most``."""
+    with _ledger_reader(PAGE_SIZE, most) as few, _ledger_reader(most, most) as many:
+        readers = {PAGE_SIZE: few, most: many}
+        seconds: dict[int, list[float]] = {count: [] for count in readers}
+        # The two take turns, because the speed of a shared machine changes within minutes.
+        for _ in range(TIMES):
+            for count, reader in readers.items():
+                seconds[count].append(reader.seconds(("secretariat", "/dues/")))
+    times = {count: median(taken) * KILO for count, taken in seconds.items()}
     yield Row(
         f"the ledger of dues with {most:,} open invoices, against {PAGE_SIZE}",
         [Figure("", times[most] / times[PAGE_SIZE], LEDGER_GROWTH, "x")],
