@@ -1,6 +1,7 @@
 """Money that moved once is in the books once, by whichever two ways somebody tries to enter it."""
 
 from datetime import date
+from io import BytesIO
 from itertools import product
 
 import pytest
@@ -100,6 +101,14 @@ def test_a_booking_that_was_undone_raises_no_question(app, at_d, first, second):
     treasurer.line("take-back")
     assert getattr(treasurer, second)().status_code == 303
     assert treasurer.times_counted() == 1
+
+
+@pytest.mark.parametrize("button", [{}, {"more": "1"}])
+def test_a_form_that_comes_back_asks_for_its_scan_again(app, at_d, button):
+    treasurer = Treasurer(app, -1)
+    treasurer.line_as_charge()
+    assert 'id="file-lost"' in treasurer.entry(file=(BytesIO(b"Bill 4"), "bill.txt"), **button).text
+    assert 'id="file-lost"' not in treasurer.entry(file=(BytesIO(), ""), **button).text
 
 
 @pytest.mark.parametrize("is_entered", [False, True])
