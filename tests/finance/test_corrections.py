@@ -18,7 +18,7 @@ from govern.finance.dues.actions.tariffs import open_year
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.invoices import list_unsent
 from govern.finance.dues.queries.totals import year_figures
-from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.models import AppliedCredit, Invoice
 from govern.finance.invoices.queries.invoices import is_cancelled
 from govern.finance.invoices.rules.claims import CHARGE
 from govern.finance.ledger.actions.manual_entries import book_by_hand, reverse_by_hand
@@ -129,9 +129,14 @@ def bill_next_year(clinic, issued_on):
 
 
 @pytest.mark.parametrize("is_closed", [False, True])
-def test_a_refund_on_the_banks_statement_is_booked_although_an_invoice_has_used_the_credit(clinic, is_closed):
+@pytest.mark.parametrize("issued_on", [MIDYEAR, date(2026, 3, 15)])
+def test_a_refund_on_the_banks_statement_is_booked_although_an_invoice_has_used_the_credit(
+    clinic, is_closed, issued_on
+):
     record_payment(SYSTEM, clinic, received_on=PAID_ON, amount_minor=2000_00)
-    bill_next_year(clinic, MIDYEAR)
+    bill_next_year(clinic, issued_on)
+    with pytest.raises(RuleBrokenError, match="bank statement"):
+        refund(SYSTEM, clinic, on=date(2026, 4, 20), amount_minor=440_00, reason="Too much")
     bring_in(camt(transaction("-440.00", day="2026-04-20"), transaction("-440.00", day="2026-04-01")))
     line, other = db.session.scalars(select(BankLine).order_by(BankLine.id))
     book_refund(SYSTEM, line, clinic)
@@ -142,6 +147,17 @@ def test_a_refund_on_the_banks_statement_is_booked_although_an_invoice_has_used_
     assert books_on(MIDYEAR) == books_on(today_here()) == [1560_00, 1560_00, 0]
     with pytest.raises(RuleBrokenError, match="cannot refund more"):
         book_refund(SYSTEM, other, clinic)
+
+
+@pytest.mark.parametrize(("since", "credit"), [("nothing", 440_00), ("refunded", 40_00), ("returned", 0)])
+def test_an_invoice_that_is_dated_back_counts_only_credit_that_is_still_there(clinic, since, credit):
+    payment = record_payment(SYSTEM, clinic, received_on=PAID_ON, amount_minor=2000_00)
+    if since == "refunded":
+        refund(SYSTEM, clinic, on=today_here(), amount_minor=400_00, reason="Too much")
+    if since == "returned":
+        take_back_by_hand(SYSTEM, payment, on=today_here(), reason="No cover", returned=True)
+    bill_next_year(clinic, MIDYEAR)
+    assert sum(db.session.scalars(select(AppliedCredit.minor))) == credit
 
 
 def test_a_mistyped_refund_is_corrected_after_the_next_invoice(clinic):
@@ -219,7 +235,9 @@ def test_books_and_bank_are_compared_on_the_closing_day_although_the_statement_r
     bring_in(camt(balances(0, 500, "2026-02-01"), transaction("500.00", day="2026-02-01")))
     ends = balances(500, 580, "2026-07-05") if names_balance else ""
     bring_in(camt(ends, transaction("30.00"), transaction("50.00", day="2026-07-05")))
-    assert closing_points(MIDYEAR)[0].text == "The books agree with the bank on Tue 30 Jun 2026."
+    assert closing_points(MIDYEAR)[0].text.startswith(
+        "The books agree with the bank on Tue 30 Jun 2026, apart from EUR\N{NO-BREAK SPACE}530.00"
+    )
     pay_rent()
     assert "differ by EUR\N{NO-BREAK SPACE}120.00 on Tue 30 Jun 2026" in closing_points(MIDYEAR)[0].text
     assert not any("books" in point.text for point in closing_points(date(2026, 1, 15)))

@@ -8,9 +8,12 @@ import pytest
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.banking.actions.proposals import book_certain
+from govern.finance.banking.actions.proposals import book_certain, book_chosen
 from govern.finance.banking.models import BankLine
+from govern.finance.banking.queries.lines import list_open
+from govern.finance.banking.queries.proposals import propose_bookings
 from govern.finance.dues.actions.payments import record_payment
+from govern.finance.dues.models import Payment
 from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.rules.chart import BANK
 from govern.kernel.actor import SYSTEM
@@ -118,6 +121,19 @@ def test_a_line_that_may_have_been_entered_is_never_certain(app, at_d, is_entere
         treasurer.entry()
     assert book_certain(SYSTEM, [treasurer.line_id]) == (0 if is_entered else 1)
     assert treasurer.times_counted() == 1
+
+
+@pytest.mark.parametrize(("typed", "at_bank", "paid"), [([25], [22, 25], [22, 25]), ([18, 25], [23, 26], [18, 25])])
+def test_of_two_equal_lines_the_nearer_is_the_recorded_payment(app, at_d, typed, at_bank, paid):
+    (member,), (invoice,), _account = billed(1)
+    for day in typed:
+        record_payment(SYSTEM, member, received_on=date(2026, 3, day), amount_minor=60_00)
+    bring_in(camt(*[transaction("60.00", f"M001 {invoice.number}", day=f"2026-03-{day}") for day in at_bank]))
+    rows = list_open()
+    assert book_certain(SYSTEM, [rows[0].line.id]) == 0
+    shown = {line_id: proposal.key for line_id, proposal in propose_bookings(rows).items()}
+    assert book_chosen(SYSTEM, shown) == 2
+    assert sorted(day.day for day in db.session.scalars(select(Payment.received_on))) == paid
 
 
 @pytest.mark.parametrize("day", ["0001-01-01", "9999-12-31"])

@@ -54,13 +54,14 @@ def book_payment(  # noqa: PLR0913 - the fields of a booking
     withheld_minor: int = 0,
     another: bool = False,
     named: str = "",
+    recorded_on: date | None = None,
 ) -> list[Payment]:
     """Book money received as payments of members, and return them.
 
     ``parts`` are (member id, minor units). They add up to what was sent: the line, and what banks deducted on the way
     (``kept_minor``), which is the cluster's cost. ``withheld_minor`` is tax that the payer kept back besides.
     ``another`` says that a like payment that was recorded by hand is not this one. ``named`` is what a person typed
-    for the payer, which may be the number of an invoice.
+    for the payer, which may be the number of an invoice. ``recorded_on`` picks one of several like payments.
     """
     row = _lock_open_line(line)
     check_parts(line.amount_minor, list(parts), kept_minor)
@@ -70,7 +71,7 @@ def book_payment(  # noqa: PLR0913 - the fields of a booking
     day = row.movement.booked_on
     payments = []
     for member_id, minor in parts:
-        payment = None if another else find_recorded(row, member_id, minor)
+        payment = None if another else find_recorded(row, member_id, minor, recorded_on)
         if payment is not None:
             # Somebody recorded this money before the statement came. A second payment would credit it twice.
             _add_booking(actor, line, BookingKind.KNOWN, minor, payment_id=payment.id, reason=reason)

@@ -98,4 +98,4 @@ def book_proposal(actor: Actor, line: BankLine, proposal: ProposedBooking) -> No
         return
     # A proposal for one member has been compared with the payments recorded by hand. Its parts, if several, have not.
     is_new_payment = len(proposal.parts) == 1 and not proposal.known
-    book_payment(actor, line, proposal.parts, reason=reason, another=is_new_payment)
+    book_payment(actor, line, proposal.parts, reason=reason, another=is_new_payment, recorded_on=proposal.recorded_on)

@@ -124,6 +124,13 @@ def _describe_agreement(agreement: Agreement) -> ClosingPoint:
     if agreement.missing_minor:
         difference = Money(abs(agreement.missing_minor), agreement.currency)
         text = _("The books and the bank differ by %(amount)s on %(day)s.", amount=difference, day=agreement.on)
+    elif agreement.waiting_minor:
+        text = _(
+            "The books agree with the bank on %(day)s, apart from %(amount)s in transactions not booked in "
+            "this period.",
+            day=agreement.on,
+            amount=Money(abs(agreement.waiting_minor + agreement.aside_minor), agreement.currency),
+        )
     elif agreement.aside_minor:
         aside = Money(abs(agreement.aside_minor), agreement.currency)
         text = _(

@@ -57,9 +57,9 @@ def list_recorded(first: date, last: date) -> Sequence[Payment]:
     return db.session.scalars(select_payments_near(first, last).where(~is_booked_from_line(Payment.id))).all()
 
 
-def find_recorded(row: LineRow, member_id: int, minor: int) -> Payment | None:
-    """Return the member's payment of this amount that was recorded by hand nearest to the line's day, or None."""
-    day = row.movement.booked_on
+def find_recorded(row: LineRow, member_id: int, minor: int, day: date | None = None) -> Payment | None:
+    """Return the member's payment of this amount that was recorded by hand nearest to ``day``, or to the line's."""
+    day = day or row.movement.booked_on
     recorded = list_recorded(day, day)
     fitting = [payment for payment in recorded if payment.member_id == member_id and payment.amount_minor == minor]
     return min(fitting, key=lambda payment: abs(payment.received_on - day), default=None)
@@ -103,6 +103,16 @@ def open_among(line_ids: Collection[int]) -> list[LineRow]:
     """Return those of these lines that are open, in the order of import."""
     statement = _select_rows().where(is_open(), BankLine.id.in_(line_ids)).order_by(BankLine.id)
     return [LineRow(*row) for row in db.session.execute(statement)]
+
+
+def list_open_alike(rows: Sequence[LineRow]) -> list[LineRow]:
+    """Return the open lines that have the amount and the sender's name of any of these."""
+    statement = _select_rows().where(
+        is_open(),
+        BankLine.amount_minor.in_({row.line.amount_minor for row in rows}),
+        BankLine.counterparty.in_({row.line.counterparty for row in rows}),
+    )
+    return [LineRow(*row) for row in db.session.execute(statement.order_by(BankLine.id))]
 
 
 def count_open(*where: ColumnElement[bool]) -> int:

@@ -3,14 +3,14 @@
 from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 
 from sqlalchemy import case, func, select
 
 from govern.extensions import db
 from govern.finance.banking.models import AccountMemory
 from govern.finance.banking.queries.entries import list_entries_by_line
-from govern.finance.banking.queries.lines import LineRow, get_collector, list_recorded, received_of
+from govern.finance.banking.queries.lines import LineRow, get_collector, list_open_alike, list_recorded, received_of
 from govern.finance.banking.rules.matching import (
     CERTAIN,
     Debt,
@@ -23,6 +23,7 @@ from govern.finance.banking.rules.matching import (
     propose,
     recognise,
     with_entries,
+    with_nearer_line,
     with_older_debts,
     with_opening_days,
     with_purpose_in_doubt,
@@ -61,6 +62,7 @@ def propose_bookings(rows: Sequence[LineRow]) -> dict[int, ProposedBooking]:
     proposals = propose([line for line, _day in lines], invoices, members, senders)
     # Each later step overrules the earlier ones: money that is recorded or collected already is no new payment.
     proposals |= _recognise(lines, proposals, recorded)
+    proposals |= _doubt_recognised(rows, proposals)
     proposals |= get_collector().propose(lines, proposals)
     debts = _list_debts() if proposals else {}
     opening_days = list_opening_days()
@@ -152,6 +154,23 @@ def _list_invoices(paid_by_hand: Collection[int]) -> list[OpenInvoice]:
     return invoices
 
 
+def _doubt_recognised(rows: Sequence[LineRow], proposals: Mapping[int, ProposedBooking]) -> dict[int, ProposedBooking]:
+    """Return the proposals of recognised payments, doubted where an open line outside ``rows`` fits better."""
+    recognised = [row for row in rows if row.line.id in proposals and proposals[row.line.id].known]
+    if not recognised:
+        return {}
+    compared = {row.line.id for row in rows}
+    other_days = defaultdict(list)
+    for other in list_open_alike(recognised):
+        if other.line.id not in compared:
+            other_days[other.line.amount_minor, other.line.counterparty].append(other.movement.booked_on)
+    checked = {}
+    for row in recognised:
+        days = other_days[row.line.amount_minor, row.line.counterparty]
+        checked[row.line.id] = with_nearer_line(proposals[row.line.id], row.movement.booked_on, days)
+    return checked
+
+
 def _recognise(
     lines: Sequence[tuple[Received, date]], proposals: dict[int, ProposedBooking], recorded: Sequence[Payment]
 ) -> dict[int, ProposedBooking]:
@@ -159,10 +178,19 @@ def _recognise(
     by_amount: dict[int, list[Recorded]] = defaultdict(list)
     for payment in recorded:
         by_amount[payment.amount_minor].append(Recorded(payment.member_id, payment.received_on))
+
+    def distance(dated_line: tuple[Received, date]) -> timedelta:
+        line, day = dated_line
+        proposal = proposals.get(line.line_id)
+        own = [one for one in by_amount[line.amount_minor] if proposal and one.member_id == proposal.first_member_id]
+        return min((abs(one.received_on - day) for one in own), default=timedelta.max)
+
     recognised = {}
-    for line, day in lines:
+    # Of two like lines, the one nearest to a payment's day is that payment.
+    for line, day in sorted(lines, key=distance):
         waiting = by_amount[line.amount_minor]
         near = [candidate for candidate in waiting if abs(candidate.received_on - day) <= SAME_MONEY_DAYS]
+        near.sort(key=lambda candidate: abs(candidate.received_on - day))
         proposal = recognise(proposals.get(line.line_id), line, near)
         if proposal is None:
             continue

@@ -260,6 +260,8 @@ def charge(line: LineRow) -> Response:
 @bp.post("/lines/<int:line_id>/return")
 @allow(may_manage_bank, line=load_row)
 def return_payment(line: LineRow) -> Response:
+    if list_refunds(line) and _is_unanswered(line):
+        return _line_page(line, asks=True)
     form = ReturnForm()
 
     def act() -> None:

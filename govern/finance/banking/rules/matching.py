@@ -104,6 +104,7 @@ class ProposedBooking:
 
     ``debits``: the direct debits of ours that the line is the money of, if it is that. ``known``: it is a
     payment that was recorded by hand. ``is_doubted``: something in the line speaks against it, so it is never certain.
+    ``recorded_on``: the day of the known payment.
     """
 
     line_id: int
@@ -114,6 +115,7 @@ class ProposedBooking:
     debits: tuple[int, ...] = ()
     known: bool = False
     is_doubted: bool = False
+    recorded_on: date | None = None
 
     @property
     def certain(self) -> bool:
@@ -207,6 +209,7 @@ def recognise(
         score=score,
         reasons=(_("this is the payment recorded on %(day)s", day=day), *other_reasons),
         known=True,
+        recorded_on=day,
         is_doubted=proposal is not None and proposal.is_doubted,
     )
 
@@ -251,6 +254,15 @@ def with_opening_days(proposal: ProposedBooking, day: date, opening_days: Mappin
         return proposal
     reason = _("but it was paid before the opening balance of %(day)s, so it may be counted twice", day=opened_on)
     return _doubt(proposal, reason, most=LIKELY - 1)
+
+
+def with_nearer_line(proposal: ProposedBooking, day: date, other_days: Sequence[date]) -> ProposedBooking:
+    """Leave a recognised payment to a person if a like line on one of ``other_days`` is nearer to it."""
+    for other_day in other_days:
+        if proposal.recorded_on and abs(other_day - proposal.recorded_on) < abs(day - proposal.recorded_on):
+            reason = _("but a transaction on %(day)s is a closer match for that payment", day=other_day)
+            return _doubt(proposal, reason, most=LIKELY - 1)
+    return proposal
 
 
 def with_entries(proposal: ProposedBooking, entry_ids: Sequence[int]) -> ProposedBooking:

@@ -1,7 +1,7 @@
 """Record what moves an account besides payments: refunds, tax withheld, write-offs and deferrals."""
 
 from collections import Counter
-from datetime import date
+from datetime import date, timedelta
 
 from govern.extensions import db
 from govern.finance.dues import signals
@@ -17,7 +17,7 @@ from govern.finance.dues.actions.recoveries import undo_recoveries
 from govern.finance.dues.models import AccountMovement, Recovery, Relief
 from govern.finance.dues.queries.accounts import list_open_items, load_facts, standing_of
 from govern.finance.dues.queries.invoices import select_refunds_near
-from govern.finance.dues.rules.account import MovementKind, history, reckon
+from govern.finance.dues.rules.account import MovementKind, history, reckon, unrefunded_credit
 from govern.finance.dues.rules.declarations import sum_to_defer
 from govern.finance.invoices.models import Invoice
 from govern.finance.ledger.queries.entries import get_entry, legs_of
@@ -35,6 +35,9 @@ from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.jobs.actions.submissions import find_made, note_made
+
+REFUND_WITHIN = timedelta(days=365)
+"""How long after an invoice has used a credit the bank can still show that it was paid back."""
 
 
 def refund(  # noqa: PLR0913 - the fields of a movement
@@ -62,9 +65,16 @@ def refund(  # noqa: PLR0913 - the fields of a movement
     credit_minor = max(0, _refundable(member.id, on, bank_day))
     if not 0 < amount_minor <= credit_minor:
         credit = _money(credit_minor)
-        raise RuleBrokenError(
-            _("%(name)s has a credit of %(amount)s. You cannot refund more than that.", name=member.name, amount=credit)
+        refusal = _(
+            "%(name)s has a credit of %(amount)s. You cannot refund more than that.", name=member.name, amount=credit
         )
+        if 0 < amount_minor <= _refundable(member.id, on, bank_day or on):
+            refusal = _(
+                "%(refusal)s An invoice has used the rest. If you have already paid it back, import the bank "
+                "statement and book the refund there.",
+                refusal=refusal,
+            )
+        raise RuleBrokenError(refusal)
     if ask_if_known:
         _check_not_recorded(member, amount_minor, on)
     movement = AccountMovement(
@@ -102,7 +112,9 @@ def _refundable(member_id: int, on: date, bank_day: date | None) -> int:
     credit_then = reckon(facts, left_on).credit_minor
     # In a closed period, a refund that was taken back still counts on its day.
     credit_then -= sum(span.minor for span in paid_back if span.first <= left_on < span.until <= on)
-    return max(unused_minor, credit_then - refunded_since)
+    # The invoice may also be dated before the refund.
+    earlier_credit = unrefunded_credit(facts, left_on - REFUND_WITHIN, left_on, today)
+    return max(unused_minor, credit_then - refunded_since, earlier_credit)
 
 
 def record_withheld(  # noqa: PLR0913 - the fields of a movement

@@ -173,13 +173,23 @@ def sum_prepaid(invoices: Sequence[Invoice]) -> dict[int, int]:
 
     An invoice prints this amount, so that it asks only for the rest.
     """
+    issued_on = invoices[0].issued_on
+    prepaid = _sum_prepaid_on(invoices, issued_on)
+    if issued_on >= today_here() or not any(prepaid.values()):
+        return prepaid
+    # An invoice that is dated back must not count credit that has since been refunded, returned or used.
+    still_there = _sum_prepaid_on(invoices, today_here())
+    return {invoice_id: min(minor, still_there[invoice_id]) for invoice_id, minor in prepaid.items()}
+
+
+def _sum_prepaid_on(invoices: Sequence[Invoice], day: date) -> dict[int, int]:
     prepaid = {invoice.id: invoice.amount_minor for invoice in invoices}
     credit = Counter[int]()
     for invoice in invoices:
         credit[invoice.member_id] += invoice.amount_minor
     members = list(credit)
     for start in range(0, len(members), AT_ONCE):
-        which = (OpenItem.member_id.in_(members[start : start + AT_ONCE]), open_on(invoices[0].issued_on))
+        which = (OpenItem.member_id.in_(members[start : start + AT_ONCE]), open_on(day))
         for item in db.session.execute(
             select(OpenItem.member_id, OpenItem.invoice_id, OpenItem.open_minor).where(*which)
         ):

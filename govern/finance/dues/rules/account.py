@@ -202,6 +202,21 @@ def can_do_without(facts: Facts, reclaimed: Span, on: date) -> bool:
     return min(at_the_time, _total(money)) >= reclaimed.minor
 
 
+def unrefunded_credit(facts: Facts, first: date, last: date, today: date) -> int:
+    """Return the highest credit between two days, less what has been paid back or taken back since.
+
+    Invoices that have used the credit do not lower it: they are open again if it is paid back after all.
+    """
+    days = {first} | {day for day, _account in history(facts) if first < day <= last}
+    money = [span for relative in facts.family(today) for span in relative.money]
+    highest = 0
+    for day in days:
+        paid_back = -_total(span for span in money if span.minor < 0 and day < span.first and today < span.until)
+        taken_back = _total(span for span in _in_force(money, day) if span.minor > 0 and span.until <= today)
+        highest = max(highest, reckon(facts, day).credit_minor - paid_back - taken_back)
+    return highest
+
+
 def _apply_money(facts: Facts, on: date) -> tuple[dict[LiveInstalment, int], int]:
     """Pay the oldest due days first; return what stays unpaid of each instalment, and the money that is left."""
     unpaid = claims_on(facts, on)
