@@ -1,5 +1,6 @@
 """Whenever a booking is made or corrected, the books of each earlier day say what was true on that day."""
 
+import re
 from datetime import date
 
 import pytest
@@ -239,7 +240,9 @@ def test_books_and_bank_are_compared_on_the_closing_day_although_the_statement_r
         "The books agree with the bank on Tue 30 Jun 2026, apart from EUR\N{NO-BREAK SPACE}530.00"
     )
     pay_rent()
-    assert "differ by EUR\N{NO-BREAK SPACE}120.00 on Tue 30 Jun 2026" in closing_points(MIDYEAR)[0].text
+    point = closing_points(MIDYEAR)[0]
+    assert not point.holds
+    assert re.findall(r"-?\d+\.00", point.text) == ["530.00", "-120.00"]
     assert not any("books" in point.text for point in closing_points(date(2026, 1, 15)))
 
 

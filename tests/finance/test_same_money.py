@@ -136,6 +136,16 @@ def test_of_two_equal_lines_the_nearer_is_the_recorded_payment(app, at_d, typed,
     assert sorted(day.day for day in db.session.scalars(select(Payment.received_on))) == paid
 
 
+def test_the_list_books_no_line_that_may_have_been_entered(app, at_d):
+    treasurer = Treasurer(app, 1)
+    (seen,) = propose_bookings(list_open()).values()
+    assert 'name="only"' in treasurer.client.get("/bank/queue").text
+    treasurer.entry()
+    assert 'name="only"' not in treasurer.client.get("/bank/queue").text
+    treasurer.client.post("/bank/queue", data={"only": f"{seen.line_id}:{seen.key}"})
+    assert treasurer.times_counted() == 1
+
+
 @pytest.mark.parametrize("day", ["0001-01-01", "9999-12-31"])
 def test_a_day_at_the_end_of_the_calendar_is_refused(app, at_d, day):
     treasurer = Treasurer(app, 1)

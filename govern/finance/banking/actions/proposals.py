@@ -57,6 +57,9 @@ def _book_proposals(
         proposal = proposals.get(row.line.id)
         if proposal is None or not fits(proposal):
             continue
+        if proposal.may_be_entered:
+            # Only the page of the line shows the entry, and asks whether it is the same money.
+            continue
         try:
             # The savepoint undoes what a refused line has half written, and keeps the lines before it.
             with db.session.begin_nested():

@@ -121,7 +121,16 @@ def _is_known(statements: Sequence[Any], day: date) -> bool:
 
 
 def _describe_agreement(agreement: Agreement) -> ClosingPoint:
-    if agreement.missing_minor:
+    if agreement.missing_minor and agreement.waiting_minor:
+        # A line that waits may be something that was recorded by hand, so the difference is not known yet.
+        text = _(
+            "On %(day)s the bank shows %(bank)s and the books show %(books)s. Book or match any open transactions, "
+            "then compare again.",
+            day=agreement.on,
+            bank=Money(agreement.bank_minor, agreement.currency),
+            books=Money(agreement.books_minor, agreement.currency),
+        )
+    elif agreement.missing_minor:
         difference = Money(abs(agreement.missing_minor), agreement.currency)
         text = _("The books and the bank differ by %(amount)s on %(day)s.", amount=difference, day=agreement.on)
     elif agreement.waiting_minor:

@@ -104,7 +104,7 @@ class ProposedBooking:
 
     ``debits``: the direct debits of ours that the line is the money of, if it is that. ``known``: it is a
     payment that was recorded by hand. ``is_doubted``: something in the line speaks against it, so it is never certain.
-    ``recorded_on``: the day of the known payment.
+    ``recorded_on``: the day of the known payment. ``may_be_entered``: an entry by hand may be the same money.
     """
 
     line_id: int
@@ -116,6 +116,7 @@ class ProposedBooking:
     known: bool = False
     is_doubted: bool = False
     recorded_on: date | None = None
+    may_be_entered: bool = False
 
     @property
     def certain(self) -> bool:
@@ -269,6 +270,7 @@ def with_entries(proposal: ProposedBooking, entry_ids: Sequence[int]) -> Propose
     """Leave a new payment to a person if an entry that was written by hand may be the same money."""
     if proposal.known or not entry_ids:
         return proposal
+    proposal = replace(proposal, may_be_entered=True)
     return _doubt(proposal, _("entry %(number)s already has this amount", number=str(entry_ids[0])), most=LIKELY - 1)
 
 
