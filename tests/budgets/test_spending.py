@@ -238,7 +238,7 @@ def test_entry_cost_home_and_review_warn_of_what_is_amiss(app, house):
     booked(client, "3000", "line:2026-L2")
     order(client, amount="1000")
     assert warnings() == (0, False)
-    booked(client, "3000", "line:2026-L2")
+    booked(client, "3000", "line:2026-L2", another="y")
     assert warnings() == (1, False)  # booked twice
     story.change(line("L2", 3_000, {tourism: 3_500}), line("L6", 100, {tourism: 100}))
     assert warnings() == (2, True)

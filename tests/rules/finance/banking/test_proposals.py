@@ -241,7 +241,7 @@ BY_HAND = [(1, DAY), (2, LATER), (2, LATER + timedelta(days=1))]
 )
 def test_a_payment_recorded_by_hand_is_not_booked_twice(proposal, member, day, score, hints):
     found = recognise(proposal, Received(7, 100, ""), BY_HAND)
-    assert found == ProposedBooking(7, ((member, 100),), (), score, found.reasons, known=True)
+    assert found == ProposedBooking(7, ((member, 100),), (), score, found.reasons, known=True, recorded_on=day)
     assert gives_reasons(found, [f"recorded on {shown(day)}", *hints])
 
 
