@@ -117,6 +117,8 @@ def _compile_voter_query(cast: Cast, *, by_member: bool) -> Compiled:
 
     The vote's dates, the place on its roll of the voter (null where there is none), and for whom else the
     person has voted. The key lock lets whoever closes or declares wait for ballots under way.
+
+    Keep it short: psycopg parses a statement of more than 4,096 bytes again every time it runs.
     """
     other = aliased(cast)
     other_elector = aliased(Elector)

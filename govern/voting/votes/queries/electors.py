@@ -49,11 +49,11 @@ def is_own_elector(actor: Actor) -> ColumnElement[bool]:
 
 def is_bound(user_id: Any, vote_id: Any) -> ColumnElement[bool]:
     """Return the condition that the person acts, at some time while the vote runs, for somebody with a conflict."""
-    elector = Elector.__table__.alias("recused")
-    conflict = Conflict.__table__.alias("off_roll")
-    return or_(
-        _acts_for(user_id, vote_id, elector, elector.c.recused.is_(True)),
-        _acts_for(user_id, vote_id, conflict),
+    return exists().where(
+        _VOTE.c.id == vote_id,
+        _POST.c.user_id == user_id,
+        _holds_during_vote(_POST),
+        or_(_acts_for(_RECUSED, _RECUSED.c.recused.is_(True)), _acts_for(_OFF_ROLL)),
     )
 
 
@@ -63,6 +63,10 @@ _POST = Appointment.__table__.alias("post")
 _OTHER_POST = Appointment.__table__.alias("other")
 
 _VOTE = Vote.__table__.alias("run")
+
+_RECUSED = Elector.__table__.alias("recused")
+
+_OFF_ROLL = Conflict.__table__.alias("off_roll")
 
 
 def _holds_during_vote(post: FromClause) -> ColumnElement[bool]:
@@ -75,30 +79,27 @@ def _holds_during_vote(post: FromClause) -> ColumnElement[bool]:
     )
 
 
-def _acts_for(user_id: Any, vote_id: Any, line: FromClause, *which: ColumnElement[bool]) -> ColumnElement[bool]:
-    """Return the condition that the person acts for the member or seat of a row of ``line`` that meets ``which``.
+def _acts_for(line: FromClause, *which: ColumnElement[bool]) -> ColumnElement[bool]:
+    """Return the condition that ``_POST`` is for the member or seat of a row of ``line`` that meets ``which``.
 
-    ``line`` is the roll, or the table of conflicts off the roll, which has no seats. Any appointment counts that holds
-    while the vote runs. It finds people who act for somebody with a conflict of interest.
+    ``line`` is the roll, or the table of conflicts off the roll, which has no seats.
     """
     represents_member = _POST.c.member_id == line.c.member_id
     holds_seat = _POST.c.seat_id == line.c.seat_id if "seat_id" in line.c else false()
     # A seat says for which member somebody acts only where no appointment for a member does.
-    represents_any_member = exists().where(
-        _OTHER_POST.c.user_id == _POST.c.user_id,
-        _OTHER_POST.c.member_id.is_not(None),
-        _holds_during_vote(_OTHER_POST),
+    represents_any_member = (
+        exists()
+        .where(
+            _OTHER_POST.c.user_id == _POST.c.user_id,
+            _OTHER_POST.c.member_id.is_not(None),
+            _holds_during_vote(_OTHER_POST),
+        )
+        .correlate(_POST, _VOTE)
     )
     seats_of_member = select(Seat.id).where(Seat.member_id == line.c.member_id)
     sits_for_member = and_(_POST.c.seat_id.in_(seats_of_member), ~represents_any_member)
-    return exists().where(
-        _VOTE.c.id == vote_id,
-        line.c.vote_id == _VOTE.c.id,
-        *which,
-        _POST.c.user_id == user_id,
-        _holds_during_vote(_POST),
-        or_(represents_member, holds_seat, sits_for_member),
-    )
+    is_for_line = or_(represents_member, holds_seat, sits_for_member)
+    return exists().where(line.c.vote_id == _VOTE.c.id, *which, is_for_line).correlate(_POST, _VOTE)
 
 
 def is_in_room(user_id: Any = None) -> ColumnElement[bool]:
@@ -116,10 +117,8 @@ def is_in_room(user_id: Any = None) -> ColumnElement[bool]:
 
 def is_away(user_id: Any) -> ColumnElement[bool]:
     """Return the condition on Elector that its vote is held in a meeting, and is on paper or without this person."""
-    is_its_vote = _VOTE.c.id == Elector.vote_id
-    on_paper = exists().where(is_its_vote, _VOTE.c.room == Room.PAPER).correlate(Elector)
-    in_meeting = exists().where(is_its_vote, _VOTE.c.room.is_not(None)).correlate(Elector)
-    return and_(in_meeting, or_(~is_in_room(user_id), on_paper))
+    cannot_vote_here = or_(_VOTE.c.room == Room.PAPER, ~is_in_room(user_id))
+    return exists().where(_VOTE.c.id == Elector.vote_id, _VOTE.c.room.is_not(None), cannot_vote_here).correlate(Elector)
 
 
 Cast = type[Ballot] | type[OptionBallot] | type[BallotReceipt]
