@@ -310,6 +310,28 @@ def test_a_batch_and_a_return_that_were_booked_by_hand_find_their_bank_lines(bat
     assert (balance_of(BANK), balance_of(BANK_CHARGES), list_open()) == (6240_00 - 1563_00, 3_00, [])
 
 
+@pytest.mark.parametrize("amount", ["-3.00", "-1560.00", "-1563.00"])
+@pytest.mark.parametrize("is_typed_first", [True, False])
+def test_a_returned_debit_and_its_charges_leave_the_bank_once(app, batch, go_to, amount, is_typed_first):
+    send_batch(SYSTEM, batch, on=TODAY)
+    go_to(COLLECT)
+    book_batch(SYSTEM, batch, on=COLLECT)
+    bring_in(camt(transaction(amount, "Return", day=COLLECT.isoformat())))
+    typed = f"/dues/debits/returned/{list_debits(batch)[0].id}"
+    from_line = f"/bank/lines/{list_open()[0].line.id}/charge"
+    first, second = (typed, from_line) if is_typed_first else (from_line, typed)
+    data = {"on": COLLECT.isoformat(), "reason": "AM04", "charges": "3.00"}
+    client = browse(app, factories.staff().id)
+    assert client.post(first, data=data).status_code == 303
+    once = balance_of(BANK)
+
+    asked = client.post(second, data=data)
+    assert balance_of(BANK) == once
+    answer = dict.fromkeys(re.findall('name="(another|unmatched)"', asked.text), "y")
+    client.post(second, data=data | answer)
+    assert balance_of(BANK) < once
+
+
 def test_a_payment_of_a_day_to_come_is_refused(four):
     with pytest.raises(RuleBrokenError):
         pay(four[0][0], DUES, TODAY + timedelta(days=1))

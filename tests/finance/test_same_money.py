@@ -1,5 +1,6 @@
 """Money that moved once is in the books once, by whichever two ways somebody tries to enter it."""
 
+import re
 from datetime import date
 from io import BytesIO
 from itertools import product
@@ -27,12 +28,13 @@ FROM_BANK = ("line_for_member", "line_to_account", "line_as_charge")
 
 
 class Treasurer:
-    """Has a bank line of 1 March over 1,560.00, in or out, and five ways to put that money in the books."""
+    """Has a bank line of 1 March over 1,560.00, in or out, and several ways to put that money in the books."""
 
     def __init__(self, app, sign):
         (member,), (invoice,), _account = billed(1)
         if sign < 0:
             record_payment(SYSTEM, member, received_on=date(2026, 2, 1), amount_minor=9000_00)
+            self.payment_id = record_payment(SYSTEM, member, received_on=date(2026, 2, 27), amount_minor=1560_00).id
         bring_in(camt(transaction(f"{sign * 1560}.00", invoice.number)))
         self.sign = sign
         self.member_id = member.id
@@ -55,6 +57,10 @@ class Treasurer:
         data = {"member": "M001", "amount": "1560", "received_on": DAY, "on": DAY, "reason": "Too much"}
         return self.client.post(path, data=data | more)
 
+    def returned(self, **more):
+        data = {"on": DAY, "reason": "No cover", "returned": "y"}
+        return self.client.post(f"/dues/payments/{self.payment_id}/reverse", data=data | more)
+
     def line(self, action, **data):
         return self.client.post(f"/bank/lines/{self.line_id}/{action}", data=data)
 
@@ -70,6 +76,8 @@ class Treasurer:
 
 PAIRS = [*product(TYPED, TYPED + FROM_BANK), *product(FROM_BANK, TYPED)]
 CASES = [(sign, *pair) for sign, pair in product((1, -1), PAIRS) if sign < 0 or "line_as_charge" not in pair]
+CASES += [(-1, "returned", other) for other in ("entry", *FROM_BANK)]
+CASES += [(-1, other, "returned") for other in ("entry", "line_to_account", "line_as_charge")]
 
 
 @pytest.mark.parametrize(("sign", "first", "second"), CASES)
@@ -134,6 +142,37 @@ def test_of_two_equal_lines_the_nearer_is_the_recorded_payment(app, at_d, typed,
     shown = {line_id: proposal.key for line_id, proposal in propose_bookings(rows).items()}
     assert book_chosen(SYSTEM, shown) == 2
     assert sorted(day.day for day in db.session.scalars(select(Payment.received_on))) == paid
+
+
+def test_a_payment_that_was_recorded_and_returned_by_hand_finds_both_its_lines(app, at_d):
+    treasurer = Treasurer(app, -1)
+    treasurer.returned()
+    bring_in(camt(transaction("1560.00", "M001", day="2026-02-27")))
+    for line_id in [row.line.id for row in list_open()]:
+        page = treasurer.client.get(f"/bank/lines/{line_id}").text
+        (entry,) = re.findall(r'name="entry" value="(\d+)"', page)
+        treasurer.client.post(f"/bank/lines/{line_id}/match", data={"entry": entry})
+    assert list_open() == []
+    assert treasurer.times_counted() == 1
+
+
+def test_a_recorded_return_does_not_take_an_equal_payment_with_it(app, at_d):
+    treasurer = Treasurer(app, -1)
+    bring_in(camt(*[transaction("1560.00", "M001", day=day) for day in ("2026-02-27", "2026-02-10")]))
+    for line_id in [row.line.id for row in list_open() if row.line.amount_minor > 0]:
+        treasurer.client.post(f"/bank/lines/{line_id}/book", data={"member": "M001"})
+    other = db.session.scalars(select(Payment.id).filter_by(received_on=date(2026, 2, 10))).one()
+    treasurer.before = balance_of(BANK)
+    treasurer.returned()
+    assert 'name="unmatched"' in treasurer.line("return", payment=other).text
+    assert treasurer.line("return", payment=treasurer.payment_id).status_code == 303
+    assert treasurer.times_counted() == 1
+
+
+def test_a_payment_recorded_by_mistake_is_no_money_out(app, at_d):
+    treasurer = Treasurer(app, -1)
+    assert treasurer.returned(returned="").status_code == 303
+    assert treasurer.line_as_charge().status_code == 303
 
 
 def test_the_list_books_no_line_that_may_have_been_entered(app, at_d):

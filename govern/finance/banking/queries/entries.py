@@ -9,12 +9,14 @@ from sqlalchemy import exists, select
 from govern.extensions import db
 from govern.finance.banking.models import BankAccount, BankLine, BankMovement, LineBooking
 from govern.finance.banking.queries.lines import LineRow, is_open, is_set_aside, list_recorded, list_refunds_near
+from govern.finance.banking.queries.recorded_returns import is_entry_of_return, list_return_days
 from govern.finance.ledger.models import Entry
 from govern.finance.ledger.queries.same_money import (
     SAME_MONEY_DAYS,
     KnownPaymentError,
+    is_by_hand,
     known_payment_error,
-    select_money_by_hand,
+    select_money,
 )
 from govern.finance.ledger.rules.chart import BANK
 from govern.kernel.messages import gettext as _
@@ -23,7 +25,7 @@ from govern.kernel.messages import gettext as _
 def list_entries_by_line(rows: Sequence[LineRow]) -> dict[int, list[Entry]]:
     """Return by line the entries that move its amount on its account around its day, and that have no line yet."""
     days = [row.movement.booked_on for row in rows]
-    money = select_money_by_hand(min(days), max(days)).subquery()
+    money = select_money(min(days), max(days)).where(is_by_hand() | is_entry_of_return()).subquery()
     # A transfer between two of our accounts is one entry with two lines, of opposite amounts.
     has_line = exists().where(
         LineBooking.entry_id == money.c.entry_id,
@@ -52,9 +54,10 @@ def list_entries_by_hand(row: LineRow) -> Sequence[Entry]:
 
 
 def find_recorded_day(minor: int, day: date) -> date | None:
-    """Return the day of a member's payment or refund of this amount that was recorded by hand and has no line yet."""
+    """Return the day of a payment, refund or return of this amount that was recorded by hand and has no line yet."""
     if minor < 0:
         days = [refund.on for refund in list_refunds_near(-minor, day)]
+        days += list_return_days(-minor, day)
     else:
         days = [payment.received_on for payment in list_recorded(day, day) if payment.amount_minor == minor]
     return min(days, default=None)

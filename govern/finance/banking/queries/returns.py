@@ -55,7 +55,12 @@ def list_returnable(row: LineRow) -> Sequence[Row[Any]]:
             Payment.reversed_on.is_(None) | waits_for_line,
             Payment.received_on <= row.movement.booked_on,
         )
-        .order_by(func.coalesce(same, False).desc(), Payment.received_on.desc(), Payment.id.desc())
+        .order_by(
+            func.coalesce(same, False).desc(),
+            Payment.reversed_on.is_(None),
+            Payment.received_on.desc(),
+            Payment.id.desc(),
+        )
         .limit(MOST_RETURNS)
     )
     return db.session.execute(statement).all()

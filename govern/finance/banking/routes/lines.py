@@ -70,9 +70,13 @@ def _book_as(line: LineRow, form: FlaskForm, act: Callable[[], None], done: str)
     return _redirect_to_next(line)
 
 
-def _book_as_new(line: LineRow, form: FlaskForm, act: Callable[[], None], done: str) -> Response:
-    """Book the line like ``_book_as``, but ask first if an entry by hand may be the same money."""
-    if list_entries_by_hand(line) and _is_unanswered(line):
+def _book_as_new(line: LineRow, form: FlaskForm, act: Callable[[], None], done: str, *, ties: bool = False) -> Response:
+    """Book the line like ``_book_as``, but ask first if something recorded by hand may be the same money.
+
+    ``ties`` says that ``act`` itself ties the line to what was recorded for the member.
+    """
+    is_recorded = not ties and find_recorded_day(line.line.amount_minor, line.movement.booked_on)
+    if (is_recorded or list_entries_by_hand(line)) and _is_unanswered(line):
         return _line_page(line, form, asks=True)
     return _book_as(line, form, act, done)
 
@@ -162,7 +166,8 @@ def book(line: LineRow) -> Response:
         done = _("The payment has been booked. It goes towards the oldest dues first.")
     else:
         done = _("Saved.")
-    return _book_as_new(line, form, lambda: _book(line, form), done)
+    ties = line.line.amount_minor > 0 or bool(list_refunds(line))
+    return _book_as_new(line, form, lambda: _book(line, form), done, ties=ties)
 
 
 def _book(row: LineRow, form: LineForm) -> None:
@@ -252,22 +257,20 @@ def match(line: LineRow) -> Response:
 @bp.post("/lines/<int:line_id>/charge")
 @allow(may_manage_bank, line=load_row)
 def charge(line: LineRow) -> Response:
-    if list_refunds(line) and _is_unanswered(line):
-        return _line_page(line, asks=True)
     return _book_as_new(line, PlainForm(), lambda: book_charge(actor(), line.line), _("The charge has been booked."))
 
 
 @bp.post("/lines/<int:line_id>/return")
 @allow(may_manage_bank, line=load_row)
 def return_payment(line: LineRow) -> Response:
-    if list_refunds(line) and _is_unanswered(line):
-        return _line_page(line, asks=True)
     form = ReturnForm()
+    recorded = [found.Payment.id for found in list_returnable(line) if found.Payment.reversed_on]
 
     def act() -> None:
         book_return(actor(), line.line, get_payment(int_value(form.payment)), reason=text_value(form.reason))
 
-    return _book_as_new(line, form, act, _("The payment has been reversed; the amount it covered is owed again."))
+    done = _("The payment has been reversed; the amount it covered is owed again.")
+    return _book_as_new(line, form, act, done, ties=form.payment.data in recorded)
 
 
 @bp.post("/lines/<int:line_id>/take-back")

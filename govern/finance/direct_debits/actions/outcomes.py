@@ -22,6 +22,7 @@ from govern.finance.dues.actions.payments import account_into, record_payment, r
 from govern.finance.dues.actions.sending import send_invoices
 from govern.finance.dues.models import Payment
 from govern.finance.dues.queries.invoices import get_payment
+from govern.finance.dues.queries.returns import check_return_not_entered
 from govern.finance.invoices.actions.sending import note_sendings
 from govern.finance.invoices.rules.references import reference_of
 from govern.finance.ledger.actions.chart import seed_chart
@@ -115,11 +116,18 @@ def _reverse_once(actor: Actor, payment: Payment, on: date, reason: str) -> None
 
 
 def return_debit(  # noqa: PLR0913 - what came back, why, and at what cost
-    actor: Actor, debit: Debit, *, on: date, reason: str, charges_minor: int = 0, pass_on: bool = False
+    actor: Actor,
+    debit: Debit,
+    *,
+    on: date,
+    reason: str,
+    charges_minor: int = 0,
+    pass_on: bool = False,
+    ask_if_known: bool = False,
 ) -> None:
     """Book a debit that the bank took back: what it settled is owed again, and the bank's charges are booked.
 
-    ``pass_on``: the member is invoiced for the charges.
+    ``pass_on``: the member is invoiced for the charges. ``ask_if_known`` refuses what seems to be in the books.
     """
     lock_accounts()
     db.session.refresh(debit)
@@ -130,6 +138,8 @@ def return_debit(  # noqa: PLR0913 - what came back, why, and at what cost
     invoice = debit.invoice
     text = compose_text("debit_charges", number=invoice.number)
     payment = get_payment(debit.payment_id)
+    if ask_if_known:
+        check_return_not_entered(payment, on, charges_minor)
     had_vote = has_vote(payment.member_id, on)
     # First of all, so that no invoice that follows from this promises another debit.
     debit.ended_on = on

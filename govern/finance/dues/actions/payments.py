@@ -24,6 +24,7 @@ from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.discounts import discounts_to_change, is_discount
 from govern.finance.dues.queries.invoices import select_payments_near
 from govern.finance.dues.queries.recoveries import find_debtor, list_debtors, list_recoverable
+from govern.finance.dues.queries.returns import check_return_not_entered
 from govern.finance.dues.rules.recoveries import recovered_by, spread
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.invoices import get_invoice, live_on
@@ -349,11 +350,12 @@ def _debit_legs(payment: Payment) -> list[LegDraft]:
 
 
 def take_back_by_hand(  # noqa: PLR0913 - the fields of the form
-    actor: Actor, payment: Payment, *, on: date, reason: str, returned: bool, key: str = ""
+    actor: Actor, payment: Payment, *, on: date, reason: str, returned: bool, key: str = "", ask_if_known: bool = False
 ) -> None:
     """Take back a payment that the bank ``returned`` or that was recorded wrongly, and tell the member.
 
     ``on`` is the day of the return. ``key`` identifies the form: if that is sent again, nothing more happens.
+    ``ask_if_known`` refuses a return that seems to be in the books already.
     """
     lock_accounts()
     if find_made(key) is not None:
@@ -362,6 +364,8 @@ def take_back_by_hand(  # noqa: PLR0913 - the fields of the form
         # It never counted. Taken back from a later day, it would count beside the corrected payment until then.
         on = payment.received_on
     _check_reversal(payment, on, reason)
+    if returned and ask_if_known:
+        check_return_not_entered(payment, on)
     had_vote = has_vote(payment.member_id, on)
     # The direct debit or bank line behind the payment has to follow, and may take the payment back as it does so.
     if returned:

@@ -27,7 +27,7 @@ class UndoForm(OnceForm):
     reason = TextAreaField(_l("Reason"), [Required(), Length(max=LONG)])
 
 
-class ReversalForm(UndoForm):
+class ReversalForm(UndoForm, MoneyForm):
     returned = BooleanField(_l("The bank returned the money"))
 
 

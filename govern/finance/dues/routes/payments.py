@@ -101,7 +101,16 @@ def reverse_payment(payment: Payment) -> Response:
         key = form.key("reversal", actor().user_id, payment.id)
         on = date_value(form.on)
         reason = text_value(form.reason)
-        payments.take_back_by_hand(actor(), payment, on=on, reason=reason, returned=form.returned.data, key=key)
+        with form.asking_if_another():
+            payments.take_back_by_hand(
+                actor(),
+                payment,
+                on=on,
+                reason=reason,
+                returned=form.returned.data,
+                key=key,
+                ask_if_known=not form.another.data,
+            )
 
     if submitted(form, act, _("The payment has been reversed; the amount it covered is owed again.")):
         return redirect(url_for("members.show", member_id=payment.member_id) + "#dues", code=303)

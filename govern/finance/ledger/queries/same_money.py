@@ -3,7 +3,7 @@
 from datetime import date, timedelta
 from typing import Any
 
-from sqlalchemy import Select, func, or_, select
+from sqlalchemy import ColumnElement, Select, func, or_, select
 
 from govern.extensions import db
 from govern.finance.ledger.models import Account, Entry, Leg, Voucher
@@ -20,12 +20,13 @@ class KnownPaymentError(RuleBrokenError):
     """A payment seems to be recorded already. Only a person can say that it is a different one."""
 
 
-def select_money_by_hand(first: date, last: date) -> Select[*tuple[Any, ...]]:
-    """Select what the entries by hand around these days move on each asset account."""
-    return _select_money(first, last).where(Entry.id.in_(select(Voucher.entry_id)))
+def is_by_hand() -> ColumnElement[bool]:
+    """Return the condition on Entry that somebody wrote it by hand."""
+    return Entry.id.in_(select(Voucher.entry_id))
 
 
-def _select_money(first: date, last: date) -> Select[*tuple[Any, ...]]:
+def select_money(first: date, last: date) -> Select[*tuple[Any, ...]]:
+    """Select what the entries around these days move on each asset account."""
     reversed_entries = select(Entry.reverses_id).where(Entry.reverses_id.is_not(None)).correlate(None)
     keys = (Leg.entry_id, Entry.booked_on, Leg.account_code, Leg.currency)
     return (
@@ -46,8 +47,8 @@ def _select_money(first: date, last: date) -> Select[*tuple[Any, ...]]:
 def check_not_entered(minor: int, day: date, *, account: str | None = None) -> None:
     """Refuse money in (above 0) or out that an entry by hand or a bank charge has, on this asset account or on any."""
     charges = select(Leg.entry_id).where(Leg.account_code == BANK_CHARGES).correlate(None)
-    by_hand_or_charge = or_(Entry.id.in_(select(Voucher.entry_id)), Entry.id.in_(charges))
-    statement = _select_money(day, day).where(by_hand_or_charge).having(func.sum(Leg.minor) == minor)
+    by_hand_or_charge = or_(is_by_hand(), Entry.id.in_(charges))
+    statement = select_money(day, day).where(by_hand_or_charge).having(func.sum(Leg.minor) == minor)
     if account is not None:
         statement = statement.where(Leg.account_code == account)
     found = db.session.execute(statement.order_by(Leg.entry_id)).first()
