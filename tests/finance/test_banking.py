@@ -173,7 +173,7 @@ def test_a_returned_debit_reopens_the_invoice_and_books_the_charges(app, at_d):
     bring_in(csv.encode(), "export.csv")
     paid, back, charge = list_open()
     book_payment(SYSTEM, paid.line, [(members[0].id, 1560_00)])
-    ((payment, _code, _name, same),) = list_returnable(back)
+    ((payment, _code, _name, same, _fits),) = list_returnable(back)
     assert same
     book_return(SYSTEM, back.line, payment, reason="Account closed")
     assert charge.line.charge

@@ -148,10 +148,13 @@ def test_a_payment_that_was_recorded_and_returned_by_hand_finds_both_its_lines(a
     treasurer = Treasurer(app, -1)
     treasurer.returned()
     bring_in(camt(transaction("1560.00", "M001", day="2026-02-27")))
-    for line_id in [row.line.id for row in list_open()]:
-        page = treasurer.client.get(f"/bank/lines/{line_id}").text
-        (entry,) = re.findall(r'name="entry" value="(\d+)"', page)
-        treasurer.client.post(f"/bank/lines/{line_id}/match", data={"entry": entry})
+    treasurer.line("return", payment=treasurer.payment_id)
+    (row,) = list_open()
+    address = f"/bank/lines/{row.line.id}"
+    page = treasurer.client.get(address).text
+    assert "reversed on" in page
+    (entry,) = re.findall(r'name="entry" value="(\d+)"', page)
+    treasurer.client.post(f"{address}/match", data={"entry": entry})
     assert list_open() == []
     assert treasurer.times_counted() == 1
 

@@ -47,6 +47,9 @@ class Collector:
     returned: Callable[[], Select[Any, int]] = lambda: select(Payment.id, Payment.amount_minor).where(false())
     """Select the payments whose debit came back, each with the charges that were booked for it."""
 
+    charge_entries: Callable[[], Select[Any, int]] = lambda: select(Payment.id, Payment.entry_id).where(false())
+    """Select those of them that had charges, each with the entry of its charges."""
+
 
 debit_collector: Slot[Collector] = Slot()
 """Filled by the feature that collects money, if one is installed."""

@@ -11,6 +11,7 @@ from govern.finance.direct_debits.queries.credits import (
     find_waiting_batch,
     list_collected,
     payment_named,
+    select_charge_entries,
     select_returned,
 )
 from govern.finance.direct_debits.queries.mandates import mandate_accounts
@@ -53,4 +54,5 @@ COLLECTOR = Collector(
     uncredit=_uncredit,
     give_back=_give_back,
     returned=select_returned,
+    charge_entries=select_charge_entries,
 )

@@ -19,6 +19,7 @@ from govern.finance.banking.queries.lines import (
     open_among,
     received_of,
 )
+from govern.finance.banking.queries.recorded_returns import find_line_of_charges
 from govern.finance.banking.queries.returns import list_returnable
 from govern.finance.banking.rules.bookings import BookingKind, check_parts
 from govern.finance.dues.actions.accounts import first_bookable_day, lock_accounts
@@ -225,7 +226,7 @@ def _remember_account(account: str, members: Sequence[int]) -> None:
 def book_return(actor: Actor, line: BankLine, payment: Payment, *, reason: str) -> None:
     """Book money out as the return of ``payment``: what it settled is owed again from the day of the line.
 
-    Only the return of one of our direct debits may be more than the payment. The rest is the bank's charges.
+    If the line is more than the payment, the rest is the bank's charges.
     """
     row = _lock_open_line(line)
     day = _booking_day(row)
@@ -238,24 +239,41 @@ def book_return(actor: Actor, line: BankLine, payment: Payment, *, reason: str) 
     if charges >= 0:
         # For a debit of ours, the collector reverses the payment, books the charges and tells the member.
         was_our_debit = get_collector().give_back(actor, payment, on=day, reason=why, charges_minor=charges)
+    returned_minor = line.amount_minor
     if not was_our_debit:
-        if charges:
+        if charges and not _is_returnable(row, payment):
             raise RuleBrokenError(_("The amount returned does not match this payment."))
         had_vote = has_vote(payment.member_id, day)
         reverse_payment(actor, payment, on=day, reason=why)
         tell_member(payment_taken_back(payment, day, returned=True), had_vote=had_vote)
-    _add_booking(actor, line, BookingKind.RETURN, line.amount_minor, payment_id=payment.id, reason=reason)
+        returned_minor = -payment.amount_minor
+    _add_booking(actor, line, BookingKind.RETURN, returned_minor, payment_id=payment.id, reason=reason)
+    if charges and not was_our_debit:
+        _book_cost(actor, row, -charges)
     _book_charges_beside(actor, line)
+
+
+def _is_returnable(row: LineRow, payment: Payment) -> bool:
+    return payment in [candidate.Payment for candidate in list_returnable(row)]
 
 
 def _link_recorded_return(actor: Actor, row: LineRow, payment: Payment, reason: str) -> None:
     """Link a line to a return that was recorded by hand, and book only the charges that were not recorded then."""
-    returnable = [candidate.Payment for candidate in list_returnable(row)]
-    if payment not in returnable:
+    if not _is_returnable(row, payment):
         raise RuleBrokenError(_("This payment has already been reversed."))
     returned = db.session.execute(get_collector().returned())
     recorded_charges = sum(minor for payment_id, minor in returned if payment_id == payment.id)
-    further_charges = max(0, -row.line.amount_minor - payment.amount_minor - recorded_charges)
+    line_charges = -row.line.amount_minor - payment.amount_minor
+    if line_charges and (other_line_id := find_line_of_charges(payment)):
+        raise RuleBrokenError(
+            _(
+                "This amount includes charges, but the charges for this return are matched to a separate "
+                "transaction on %(day)s. Open that transaction and undo it first.",
+                day=load_row(other_line_id).movement.booked_on,
+            )
+        )
+    # The bank's figure corrects the recorded one, up or down. A line without charges leaves them to another line.
+    further_charges = line_charges - recorded_charges if line_charges else 0
     returned_minor = row.line.amount_minor + further_charges
     _add_booking(actor, row.line, BookingKind.RETURN, returned_minor, payment_id=payment.id, reason=reason)
     if further_charges:

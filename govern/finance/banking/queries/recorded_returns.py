@@ -1,18 +1,18 @@
 """Returned payments that were recorded by hand, and whose lines of the bank are still to come."""
 
+from collections.abc import Sequence
 from datetime import date
-from typing import Any
 
-from sqlalchemy import ColumnElement, exists, or_, select
+from sqlalchemy import ColumnElement, exists, select
 
 from govern.extensions import db
 from govern.finance.banking.models import LineBooking
 from govern.finance.banking.queries.lines import get_collector
 from govern.finance.banking.rules.bookings import BookingKind
 from govern.finance.dues.models import EarlyDiscount, Payment
-from govern.finance.ledger.models import Entry, Leg
+from govern.finance.ledger.models import Entry
 from govern.finance.ledger.queries.same_money import SAME_MONEY_DAYS
-from govern.finance.ledger.rules.chart import BANK_CHARGES
+from govern.finance.ledger.rules.chart import BANK
 
 
 def _has_booking(*conditions: ColumnElement[bool]) -> ColumnElement[bool]:
@@ -34,49 +34,57 @@ def _was_returned_later() -> ColumnElement[bool]:
     return (Payment.reversed_on > Payment.received_on) & Payment.id.not_in(select(EarlyDiscount.payment_id))
 
 
+def _is_reversed_near(day: date) -> ColumnElement[bool]:
+    return Payment.reversed_on.between(day - SAME_MONEY_DAYS, day + SAME_MONEY_DAYS)
+
+
+def waits_for_line(account: str, day: date) -> ColumnElement[bool]:
+    """Return the condition on a reversed Payment that a line of this day, on this account, may be its return."""
+    was_returned = _came_through_bank()
+    # A payment that was itself recorded by hand is on the main bank account.
+    if account == BANK:
+        was_returned |= _was_returned_later() & _is_reversed_near(day)
+    return was_returned & ~_has_return_line()
+
+
+def is_sum_with_charges(minor: int) -> ColumnElement[bool]:
+    """Return the condition that a Payment and the charges recorded for its return add up to this amount."""
+    debit_payment_id, charges = get_collector().returned().subquery().c
+    return Payment.id.in_(select(debit_payment_id).where(charges + Payment.amount_minor == minor))
+
+
 def list_return_days(minor: int, day: date) -> list[date]:
     """Return the days of such returns of this amount, with or without their charges, around this day."""
-    debit_payment_id, charges = get_collector().returned().subquery().c
-    fits_with_charges = Payment.id.in_(select(debit_payment_id).where(charges + Payment.amount_minor == minor))
     statement = select(Payment.reversed_on).where(
-        Payment.reversed_on.between(day - SAME_MONEY_DAYS, day + SAME_MONEY_DAYS),
-        (Payment.amount_minor == minor) | fits_with_charges,
-        _was_returned_later() | _came_through_bank(),
-        ~_has_return_line(),
-        ~_has_booking(LineBooking.entry_id == Payment.reversal_entry_id),
+        _is_reversed_near(day),
+        (Payment.amount_minor == minor) | is_sum_with_charges(minor),
+        waits_for_line(BANK, day),
     )
     return [returned_on for returned_on in db.session.scalars(statement) if returned_on]
 
 
 def is_entry_of_return() -> ColumnElement[bool]:
-    """Return the condition on Entry that it is part of a return, and is matched to a line like an entry by hand.
+    """Return the condition on Entry that it belongs with a return, and is matched to a line like an entry by hand.
 
-    These are the two entries of a payment that was itself recorded by hand, and the charges of a debit. The return
-    of a payment that came through the bank is not among them: "Book as returned" ties that to its line.
+    These are a payment that was recorded by hand and has since come back, and the charges of a debit unless the line
+    of its return included them. The return itself is tied to its line by "Book as returned".
     """
-    by_hand = _was_returned_later() & ~_came_through_bank()
-    return or_(
-        Entry.id.in_(select(Payment.entry_id).where(by_hand)),
-        Entry.id.in_(select(Payment.reversal_entry_id).where(by_hand, ~_has_return_line())),
-        Entry.id.in_(_select_charges()),
-    )
+    payments = select(Payment.entry_id).where(_was_returned_later(), ~_came_through_bank())
+    payment_id, entry_id = get_collector().charge_entries().subquery().c
+    were_included = _has_return_line(LineBooking.amount_minor < -Payment.amount_minor)
+    charges = select(entry_id).where(payment_id == Payment.id, ~were_included)
+    return Entry.id.in_(payments) | Entry.id.in_(charges)
 
 
-def _select_charges() -> Any:
-    """Select the entries for the charges of returned debits, unless the line of the return included them."""
-    debits = get_collector().returned().subquery()
-    debit_payment_id, charges = debits.c
-    # A debit does not name the entry of its charges, so that is found by its day and amount.
-    return (
-        select(Entry.id)
-        .select_from(debits)
-        .join(Payment, Payment.id == debit_payment_id)
-        .join(Entry, Entry.booked_on == Payment.reversed_on)
-        .join(Leg, Leg.entry_id == Entry.id)
-        .where(
-            Leg.account_code == BANK_CHARGES,
-            Leg.minor == charges,
-            ~_has_return_line(LineBooking.amount_minor < -Payment.amount_minor),
-        )
-        .correlate(None)
-    )
+def find_line_of_charges(payment: Payment) -> int | None:
+    """Return the key of the line that is matched to the charges recorded with a payment's return."""
+    payment_id, entry_id = get_collector().charge_entries().subquery().c
+    entries = select(entry_id).where(payment_id == payment.id)
+    lines = select(LineBooking.line_id).where(LineBooking.entry_id.in_(entries), LineBooking.undone_at.is_(None))
+    return db.session.scalar(lines)
+
+
+def reversal_days(entries: Sequence[Entry]) -> dict[int, date | None]:
+    """Return the day of reversal of those entries that are payments."""
+    payments = select(Payment).where(Payment.entry_id.in_([entry.id for entry in entries]))
+    return {payment.entry_id: payment.reversed_on for payment in db.session.scalars(payments)}

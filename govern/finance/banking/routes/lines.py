@@ -19,7 +19,7 @@ from govern.finance.banking.forms import (
     OtherForm,
     ReturnForm,
 )
-from govern.finance.banking.queries.entries import find_recorded_day, list_entries_by_hand
+from govern.finance.banking.queries.entries import list_entries_by_hand
 from govern.finance.banking.queries.lines import (
     LineRow,
     get_collector,
@@ -29,7 +29,8 @@ from govern.finance.banking.queries.lines import (
     received_of,
 )
 from govern.finance.banking.queries.proposals import propose_bookings
-from govern.finance.banking.queries.returns import list_returnable
+from govern.finance.banking.queries.recorded_returns import reversal_days
+from govern.finance.banking.queries.returns import find_day_by_hand, is_clear_return, list_returnable
 from govern.finance.banking.routes.blueprint import bp
 from govern.finance.banking.routes.open_lines import members_by_id
 from govern.finance.banking.rules.access import may_manage_bank
@@ -73,9 +74,9 @@ def _book_as(line: LineRow, form: FlaskForm, act: Callable[[], None], done: str)
 def _book_as_new(line: LineRow, form: FlaskForm, act: Callable[[], None], done: str, *, ties: bool = False) -> Response:
     """Book the line like ``_book_as``, but ask first if something recorded by hand may be the same money.
 
-    ``ties`` says that ``act`` itself ties the line to what was recorded for the member.
+    ``ties`` says that ``act`` itself ties the line to what was recorded for the member, if anything was.
     """
-    is_recorded = not ties and find_recorded_day(line.line.amount_minor, line.movement.booked_on)
+    is_recorded = not ties and find_day_by_hand(line)
     if (is_recorded or list_entries_by_hand(line)) and _is_unanswered(line):
         return _line_page(line, form, asks=True)
     return _book_as(line, form, act, done)
@@ -108,6 +109,7 @@ def _line_page(row: LineRow, form: FlaskForm | None = None, *, asks: bool = Fals
     returns = list_returnable(row) if row.line.amount_minor < 0 else []
     not_reversed = [candidate.Payment for candidate in returns if candidate.Payment.reversed_on is None]
     bookings = list_bookings(row.line)
+    entries = [] if bookings else list_entries_by_hand(row)
     payers = [made.payment.member_id for made in bookings if made.payment and made.kind == BookingKind.PAYMENT]
     return page(
         "banking/line.html",
@@ -120,7 +122,8 @@ def _line_page(row: LineRow, form: FlaskForm | None = None, *, asks: bool = Fals
         names=names,
         bookings=bookings,
         refunded=len(payers) == 1 and was_refunded(payers[0]),
-        entries=[] if bookings else list_entries_by_hand(row),
+        entries=entries,
+        reversed_on=reversal_days(entries) if entries else {},
         # The answer to the question sends the same form again.
         answer={**request.form.to_dict(), "unmatched": "y"} if asks else None,
         returns=returns,
@@ -217,7 +220,7 @@ def other(line: LineRow) -> Response:
     """Book money that is no member's on an account of the books."""
     form = OtherForm()
     entries = list_entries_by_hand(line)
-    recorded_on = find_recorded_day(line.line.amount_minor, line.movement.booked_on)
+    recorded_on = find_day_by_hand(line)
 
     def act() -> None:
         if entries and not form.another.data:
@@ -264,13 +267,12 @@ def charge(line: LineRow) -> Response:
 @allow(may_manage_bank, line=load_row)
 def return_payment(line: LineRow) -> Response:
     form = ReturnForm()
-    recorded = [found.Payment.id for found in list_returnable(line) if found.Payment.reversed_on]
 
     def act() -> None:
         book_return(actor(), line.line, get_payment(int_value(form.payment)), reason=text_value(form.reason))
 
-    done = _("The payment has been reversed; the amount it covered is owed again.")
-    return _book_as_new(line, form, act, done, ties=form.payment.data in recorded)
+    done = _("Bank transaction booked")
+    return _book_as_new(line, form, act, done, ties=is_clear_return(line, form.payment.data))
 
 
 @bp.post("/lines/<int:line_id>/take-back")

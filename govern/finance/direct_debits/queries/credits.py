@@ -1,6 +1,6 @@
 """The debits that the lines of a bank statement can be about."""
 
-from sqlalchemy import ColumnElement, Select, and_, or_, select
+from sqlalchemy import ColumnElement, Select, String, and_, cast, or_, select
 
 from govern.extensions import db
 from govern.finance.banking.queries.lines import is_booked_from_line
@@ -9,6 +9,8 @@ from govern.finance.direct_debits.rules.batches import BatchState
 from govern.finance.direct_debits.rules.matching import Collected, debit_named
 from govern.finance.dues.rules.references import BATCH, numbers_in
 from govern.finance.invoices.models import Invoice
+from govern.finance.ledger.models import Entry
+from govern.finance.ledger.rules.booking_texts import compose_text
 
 
 def find_waiting_batch(text: str) -> tuple[int, str] | None:
@@ -32,6 +34,14 @@ def select_returned() -> Select[int | None, int]:
     return select(Debit.payment_id, Debit.charges_minor).where(
         Debit.ended_on.is_not(None), Debit.payment_id.is_not(None)
     )
+
+
+def select_charge_entries() -> Select[int | None, int]:
+    """Select the payment of each debit that came back with charges, and the entry of those charges."""
+    # The entry names its debit in its source, whose stored words never change.
+    source = str(compose_text("from_debit", number="")) + cast(Debit.id, String)
+    is_its_entry = and_(Entry.booked_on == Debit.ended_on, Entry.source == source)
+    return select(Debit.payment_id, Entry.id).join_from(Debit, Entry, is_its_entry)
 
 
 def _is_at_bank() -> ColumnElement[bool]:

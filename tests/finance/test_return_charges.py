@@ -1,0 +1,95 @@
+"""In whatever order returns and their charges are booked, the books end with the bank's figures."""
+
+from datetime import timedelta
+from itertools import permutations
+
+import pytest
+
+from govern.finance.banking.actions.booking import book_charge, book_return, match_entry
+from govern.finance.banking.actions.reopening import take_back
+from govern.finance.banking.queries.entries import list_entries_by_hand
+from govern.finance.banking.queries.lines import list_open
+from govern.finance.banking.queries.returns import find_day_by_hand, list_returnable
+from govern.finance.direct_debits.actions.batches import prepare_batch, send_batch
+from govern.finance.direct_debits.actions.mandates import add_mandate
+from govern.finance.direct_debits.actions.outcomes import book_batch, return_debit
+from govern.finance.direct_debits.queries.batches import list_debits
+from govern.finance.direct_debits.rules.mandates import Scheme
+from govern.finance.dues.actions.payments import record_payment, take_back_by_hand
+from govern.finance.dues.queries.invoices import get_payment
+from govern.finance.invoices.actions.billing import set_billing
+from govern.finance.ledger.queries.balances import balance_of
+from govern.finance.ledger.rules.chart import BANK, BANK_CHARGES, RECEIVABLES
+from govern.kernel.actor import SYSTEM
+from govern.kernel.errors import RuleBrokenError
+from tests.support.banking import billed, bring_in, camt, transaction
+from tests.support.dues import SENDER, TODAY
+
+COLLECT = TODAY + timedelta(days=20)
+
+
+@pytest.fixture
+def debits(app, at_d, go_to):
+    """Two debits of 1,560.00 that the bank has credited."""
+    members, _invoices, _account = billed(2)
+    set_billing(SYSTEM, SENDER, from_day=TODAY)
+    for member in members:
+        add_mandate(SYSTEM, member, scheme=Scheme.CORE, iban=SENDER.iban, holder="", signed_on=TODAY)
+    batch = prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=COLLECT)
+    send_batch(SYSTEM, batch, on=TODAY)
+    go_to(COLLECT)
+    book_batch(SYSTEM, batch, on=COLLECT)
+    return list_debits(batch)
+
+
+@pytest.mark.parametrize("order", list(permutations(range(3))))
+@pytest.mark.parametrize("recorded", [(3_00, 3_00), (None, 3_00), (3_00, None), (5_00, 0)])
+def test_one_return_includes_its_charges_and_the_other_has_them_on_a_separate_line(debits, order, recorded):
+    for debit, charges in zip(debits, recorded, strict=True):
+        if charges is not None:
+            return_debit(SYSTEM, debit, on=COLLECT, reason="AM04", charges_minor=charges)
+    lines = [("-1563.00", debits[0].invoice.number), ("-1560.00", debits[1].invoice.number), ("-3.00", "Charges")]
+    bring_in(camt(*[transaction(*line, day=COLLECT.isoformat()) for line in lines]))
+    rows = list_open()
+
+    def book(position):
+        row = rows[position]
+        if position < len(debits):
+            book_return(SYSTEM, row.line, get_payment(debits[position].payment_id), reason="")
+        elif offered := list_entries_by_hand(row):
+            # A treasurer in a hurry takes the first offer, whosever charges those are.
+            match_entry(SYSTEM, row.line, offered[0].id)
+        else:
+            book_charge(SYSTEM, row.line)
+
+    # Then the separate line is matched to the first debit's charges, which turn out to be inside its return.
+    is_mismatched = recorded[0] == 3_00 and order.index(2) < order.index(0)
+    for position in order:
+        if position == 0 and is_mismatched:
+            with pytest.raises(RuleBrokenError):
+                book(0)
+            take_back(SYSTEM, rows[2].line)
+            book(0)
+            book(2)
+        else:
+            book(position)
+
+    assert (balance_of(BANK), balance_of(BANK_CHARGES), list_open()) == (-6_00, 6_00, [])
+
+
+@pytest.mark.parametrize("is_recorded", [False, True])
+@pytest.mark.parametrize("clue", ["name", "reference"])
+def test_a_transfer_comes_back_with_charges_in_the_same_sum(app, at_d, is_recorded, clue):
+    (member,), (invoice,), _account = billed(1)
+    payment = record_payment(SYSTEM, member, received_on=TODAY - timedelta(days=3), amount_minor=1560_00)
+    if is_recorded:
+        take_back_by_hand(SYSTEM, payment, on=TODAY, reason="The bank rang", returned=True)
+    clues = {"name": member.name.upper(), "reference": f"Return {invoice.number}"}
+    day = TODAY.isoformat()
+    bring_in(camt(transaction("-1562.50", day=day, **{clue: clues[clue]}), transaction("-1600.00", "Rent", day=day)))
+    back, rent = list_open()
+    assert list_returnable(rent) == []
+    assert find_day_by_hand(back) == (TODAY if is_recorded else None)
+
+    book_return(SYSTEM, back.line, payment, reason="")
+    assert (balance_of(BANK), balance_of(BANK_CHARGES), balance_of(RECEIVABLES)) == (-2_50, 2_50, 1560_00)
