@@ -44,6 +44,7 @@ from govern.services.audit.rules.names import name_of
 from govern.services.files.queries import content_of, get_file
 from govern.services.notifications.actions.formats import day_text
 from govern.services.notifications.models import Mail
+from tests.support import factories
 from tests.support.dues import SENDER, TODAY, billed, browse
 from tests.support.pages import is_empty, tags
 
@@ -250,6 +251,14 @@ def test_the_contacts_of_all_members_are_looked_up_at_once(keys, monkeypatch):
     monkeypatch.setattr(mails, "contacts_of", lambda members, on: asked.append(members) or contacts_of(members, on))
     prepared(keys)
     assert [len(members) for members in asked] == [2]
+
+
+def test_a_batch_that_is_booked_late_proposes_its_day_of_collection(app, keys, go_to):
+    batch = prepared(keys)
+    send_batch(SYSTEM, batch, on=TODAY)
+    address = f"/dues/debits/{batch.id}"
+    go_to(COLLECT + timedelta(days=7))
+    assert f'value="{COLLECT}"' in browse(app, factories.staff().id).get(address).text
 
 
 def test_booked_paid_returned_owed_again_with_charges(keys, go_to):

@@ -100,7 +100,11 @@ def _prepare(form: BatchForm) -> DebitBatch:
 @bp.get("/debits/<int:batch_id>")
 @allow(may_read_ledger, batch=get_batch)
 def batch(batch: DebitBatch) -> Response:
-    return _batch_page(batch, DayForm(formdata=None, on=today_here()))
+    day = today_here()
+    if batch.sent_on is not None:
+        # The money came on the day of collection, however late somebody books it.
+        day = min(day, batch.collect_on)
+    return _batch_page(batch, DayForm(formdata=None, on=day))
 
 
 def _batch_page(batch: DebitBatch, form: DayForm) -> Response:
