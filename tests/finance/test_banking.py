@@ -181,8 +181,6 @@ def test_a_returned_debit_reopens_the_invoice_and_books_the_charges(app, at_d):
     assert standing_of(members[0].id, TODAY).owed_minor == 1560_00
     assert standing_of(members[0].id, date(2026, 3, 4)).owed_minor == 0
     assert (balance_of(BANK_CHARGES), balance_of(BANK)) == (1_90, -1_90)
-    with pytest.raises(RuleBrokenError, match="return"):
-        take_back(SYSTEM, back.line)
     assert [booking.kind for booking in list_bookings(charge.line)] == ["charge"]
     assert account.ledger_account == BANK
     assert not check_books().faults

@@ -209,6 +209,19 @@ class Life:
         changes[member.id] -= line.amount_minor
         return changes
 
+    def return_by_mistake(self, _member):
+        """A return is booked for the wrong payment and undone, which leaves every sum as it was."""
+        payment = self.any(Payment, Payment.reversed_on.is_(None))
+        minor = payment.amount_minor
+        in_the_bank = balance_of(BANK)
+        bring_in(camt(transaction(f"-{minor // 100}.{minor % 100:02}", "Return", day=self.day.isoformat())))
+        line = list_open()[-1].line
+        booking.book_return(SYSTEM, line, payment, reason="")
+        reopening.take_back(SYSTEM, line)
+        assert balance_of(BANK) == in_the_bank
+        self.tells(payment.member_id)
+        self.tells(payment.member_id)
+
     def take_payment_back(self, _member):
         payment = self.any(Payment, Payment.reversed_on.is_(None))
         take_back_by_hand(SYSTEM, payment, on=self.day, reason="No", returned=bool(self.chance.randint(0, 1)))
@@ -368,6 +381,8 @@ DEEDS = [
     "send",
     "take_payment_back",
     "take_payment_back",
+    "return_by_mistake",
+    "return_by_mistake",
     "pay_too_much",
     "record_again",
     "credit",

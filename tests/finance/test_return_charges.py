@@ -5,6 +5,7 @@ from itertools import permutations
 
 import pytest
 
+from govern.extensions import db
 from govern.finance.banking.actions.booking import book_charge, book_return, match_entry
 from govern.finance.banking.actions.reopening import take_back
 from govern.finance.banking.queries.entries import list_entries_by_hand
@@ -20,10 +21,13 @@ from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.invoices.actions.billing import set_billing
 from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.rules.chart import BANK, BANK_CHARGES, RECEIVABLES
-from govern.kernel.actor import SYSTEM
+from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import RuleBrokenError
+from govern.services.audit.signals import checks
+from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
-from tests.support.dues import SENDER, TODAY
+from tests.support.dues import SENDER, TODAY, browse
+from tests.support.mailbox import Mailbox
 
 COLLECT = TODAY + timedelta(days=20)
 
@@ -93,3 +97,46 @@ def test_a_transfer_comes_back_with_charges_in_the_same_sum(app, at_d, is_record
 
     book_return(SYSTEM, back.line, payment, reason="")
     assert (balance_of(BANK), balance_of(BANK_CHARGES), balance_of(RECEIVABLES)) == (-2_50, 2_50, 1560_00)
+
+
+def line_of_return(debit):
+    bring_in(camt(transaction("-1563.00", debit.invoice.number, day=COLLECT.isoformat())))
+    return list_open()[0].line
+
+
+def test_a_return_is_undone_and_booked_again_and_the_member_hears_of_each(debits):
+    debit = debits[0]
+    factories.delegate(debit.mandate.member, role=Role.DUES_CONTACT)
+    mailbox = Mailbox()
+    line = line_of_return(debit)
+    for _time in range(2):
+        book_return(SYSTEM, line, get_payment(debit.payment_id), reason="")
+        (failed,) = mailbox.take("account-notice")
+        failed.says("You owe EUR 1,560.00 in total.")
+        take_back(SYSTEM, line)
+        (corrected,) = mailbox.take("account-notice")
+        corrected.says("Nothing is owed.")
+        assert [balance_of(code) for code in (BANK, BANK_CHARGES, RECEIVABLES)] == [3120_00, 0, 0]
+        assert debit.ended_on is None
+    db.session.commit()
+    assert [fault for check in checks.receivers() if "finance" in check.__module__ for fault in check().faults] == []
+
+
+def test_a_return_stays_once_its_amount_is_being_collected_again(debits):
+    line = line_of_return(debits[0])
+    book_return(SYSTEM, line, get_payment(debits[0].payment_id), reason="")
+    again = prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=COLLECT + timedelta(days=21))
+    with pytest.raises(RuleBrokenError, match=again.message):
+        take_back(SYSTEM, line)
+
+
+def test_lower_charges_are_pointed_out_and_the_line_is_found_again_and_untied(app, debits):
+    return_debit(SYSTEM, debits[0], on=COLLECT, reason="AM04", charges_minor=5_00, pass_on=True)
+    address = f"/bank/lines/{line_of_return(debits[0]).id}"
+    data = {"payment": debits[0].payment_id}
+    client = browse(app, factories.staff().id)
+    assert address not in client.get("/bank/booked").text
+    assert "credit note" in client.post(f"{address}/return", data=data, follow_redirects=True).text
+    assert address in client.get("/bank/booked").text
+    client.post(f"{address}/take-back")
+    assert (balance_of(BANK_CHARGES), balance_of(RECEIVABLES), len(list_open())) == (5_00, 1565_00, 1)

@@ -44,6 +44,9 @@ class Collector:
     give_back: Callable[..., bool] = lambda *_payment, **_how: False
     """``(actor, payment, on=, reason=, charges_minor=)``: book a return. Return False as ``uncredit`` does."""
 
+    undo_return: Callable[..., None] = lambda *_payment, **_how: None
+    """``(actor, payment, reason=)``: undo what that did to the debit, if the payment has one."""
+
     returned: Callable[[], Select[Any, int]] = lambda: select(Payment.id, Payment.amount_minor).where(false())
     """Select the payments whose debit came back, each with the charges that were booked for it."""
 

@@ -5,7 +5,7 @@ from datetime import date
 
 from govern.finance.banking.rules.matching import ProposedBooking, Received
 from govern.finance.banking.signals import Collector
-from govern.finance.direct_debits.actions.outcomes import credit_debits, return_debit, uncredit_debit
+from govern.finance.direct_debits.actions.outcomes import credit_debits, return_debit, uncredit_debit, undo_return
 from govern.finance.direct_debits.queries.credits import (
     find_debit_of,
     find_waiting_batch,
@@ -53,6 +53,7 @@ COLLECTOR = Collector(
     credit=credit_debits,
     uncredit=_uncredit,
     give_back=_give_back,
+    undo_return=undo_return,
     returned=select_returned,
     charge_entries=select_charge_entries,
 )

@@ -12,6 +12,7 @@ KEPT = (
     "new_account",
     "close_account",
     "queue",
+    "booked",
     "book_certain",
     "next_line",
     "line",

@@ -247,7 +247,16 @@ def book_return(actor: Actor, line: BankLine, payment: Payment, *, reason: str) 
         reverse_payment(actor, payment, on=day, reason=why)
         tell_member(payment_taken_back(payment, day, returned=True), had_vote=had_vote)
         returned_minor = -payment.amount_minor
-    _add_booking(actor, line, BookingKind.RETURN, returned_minor, payment_id=payment.id, reason=reason)
+    # The entry tells a return that this line made from one that it was only tied to.
+    _add_booking(
+        actor,
+        line,
+        BookingKind.RETURN,
+        returned_minor,
+        payment_id=payment.id,
+        entry_id=payment.reversal_entry_id,
+        reason=reason,
+    )
     if charges and not was_our_debit:
         _book_cost(actor, row, -charges)
     _book_charges_beside(actor, line)
@@ -268,7 +277,7 @@ def _link_recorded_return(actor: Actor, row: LineRow, payment: Payment, reason: 
         raise RuleBrokenError(
             _(
                 "This amount includes charges, but the charges for this return are matched to a separate "
-                "transaction on %(day)s. Open that transaction and undo it first.",
+                "transaction on %(day)s. Undo that first, in Bank > Booked transactions.",
                 day=load_row(other_line_id).movement.booked_on,
             )
         )

@@ -14,6 +14,7 @@ from govern.finance.dues.actions.accounts import first_bookable_day, lock_accoun
 from govern.finance.dues.actions.movements import reverse_movement
 from govern.finance.dues.actions.notices import has_vote, payment_taken_back, tell_member
 from govern.finance.dues.actions.payments import reverse_payment
+from govern.finance.dues.actions.restoring import check_restorable, restore_payment
 from govern.finance.dues.models import AccountMovement, Payment
 from govern.finance.ledger.actions.posting import reverse_entry
 from govern.finance.ledger.queries.entries import find_reversal, get_entry
@@ -29,20 +30,17 @@ def take_back(actor: Actor, line: BankLine, *, reason: str = "") -> None:
     """Take the bookings of a line back, so that it is open again.
 
     Each is reversed on its own day. The line is booked again on that day, so with a later one it would count twice.
-    Refuse a return, and a line whose payment has been returned since.
+    Refuse a line whose payment has been returned since.
     """
     lock_accounts()
     bookings = list_bookings(line)
     if not bookings:
         raise RuleBrokenError(_("This transaction has not been booked."))
-    if any(booking.kind == BookingKind.RETURN for booking in bookings):
-        raise RuleBrokenError(
-            _("You cannot undo the return of a payment. Record the payment again when the money arrives.")
-        )
     payment_ids = [booking.payment_id for booking in bookings if booking.kind == BookingKind.PAYMENT]
     returns = select(LineBooking.id).where(
         LineBooking.kind == BookingKind.RETURN,
         LineBooking.payment_id.in_(payment_ids),
+        LineBooking.undone_at.is_(None),
     )
     if db.session.scalar(returns.limit(1)):
         raise RuleBrokenError(_("The bank has returned a payment in this transaction, so its entry cannot be undone."))
@@ -88,6 +86,12 @@ def _reverse_booking(actor: Actor, booking: LineBooking, reason: str) -> None:
         made = db.session.scalars(select(AccountMovement).where(AccountMovement.entry_id == booking.entry_id)).one()
         if made.can_be_reversed:
             reverse_movement(actor, made, on=first_bookable_day(made.on), reason=reason)
+    elif booking.kind == BookingKind.RETURN:
+        # Without an entry the return was recorded before the line came, so it stays.
+        if booking.payment and booking.entry_id is not None:
+            check_restorable(booking.payment)
+            get_collector().undo_return(actor, booking.payment, reason=reason)
+            restore_payment(actor, booking.payment, reason=reason)
     elif payment := booking.payment:
         day = payment.received_on
         # The collector reverses the payment of its own debit, which then waits for the bank again.

@@ -99,6 +99,14 @@ def list_open(after: int = 0, limit: int = PER_PAGE + 1) -> list[LineRow]:
     return [LineRow(*row) for row in db.session.execute(statement)]
 
 
+def list_booked(before: int | None) -> list[LineRow]:
+    """Return one more than a page of the booked lines, the last imported first."""
+    statement = _select_rows().where(~is_open()).order_by(BankLine.id.desc()).limit(PER_PAGE + 1)
+    if before is not None:
+        statement = statement.where(BankLine.id < before)
+    return [LineRow(*row) for row in db.session.execute(statement)]
+
+
 def open_among(line_ids: Collection[int]) -> list[LineRow]:
     """Return those of these lines that are open, in the order of import."""
     statement = _select_rows().where(is_open(), BankLine.id.in_(line_ids)).order_by(BankLine.id)

@@ -53,7 +53,7 @@ from govern.kernel.errors import InputError
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.web.access import actor, allow
 from govern.web.amounts import read_amount
-from govern.web.forms import PlainForm, int_value, submitted, text_value
+from govern.web.forms import PlainForm, flash_message, int_value, submitted, text_value
 from govern.web.pages import page
 from govern.web.shell import wants_fragment
 
@@ -270,6 +270,12 @@ def return_payment(line: LineRow) -> Response:
 
     def act() -> None:
         book_return(actor(), line.line, get_payment(int_value(form.payment)), reason=text_value(form.reason))
+        if any(made.amount_minor > 0 for made in list_bookings(line.line)):
+            warning = _(
+                "The bank charged less than you recorded, so the cost has been corrected. If you invoiced the "
+                "charges to the member, issue a credit note for the difference."
+            )
+            flash_message(warning, kind="warn")
 
     done = _("Bank transaction booked")
     return _book_as_new(line, form, act, done, ties=is_clear_return(line, form.payment.data))

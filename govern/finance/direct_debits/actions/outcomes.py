@@ -11,6 +11,7 @@ from govern.finance.direct_debits.models import Debit, DebitBatch
 from govern.finance.direct_debits.queries.batches import (
     list_debits,
 )
+from govern.finance.direct_debits.queries.credits import find_debit_of, select_charge_entries
 from govern.finance.direct_debits.rules.batches import (
     BatchState,
     check_state,
@@ -26,7 +27,8 @@ from govern.finance.dues.queries.returns import check_return_not_entered
 from govern.finance.invoices.actions.sending import note_sendings
 from govern.finance.invoices.rules.references import reference_of
 from govern.finance.ledger.actions.chart import seed_chart
-from govern.finance.ledger.actions.posting import post_entry
+from govern.finance.ledger.actions.posting import post_entry, reverse_entry
+from govern.finance.ledger.queries.entries import get_entry
 from govern.finance.ledger.rules.booking_texts import compose_text
 from govern.finance.ledger.rules.chart import BANK, BANK_CHARGES
 from govern.finance.ledger.rules.entries import LegDraft
@@ -204,15 +206,7 @@ def undo_refusal(actor: Actor, debit: Debit) -> None:
     db.session.refresh(debit.batch)
     if not debit.is_refused:
         raise RuleBrokenError(_("This debit is not marked as refused."))
-    # Only one debit of an instalment may run at a time, and the refusal has freed it for the next batch.
-    running = select(Debit).where(Debit.instalment_id == debit.instalment_id, Debit.ended_on.is_(None))
-    if other := db.session.scalar(running):
-        raise RuleBrokenError(
-            _(
-                "Batch %(message)s is collecting this amount again. Withdraw that batch first.",
-                message=other.batch.message,
-            )
-        )
+    _check_not_collected_again(debit)
     today = today_here()
     had_vote = has_vote(debit.mandate.member_id, today)
     debit.ended_on = None
@@ -222,3 +216,30 @@ def undo_refusal(actor: Actor, debit: Debit) -> None:
     store_open_items([debit.mandate.member_id])
     record(actor, "debit.waiting", "debit", debit.id, after={"on": today, "invoice": debit.invoice.number})
     tell_member(refusal_taken_back(debit, today), had_vote=had_vote)
+
+
+def undo_return(actor: Actor, payment: Payment, *, reason: str) -> None:
+    """Mark the payment's debit as collected again and reverse its charges. The caller restores the payment."""
+    debit = find_debit_of(payment.id)
+    if debit is None:
+        return
+    _check_not_collected_again(debit)
+    for _payment_id, entry_id in db.session.execute(select_charge_entries().where(Debit.id == debit.id)).all():
+        entry = get_entry(entry_id)
+        reverse_entry(actor, entry, booked_on=entry.booked_on, text=reason, currency=payment.currency)
+    debit.ended_on = None
+    debit.end_reason = ""
+    debit.charges_minor = 0
+    db.session.flush()
+
+
+def _check_not_collected_again(debit: Debit) -> None:
+    # Only one debit of an instalment may run at a time, and its failure has freed it for the next batch.
+    running = select(Debit).where(Debit.instalment_id == debit.instalment_id, Debit.ended_on.is_(None))
+    if other := db.session.scalar(running):
+        raise RuleBrokenError(
+            _(
+                "Batch %(message)s is collecting this amount again. Withdraw that batch first.",
+                message=other.batch.message,
+            )
+        )

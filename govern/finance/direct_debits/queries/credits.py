@@ -41,7 +41,9 @@ def select_charge_entries() -> Select[int | None, int]:
     # The entry names its debit in its source, whose stored words never change.
     source = str(compose_text("from_debit", number="")) + cast(Debit.id, String)
     is_its_entry = and_(Entry.booked_on == Debit.ended_on, Entry.source == source)
-    return select(Debit.payment_id, Entry.id).join_from(Debit, Entry, is_its_entry)
+    reversed_entries = select(Entry.reverses_id).where(Entry.reverses_id.is_not(None)).correlate(None)
+    entries = select(Debit.payment_id, Entry.id).join_from(Debit, Entry, is_its_entry)
+    return entries.where(Entry.id.not_in(reversed_entries))
 
 
 def _is_at_bank() -> ColumnElement[bool]:

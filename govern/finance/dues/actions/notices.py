@@ -175,6 +175,18 @@ def payment_taken_back(payment: Payment, on: date, *, returned: bool) -> Change:
     return Change(f"payment:{payment.id}", payment.member_id, on, subject, text)
 
 
+def return_taken_back(payment: Payment, on: date) -> Change:
+    """Say that a payment counts although the member was told that it had come back."""
+    amount = Money(payment.amount_minor, payment.currency)
+    subject = _("Correction: your payment of %(amount)s still counts", amount=amount)
+    text = _(
+        "We told you that the bank had returned your payment of %(amount)s dated %(day)s. That was our mistake.",
+        amount=amount,
+        day=payment.received_on,
+    )
+    return Change("", payment.member_id, on, subject, text)
+
+
 def was_told_of_mistake(member_id: int, received_on: date) -> bool:
     """Return whether the member was told that a payment of this day never counted."""
     mistakes = select(Payment.id).filter_by(member_id=member_id, received_on=received_on, reversed_on=received_on)

@@ -293,6 +293,7 @@ ACTIONS = {
     "patient_round.unanswered": _("Patient figures withdrawn"),
     "patient_round.withdrawn": _("Reporting round for patient figures withdrawn"),
     "payment.recorded": _("Payment recorded"),
+    "payment.restored": _("Return of a payment undone"),
     "payment.reversed": _("Payment reversed"),
     "period.closed": _("Accounting period closed"),
     "period.reopened": _("Accounting period reopened"),
