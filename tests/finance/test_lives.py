@@ -500,7 +500,8 @@ def compare_mails(life, addresses):
         assert (euros(row.to_pay_minor) if row.to_pay_minor else "nothing to pay") in mail.subject
         assert ("Amount" in mail.facts) == bool(row.to_pay_minor)
         (enclosed,) = mail.files.values()
-        notes = db.session.scalars(select(Invoice.number).filter_by(corrects_id=row.id)).all()
+        is_its_note = (Invoice.corrects_id == row.id) | (Invoice.cancels_id == row.id)
+        notes = db.session.scalars(select(Invoice.number).where(is_its_note)).all()
         if notes:
             assert all(number in enclosed.decode() for number in notes)
         else:

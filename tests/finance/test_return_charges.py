@@ -1,5 +1,6 @@
 """In whatever order returns and their charges are booked, the books end with the bank's figures."""
 
+from dataclasses import replace
 from datetime import timedelta
 from itertools import permutations
 
@@ -8,17 +9,20 @@ import pytest
 from govern.extensions import db
 from govern.finance.banking.actions.booking import book_charge, book_return, match_entry
 from govern.finance.banking.actions.reopening import take_back
+from govern.finance.banking.queries.accounts import read_statements, rows_up_to
+from govern.finance.banking.queries.agreement import find_agreement
 from govern.finance.banking.queries.entries import list_entries_by_hand
 from govern.finance.banking.queries.lines import list_open
 from govern.finance.banking.queries.returns import find_day_by_hand, list_returnable
 from govern.finance.direct_debits.actions.batches import prepare_batch, send_batch
 from govern.finance.direct_debits.actions.mandates import add_mandate
-from govern.finance.direct_debits.actions.outcomes import book_batch, return_debit
+from govern.finance.direct_debits.actions.outcomes import book_batch, return_debit, uncredit_debit
 from govern.finance.direct_debits.queries.batches import list_debits
 from govern.finance.direct_debits.rules.mandates import Scheme
 from govern.finance.dues.actions.payments import record_payment, take_back_by_hand
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.invoices.actions.billing import set_billing
+from govern.finance.ledger.actions.periods import close_period
 from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.rules.chart import BANK, BANK_CHARGES, RECEIVABLES
 from govern.kernel.actor import SYSTEM, Role
@@ -120,6 +124,37 @@ def test_a_return_is_undone_and_booked_again_and_the_member_hears_of_each(debits
         assert debit.ended_on is None
     db.session.commit()
     assert [fault for check in checks.receivers() if "finance" in check.__module__ for fault in check().faults] == []
+
+
+def test_a_member_whose_debit_is_then_undone_and_credited_again_hears_that_it_owes_nothing(debits):
+    debit = debits[0]
+    factories.delegate(debit.mandate.member, role=Role.DUES_CONTACT)
+    mailbox = Mailbox()
+    line = line_of_return(debit)
+    book_return(SYSTEM, line, get_payment(debit.payment_id), reason="")
+    take_back(SYSTEM, line)
+    uncredit_debit(SYSTEM, debit, on=COLLECT, reason="A slip")
+    mailbox.take("account-notice")
+    book_batch(SYSTEM, debit.batch, on=COLLECT)
+    (last,) = mailbox.take("account-notice")
+    last.says("Nothing is owed.")
+
+
+def test_after_closing_a_return_stays_and_one_that_is_tied_again_agrees_with_the_bank(debits, go_to):
+    return_debit(SYSTEM, debits[0], on=COLLECT, reason="AM04", charges_minor=5_00)
+    bring_in(camt(*[transaction("-1563.00", debit.invoice.number, day=COLLECT.isoformat()) for debit in debits]))
+    lines = [row.line for row in list_open()]
+    for debit, line in zip(debits, lines, strict=True):
+        book_return(SYSTEM, line, get_payment(debit.payment_id), reason="")
+    later = COLLECT + timedelta(days=2)
+    go_to(later)
+    close_period(SYSTEM, name="So far", last_on=COLLECT, today=later)
+    take_back(SYSTEM, lines[0])
+    book_return(SYSTEM, lines[0], get_payment(debits[0].payment_id), reason="")
+    (account,) = rows_up_to(read_statements(), None)
+    assert find_agreement([replace(account, balance_minor=-6_00)]).missing_minor == 0
+    with pytest.raises(RuleBrokenError, match="closed period"):
+        take_back(SYSTEM, lines[1])
 
 
 def test_a_return_stays_once_its_amount_is_being_collected_again(debits):

@@ -1,6 +1,7 @@
 """Money that moved once is in the books once, by whichever two ways somebody tries to enter it."""
 
 import re
+from dataclasses import replace
 from datetime import date
 from io import BytesIO
 from itertools import product
@@ -11,10 +12,13 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.finance.banking.actions.proposals import book_certain, book_chosen
 from govern.finance.banking.models import BankLine
+from govern.finance.banking.queries.accounts import read_statements, rows_up_to
+from govern.finance.banking.queries.agreement import find_agreement
 from govern.finance.banking.queries.lines import list_open
 from govern.finance.banking.queries.proposals import propose_bookings
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.models import Payment
+from govern.finance.ledger.actions.periods import close_period
 from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.rules.chart import BANK
 from govern.kernel.actor import SYSTEM
@@ -176,6 +180,25 @@ def test_a_payment_recorded_by_mistake_is_no_money_out(app, at_d):
     treasurer = Treasurer(app, -1)
     assert treasurer.returned(returned="").status_code == 303
     assert treasurer.line_as_charge().status_code == 303
+
+
+@pytest.mark.parametrize(("sign", "way"), [(1, "line_for_member"), *product([-1], FROM_BANK)])
+def test_a_correction_after_closing_makes_no_difference_to_the_bank(app, at_d, sign, way):
+    treasurer = Treasurer(app, sign)
+    book = getattr(treasurer, way)
+    book()
+    at_the_bank = treasurer.before + sign * 1560_00
+    close_period(SYSTEM, name="Spring", last_on=date(2026, 3, 31), today=date(2026, 4, 1))
+
+    def compared():
+        (account,) = rows_up_to(read_statements(), None)
+        agreement = find_agreement([replace(account, balance_minor=at_the_bank)])
+        return agreement.missing_minor, agreement.waiting_minor
+
+    assert treasurer.line("take-back").status_code == 303
+    assert compared() == (0, 0)
+    assert book().status_code == 303
+    assert compared() == (0, 0)
 
 
 def test_the_list_books_no_line_that_may_have_been_entered(app, at_d):

@@ -5,13 +5,13 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from sqlalchemy import ColumnElement, ScalarSelect, case, exists, func, or_, select
+from sqlalchemy import ColumnElement, ScalarSelect, Select, case, func, or_, select
 
 from govern.extensions import db
 from govern.finance.banking.models import BankLine, BankMovement, LineBooking
 from govern.finance.banking.queries.accounts import AccountRow, read_statements, rows_up_to
 from govern.finance.banking.queries.lines import count_open, is_open, is_set_aside
-from govern.finance.dues.models import Payment
+from govern.finance.dues.models import AccountMovement, Payment
 from govern.finance.ledger.models import Entry
 from govern.finance.ledger.queries.balances import select_balance
 from govern.finance.ledger.rules.periods import ClosingPoint
@@ -55,7 +55,7 @@ def find_agreement(rows: Sequence[AccountRow]) -> Agreement | None:
     ledger_accounts = {row.account.ledger_account for row in rows}
     statement = select(
         select_balance(ledger_accounts, day).scalar_subquery(),
-        _sum_lines(or_(is_open(), _is_booked_after(day)), day),
+        _sum_lines(is_open(), day) + _sum_booked_after(day) - _sum_undone_after(day),
         _sum_lines(is_set_aside(), day),
         *[_bank_balance(row, day) for row in rows],
     )
@@ -85,16 +85,42 @@ def _sum_lines(condition: ColumnElement[bool], until: date) -> ScalarSelect[int]
     )
 
 
-def _is_booked_after(day: date) -> ColumnElement[bool]:
-    """Return the condition that a line came too late for its period, and is in the books only after ``day``."""
+def _select_bookings(until: date) -> Select[int, int]:
+    """Select the entry and the amount of each booking of the lines up to a day, undone or not."""
     payment_entry = case((LineBooking.amount_minor > 0, Payment.entry_id), else_=Payment.reversal_entry_id)
-    return exists(
-        select(LineBooking.id)
+    return (
+        select(Entry.id, LineBooking.amount_minor)
+        .select_from(LineBooking)
+        .join(BankLine, BankLine.id == LineBooking.line_id)
+        .join(BankMovement, BankMovement.id == BankLine.movement_id)
         .outerjoin(Payment, Payment.id == LineBooking.payment_id)
         .join(Entry, Entry.id == func.coalesce(LineBooking.entry_id, payment_entry))
-        .where(LineBooking.line_id == BankLine.id, LineBooking.undone_at.is_(None))
-        .where(LineBooking.amount_minor != 0, Entry.booked_on > day)
+        .where(BankMovement.booked_on <= until)
     )
+
+
+def _sum_bookings(bookings: Select[int, int]) -> ScalarSelect[int]:
+    return select(func.coalesce(func.sum(bookings.subquery().c.amount_minor), 0)).scalar_subquery()
+
+
+def _sum_booked_after(day: date) -> ScalarSelect[int]:
+    """Sum what came too late for its period, and is in the books only after ``day``. That may be part of a line."""
+    return _sum_bookings(_select_bookings(day).where(LineBooking.undone_at.is_(None), Entry.booked_on > day))
+
+
+def _sum_undone_after(day: date) -> ScalarSelect[int]:
+    """Sum the undone bookings that the books of ``day`` still hold, because their period was closed."""
+    later = select(Entry.id).where(Entry.booked_on > day).correlate(None)
+    reversed_entries = select(Entry.reverses_id).where(Entry.booked_on > day).correlate(None)
+    reversed_movements = select(AccountMovement.reverses_id).where(AccountMovement.entry_id.in_(later)).correlate(None)
+    is_reversed_later = or_(
+        Entry.id.in_(reversed_entries),
+        Entry.id.in_(select(AccountMovement.entry_id).where(AccountMovement.id.in_(reversed_movements))),
+        (Payment.reversed_on == Payment.received_on) & Payment.reversal_entry_id.in_(later),
+    )
+    undone = _select_bookings(day).where(LineBooking.undone_at.is_not(None), Entry.booked_on <= day, is_reversed_later)
+    # One entry may have been matched and untied several times.
+    return _sum_bookings(undone.distinct())
 
 
 def closing_points(last_on: date) -> list[ClosingPoint]:

@@ -236,7 +236,16 @@ def undo_return(actor: Actor, payment: Payment, *, reason: str) -> None:
 def _check_not_collected_again(debit: Debit) -> None:
     # Only one debit of an instalment may run at a time, and its failure has freed it for the next batch.
     running = select(Debit).where(Debit.instalment_id == debit.instalment_id, Debit.ended_on.is_(None))
-    if other := db.session.scalar(running):
+    other = db.session.scalar(running)
+    if other and other.payment_id:
+        raise RuleBrokenError(
+            _(
+                "You cannot undo this, because batch %(message)s has collected the amount again. If the member "
+                "has paid twice, record the first payment manually.",
+                message=other.batch.message,
+            )
+        )
+    if other:
         raise RuleBrokenError(
             _(
                 "Batch %(message)s is collecting this amount again. Withdraw that batch first.",

@@ -178,19 +178,25 @@ def payment_taken_back(payment: Payment, on: date, *, returned: bool) -> Change:
 def return_taken_back(payment: Payment, on: date) -> Change:
     """Say that a payment counts although the member was told that it had come back."""
     amount = Money(payment.amount_minor, payment.currency)
-    subject = _("Correction: your payment of %(amount)s still counts", amount=amount)
+    subject = _("Correction: your payment of %(amount)s was not returned", amount=amount)
     text = _(
         "We told you that the bank had returned your payment of %(amount)s dated %(day)s. That was our mistake.",
         amount=amount,
         day=payment.received_on,
     )
-    return Change("", payment.member_id, on, subject, text)
+    return Change(f"restored:{payment.id}", payment.member_id, on, subject, text)
+
+
+def causes_of(payment_id: int) -> tuple[str, str]:
+    """Return the causes of the notices that a payment was taken back, and that it was restored."""
+    return f"payment:{payment_id}", f"restored:{payment_id}"
 
 
 def was_told_of_mistake(member_id: int, received_on: date) -> bool:
     """Return whether the member was told that a payment of this day never counted."""
     mistakes = select(Payment.id).filter_by(member_id=member_id, received_on=received_on, reversed_on=received_on)
-    causes = [f"payment:{payment_id}" for payment_id in db.session.scalars(mistakes)]
+    # A notice has the figures of the moment it leaves, so that of an undone return may have lacked the payment too.
+    causes = [cause for payment_id in db.session.scalars(mistakes) for cause in causes_of(payment_id)]
     if not causes:
         return False
     notices = select(AccountNotice.id).where(AccountNotice.cause.in_(causes))

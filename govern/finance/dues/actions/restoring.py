@@ -4,7 +4,7 @@ from sqlalchemy import update
 
 from govern.extensions import db
 from govern.finance.dues.actions.accounts import first_bookable_day, lock_accounts, recompute_accounts
-from govern.finance.dues.actions.notices import has_vote, return_taken_back, tell_member
+from govern.finance.dues.actions.notices import causes_of, has_vote, return_taken_back, tell_member
 from govern.finance.dues.actions.payments import activate_paid_members, review_discounts
 from govern.finance.dues.models import AccountNotice, Payment
 from govern.finance.dues.queries.recoveries import find_debtor
@@ -42,5 +42,5 @@ def restore_payment(actor: Actor, payment: Payment, *, reason: str) -> None:
     review_discounts(actor, payment.member_id, on=day)
     activate_paid_members(actor, {payment.member_id: day})
     # A cause is told only once, and the member must hear of it if the payment really does come back.
-    db.session.execute(update(AccountNotice).filter_by(cause=f"payment:{payment.id}").values(cause=None))
+    db.session.execute(update(AccountNotice).where(AccountNotice.cause.in_(causes_of(payment.id))).values(cause=None))
     tell_member(return_taken_back(payment, day), had_vote=had_vote)
