@@ -213,7 +213,8 @@ def test_money_that_went_out(app, keys):
     assert client.post(f"/bank/lines/{fee}/charge").status_code == 303
     assert client.post(f"/bank/lines/{fee}/charge").status_code == 422
     assert "Bank charges" in client.get(f"/bank/lines/{fee}").text
-    assert client.post(f"/bank/lines/{back}/take-back").status_code == 422
+    assert client.post(f"/bank/lines/{back}/take-back").status_code == 303
+    assert (balance_of(BANK), count_open()) == (48_00, 1)
 
 
 def test_accounts(app, keys):
