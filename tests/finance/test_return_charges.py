@@ -7,7 +7,7 @@ from itertools import permutations
 import pytest
 
 from govern.extensions import db
-from govern.finance.banking.actions.booking import book_charge, book_return, match_entry
+from govern.finance.banking.actions.booking import book_charge, book_payment, book_return, match_entry
 from govern.finance.banking.actions.reopening import take_back
 from govern.finance.banking.queries.accounts import read_statements, rows_up_to
 from govern.finance.banking.queries.agreement import find_agreement
@@ -101,6 +101,25 @@ def test_a_transfer_comes_back_with_charges_in_the_same_sum(app, at_d, is_record
 
     book_return(SYSTEM, back.line, payment, reason="")
     assert (balance_of(BANK), balance_of(BANK_CHARGES), balance_of(RECEIVABLES)) == (-2_50, 2_50, 1560_00)
+
+
+def test_a_restored_payment_that_has_its_line_does_not_absorb_another(app, at_d):
+    (member,), _invoices, _account = billed(1)
+    payment = record_payment(SYSTEM, member, received_on=TODAY - timedelta(days=1), amount_minor=50_00)
+    bring_in(camt(*[transaction(amount, day=TODAY.isoformat()) for amount in ("-50.00", "50.00", "50.00")]))
+    back, first, second = [row.line for row in list_open()]
+    book_return(SYSTEM, back, payment, reason="")
+    match_entry(SYSTEM, first, payment.entry_id)
+    take_back(SYSTEM, back)
+    book_payment(SYSTEM, second, [(member.id, 50_00)])
+    assert balance_of(BANK) == 100_00
+
+
+def test_a_return_dated_tomorrow_is_compared_with_the_books_too(debits):
+    book_charge(SYSTEM, line_of_return(debits[0]))
+    tomorrow = COLLECT + timedelta(days=1)
+    with pytest.raises(RuleBrokenError):
+        return_debit(SYSTEM, debits[0], on=tomorrow, reason="AM04", charges_minor=3_00, ask_if_known=True)
 
 
 def line_of_return(debit):

@@ -364,7 +364,17 @@ def match_entry(actor: Actor, line: BankLine, entry_id: int) -> None:
     entries = {entry.id: entry for entry in list_entries_by_hand(row)}
     if entry_id not in entries:
         raise RuleBrokenError(_("That entry does not match this transaction. Choose again."))
-    _add_booking(actor, line, BookingKind.KNOWN, line.amount_minor, entry_id=entry_id, reason=entries[entry_id].text)
+    # If the entry is a member's payment, that payment must stop waiting for a line.
+    payment_id = db.session.scalar(select(Payment.id).filter_by(entry_id=entry_id))
+    _add_booking(
+        actor,
+        line,
+        BookingKind.KNOWN,
+        line.amount_minor,
+        payment_id=payment_id,
+        entry_id=entry_id,
+        reason=entries[entry_id].text,
+    )
 
 
 def set_aside(actor: Actor, line: BankLine, *, reason: str = "") -> None:

@@ -270,6 +270,7 @@ def return_payment(line: LineRow) -> Response:
 
     def act() -> None:
         book_return(actor(), line.line, get_payment(int_value(form.payment)), reason=text_value(form.reason))
+        # On a line of money out, a part above 0 is a correction of the recorded charges.
         if any(made.amount_minor > 0 for made in list_bookings(line.line)):
             warning = _(
                 "The bank charged less than you recorded, so the cost has been corrected. If you invoiced the "

@@ -9,9 +9,8 @@ from govern.services.cluster.queries import today_here
 
 def check_return_not_entered(payment: Payment, on: date, charges_minor: int = 0) -> None:
     """Refuse a return if an entry has its amount, its charges or their sum: banks list them in either way."""
-    if not payment.received_on <= on <= today_here():
-        # No bank has returned it on such a day.
-        return
+    # Whatever day was typed, the bank can only have returned it between its arrival and today.
+    on = max(payment.received_on, min(on, today_here()))
     check_not_entered(-payment.amount_minor, on)
     if charges_minor:
         check_not_entered(-charges_minor, on)
