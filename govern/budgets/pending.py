@@ -5,14 +5,7 @@ from collections.abc import Iterator
 from datetime import date
 from typing import Any
 
-from sqlalchemy import (
-    Select,
-    and_,
-    bindparam,
-    func,
-    select,
-    union_all,
-)
+from sqlalchemy import Select, and_, bindparam, func, select, union_all
 
 from govern.budgets.models import Booking, Notice, Order
 from govern.budgets.queries.notices import notice_reader_of

@@ -16,13 +16,7 @@ from govern.cli import databases
 from govern.cli.application import make_app, opened
 from govern.cli.archives import Manifest, Verdict, find_verdict, write_archive
 from govern.cli.checking import note_outcome, run_checks
-from govern.cli.copies import (
-    SECRET_VARIABLE,
-    list_installation_files,
-    note_unfinished,
-    record_backup,
-    work_folder,
-)
+from govern.cli.copies import SECRET_VARIABLE, list_installation_files, note_unfinished, record_backup, work_folder
 from govern.cli.migrating import require_version, revisions
 from govern.cli.refusing import refuse
 from govern.database import WRITE, set_mode

@@ -4,11 +4,7 @@ from collections.abc import Iterator
 from datetime import date
 from typing import Any
 
-from sqlalchemy import (
-    Select,
-    exists,
-    select,
-)
+from sqlalchemy import Select, exists, select
 
 from govern.conduct.models import Case, Sitter
 from govern.conduct.queries.cases import waits_for_handler

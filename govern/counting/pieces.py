@@ -11,15 +11,7 @@ from os import stat
 from stat import S_ISREG
 from typing import IO, Any
 
-from govern.counting.document import (
-    MOST_BYTES,
-    Elements,
-    Pairs,
-    check_doubled,
-    check_syntax,
-    parse_json,
-    read_bytes,
-)
+from govern.counting.document import MOST_BYTES, Elements, Pairs, check_doubled, check_syntax, parse_json, read_bytes
 from govern.counting.errors import CountingError, refuse
 
 # Bytes of a file that is simply read at once, and of a piece.

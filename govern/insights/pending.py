@@ -3,11 +3,7 @@
 from collections.abc import Iterator
 from datetime import date
 
-from sqlalchemy import (
-    Select,
-    func,
-    select,
-)
+from sqlalchemy import Select, func, select
 
 from govern.insights.models import Engagement
 from govern.insights.queries.engagement import needs_a_talk

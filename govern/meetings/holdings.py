@@ -3,10 +3,7 @@
 from collections.abc import Iterator
 from datetime import date
 
-from sqlalchemy import (
-    exists,
-    select,
-)
+from sqlalchemy import exists, select
 
 from govern.extensions import db
 from govern.holdings import Holding

@@ -4,15 +4,7 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 from typing import Any
 
-from sqlalchemy import (
-    Row,
-    Select,
-    and_,
-    bindparam,
-    exists,
-    or_,
-    select,
-)
+from sqlalchemy import Row, Select, and_, bindparam, exists, or_, select
 
 from govern.database import at_this_instant
 from govern.kernel.actor import Actor, Capacity, Role

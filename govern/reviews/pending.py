@@ -4,13 +4,7 @@ from collections.abc import Iterator
 from datetime import date, datetime
 from typing import Any
 
-from sqlalchemy import (
-    ColumnElement,
-    Row,
-    Select,
-    and_,
-    select,
-)
+from sqlalchemy import ColumnElement, Row, Select, and_, select
 
 from govern.database import at_this_instant
 from govern.kernel.actor import Actor

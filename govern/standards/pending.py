@@ -4,16 +4,7 @@ from collections.abc import Iterator
 from datetime import date
 from typing import Any
 
-from sqlalchemy import (
-    Date,
-    Select,
-    bindparam,
-    case,
-    exists,
-    func,
-    or_,
-    select,
-)
+from sqlalchemy import Date, Select, bindparam, case, exists, func, or_, select
 from sqlalchemy.orm import aliased
 
 from govern.kernel.actor import Actor, Capacity

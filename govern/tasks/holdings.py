@@ -3,11 +3,7 @@
 from collections.abc import Iterator
 from datetime import date
 
-from sqlalchemy import (
-    and_,
-    or_,
-    select,
-)
+from sqlalchemy import and_, or_, select
 
 from govern.extensions import db
 from govern.holdings import Holding

@@ -4,14 +4,7 @@ from collections.abc import Iterator
 from datetime import date
 from typing import Any
 
-from sqlalchemy import (
-    Row,
-    Select,
-    and_,
-    func,
-    or_,
-    select,
-)
+from sqlalchemy import Row, Select, and_, func, or_, select
 
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to

@@ -22,15 +22,7 @@ from govern.people.accounts.rules.sign_in import check_password
 from govern.services.audit.models import AuditEntry
 from govern.services.notifications.models import Mail
 from tests.support import factories
-from tests.support.accounts import (
-    PASSWORD,
-    found_house,
-    hash_cheaply,
-    is_in,
-    make_session,
-    post,
-    sign_in,
-)
+from tests.support.accounts import PASSWORD, found_house, hash_cheaply, is_in, make_session, post, sign_in
 from tests.support.client import counted_statements
 from tests.support.pages import has, leads_to, wrong_fields
 

@@ -12,10 +12,7 @@ from govern.kernel.actor import Capacity, Role
 from govern.meetings.actions.agenda import add_item
 from govern.meetings.actions.attendance import record_attendance
 from govern.meetings.actions.calling import call_meeting
-from govern.meetings.actions.minutes import (
-    circulate,
-    write_minute,
-)
+from govern.meetings.actions.minutes import circulate, write_minute
 from govern.meetings.actions.planning import plan_meeting
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.meetings import list_items

@@ -17,11 +17,7 @@ from govern.budgets.queries import spending
 from govern.budgets.queries.notices import HeldPayment, find_notice, get_held
 from govern.budgets.queries.plans import explain_hold, read_years
 from govern.budgets.queries.spending import Place
-from govern.budgets.queries.statements import (
-    Proof,
-    get_proof,
-    is_in_statement,
-)
+from govern.budgets.queries.statements import Proof, get_proof, is_in_statement
 from govern.budgets.routes.blueprint import bp
 from govern.budgets.rules.access import may_manage_budgets, may_read_held
 from govern.budgets.rules.spending import PROOFS, proof_key

@@ -11,13 +11,7 @@ from werkzeug.wrappers import Response
 from govern.budgets.actions.statements import send_statement
 from govern.budgets.forms.spending import PROOF_NAMES
 from govern.budgets.models import Statement
-from govern.budgets.queries.statements import (
-    Account,
-    get_account,
-    get_statement,
-    list_claims,
-    list_corrections,
-)
+from govern.budgets.queries.statements import Account, get_account, get_statement, list_claims, list_corrections
 from govern.budgets.routes.blueprint import bp
 from govern.budgets.rules.access import may_manage_budgets, may_read_account
 from govern.finance.invoices.queries.papers import sender_on

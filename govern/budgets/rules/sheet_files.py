@@ -7,12 +7,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 
-from govern.budgets.rules.columns import (
-    UNDECIDED,
-    Cells,
-    known_headings,
-    role_of,
-)
+from govern.budgets.rules.columns import UNDECIDED, Cells, known_headings, role_of
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.tables.headings import Understood

@@ -6,16 +6,7 @@ from govern.conduct.actions.reports import outdate_report
 from govern.conduct.actions.screening import hold
 from govern.conduct.models import Case, Ruling
 from govern.conduct.queries.position import is_moot, position_of
-from govern.conduct.rules.terms import (
-    Exclusion,
-    Outcome,
-    Rung,
-    Side,
-    Source,
-    Stance,
-    State,
-    Step,
-)
+from govern.conduct.rules.terms import Exclusion, Outcome, Rung, Side, Source, Stance, State, Step
 from govern.kernel.actor import SYSTEM
 from govern.people.members.actions.restrictions import lift_restriction, restrict_vote
 from govern.people.members.actions.status import move_member

@@ -8,11 +8,7 @@ from govern.conduct.actions.changes import StepInProgress, drop_draft
 from govern.conduct.models import Case, Sitter
 from govern.conduct.queries.people import Person, list_bench, list_people, list_seat_holders
 from govern.conduct.rules.bench import check_bench
-from govern.conduct.rules.terms import (
-    BENCHES,
-    Side,
-    Step,
-)
+from govern.conduct.rules.terms import BENCHES, Side, Step
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _

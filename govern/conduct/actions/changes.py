@@ -15,16 +15,7 @@ from govern.conduct.queries.reports import is_under_appeal
 from govern.conduct.queries.verification import fingerprint
 from govern.conduct.rules.deadlines import deadline
 from govern.conduct.rules.procedure import whose_turn
-from govern.conduct.rules.terms import (
-    PARTIES,
-    READERS,
-    Circle,
-    Outcome,
-    Side,
-    Stance,
-    State,
-    Step,
-)
+from govern.conduct.rules.terms import PARTIES, READERS, Circle, Outcome, Side, Stance, State, Step
 from govern.conduct.rules.withholding import BLACK
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM

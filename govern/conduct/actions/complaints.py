@@ -21,14 +21,7 @@ from govern.conduct.models import Case, Charge, FurtherClause
 from govern.conduct.queries.clauses import list_clauses, promise_of
 from govern.conduct.queries.position import get_by_laws
 from govern.conduct.rules.admission import FEWEST_BOUND, list_doubts
-from govern.conduct.rules.terms import (
-    Circle,
-    Promise,
-    Side,
-    Source,
-    State,
-    Step,
-)
+from govern.conduct.rules.terms import Circle, Promise, Side, Source, State, Step
 from govern.extensions import db
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _

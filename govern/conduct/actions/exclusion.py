@@ -6,11 +6,7 @@ from govern.conduct.actions.changes import StepInProgress
 from govern.conduct.queries.papers import find_name_parts
 from govern.conduct.queries.people import list_names
 from govern.conduct.rules.reports import check_report
-from govern.conduct.rules.terms import (
-    Circle,
-    Exclusion,
-    Step,
-)
+from govern.conduct.rules.terms import Circle, Exclusion, Step
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _

@@ -3,15 +3,7 @@
 from govern.conduct.actions.changes import StepInProgress, close_case, enter_state, set_stance
 from govern.conduct.actions.hearing import note_answer
 from govern.conduct.queries.position import position_of
-from govern.conduct.rules.terms import (
-    PARTIES,
-    Outcome,
-    Side,
-    Source,
-    Stance,
-    State,
-    own_circle,
-)
+from govern.conduct.rules.terms import PARTIES, Outcome, Side, Source, Stance, State, own_circle
 
 
 def write(move: StepInProgress, *, private: bool = False) -> None:

@@ -5,14 +5,7 @@ from secrets import token_hex
 
 from sqlalchemy import select
 
-from govern.conduct.actions.changes import (
-    CLOCK,
-    StepInProgress,
-    add_entry,
-    changing,
-    drop_draft,
-    last_day,
-)
+from govern.conduct.actions.changes import CLOCK, StepInProgress, add_entry, changing, drop_draft, last_day
 from govern.conduct.actions.hearing import ask_to_answer
 from govern.conduct.models import Case, Sitter
 from govern.conduct.queries.cases import get_case

@@ -9,14 +9,7 @@ from govern.conduct.queries.papers import find_name_parts
 from govern.conduct.queries.people import list_names
 from govern.conduct.queries.position import get_by_laws
 from govern.conduct.rules.reports import check_report, list_possible_names, without_title
-from govern.conduct.rules.terms import (
-    PARTIES,
-    Report,
-    Rung,
-    Stance,
-    State,
-    Step,
-)
+from govern.conduct.rules.terms import PARTIES, Report, Rung, Stance, State, Step
 from govern.conduct.rules.withholding import find_words
 from govern.extensions import db
 from govern.kernel.messages import gettext as _

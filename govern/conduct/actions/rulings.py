@@ -11,14 +11,7 @@ from govern.conduct.queries.people import list_bench
 from govern.conduct.queries.position import get_by_laws, proposed_rung
 from govern.conduct.rules.bench import has_fallen, is_carried
 from govern.conduct.rules.rulings import Terms, check_findings, check_terms
-from govern.conduct.rules.terms import (
-    BENCHES,
-    Side,
-    Source,
-    State,
-    Step,
-    own_circle,
-)
+from govern.conduct.rules.terms import BENCHES, Side, Source, State, Step, own_circle
 from govern.extensions import db
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _

@@ -29,12 +29,7 @@ from govern.conduct.models import Case, Sitter
 from govern.conduct.queries.papers import as_passed_on
 from govern.conduct.queries.position import position_of
 from govern.conduct.rules.procedure import check_step, needs_second_person
-from govern.conduct.rules.terms import (
-    READERS,
-    Outcome,
-    Side,
-    Step,
-)
+from govern.conduct.rules.terms import READERS, Outcome, Side, Step
 from govern.conduct.rules.withholding import DoubtError
 from govern.extensions import db
 from govern.kernel.errors import NotAllowedError, RuleBrokenError

@@ -2,12 +2,7 @@
 
 from govern.conduct.actions.changes import StepInProgress, close_case, enter_state
 from govern.conduct.actions.hearing import ask_to_answer
-from govern.conduct.rules.terms import (
-    Circle,
-    Outcome,
-    Side,
-    State,
-)
+from govern.conduct.rules.terms import Circle, Outcome, Side, State
 from govern.services.cluster.queries import today_here
 
 

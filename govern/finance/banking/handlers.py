@@ -7,10 +7,7 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.finance.banking.actions.reopening import take_back
 from govern.finance.banking.models import BankLine, LineBooking
-from govern.finance.banking.queries.lines import (
-    get_collector,
-    list_bookings,
-)
+from govern.finance.banking.queries.lines import get_collector, list_bookings
 from govern.finance.dues.models import Payment
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError

@@ -3,11 +3,7 @@
 from collections.abc import Iterator
 from datetime import date
 
-from sqlalchemy import (
-    Select,
-    func,
-    select,
-)
+from sqlalchemy import Select, func, select
 
 from govern.finance.banking.models import BankLine
 from govern.finance.banking.queries.lines import is_open

@@ -5,17 +5,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
 
-from sqlalchemy import (
-    ColumnElement,
-    Row,
-    and_,
-    case,
-    distinct,
-    exists,
-    func,
-    select,
-    true,
-)
+from sqlalchemy import ColumnElement, Row, and_, case, distinct, exists, func, select, true
 
 from govern.database import Folded
 from govern.extensions import db

@@ -4,11 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from sqlalchemy import (
-    extract,
-    func,
-    select,
-)
+from sqlalchemy import extract, func, select
 
 from govern.extensions import db
 from govern.insights.models import Figure, Threshold

@@ -4,13 +4,7 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
-from sqlalchemy import (
-    ColumnElement,
-    exists,
-    func,
-    select,
-    true,
-)
+from sqlalchemy import ColumnElement, exists, func, select, true
 
 from govern.database import Folded
 from govern.extensions import db

@@ -6,10 +6,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from sqlalchemy import (
-    func,
-    select,
-)
+from sqlalchemy import func, select
 
 from govern.extensions import db
 from govern.finance.ledger.queries.periods import closed_through, first_booked_on

@@ -21,13 +21,7 @@ from govern.meetings.queries.participants import Addressee, list_without_delegat
 from govern.meetings.queries.votes import list_prepared, words_to_vote
 from govern.meetings.rules.competition import check_released
 from govern.meetings.rules.lifecycle import CAME, MeetingState, Mode, Presence
-from govern.meetings.rules.planning import (
-    check_call,
-    check_cancelling,
-    check_moving,
-    check_period,
-    took_place,
-)
+from govern.meetings.rules.planning import check_call, check_cancelling, check_moving, check_period, took_place
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.voting.votes.actions.preparing import announce_vote

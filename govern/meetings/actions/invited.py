@@ -8,11 +8,7 @@ from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.meetings.actions import invitations
 from govern.meetings.actions.attendance import strike_lines
 from govern.meetings.models import Attendance, Meeting
-from govern.meetings.queries.attendance import (
-    lines_of,
-    list_invited,
-    list_lines,
-)
+from govern.meetings.queries.attendance import lines_of, list_invited, list_lines
 from govern.meetings.queries.lists import list_coming_meetings
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.participants import list_participants

@@ -15,9 +15,7 @@ from govern.meetings.queries.item_lines import list_item_lines
 from govern.meetings.queries.meetings import list_items
 from govern.meetings.queries.participants import list_participants
 from govern.meetings.queries.votes import list_meeting_votes
-from govern.meetings.rules.corrections import (
-    last_day_for_corrections,
-)
+from govern.meetings.rules.corrections import last_day_for_corrections
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.meetings.rules.minutes import check_circulating, text_mark
 from govern.services.audit.actions import record

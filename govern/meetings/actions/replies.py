@@ -10,13 +10,7 @@ from govern.kernel.messages import gettext as _
 from govern.meetings.actions import invitations
 from govern.meetings.actions.attendance import refresh_open_pages, strike_lines
 from govern.meetings.models import Attendance, Meeting
-from govern.meetings.queries.attendance import (
-    lines_of,
-    list_invited,
-    list_lines,
-    list_stand_ins,
-    participant_of,
-)
+from govern.meetings.queries.attendance import lines_of, list_invited, list_lines, list_stand_ins, participant_of
 from govern.meetings.queries.lists import list_coming_meetings
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.presence import count_expected

@@ -2,15 +2,7 @@
 
 from collections.abc import Collection
 
-from sqlalchemy import (
-    ColumnElement,
-    Select,
-    and_,
-    false,
-    or_,
-    select,
-    true,
-)
+from sqlalchemy import ColumnElement, Select, and_, false, or_, select, true
 
 from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity, Role

@@ -8,11 +8,7 @@ from sqlalchemy import func, select
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.meetings.models import (
-    Attendance,
-    Correction,
-    Meeting,
-)
+from govern.meetings.models import Attendance, Correction, Meeting
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.votes import list_meeting_votes

@@ -9,15 +9,7 @@ from govern.database import fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
-from govern.meetings.models import (
-    ActionItem,
-    AgendaItem,
-    Attendance,
-    Correction,
-    Meeting,
-    MinuteVersion,
-    Objection,
-)
+from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, Meeting, MinuteVersion, Objection
 from govern.meetings.queries.attendance import list_with_movements
 from govern.meetings.queries.item_lines import ItemLine, list_item_lines
 from govern.meetings.queries.objections import objections_of

@@ -12,9 +12,7 @@ from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.meetings import get_item, get_meeting
 from govern.meetings.queries.votes import is_confidential, list_free_votes
 from govern.meetings.routes.blueprint import bp
-from govern.meetings.rules.access import (
-    may_manage_meetings,
-)
+from govern.meetings.rules.access import may_manage_meetings
 from govern.meetings.rules.lifecycle import MeetingState
 from govern.meetings.rules.planning import check_prepared
 from govern.web.access import actor, allow

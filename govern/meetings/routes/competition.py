@@ -16,12 +16,7 @@ from govern.meetings.queries.votes import words_to_vote
 from govern.meetings.routes import labels
 from govern.meetings.routes.agenda import back_to_agenda
 from govern.meetings.routes.blueprint import bp
-from govern.meetings.rules.access import (
-    may_manage_meetings,
-    may_object_to_item,
-    may_read_meeting,
-    may_release_items,
-)
+from govern.meetings.rules.access import may_manage_meetings, may_object_to_item, may_read_meeting, may_release_items
 from govern.meetings.rules.competition import blocking_sentences, is_own_purchase, words_to_release
 from govern.web.access import actor, allow
 from govern.web.forms import flash_message, submitted

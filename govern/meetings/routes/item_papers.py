@@ -6,9 +6,7 @@ from govern.meetings.models import AgendaItem
 from govern.meetings.queries.meetings import get_item
 from govern.meetings.queries.papers import lock_item, may_read_papers, why_fixed
 from govern.meetings.queries.votes import is_confidential
-from govern.meetings.rules.access import (
-    chairs_meeting,
-)
+from govern.meetings.rules.access import chairs_meeting
 from govern.people.bodies.rules import BodyKind
 from govern.services.attachments.rules.places import Holder
 

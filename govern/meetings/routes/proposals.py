@@ -13,10 +13,7 @@ from govern.meetings.queries.next_agenda import list_latest
 from govern.meetings.queries.proposals import get_proposal, list_demands, list_proposals
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.rules import access
-from govern.meetings.rules.access import (
-    may_propose_items,
-    may_propose_to_body,
-)
+from govern.meetings.rules.access import may_propose_items, may_propose_to_body
 from govern.people.bodies.queries import get_body_by_id, list_bodies
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, attempt, flash_message, prefilled

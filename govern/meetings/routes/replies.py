@@ -18,9 +18,7 @@ from govern.meetings.queries.meetings import day_of_meeting, get_meeting
 from govern.meetings.routes import labels
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.routes.proxies import takes_proxies
-from govern.meetings.rules.access import (
-    may_read_meeting,
-)
+from govern.meetings.rules.access import may_read_meeting
 from govern.meetings.rules.lifecycle import Answer, MeetingState, Mode
 from govern.people.accounts.queries.people import get_user
 from govern.web.access import find_actor, public

@@ -28,13 +28,7 @@ from govern.meetings.routes.opening import (
     open_from_form,
     show_opening,
 )
-from govern.meetings.routes.vote_block import (
-    find_chosen_vote,
-    finish_step,
-    form_prefix,
-    list_candidates,
-    show_block,
-)
+from govern.meetings.routes.vote_block import find_chosen_vote, finish_step, form_prefix, list_candidates, show_block
 from govern.meetings.routes.writing import back_to_item
 from govern.meetings.rules.access import may_manage_meetings
 from govern.voting.votes.queries.room import list_voices

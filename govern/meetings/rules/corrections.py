@@ -5,10 +5,7 @@ from datetime import date, timedelta
 
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings.rules.lifecycle import (
-    MinutesState,
-    Presence,
-)
+from govern.meetings.rules.lifecycle import MinutesState, Presence
 from govern.meetings.rules.minutes import text_mark
 
 CORRECTION_DAYS = 10

@@ -3,10 +3,7 @@
 from collections.abc import Mapping
 from typing import Any
 
-from sqlalchemy import (
-    Select,
-    select,
-)
+from sqlalchemy import Select, select
 
 from govern.kernel.actor import Actor
 from govern.meetings.models import AgendaItem, Meeting

@@ -3,10 +3,7 @@
 from werkzeug.wrappers import Response
 
 from govern.overview.queries.bundle import build_bundle
-from govern.overview.queries.dossier import (
-    decision_of,
-    get_declared_vote,
-)
+from govern.overview.queries.dossier import decision_of, get_declared_vote
 from govern.overview.routes.blueprint import bp
 from govern.overview.routes.dossiers import DossierPrinter
 from govern.overview.rules.access import may_export_decision

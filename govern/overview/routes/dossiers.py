@@ -12,13 +12,7 @@ from werkzeug.wrappers import Response
 from govern.extensions import db
 from govern.finance.invoices.queries.papers import sender_on
 from govern.kernel.actor import Actor, Capacity, Role
-from govern.overview.queries.dossier import (
-    DeclaredVote,
-    Dossier,
-    decision_of,
-    get_decision_head,
-    load_dossier,
-)
+from govern.overview.queries.dossier import DeclaredVote, Dossier, decision_of, get_decision_head, load_dossier
 from govern.overview.routes.blueprint import bp
 from govern.overview.routes.decision_rows import EFFECTS, OUTCOMES, effect_tag
 from govern.overview.routes.register_entries import ACTS

@@ -3,9 +3,7 @@
 from collections.abc import Iterator
 from datetime import date
 
-from sqlalchemy import (
-    select,
-)
+from sqlalchemy import select
 
 from govern.extensions import db
 from govern.holdings import Holding

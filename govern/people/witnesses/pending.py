@@ -3,10 +3,7 @@
 from collections.abc import Iterator
 from datetime import date
 
-from sqlalchemy import (
-    Select,
-    select,
-)
+from sqlalchemy import Select, select
 
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to

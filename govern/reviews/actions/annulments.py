@@ -5,17 +5,8 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
 from govern.reviews import mails
-from govern.reviews.queries.reviews import (
-    get_line,
-    lines_of,
-    list_open,
-    lock_review,
-    pauses_of,
-)
-from govern.reviews.rules.clock import (
-    OPEN,
-    state_of,
-)
+from govern.reviews.queries.reviews import get_line, lines_of, list_open, lock_review, pauses_of
+from govern.reviews.rules.clock import OPEN, state_of
 from govern.reviews.rules.record import WITHDRAWN
 from govern.services.audit.actions import record
 from govern.voting.votes.models import Decision

@@ -13,11 +13,7 @@ from govern.people.interests.queries import check_confirmed
 from govern.reviews import mails, signals
 from govern.reviews.models import LateReaction, Review, ReviewPause
 from govern.reviews.queries.liaisons import list_liaisons
-from govern.reviews.queries.reviews import (
-    get_line,
-    lock_review,
-    pauses_of,
-)
+from govern.reviews.queries.reviews import get_line, lock_review, pauses_of
 from govern.reviews.rules.access import may_answer_review, may_reply_to_question
 from govern.reviews.rules.answers import REPLY_DAYS, check_answer, check_interest, check_question, check_reply
 from govern.reviews.rules.clock import (

@@ -7,19 +7,8 @@ from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
 from govern.reviews import mails, signals
 from govern.reviews.models import Review
-from govern.reviews.queries.reviews import (
-    get_line,
-    lines_of,
-    list_unrecorded_deemings,
-    lock_review,
-    pauses_of,
-)
-from govern.reviews.rules.clock import (
-    CERTIFICATE_DOCUMENT,
-    ReviewState,
-    end_of,
-    state_of,
-)
+from govern.reviews.queries.reviews import get_line, lines_of, list_unrecorded_deemings, lock_review, pauses_of
+from govern.reviews.rules.clock import CERTIFICATE_DOCUMENT, ReviewState, end_of, state_of
 from govern.reviews.rules.record import STARTED
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, list_departments

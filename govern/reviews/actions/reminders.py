@@ -6,17 +6,8 @@ from collections.abc import Sequence
 from govern.extensions import db
 from govern.kernel import clock
 from govern.reviews import mails
-from govern.reviews.queries.reviews import (
-    get_line,
-    list_open_questions,
-    list_running,
-    lock_review,
-    pauses_of,
-)
-from govern.reviews.rules.clock import (
-    ReviewState,
-    state_of,
-)
+from govern.reviews.queries.reviews import get_line, list_open_questions, list_running, lock_review, pauses_of
+from govern.reviews.rules.clock import ReviewState, state_of
 from govern.reviews.rules.reminders import is_reminder_due, is_reply_reminder_due
 from govern.services.cluster.queries import find_cluster
 from govern.services.jobs.actions.periodic import do_each

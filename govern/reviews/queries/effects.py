@@ -2,13 +2,7 @@
 
 from collections.abc import Collection, Mapping
 
-from sqlalchemy import (
-    ColumnElement,
-    SQLColumnExpression,
-    and_,
-    exists,
-    select,
-)
+from sqlalchemy import ColumnElement, SQLColumnExpression, and_, exists, select
 
 from govern.extensions import db
 from govern.kernel import clock

@@ -3,11 +3,7 @@
 from collections.abc import Sequence
 from typing import Any
 
-from sqlalchemy import (
-    Select,
-    and_,
-    or_,
-)
+from sqlalchemy import Select, and_, or_
 
 from govern.extensions import db
 from govern.reviews.models import Review

@@ -4,15 +4,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Any
 
-from sqlalchemy import (
-    ColumnElement,
-    Select,
-    and_,
-    false,
-    func,
-    literal,
-    or_,
-)
+from sqlalchemy import ColumnElement, Select, and_, false, func, literal, or_
 
 from govern.database import holds_text
 from govern.kernel import clock

@@ -5,13 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from typing import Any
 
-from sqlalchemy import (
-    Select,
-    and_,
-    exists,
-    func,
-    select,
-)
+from sqlalchemy import Select, and_, exists, func, select
 
 from govern.database import fetch
 from govern.extensions import db

@@ -3,12 +3,7 @@
 from collections.abc import Iterator
 from datetime import date
 
-from sqlalchemy import (
-    Select,
-    distinct,
-    func,
-    select,
-)
+from sqlalchemy import Select, distinct, func, select
 
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to

@@ -17,15 +17,7 @@ from govern.standards.models import Answer, Waiting
 from govern.standards.queries.evidence import concerns, is_newest, list_proofs
 from govern.standards.queries.questions import Catalogue, Question, Questionnaire, get_catalogue
 from govern.standards.rules.clauses import Clause
-from govern.standards.rules.commitments import (
-    ANSWER_PERIOD,
-    WAITING,
-    Choice,
-    Proof,
-    State,
-    last_proof,
-    sort_by_state,
-)
+from govern.standards.rules.commitments import ANSWER_PERIOD, WAITING, Choice, Proof, State, last_proof, sort_by_state
 
 Pair = tuple[int, int]
 """Member and standard."""

@@ -12,12 +12,7 @@ from govern.standards.queries.editions import AdoptedEdition
 from govern.standards.queries.evidence import in_effect, serves
 from govern.standards.queries.questions import Catalogue, Question, Questionnaire, get_catalogue
 from govern.standards.rules.clauses import Clause
-from govern.standards.rules.commitments import (
-    PUBLIC_STATES,
-    Choice,
-    PublicState,
-    State,
-)
+from govern.standards.rules.commitments import PUBLIC_STATES, Choice, PublicState, State
 
 
 class MatrixRow(NamedTuple):

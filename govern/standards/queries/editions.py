@@ -7,11 +7,7 @@ from functools import lru_cache
 from itertools import groupby
 from typing import Any
 
-from sqlalchemy import (
-    Row,
-    or_,
-    select,
-)
+from sqlalchemy import Row, or_, select
 
 from govern.database import fetch
 from govern.extensions import db
@@ -21,11 +17,7 @@ from govern.kernel.errors import NotFoundError
 from govern.reviews.queries.effects import states_of
 from govern.reviews.rules.effects import Effect, EffectState
 from govern.services.cluster.queries import get_cluster, today_here
-from govern.standards.models import (
-    Edition,
-    Standard,
-    StandardReviewer,
-)
+from govern.standards.models import Edition, Standard, StandardReviewer
 from govern.standards.rules.clauses import Clause, read_clauses
 from govern.standards.rules.editions import starts_on
 from govern.voting.votes.models import Decision, Motion, Vote

@@ -2,9 +2,7 @@
 
 from collections.abc import Collection, Sequence
 
-from sqlalchemy import (
-    select,
-)
+from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel.canonical import sha256_hex
@@ -13,9 +11,7 @@ from govern.kernel.messages import gettext as _
 from govern.people.members.queries.categories import list_categories
 from govern.services.audit.queries.payloads import compare_with_entries, read_afterwards
 from govern.services.cluster.queries import today_here
-from govern.standards.models import (
-    Edition,
-)
+from govern.standards.models import Edition
 from govern.standards.queries.editions import Course, in_force, list_adopted, list_courses
 from govern.standards.queries.laws import list_instruments
 from govern.standards.rules.blocks import read_blocks

@@ -3,21 +3,11 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from sqlalchemy import (
-    ColumnElement,
-    Row,
-    exists,
-    or_,
-    select,
-)
+from sqlalchemy import ColumnElement, Row, exists, or_, select
 
 from govern.extensions import db
 from govern.people.members.queries.register import member_card
-from govern.standards.models import (
-    Instrument,
-    SourceChange,
-    StandardReviewer,
-)
+from govern.standards.models import Instrument, SourceChange, StandardReviewer
 from govern.tasks.queries.tasks import STATES
 from govern.tasks.rules import TO_DO
 

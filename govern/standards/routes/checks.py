@@ -24,9 +24,7 @@ from govern.standards.queries.questions import get_catalogue
 from govern.standards.routes.blueprint import bp
 from govern.standards.routes.commitments import links
 from govern.standards.routes.evidence import evidence_page
-from govern.standards.rules.access import (
-    may_draft_standard,
-)
+from govern.standards.rules.access import may_draft_standard
 from govern.standards.rules.clauses import Clause
 from govern.standards.rules.commitments import Proof
 from govern.web.access import actor, allow

@@ -18,12 +18,7 @@ from govern.standards.queries.checkers import may_check_request, may_see_checks
 from govern.standards.queries.commitments import CommitmentLine, Party, find_party, list_answers, open_book
 from govern.standards.routes import labels
 from govern.standards.routes.blueprint import bp
-from govern.standards.rules.access import (
-    may_answer_clauses,
-    may_compare_members,
-    may_read_answers,
-    may_see_network,
-)
+from govern.standards.rules.access import may_answer_clauses, may_compare_members, may_read_answers, may_see_network
 from govern.standards.rules.commitments import WARNING_PERIOD, Choice, State
 from govern.tasks.rules import answers_for
 from govern.web.access import actor, allow

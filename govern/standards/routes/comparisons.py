@@ -9,12 +9,7 @@ from govern.standards.queries.questions import get_catalogue
 from govern.standards.routes import labels
 from govern.standards.routes.blueprint import bp
 from govern.standards.routes.commitments import STATES, links
-from govern.standards.rules.access import (
-    may_compare_members,
-    may_draft_standard,
-    may_read_all_answers,
-    may_see_network,
-)
+from govern.standards.rules.access import may_compare_members, may_draft_standard, may_read_all_answers, may_see_network
 from govern.standards.rules.commitments import PUBLIC_STATES, State
 from govern.web.access import actor, allow
 from govern.web.pages import page

@@ -15,11 +15,7 @@ from govern.standards.models import SourceChange
 from govern.standards.queries.laws import list_changes, list_instruments, reviews_standards
 from govern.standards.routes import labels
 from govern.standards.routes.blueprint import bp
-from govern.standards.rules.access import (
-    may_manage_standards,
-    may_read_standards,
-    may_record_law_change,
-)
+from govern.standards.rules.access import may_manage_standards, may_read_standards, may_record_law_change
 from govern.standards.rules.clauses import Clause, comes_from
 from govern.web.access import actor, allow
 from govern.web.forms import attempt

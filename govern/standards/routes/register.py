@@ -19,11 +19,7 @@ from govern.standards.queries.laws import list_instruments
 from govern.standards.routes import labels
 from govern.standards.routes.blueprint import bp
 from govern.standards.routes.commitments import links
-from govern.standards.rules.access import (
-    may_draft_standard,
-    may_manage_standards,
-    may_read_standards,
-)
+from govern.standards.rules.access import may_draft_standard, may_manage_standards, may_read_standards
 from govern.standards.rules.blocks import read_blocks
 from govern.standards.rules.faults import turned_round
 from govern.standards.rules.reading import write_standard

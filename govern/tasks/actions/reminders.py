@@ -15,11 +15,7 @@ from govern.tasks.models import Task
 from govern.tasks.queries.goals import list_to_judge
 from govern.tasks.queries.shared import list_running_series
 from govern.tasks.queries.tasks import list_pressing
-from govern.tasks.rules import (
-    Owner,
-    owner_of,
-    reminder_due,
-)
+from govern.tasks.rules import Owner, owner_of, reminder_due
 
 
 def repeat_tasks(_arguments: object = None) -> None:

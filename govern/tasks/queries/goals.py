@@ -4,14 +4,7 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
-from sqlalchemy import (
-    ColumnElement,
-    Row,
-    Select,
-    and_,
-    or_,
-    select,
-)
+from sqlalchemy import ColumnElement, Row, Select, and_, or_, select
 
 from govern.database import fetch
 from govern.extensions import db
@@ -21,10 +14,7 @@ from govern.tasks import signals
 from govern.tasks.models import Goal, Task
 from govern.tasks.queries.access import is_readable_by
 from govern.tasks.queries.tasks import select_with_owner
-from govern.tasks.rules import (
-    TO_DO,
-    TaskState,
-)
+from govern.tasks.rules import TO_DO, TaskState
 
 MOST_GOALS = 200
 

@@ -4,11 +4,7 @@ from collections import defaultdict
 from datetime import date
 from typing import NamedTuple
 
-from sqlalchemy import (
-    func,
-    literal,
-    select,
-)
+from sqlalchemy import func, literal, select
 
 from govern.extensions import db
 from govern.kernel.actor import Role
@@ -19,10 +15,7 @@ from govern.people.bodies.models import Body, Seat
 from govern.people.members.models import Member
 from govern.people.members.queries.register import list_roll
 from govern.services.cluster.models import Department
-from govern.tasks.rules import (
-    ANSWERING_ROLES,
-    Owner,
-)
+from govern.tasks.rules import ANSWERING_ROLES, Owner
 
 ACTING_ROLES = (*ANSWERING_ROLES, Role.SEAT, Role.CHAIR, Role.LIAISON, Role.SECRETARIAT)
 

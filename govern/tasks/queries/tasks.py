@@ -5,16 +5,7 @@ from datetime import date
 from enum import StrEnum
 from typing import Any
 
-from sqlalchemy import (
-    ColumnElement,
-    Row,
-    Select,
-    and_,
-    false,
-    func,
-    or_,
-    select,
-)
+from sqlalchemy import ColumnElement, Row, Select, and_, false, func, or_, select
 
 from govern.database import fetch, holds_text
 from govern.extensions import db
@@ -25,14 +16,7 @@ from govern.services.attachments.queries import PaperVersions, group_versions, w
 from govern.services.cluster.models import Department
 from govern.tasks.models import Task, TaskEvent
 from govern.tasks.queries.access import belongs_to, has_part_for, is_followed_by, is_not_of_colleague, is_readable_by
-from govern.tasks.rules import (
-    ENDED,
-    SOON,
-    TO_DO,
-    Owner,
-    TaskState,
-    may_read_tasks,
-)
+from govern.tasks.rules import ENDED, SOON, TO_DO, Owner, TaskState, may_read_tasks
 from govern.tasks.signals import Sources
 
 STATES = select(Task.id, Task.state, Task.source_kind, Task.source_id).subquery("task_states")

@@ -7,10 +7,7 @@ from werkzeug.wrappers import Response
 from govern.services.cluster.queries import today_here, translated_for
 from govern.tasks import rules
 from govern.tasks.actions.goals import close_missed_goal, judge_goal, set_goal
-from govern.tasks.forms import (
-    GoalForm,
-    owner_named,
-)
+from govern.tasks.forms import GoalForm, owner_named
 from govern.tasks.models import Goal, Task
 from govern.tasks.queries.goals import get_goal, list_goals, list_measurements
 from govern.tasks.queries.tasks import get_task

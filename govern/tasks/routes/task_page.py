@@ -17,22 +17,8 @@ from govern.services.cluster.queries import today_here
 from govern.tasks import rules, signals
 from govern.tasks.actions.editing import edit_task, wording_of
 from govern.tasks.actions.messages import answer_request_for_time, ask_for_time, comment_on_task
-from govern.tasks.actions.tasks import (
-    accept_task,
-    cancel_task,
-    complete_task,
-    decline_task,
-    reassign_task,
-    reopen_task,
-)
-from govern.tasks.forms import (
-    CancelForm,
-    LongerForm,
-    NoteForm,
-    OwnerForm,
-    ReassignForm,
-    key_of,
-)
+from govern.tasks.actions.tasks import accept_task, cancel_task, complete_task, decline_task, reassign_task, reopen_task
+from govern.tasks.forms import CancelForm, LongerForm, NoteForm, OwnerForm, ReassignForm, key_of
 from govern.tasks.models import Task
 from govern.tasks.queries.access import find_reach, list_barred_task_ids
 from govern.tasks.queries.goals import find_goal, list_measurements

@@ -4,13 +4,7 @@ from collections.abc import Iterator
 from datetime import date
 from typing import Any
 
-from sqlalchemy import (
-    Select,
-    bindparam,
-    exists,
-    or_,
-    select,
-)
+from sqlalchemy import Select, bindparam, exists, or_, select
 
 from govern.database import at_this_instant
 from govern.kernel.actor import Actor, Capacity

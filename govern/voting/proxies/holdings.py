@@ -3,11 +3,7 @@
 from collections.abc import Iterator
 from datetime import date
 
-from sqlalchemy import (
-    exists,
-    or_,
-    select,
-)
+from sqlalchemy import exists, or_, select
 
 from govern.holdings import Holding
 from govern.people.accounts.models import Appointment

@@ -3,12 +3,7 @@
 from collections.abc import Iterator
 from datetime import date
 
-from sqlalchemy import (
-    ColumnElement,
-    exists,
-    or_,
-    select,
-)
+from sqlalchemy import ColumnElement, exists, or_, select
 
 from govern.extensions import db
 from govern.holdings import Holding

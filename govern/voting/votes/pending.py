@@ -4,12 +4,7 @@ from collections.abc import Iterator
 from datetime import date
 from typing import Any
 
-from sqlalchemy import (
-    Select,
-    and_,
-    case,
-    select,
-)
+from sqlalchemy import Select, and_, case, select
 
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to

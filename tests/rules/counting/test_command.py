@@ -8,15 +8,7 @@ import pytest
 
 from govern.counting.command import METHODS, run
 from tests.rules.counting.calling import counted, refused, write
-from tests.rules.counting.material import (
-    BLT,
-    PB,
-    approval,
-    budget,
-    first_call,
-    ranked,
-    tennessee,
-)
+from tests.rules.counting.material import BLT, PB, approval, budget, first_call, ranked, tennessee
 from tests.support.counting import LEGRAND
 
 

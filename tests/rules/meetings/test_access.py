@@ -7,11 +7,7 @@ import pytest
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings.rules import access, approval
 from govern.people.bodies.rules import BodyKind
-from tests.rules.meetings.material import (
-    APPROVED,
-    CIRCULATED,
-    meeting,
-)
+from tests.rules.meetings.material import APPROVED, CIRCULATED, meeting
 from tests.support.rule_tables import ALLOWED, expect
 
 

@@ -9,18 +9,7 @@ from govern.meetings.rules import approval, corrections
 from govern.meetings.rules.corrections import ListChange
 from govern.meetings.rules.lifecycle import Duty, Outcome, Presence
 from govern.meetings.rules.minutes import check_circulating, check_tasks, text_mark
-from tests.rules.meetings.material import (
-    APPROVED,
-    CALLED,
-    CIRCULATED,
-    DRAFT,
-    END,
-    HELD,
-    SECOND,
-    START,
-    item,
-    meeting,
-)
+from tests.rules.meetings.material import APPROVED, CALLED, CIRCULATED, DRAFT, END, HELD, SECOND, START, item, meeting
 from tests.support.rule_tables import ALLOWED, expect
 
 UNTIL = date(2026, 11, 30)

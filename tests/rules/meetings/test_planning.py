@@ -8,17 +8,7 @@ from govern.meetings.rules import planning
 from govern.meetings.rules.lifecycle import Presence
 from govern.meetings.rules.next_meeting import next_day, next_title
 from govern.meetings.rules.place import without_access
-from tests.rules.meetings.material import (
-    CALLED,
-    CANCELLED,
-    CIRCULATED,
-    DRAFT,
-    HELD,
-    HOUR,
-    PREPARED,
-    SECOND,
-    START,
-)
+from tests.rules.meetings.material import CALLED, CANCELLED, CIRCULATED, DRAFT, HELD, HOUR, PREPARED, SECOND, START
 from tests.support.rule_tables import ALLOWED, expect
 
 

@@ -18,16 +18,7 @@ from govern.meetings.rules.presence import (
 )
 from govern.meetings.rules.register import check_attendance, check_room
 from govern.voting.bylaws.rules.roll import ElectorKind, RollLine
-from tests.rules.meetings.material import (
-    APPROVED,
-    CIRCULATED,
-    DRAFT,
-    END,
-    HOUR,
-    SECOND,
-    START,
-    meeting,
-)
+from tests.rules.meetings.material import APPROVED, CIRCULATED, DRAFT, END, HOUR, SECOND, START, meeting
 from tests.support.rule_tables import ALLOWED, expect
 
 

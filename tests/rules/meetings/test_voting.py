@@ -7,13 +7,7 @@ import pytest
 from govern.meetings.rules.competition import blocking_sentences, check_released, check_subject, words_to_release
 from govern.meetings.rules.voting import check_voting, find_named_purpose, may_count_again, propose_wording
 from govern.voting.votes.rules.lifecycle import Room
-from tests.rules.meetings.material import (
-    END,
-    SECOND,
-    START,
-    item,
-    meeting,
-)
+from tests.rules.meetings.material import END, SECOND, START, item, meeting
 from tests.support.rule_tables import ALLOWED, expect
 
 SHARES = "We discuss market shares"

@@ -4,12 +4,7 @@ import json
 
 from govern.kernel.messages import Message
 from govern.tariffs import facts_read, figures_read, read_tariff
-from govern.tariffs.words import (
-    first_year_in_words,
-    joining_in_words,
-    relief_in_words,
-    rules_in_words,
-)
+from govern.tariffs.words import first_year_in_words, joining_in_words, relief_in_words, rules_in_words
 from tests.rules.tariffs.material import document
 from tests.support.tariffs import BY_STAFF, HOME_CARE, TARIFF
 

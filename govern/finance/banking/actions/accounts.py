@@ -6,9 +6,7 @@ from sqlalchemy import select
 
 from govern.database import start_writing
 from govern.extensions import db
-from govern.finance.banking.models import (
-    BankAccount,
-)
+from govern.finance.banking.models import BankAccount
 from govern.finance.banking.rules.account_numbers import plain_number
 from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.ledger.actions.chart import seed_chart

@@ -13,14 +13,7 @@ from govern.bankfiles.model import Entry, UnclearTableError
 from govern.database import start_writing
 from govern.extensions import db
 from govern.finance.banking.actions.accounts import add_billed_account
-from govern.finance.banking.models import (
-    BankImport,
-    BankLine,
-    BankMovement,
-    BankStatement,
-    LineBooking,
-    PastImport,
-)
+from govern.finance.banking.models import BankImport, BankLine, BankMovement, BankStatement, LineBooking, PastImport
 from govern.finance.banking.queries.directions import answers_in
 from govern.finance.banking.queries.imports import MAPS, find_saved_map, read_parts
 from govern.finance.banking.queries.previews import PreviewStatement, preview_for

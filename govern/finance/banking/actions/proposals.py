@@ -8,11 +8,7 @@ from sqlalchemy import func, select
 from govern.extensions import db
 from govern.finance.banking.actions.booking import book_collection, book_payment
 from govern.finance.banking.models import BankLine
-from govern.finance.banking.queries.lines import (
-    is_open,
-    list_open,
-    open_among,
-)
+from govern.finance.banking.queries.lines import is_open, list_open, open_among
 from govern.finance.banking.queries.proposals import propose_bookings
 from govern.finance.banking.rules.matching import ProposedBooking
 from govern.finance.dues.actions.accounts import lock_accounts

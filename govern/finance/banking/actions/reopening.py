@@ -4,11 +4,7 @@ from sqlalchemy import delete, select
 
 from govern.extensions import db
 from govern.finance.banking.models import AccountMemory, BankLine, LineBooking
-from govern.finance.banking.queries.lines import (
-    get_collector,
-    list_bookings,
-    load_row,
-)
+from govern.finance.banking.queries.lines import get_collector, list_bookings, load_row
 from govern.finance.banking.rules.bookings import BookingKind
 from govern.finance.dues.actions.accounts import first_bookable_day, lock_accounts
 from govern.finance.dues.actions.movements import reverse_movement

@@ -11,9 +11,7 @@ from govern.extensions import db
 from govern.finance.banking import signals
 from govern.finance.banking.models import BankAccount, BankLine, BankMovement, LineBooking
 from govern.finance.banking.rules.bookings import BookingKind
-from govern.finance.banking.rules.matching import (
-    Received,
-)
+from govern.finance.banking.rules.matching import Received
 from govern.finance.banking.signals import Collector
 from govern.finance.dues.models import AccountMovement, Payment
 from govern.finance.dues.queries.invoices import select_payments_near, select_refunds_near

@@ -9,17 +9,12 @@ from govern.bankfiles.archive import pack
 from govern.finance.banking.actions import accounts
 from govern.finance.banking.actions.accounts import add_account
 from govern.finance.banking.actions.imports import upload_statement
-from govern.finance.banking.forms import (
-    AccountForm,
-    StatementForm,
-)
+from govern.finance.banking.forms import AccountForm, StatementForm
 from govern.finance.banking.models import BankAccount, BankImport
 from govern.finance.banking.queries.accounts import get_account, list_account_rows, list_accounts
 from govern.finance.banking.queries.agreement import find_agreement
 from govern.finance.banking.queries.imports import list_imports
-from govern.finance.banking.queries.lines import (
-    count_open,
-)
+from govern.finance.banking.queries.lines import count_open
 from govern.finance.banking.routes.blueprint import bp
 from govern.finance.banking.routes.imports import redirect_to_import
 from govern.finance.banking.rules.access import may_manage_bank, may_read_bank

@@ -12,13 +12,7 @@ from werkzeug.wrappers import Response
 from govern.finance.banking.actions import booking, reopening
 from govern.finance.banking.actions.booking import book_charge, book_other, book_payment, book_return, set_aside
 from govern.finance.banking.actions.proposals import book_proposal
-from govern.finance.banking.forms import (
-    AsideForm,
-    LineForm,
-    MatchForm,
-    OtherForm,
-    ReturnForm,
-)
+from govern.finance.banking.forms import AsideForm, LineForm, MatchForm, OtherForm, ReturnForm
 from govern.finance.banking.queries.entries import list_entries_by_hand
 from govern.finance.banking.queries.lines import (
     LineRow,

@@ -8,14 +8,9 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.finance.direct_debits.mails import debit_not_paid, refusal_taken_back
 from govern.finance.direct_debits.models import Debit, DebitBatch
-from govern.finance.direct_debits.queries.batches import (
-    list_debits,
-)
+from govern.finance.direct_debits.queries.batches import list_debits
 from govern.finance.direct_debits.queries.credits import find_debit_of, select_charge_entries
-from govern.finance.direct_debits.rules.batches import (
-    BatchState,
-    check_state,
-)
+from govern.finance.direct_debits.rules.batches import BatchState, check_state
 from govern.finance.dues.actions.accounts import lock_accounts, store_open_items
 from govern.finance.dues.actions.invoicing import charge_costs
 from govern.finance.dues.actions.notices import has_vote, tell_member

@@ -7,9 +7,7 @@ from werkzeug.wrappers import Response
 from govern.finance.direct_debits.actions import outcomes
 from govern.finance.direct_debits.forms import RefusalForm, ReturnForm
 from govern.finance.direct_debits.models import Debit
-from govern.finance.direct_debits.queries.batches import (
-    get_debit,
-)
+from govern.finance.direct_debits.queries.batches import get_debit
 from govern.finance.direct_debits.routes.blueprint import bp
 from govern.finance.dues.queries.forecast import Forecast
 from govern.finance.dues.rules.access import may_manage_dues

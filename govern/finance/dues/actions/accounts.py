@@ -11,12 +11,7 @@ from govern.extensions import db
 from govern.finance.dues.actions.notices import has_vote, merger_recorded, merger_taken_back, tell_member
 from govern.finance.dues.actions.sending import send_invoices, send_note
 from govern.finance.dues.models import AccountMovement, Credit, OpenItem, Relief
-from govern.finance.dues.queries.accounts import (
-    list_mergers,
-    load_facts,
-    reckon_rows,
-    standing_of,
-)
+from govern.finance.dues.queries.accounts import list_mergers, load_facts, reckon_rows, standing_of
 from govern.finance.dues.queries.asking import payer_of
 from govern.finance.dues.queries.invoices import list_reclaims, sum_movements
 from govern.finance.dues.queries.statements import list_lines

@@ -6,12 +6,7 @@ from datetime import date, timedelta
 from govern.extensions import db
 from govern.finance.dues import signals
 from govern.finance.dues.actions.accounts import add_movement, defer, lock_accounts, recompute_accounts
-from govern.finance.dues.actions.notices import (
-    credit_refunded,
-    has_vote,
-    movement_taken_back,
-    tell_member,
-)
+from govern.finance.dues.actions.notices import credit_refunded, has_vote, movement_taken_back, tell_member
 from govern.finance.dues.actions.payments import activate_paid_members, review_discounts
 from govern.finance.dues.actions.recoveries import undo_recoveries
 from govern.finance.dues.models import AccountMovement, Recovery, Relief
@@ -22,12 +17,7 @@ from govern.finance.dues.rules.declarations import sum_to_defer
 from govern.finance.invoices.models import Invoice
 from govern.finance.ledger.queries.entries import get_entry, legs_of
 from govern.finance.ledger.queries.same_money import check_not_entered, known_payment_error
-from govern.finance.ledger.rules.chart import (
-    BANK,
-    RECEIVABLES,
-    TAX_WITHHELD,
-    WRITTEN_OFF,
-)
+from govern.finance.ledger.rules.chart import BANK, RECEIVABLES, TAX_WITHHELD, WRITTEN_OFF
 from govern.kernel.actor import Actor
 from govern.kernel.currency import Money
 from govern.kernel.errors import RuleBrokenError

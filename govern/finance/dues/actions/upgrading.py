@@ -7,12 +7,7 @@ from sqlalchemy import or_, select
 from govern.extensions import db
 from govern.finance.dues.actions.accounts import book_mergers, defer, lock_accounts, store_open_items
 from govern.finance.dues.models import AccountMovement, Relief
-from govern.finance.dues.queries.accounts import (
-    list_mergers,
-    list_outdated,
-    load_facts,
-    with_relatives,
-)
+from govern.finance.dues.queries.accounts import list_mergers, list_outdated, load_facts, with_relatives
 from govern.finance.dues.rules.account import history, reckon
 from govern.finance.dues.rules.declarations import ReliefKind, sum_to_defer
 from govern.kernel import clock

@@ -2,9 +2,7 @@
 
 from flask_babel import gettext as _
 from flask_wtf import FlaskForm
-from wtforms import (
-    Field,
-)
+from wtforms import Field
 from wtforms.validators import ValidationError
 
 from govern.services.cluster.queries import today_here

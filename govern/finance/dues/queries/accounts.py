@@ -11,15 +11,7 @@ from sqlalchemy.orm import aliased, joinedload
 from govern.database import fetch
 from govern.extensions import db
 from govern.finance.dues import signals
-from govern.finance.dues.models import (
-    AccountMovement,
-    Credit,
-    InvoicePlan,
-    OpenItem,
-    Payment,
-    Relief,
-    Tariff,
-)
+from govern.finance.dues.models import AccountMovement, Credit, InvoicePlan, OpenItem, Payment, Relief, Tariff
 from govern.finance.dues.rules.account import NEVER, Facts, Item, LiveInstalment, MovementKind, Span, history
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dues.rules.standing import MOVED, Due, Policy, Standing, after_deferral, label_of, standing

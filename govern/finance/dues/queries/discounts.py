@@ -9,10 +9,7 @@ from typing import Any
 from sqlalchemy import Select, func, or_, select
 
 from govern.extensions import db
-from govern.finance.dues.models import (
-    EarlyDiscount,
-    Payment,
-)
+from govern.finance.dues.models import EarlyDiscount, Payment
 from govern.finance.dues.queries.accounts import load_facts
 from govern.finance.dues.rules.account import NEVER, claims_on
 from govern.finance.dues.rules.discounts import Claim, Offer, find_earned_discounts

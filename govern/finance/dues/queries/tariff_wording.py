@@ -4,10 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from govern import tariffs as engine
-from govern.finance.dues.models import (
-    Tariff,
-    TariffDraft,
-)
+from govern.finance.dues.models import Tariff, TariffDraft
 from govern.finance.dues.queries.tariffs import engine_of, read_document
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext

@@ -13,14 +13,8 @@ from govern.finance.dues.models import OpenItem
 from govern.finance.dues.queries.accounts import list_open_items
 from govern.finance.dues.queries.tariffs import find_tariff
 from govern.finance.dunning import signals
-from govern.finance.dunning.models import (
-    ExclusionProposal,
-)
-from govern.finance.dunning.queries import (
-    list_lately_deferred,
-    oldest_late,
-    why_stopped,
-)
+from govern.finance.dunning.models import ExclusionProposal
+from govern.finance.dunning.queries import list_lately_deferred, oldest_late, why_stopped
 from govern.finance.dunning.rules.exclusions import Exclusion
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM

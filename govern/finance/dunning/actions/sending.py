@@ -11,18 +11,8 @@ from govern.extensions import db
 from govern.finance.dues.actions.accounts import lock_accounts
 from govern.finance.dues.actions.invoicing import charge_costs
 from govern.finance.dunning.mails import ReminderText
-from govern.finance.dunning.models import (
-    DunningItem,
-    DunningLetter,
-    DunningNotice,
-    DunningRun,
-)
-from govern.finance.dunning.queries import (
-    get_notice,
-    get_terms,
-    list_cases,
-    preview,
-)
+from govern.finance.dunning.models import DunningItem, DunningLetter, DunningNotice, DunningRun
+from govern.finance.dunning.queries import get_notice, get_terms, list_cases, preview
 from govern.finance.dunning.rules.schedule import DunningStep
 from govern.finance.dunning.rules.texts import find_language
 from govern.finance.invoices.actions.sending import ENCLOSURE, note_sendings

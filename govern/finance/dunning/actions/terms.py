@@ -5,12 +5,7 @@ from datetime import date
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.dunning.models import (
-    DunningHold,
-    DunningOverride,
-    DunningTerms,
-    DunningText,
-)
+from govern.finance.dunning.models import DunningHold, DunningOverride, DunningTerms, DunningText
 from govern.finance.dunning.rules.schedule import Terms, check_terms, levels_text
 from govern.finance.dunning.rules.texts import check_language, check_text, find_language
 from govern.kernel import clock

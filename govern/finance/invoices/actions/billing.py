@@ -6,9 +6,7 @@ from datetime import date
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.invoices.models import (
-    Billing,
-)
+from govern.finance.invoices.models import Billing
 from govern.finance.invoices.rules.claims import DOCUMENT
 from govern.finance.invoices.rules.sender import Sender, check_sender, checked_bic, compact, split_account
 from govern.finance.invoices.rules.tax import TAXED

@@ -6,13 +6,7 @@ from datetime import date
 from sqlalchemy import func, insert, literal, select, update
 
 from govern.extensions import db
-from govern.finance.invoices.models import (
-    AppliedCredit,
-    EarlyOffer,
-    Instalment,
-    Invoice,
-    InvoiceParty,
-)
+from govern.finance.invoices.models import AppliedCredit, EarlyOffer, Instalment, Invoice, InvoiceParty
 from govern.finance.invoices.queries.invoices import agreed_on, find_order, is_cancelled, remainder_of
 from govern.finance.invoices.queries.numbering import check_numbering
 from govern.finance.invoices.queries.numbers import SERIES

@@ -3,10 +3,7 @@
 from collections.abc import Mapping, Sequence
 
 from govern.extensions import db
-from govern.finance.invoices.models import (
-    Invoice,
-    InvoiceSending,
-)
+from govern.finance.invoices.models import Invoice, InvoiceSending
 from govern.finance.invoices.queries.payers import Contact
 from govern.kernel import clock
 from govern.kernel.actor import Actor

@@ -8,9 +8,7 @@ from govern.extensions import db
 from govern.finance.ledger.models import Account, Fund
 from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.queries.promises import list_promises
-from govern.finance.ledger.queries.reports import (
-    cash_by_fund,
-)
+from govern.finance.ledger.queries.reports import cash_by_fund
 from govern.finance.ledger.rules.chart import (
     CASH,
     CHART,

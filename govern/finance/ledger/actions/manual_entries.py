@@ -14,11 +14,7 @@ from govern.finance.ledger.models import Account, Entry, Fund, Voucher
 from govern.finance.ledger.queries.entries import find_reversal, find_voucher
 from govern.finance.ledger.queries.same_money import check_not_entered
 from govern.finance.ledger.rules.booking_texts import BookingText, compose_text
-from govern.finance.ledger.rules.entries import (
-    LegDraft,
-    check_by_hand,
-    with_opening,
-)
+from govern.finance.ledger.rules.entries import LegDraft, check_by_hand, with_opening
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _

@@ -8,9 +8,7 @@ from sqlalchemy import text
 from govern.extensions import db
 from govern.finance.ledger.models import Closing
 from govern.finance.ledger.queries.periods import begin_of_open, closed_through, digest_of, newest_closing
-from govern.finance.ledger.rules.chart import (
-    check_name,
-)
+from govern.finance.ledger.rules.chart import check_name
 from govern.finance.ledger.rules.periods import ClosingPoint, check_closing, check_second_person
 from govern.kernel import clock
 from govern.kernel.actor import Actor

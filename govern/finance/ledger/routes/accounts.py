@@ -6,11 +6,7 @@ from werkzeug.wrappers import Response
 
 from govern.finance.ledger.actions import chart as chart_actions
 from govern.finance.ledger.actions.chart import add_account, rename_account
-from govern.finance.ledger.forms import (
-    KINDS,
-    AccountForm,
-    NameForm,
-)
+from govern.finance.ledger.forms import KINDS, AccountForm, NameForm
 from govern.finance.ledger.models import Account
 from govern.finance.ledger.queries.chart import get_account, list_accounts, used_accounts
 from govern.finance.ledger.routes.blueprint import bp
@@ -18,12 +14,7 @@ from govern.finance.ledger.rules.access import may_manage_books, may_read_books
 from govern.finance.ledger.rules.chart import AccountKind
 from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
-from govern.web.forms import (
-    editing,
-    run_and_flash,
-    submitted,
-    text_value,
-)
+from govern.web.forms import editing, run_and_flash, submitted, text_value
 from govern.web.pages import page
 
 

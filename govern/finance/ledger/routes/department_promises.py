@@ -6,10 +6,7 @@ from werkzeug.wrappers import Response
 
 from govern.finance.ledger.actions import promises as promises_actions
 from govern.finance.ledger.actions.promises import note_delivery, record_promise
-from govern.finance.ledger.forms import (
-    DeliveryForm,
-    PromiseForm,
-)
+from govern.finance.ledger.forms import DeliveryForm, PromiseForm
 from govern.finance.ledger.models import Promise
 from govern.finance.ledger.queries.chart import list_funds
 from govern.finance.ledger.queries.promises import get_promise, list_promises
@@ -17,13 +14,7 @@ from govern.finance.ledger.routes.blueprint import bp
 from govern.finance.ledger.rules.access import may_manage_books, may_read_promises
 from govern.services.cluster.queries import get_cluster, list_payers, today_here
 from govern.web.access import actor, allow
-from govern.web.forms import (
-    date_value,
-    prefilled,
-    run_and_flash,
-    submitted,
-    text_value,
-)
+from govern.web.forms import date_value, prefilled, run_and_flash, submitted, text_value
 from govern.web.pages import page
 
 

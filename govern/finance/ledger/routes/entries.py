@@ -9,10 +9,7 @@ from werkzeug.wrappers import Response
 from govern.database import start_writing
 from govern.finance.ledger import signals
 from govern.finance.ledger.actions.manual_entries import book_by_hand, book_opening, reverse_by_hand
-from govern.finance.ledger.forms import (
-    EntryForm,
-    ReasonForm,
-)
+from govern.finance.ledger.forms import EntryForm, ReasonForm
 from govern.finance.ledger.models import Entry
 from govern.finance.ledger.queries import reports
 from govern.finance.ledger.queries.chart import list_accounts, list_funds
@@ -30,13 +27,7 @@ from govern.services.files.queries import get_file
 from govern.services.files.routes import send_file
 from govern.services.files.rules.uploads import check_upload
 from govern.web.access import actor, allow
-from govern.web.forms import (
-    attempt,
-    date_value,
-    flash_message,
-    prefilled,
-    text_value,
-)
+from govern.web.forms import attempt, date_value, flash_message, prefilled, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first
 

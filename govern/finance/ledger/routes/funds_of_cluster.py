@@ -6,10 +6,7 @@ from werkzeug.wrappers import Response
 
 from govern.finance.ledger.actions import chart as chart_actions
 from govern.finance.ledger.actions.chart import add_fund
-from govern.finance.ledger.forms import (
-    FUND_KINDS,
-    FundForm,
-)
+from govern.finance.ledger.forms import FUND_KINDS, FundForm
 from govern.finance.ledger.models import Fund
 from govern.finance.ledger.queries.chart import get_fund, list_funds
 from govern.finance.ledger.routes.blueprint import bp
@@ -17,11 +14,7 @@ from govern.finance.ledger.rules.access import may_manage_books, may_read_books
 from govern.finance.ledger.rules.chart import FundKind
 from govern.services.cluster.queries import list_payers, today_here
 from govern.web.access import actor, allow
-from govern.web.forms import (
-    run_and_flash,
-    submitted,
-    text_value,
-)
+from govern.web.forms import run_and_flash, submitted, text_value
 from govern.web.pages import page
 
 

@@ -7,10 +7,7 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.finance.ledger.actions.periods import ask_reopening, close_period, reopen_period
-from govern.finance.ledger.forms import (
-    AskForm,
-    CloseForm,
-)
+from govern.finance.ledger.forms import AskForm, CloseForm
 from govern.finance.ledger.models import Closing
 from govern.finance.ledger.queries.periods import (
     begin_of_open,
@@ -25,14 +22,7 @@ from govern.finance.ledger.rules.access import may_manage_books, may_read_books
 from govern.finance.ledger.rules.periods import check_closing, last_end
 from govern.services.cluster.queries import today_here, translated_for
 from govern.web.access import actor, allow
-from govern.web.forms import (
-    accepted,
-    attempt,
-    date_value,
-    flash_message,
-    run_and_flash,
-    text_value,
-)
+from govern.web.forms import accepted, attempt, date_value, flash_message, run_and_flash, text_value
 from govern.web.pages import page
 
 

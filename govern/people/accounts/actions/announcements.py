@@ -8,11 +8,7 @@ from govern.kernel.actor import Actor, Capacity, Role
 from govern.people.accounts.actions.mails import post_text, span, written_for
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.leaving import list_duties
-from govern.people.accounts.queries.people import (
-    get_appointment_label,
-    list_holders,
-    list_representatives,
-)
+from govern.people.accounts.queries.people import get_appointment_label, list_holders, list_representatives
 from govern.services.cluster.queries import today_here
 from govern.services.notifications.actions.formats import day_text, link
 from govern.services.notifications.actions.queue import queue_mail

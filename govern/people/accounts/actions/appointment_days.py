@@ -11,11 +11,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.people.accounts.actions.mails import list_ballots, post_text, written_for
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.people import (
-    get_appointment,
-    get_appointment_label,
-    list_representatives,
-)
+from govern.people.accounts.queries.people import get_appointment, get_appointment_label, list_representatives
 from govern.people.accounts.rules.deputies import is_deputy
 from govern.services.cluster.queries import find_cluster, today_here
 from govern.services.jobs.actions.queue import enqueue

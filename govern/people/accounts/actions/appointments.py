@@ -9,10 +9,7 @@ from govern.people.accounts.actions import mails
 from govern.people.accounts.actions.announcements import tell_ended
 from govern.people.accounts.actions.appointment_days import note_change
 from govern.people.accounts.models import Appointment
-from govern.people.accounts.queries.people import (
-    get_appointment_label,
-    list_seat_holders,
-)
+from govern.people.accounts.queries.people import get_appointment_label, list_seat_holders
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
 

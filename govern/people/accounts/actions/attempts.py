@@ -10,10 +10,7 @@ from govern.kernel import clock
 from govern.kernel.errors import TooManyError
 from govern.people.accounts import keys
 from govern.people.accounts.models import RateWindow
-from govern.people.accounts.rules.limits import (
-    Limit,
-    wait_message,
-)
+from govern.people.accounts.rules.limits import Limit, wait_message
 
 Counted = tuple[Limit, str]
 

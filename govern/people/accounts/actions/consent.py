@@ -9,12 +9,7 @@ from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts.actions.mails import ROLE_NAMES, written_for
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.people import (
-    acts_for,
-    get_appointment_label,
-    list_holders,
-    list_staff,
-)
+from govern.people.accounts.queries.people import acts_for, get_appointment_label, list_holders, list_staff
 from govern.people.accounts.queries.questions import list_confirmers
 from govern.people.accounts.rules.appointments import CASTS_VOTES, Awaits, must_be_seen, must_confirm
 from govern.services.cluster.queries import today_here

@@ -19,9 +19,7 @@ from govern.people.accounts.queries.mailboxes import list_people_at
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.rules.appointments import Awaits
 from govern.people.accounts.rules.browsers import local_path
-from govern.people.accounts.rules.limits import (
-    LONGEST_WINDOW,
-)
+from govern.people.accounts.rules.limits import LONGEST_WINDOW
 from govern.people.accounts.rules.sign_in import (
     BALLOT_LINK_LIFETIME,
     INVITATION_LIFETIME,

@@ -29,9 +29,7 @@ from govern.people.accounts.rules.limits import (
     PASSWORD_BY_ADDRESS,
     address_key,
 )
-from govern.people.accounts.rules.sign_in import (
-    TOTP_DIGITS,
-)
+from govern.people.accounts.rules.sign_in import TOTP_DIGITS
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,13 +4,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from sqlalchemy import (
-    ColumnElement,
-    case,
-    func,
-    or_,
-    select,
-)
+from sqlalchemy import ColumnElement, case, func, or_, select
 
 from govern.extensions import db
 from govern.kernel.actor import Role

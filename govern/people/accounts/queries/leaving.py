@@ -4,14 +4,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from sqlalchemy import (
-    Row,
-    and_,
-    exists,
-    func,
-    or_,
-    select,
-)
+from sqlalchemy import Row, and_, exists, func, or_, select
 
 from govern.database import Folded
 from govern.extensions import db

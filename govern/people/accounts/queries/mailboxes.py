@@ -3,14 +3,7 @@
 from collections.abc import Sequence
 from typing import Any
 
-from sqlalchemy import (
-    ScalarSelect,
-    and_,
-    exists,
-    func,
-    or_,
-    select,
-)
+from sqlalchemy import ScalarSelect, and_, exists, func, or_, select
 from sqlalchemy.orm import aliased
 
 from govern.database import Folded

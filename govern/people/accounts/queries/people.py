@@ -4,16 +4,7 @@ from collections.abc import Collection, Sequence
 from datetime import date
 from typing import Any
 
-from sqlalchemy import (
-    ColumnElement,
-    Row,
-    Select,
-    and_,
-    func,
-    literal,
-    or_,
-    select,
-)
+from sqlalchemy import ColumnElement, Row, Select, and_, func, literal, or_, select
 
 from govern.database import fetch, holds_text
 from govern.extensions import db

@@ -4,19 +4,7 @@ from collections.abc import Sequence
 from datetime import date, datetime
 from typing import Any
 
-from sqlalchemy import (
-    Column,
-    ColumnElement,
-    Integer,
-    LargeBinary,
-    Table,
-    and_,
-    exists,
-    func,
-    literal,
-    or_,
-    select,
-)
+from sqlalchemy import Column, ColumnElement, Integer, LargeBinary, Table, and_, exists, func, literal, or_, select
 
 from govern.database import fetch
 from govern.extensions import Model, db

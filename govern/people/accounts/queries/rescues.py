@@ -1,8 +1,6 @@
 """Requests to take away a second step whose phone and codes are lost."""
 
-from sqlalchemy import (
-    select,
-)
+from sqlalchemy import select
 
 from govern.database import fetch
 from govern.extensions import db

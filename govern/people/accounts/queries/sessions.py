@@ -2,10 +2,7 @@
 
 from collections.abc import Sequence
 
-from sqlalchemy import (
-    func,
-    select,
-)
+from sqlalchemy import func, select
 from sqlalchemy.orm import contains_eager
 
 from govern.extensions import db

@@ -5,15 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from typing import Any, ClassVar
 
-from sqlalchemy import (
-    Date,
-    FromClause,
-    Row,
-    Select,
-    and_,
-    bindparam,
-    select,
-)
+from sqlalchemy import Date, FromClause, Row, Select, and_, bindparam, select
 
 from govern.compiled import Compiled
 from govern.extensions import db

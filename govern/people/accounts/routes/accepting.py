@@ -10,24 +10,16 @@ from govern.people.accounts import keys
 from govern.people.accounts.actions.login import INVITATION, switch_capacity
 from govern.people.accounts.actions.mails import ROLE_NAMES, post_text
 from govern.people.accounts.actions.people import accept_invitation, agree, refuse
-from govern.people.accounts.forms import (
-    AcceptForm,
-    RefusalForm,
-    secret,
-)
+from govern.people.accounts.forms import AcceptForm, RefusalForm, secret
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.mailboxes import shares_mailbox
-from govern.people.accounts.queries.people import (
-    get_appointment,
-)
+from govern.people.accounts.queries.people import get_appointment
 from govern.people.accounts.queries.questions import Question, get_question
 from govern.people.accounts.queries.sessions import find_link
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.routes.blueprint import bp, people_bp
 from govern.people.accounts.routes.session import candidate_of, first_step_done, home
-from govern.people.accounts.rules.access import (
-    may_answer_appointment,
-)
+from govern.people.accounts.rules.access import may_answer_appointment
 from govern.people.accounts.rules.appointments import Awaits
 from govern.people.accounts.rules.sign_in import SHORTEST_PASSWORD, check_password
 from govern.services.cluster.queries import today_here

@@ -12,18 +12,10 @@ from govern.kernel.catalogues import languages
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.people.accounts import keys
 from govern.people.accounts.actions import login
-from govern.people.accounts.actions.auth_methods import (
-    change_password,
-    save_profile,
-)
+from govern.people.accounts.actions.auth_methods import change_password, save_profile
 from govern.people.accounts.actions.login import end_session, end_sessions
 from govern.people.accounts.actions.proofs import check_password
-from govern.people.accounts.forms import (
-    EndSessionForm,
-    PasswordForm,
-    ProfileForm,
-    secret,
-)
+from govern.people.accounts.forms import EndSessionForm, PasswordForm, ProfileForm, secret
 from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.queries.questions import list_asked
 from govern.people.accounts.queries.sessions import count_recovery_codes, get_session, list_sessions

@@ -5,9 +5,7 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.people.accounts.actions import identity
-from govern.people.accounts.forms import (
-    AddressForm,
-)
+from govern.people.accounts.forms import AddressForm
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.routes.blueprint import bp, people_bp

@@ -10,19 +10,12 @@ from werkzeug.wrappers import Response
 from govern.kernel.actor import Capacity, Role
 from govern.people.accounts.actions import closing
 from govern.people.accounts.actions.mails import ROLE_NAMES
-from govern.people.accounts.forms import (
-    EndForm,
-)
+from govern.people.accounts.forms import EndForm
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.leaving import Person, count_devices, get_person, list_duties
-from govern.people.accounts.queries.people import (
-    list_representatives,
-)
+from govern.people.accounts.queries.people import list_representatives
 from govern.people.accounts.routes.blueprint import people_bp
-from govern.people.accounts.rules.access import (
-    may_end_all_appointments,
-    may_sign_out_person,
-)
+from govern.people.accounts.rules.access import may_end_all_appointments, may_sign_out_person
 from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, flash_message, text_value

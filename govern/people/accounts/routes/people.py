@@ -12,26 +12,14 @@ from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts.actions.consent import AWAITED, describe_outcome
 from govern.people.accounts.actions.mails import ROLE_NAMES
 from govern.people.accounts.actions.people import dismiss, invite
-from govern.people.accounts.forms import (
-    EndForm,
-    InvitationForm,
-    knows_whose,
-)
+from govern.people.accounts.forms import EndForm, InvitationForm, knows_whose
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.invited import list_invited_by
 from govern.people.accounts.queries.leaving import list_idle
-from govern.people.accounts.queries.people import (
-    get_appointment,
-    get_appointment_label,
-    list_targets,
-    people_statement,
-)
+from govern.people.accounts.queries.people import get_appointment, get_appointment_label, list_targets, people_statement
 from govern.people.accounts.routes.blueprint import people_bp
 from govern.people.accounts.rules import appointments
-from govern.people.accounts.rules.access import (
-    may_end_appointment,
-    may_invite_people,
-)
+from govern.people.accounts.rules.access import may_end_appointment, may_invite_people
 from govern.services.cluster.queries import today_here, uses
 from govern.services.cluster.rules.settings import Extra
 from govern.services.files.routes import send_table

@@ -10,20 +10,13 @@ from werkzeug.wrappers import Response
 
 from govern.kernel.actor import Actor
 from govern.people.accounts.actions import erasure as erasure_actions
-from govern.people.accounts.forms import (
-    ErasureForm,
-)
+from govern.people.accounts.forms import ErasureForm
 from govern.people.accounts.models import Erasure, User
 from govern.people.accounts.queries.mailboxes import shares_mailbox
-from govern.people.accounts.queries.people import (
-    get_user,
-)
+from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.queries.privacy import collect, get_erasure, list_erasures
 from govern.people.accounts.routes.blueprint import bp, people_bp
-from govern.people.accounts.rules.access import (
-    is_signed_in,
-    may_manage_personal_data,
-)
+from govern.people.accounts.rules.access import is_signed_in, may_manage_personal_data
 from govern.people.accounts.rules.erasure import pseudonym
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, submitted, text_value

@@ -9,9 +9,7 @@ from werkzeug.wrappers import Response
 from govern.kernel.actor import Actor
 from govern.people.accounts.actions import rescue as rescue_actions
 from govern.people.accounts.actions.mailboxes import send_password_link as password_link
-from govern.people.accounts.forms import (
-    RescueForm,
-)
+from govern.people.accounts.forms import RescueForm
 from govern.people.accounts.models import Rescue, User
 from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.queries.rescues import find_rescue, get_rescue, has_two_rescuers

@@ -7,15 +7,9 @@ from werkzeug.wrappers import Response
 
 from govern.kernel.errors import NotAllowedError
 from govern.people.accounts import keys
-from govern.people.accounts.actions.auth_methods import (
-    renew_recovery_codes,
-    start_second_step,
-    stop_second_step,
-)
+from govern.people.accounts.actions.auth_methods import renew_recovery_codes, start_second_step, stop_second_step
 from govern.people.accounts.actions.proofs import check_code
-from govern.people.accounts.forms import (
-    CodeForm,
-)
+from govern.people.accounts.forms import CodeForm
 from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.queries.sessions import count_recovery_codes
 from govern.people.accounts.routes.account import describe_sign_in

@@ -11,15 +11,11 @@ from werkzeug.wrappers import Response
 from govern.kernel.actor import under
 from govern.people.accounts.actions.mails import ROLE_NAMES
 from govern.people.accounts.models import User
-from govern.people.accounts.queries.people import (
-    get_user,
-)
+from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.queries.terms import Term, list_terms
 from govern.people.accounts.routes.blueprint import people_bp
 from govern.people.accounts.rules import appointments
-from govern.people.accounts.rules.access import (
-    may_read_person,
-)
+from govern.people.accounts.rules.access import may_read_person
 from govern.web.access import actor, allow
 from govern.web.pages import page
 

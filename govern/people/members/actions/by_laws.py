@@ -6,12 +6,8 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.members.models import (
-    MembershipRules,
-)
-from govern.people.members.queries.membership import (
-    get_by_laws,
-)
+from govern.people.members.models import MembershipRules
+from govern.people.members.queries.membership import get_by_laws
 from govern.people.members.rules.by_laws import ByLaws
 from govern.services.audit.actions import record
 

@@ -3,10 +3,7 @@
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.people.members.actions.editing import change_and_record, refuse_taken_code
-from govern.people.members.models import (
-    Category,
-    College,
-)
+from govern.people.members.models import Category, College
 from govern.services.audit.actions import record
 
 

@@ -9,11 +9,7 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.members.models import (
-    ClassAssignment,
-    Member,
-    MembershipClass,
-)
+from govern.people.members.models import ClassAssignment, Member, MembershipClass
 from govern.people.members.rules.periods import last_day
 from govern.people.members.rules.status import check_order, check_reason
 from govern.services.audit.actions import record

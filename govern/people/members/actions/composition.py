@@ -7,11 +7,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.members import signals
-from govern.people.members.models import (
-    Category,
-    CompositionAlert,
-    CompositionMinimum,
-)
+from govern.people.members.models import Category, CompositionAlert, CompositionMinimum
 from govern.people.members.queries.composition import list_shortfalls
 from govern.people.members.rules.composition import ShortfallAlert
 from govern.services.audit.actions import record

@@ -8,11 +8,7 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.members.models import (
-    Category,
-    College,
-    Member,
-)
+from govern.people.members.models import Category, College, Member
 from govern.services.audit.actions import record
 
 

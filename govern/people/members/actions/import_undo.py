@@ -14,14 +14,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.members.models import (
-    Category,
-    Contact,
-    ImportChange,
-    ImportRun,
-    Member,
-    UnitReport,
-)
+from govern.people.members.models import Category, Contact, ImportChange, ImportRun, Member, UnitReport
 from govern.services.audit.actions import record
 
 DAYS = frozenset({"joined_on", "left_on", "reported_on"})

@@ -12,11 +12,7 @@ from govern.kernel.messages import gettext as _
 from govern.people.members import signals
 from govern.people.members.actions.composition import review_composition
 from govern.people.members.actions.editing import change_and_record
-from govern.people.members.models import (
-    Licence,
-    LicenceRenewal,
-    Member,
-)
+from govern.people.members.models import Licence, LicenceRenewal, Member
 from govern.people.members.rules.periods import check_period
 from govern.services.audit.actions import record
 

@@ -11,20 +11,9 @@ from govern.kernel.messages import gettext as _
 from govern.people.members import signals
 from govern.people.members.actions.composition import review_composition
 from govern.people.members.actions.status import move_member
-from govern.people.members.models import (
-    Licence,
-    LicenceRenewal,
-    Member,
-    Site,
-    Succession,
-)
+from govern.people.members.models import Licence, LicenceRenewal, Member, Site, Succession
 from govern.people.members.queries.mergers import list_heirs
-from govern.people.members.rules.status import (
-    GONE,
-    MemberStatus,
-    check_document,
-    check_succession,
-)
+from govern.people.members.rules.status import GONE, MemberStatus, check_document, check_succession
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language
 

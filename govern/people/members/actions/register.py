@@ -8,12 +8,7 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.people.members.actions.editing import change_and_record, refuse_taken_code
-from govern.people.members.models import (
-    Category,
-    Member,
-    Site,
-    UnitReport,
-)
+from govern.people.members.models import Category, Member, Site, UnitReport
 from govern.people.members.rules.status import MemberStatus
 from govern.people.members.rules.units import check_units
 from govern.services.audit.actions import record

@@ -7,10 +7,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.members import signals
-from govern.people.members.models import (
-    Member,
-    Restriction,
-)
+from govern.people.members.models import Member, Restriction
 from govern.people.members.rules.periods import check_period
 from govern.people.members.rules.status import check_document, check_reason
 from govern.services.audit.actions import record

@@ -16,19 +16,8 @@ from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.leaving import list_lost
 from govern.people.members import signals
 from govern.people.members.actions.composition import review_composition
-from govern.people.members.models import (
-    Licence,
-    Member,
-    Site,
-    StatusChange,
-    Succession,
-)
-from govern.people.members.queries.membership import (
-    get_by_laws,
-    list_changes,
-    list_due_changes,
-    list_statuses,
-)
+from govern.people.members.models import Licence, Member, Site, StatusChange, Succession
+from govern.people.members.queries.membership import get_by_laws, list_changes, list_due_changes, list_statuses
 from govern.people.members.rules.periods import check_period
 from govern.people.members.rules.status import (
     GONE,

@@ -6,10 +6,7 @@ from typing import Any
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
-from wtforms import (
-    SelectField,
-    StringField,
-)
+from wtforms import SelectField, StringField
 from wtforms.validators import InputRequired, Length
 
 from govern.people.members.forms.fields import LONG, SHORT, category_choices, whole_number_field

@@ -5,10 +5,7 @@ from typing import Any
 
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
-from wtforms import (
-    Field,
-    IntegerField,
-)
+from wtforms import Field, IntegerField
 from wtforms.validators import InputRequired, NumberRange, ValidationError
 
 from govern.people.accounts.rules.names import looks_like_email

@@ -3,9 +3,7 @@
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
 from flask_wtf.file import FileField, FileRequired
-from wtforms import (
-    BooleanField,
-)
+from wtforms import BooleanField
 
 FIELD_NAMES = {
     "name": _l("Name"),

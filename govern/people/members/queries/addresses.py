@@ -5,10 +5,7 @@ from sqlalchemy import Select, func, select
 from govern.kernel.actor import Role
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.rules.appointments import Awaits
-from govern.people.members.models import (
-    Contact,
-    Member,
-)
+from govern.people.members.models import Contact, Member
 
 
 def _invited(role: Role) -> Select[str]:

@@ -7,11 +7,7 @@ from sqlalchemy import ColumnElement, func, select
 from govern.database import Folded, fetch
 from govern.extensions import db
 from govern.kernel.errors import NotFoundError
-from govern.people.members.models import (
-    Category,
-    College,
-    Member,
-)
+from govern.people.members.models import Category, College, Member
 
 
 def get_college(code: str) -> College:

@@ -4,25 +4,11 @@ from collections.abc import Sequence
 from datetime import date
 from itertools import chain
 
-from sqlalchemy import (
-    ColumnElement,
-    Row,
-    exists,
-    func,
-    or_,
-    select,
-)
+from sqlalchemy import ColumnElement, Row, exists, func, or_, select
 
 from govern.database import Folded, fetch
 from govern.extensions import db
-from govern.people.members.models import (
-    Category,
-    CompositionMinimum,
-    Licence,
-    Member,
-    Site,
-    StatusChange,
-)
+from govern.people.members.models import Category, CompositionMinimum, Licence, Member, Site, StatusChange
 from govern.people.members.queries.register import on_the_roll
 from govern.people.members.rules.composition import (
     FOREVER,

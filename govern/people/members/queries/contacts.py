@@ -13,11 +13,7 @@ from govern.extensions import db
 from govern.kernel.actor import Role
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.validity import stands_on
-from govern.people.members.models import (
-    Contact,
-    ImportRun,
-    Member,
-)
+from govern.people.members.models import Contact, ImportRun, Member
 from govern.people.members.rules.persons import Person, new_people
 from govern.people.members.rules.status import GONE
 

@@ -3,22 +3,11 @@
 from collections.abc import Sequence
 from datetime import date, timedelta
 
-from sqlalchemy import (
-    ColumnElement,
-    Row,
-    Subquery,
-    and_,
-    exists,
-    select,
-)
+from sqlalchemy import ColumnElement, Row, Subquery, and_, exists, select
 
 from govern.database import fetch
 from govern.extensions import db
-from govern.people.members.models import (
-    Licence,
-    LicenceRenewal,
-    Member,
-)
+from govern.people.members.models import Licence, LicenceRenewal, Member
 from govern.people.members.rules.licences import SOON, WARN_DAYS
 from govern.people.members.rules.status import ON_THE_ROLL
 

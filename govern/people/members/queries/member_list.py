@@ -9,12 +9,7 @@ from sqlalchemy import ColumnElement, Row, SQLColumnExpression, and_, func, or_,
 
 from govern.database import Folded, holds_text
 from govern.extensions import db
-from govern.people.members.models import (
-    Category,
-    College,
-    Member,
-    Succession,
-)
+from govern.people.members.models import Category, College, Member, Succession
 from govern.people.members.queries.categories import has_colleges
 from govern.people.members.queries.contacts import has_invitees
 from govern.people.members.queries.membership import status_on

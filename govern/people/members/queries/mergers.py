@@ -8,9 +8,7 @@ from sqlalchemy import Select, or_, select
 from sqlalchemy.orm import joinedload
 
 from govern.extensions import db
-from govern.people.members.models import (
-    Succession,
-)
+from govern.people.members.models import Succession
 
 
 def list_successions(member_id: int) -> Sequence[Succession]:

@@ -8,14 +8,7 @@ from sqlalchemy import ColumnElement, Row, Select, String, and_, cast, exists, f
 
 from govern.extensions import db
 from govern.kernel.errors import NotFoundError
-from govern.people.members.models import (
-    Category,
-    Member,
-    MembershipClass,
-    StatusChange,
-    Succession,
-    UnitReport,
-)
+from govern.people.members.models import Category, Member, MembershipClass, StatusChange, Succession, UnitReport
 from govern.people.members.queries.membership import class_on, recorded_status
 from govern.people.members.rules.status import GONE, ON_THE_ROLL
 

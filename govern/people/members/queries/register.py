@@ -11,14 +11,7 @@ from sqlalchemy.orm import aliased, joinedload
 from govern.database import Folded, fetch
 from govern.extensions import db
 from govern.kernel.errors import NotFoundError
-from govern.people.members.models import (
-    Category,
-    College,
-    Member,
-    MembershipClass,
-    Site,
-    Succession,
-)
+from govern.people.members.models import Category, College, Member, MembershipClass, Site, Succession
 from govern.people.members.queries.categories import has_colleges
 from govern.people.members.queries.membership import class_on, recorded_status, restricted_on, status_on
 from govern.people.members.rules.import_plan import last_code

@@ -6,14 +6,9 @@ from werkzeug.wrappers import Response
 
 from govern.people.members.actions import criteria as criteria_actions
 from govern.people.members.actions.criteria import add_criterion
-from govern.people.members.forms.applications import (
-    CriterionForm,
-)
+from govern.people.members.forms.applications import CriterionForm
 from govern.people.members.models import Criterion
-from govern.people.members.queries.applications import (
-    get_criterion,
-    list_criteria,
-)
+from govern.people.members.queries.applications import get_criterion, list_criteria
 from govern.people.members.queries.categories import get_category, list_categories
 from govern.people.members.routes.blueprint import bp
 from govern.people.members.rules.access import may_manage_members

@@ -20,12 +20,7 @@ from govern.people.members.forms.applications import (
 )
 from govern.people.members.models import Application
 from govern.people.members.queries.applications import get_application as load
-from govern.people.members.queries.applications import (
-    list_answers,
-    list_applications,
-    list_criteria,
-    list_rivals,
-)
+from govern.people.members.queries.applications import list_answers, list_applications, list_criteria, list_rivals
 from govern.people.members.queries.categories import get_category, list_categories
 from govern.people.members.queries.composition import share_inside
 from govern.people.members.queries.membership import get_by_laws

@@ -16,10 +16,7 @@ from govern.people.accounts.rules.limits import Limit
 from govern.people.members.actions import applications as actions
 from govern.people.members.forms.applications import AppealForm, ApplicationForm, application_form_for
 from govern.people.members.models import Application, Category, Criterion
-from govern.people.members.queries.applications import (
-    find_application,
-    list_criteria,
-)
+from govern.people.members.queries.applications import find_application, list_criteria
 from govern.people.members.queries.categories import get_category, list_categories
 from govern.people.members.queries.membership import get_by_laws
 from govern.people.members.routes.blueprint import bp

@@ -9,10 +9,7 @@ from govern.kernel import messages
 from govern.people.accounts.models import Appointment
 from govern.people.members.actions.contacts import remove_contact
 from govern.people.members.actions.invitations import invite_people
-from govern.people.members.forms.representatives import (
-    ROLE_NAMES,
-    InvitationsForm,
-)
+from govern.people.members.forms.representatives import ROLE_NAMES, InvitationsForm
 from govern.people.members.models import Contact
 from govern.people.members.queries.contacts import get_contact, list_invitees
 from govern.people.members.routes.blueprint import bp

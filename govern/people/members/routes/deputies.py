@@ -12,9 +12,7 @@ from govern.people.accounts.queries.posts import list_deputies
 from govern.people.accounts.rules.deputies import may_end_deputy, may_name_deputy
 from govern.people.members.actions import deputies
 from govern.people.members.actions.deputies import name_deputy
-from govern.people.members.forms.representatives import (
-    DeputyForm,
-)
+from govern.people.members.forms.representatives import DeputyForm
 from govern.people.members.models import Member
 from govern.people.members.queries.register import get_member
 from govern.people.members.routes.blueprint import bp

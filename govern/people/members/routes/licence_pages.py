@@ -7,28 +7,17 @@ from werkzeug.wrappers import Response
 
 from govern.people.members.actions import licences as actions
 from govern.people.members.actions.licences import add_licence
-from govern.people.members.forms.register import (
-    LicenceEndForm,
-    LicenceForm,
-)
+from govern.people.members.forms.register import LicenceEndForm, LicenceForm
 from govern.people.members.models import Licence, Member
 from govern.people.members.queries.licences import get_licence, list_expiring
 from govern.people.members.queries.register import get_member
 from govern.people.members.routes.blueprint import bp
 from govern.people.members.routes.member_page import to_member
-from govern.people.members.rules.access import (
-    may_manage_members,
-)
+from govern.people.members.rules.access import may_manage_members
 from govern.people.members.rules.licences import warning_due
 from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
-from govern.web.forms import (
-    date_value,
-    editing,
-    prefilled,
-    submitted,
-    text_value,
-)
+from govern.web.forms import date_value, editing, prefilled, submitted, text_value
 from govern.web.pages import page
 
 

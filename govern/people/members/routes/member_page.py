@@ -17,10 +17,7 @@ from govern.people.accounts.rules.deputies import may_name_deputy
 from govern.people.members import signals
 from govern.people.members.actions.register import add_member, change_member
 from govern.people.members.forms.membership import STATUS_NAMES
-from govern.people.members.forms.register import (
-    MemberForm,
-    NewMemberForm,
-)
+from govern.people.members.forms.register import MemberForm, NewMemberForm
 from govern.people.members.forms.representatives import ROLE_NAMES
 from govern.people.members.models import Member, Restriction
 from govern.people.members.queries import membership
@@ -39,13 +36,7 @@ from govern.people.members.rules.licences import warning_due
 from govern.people.members.rules.status import MemberStatus
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.web.access import actor, allow
-from govern.web.forms import (
-    attempt,
-    editing,
-    flash_message,
-    submitted,
-    text_value,
-)
+from govern.web.forms import attempt, editing, flash_message, submitted, text_value
 from govern.web.pages import page
 
 

@@ -8,11 +8,7 @@ from werkzeug.wrappers import Response
 
 from govern.people.members.actions import classes as class_actions
 from govern.people.members.actions.restrictions import lift_restriction, restrict_vote
-from govern.people.members.forms.membership import (
-    AssignForm,
-    LiftForm,
-    RestrictForm,
-)
+from govern.people.members.forms.membership import AssignForm, LiftForm, RestrictForm
 from govern.people.members.models import Member, Restriction
 from govern.people.members.queries import membership
 from govern.people.members.queries.register import get_member

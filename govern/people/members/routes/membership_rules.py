@@ -6,10 +6,7 @@ from werkzeug.wrappers import Response
 
 from govern.people.members.actions.by_laws import set_by_laws
 from govern.people.members.actions.classes import save_class
-from govern.people.members.forms.membership import (
-    ByLawsForm,
-    ClassForm,
-)
+from govern.people.members.forms.membership import ByLawsForm, ClassForm
 from govern.people.members.models import MembershipClass
 from govern.people.members.queries import membership
 from govern.people.members.routes.blueprint import bp

@@ -8,10 +8,7 @@ from govern.people.members.actions import composition as composition_actions
 from govern.people.members.actions.composition import add_minimum
 from govern.people.members.forms.categories import MinimumForm
 from govern.people.members.models import CompositionMinimum
-from govern.people.members.queries.categories import (
-    get_category,
-    list_categories,
-)
+from govern.people.members.queries.categories import get_category, list_categories
 from govern.people.members.queries.composition import get_minimum, list_minima, share_inside
 from govern.people.members.queries.membership import get_by_laws
 from govern.people.members.routes.blueprint import bp

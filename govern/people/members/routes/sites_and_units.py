@@ -5,26 +5,15 @@ from werkzeug.wrappers import Response
 
 from govern.people.members.actions import register
 from govern.people.members.actions.register import add_site, report_units
-from govern.people.members.forms.register import (
-    SiteForm,
-    UnitsForm,
-)
+from govern.people.members.forms.register import SiteForm, UnitsForm
 from govern.people.members.models import Member, Site
 from govern.people.members.queries.register import Card, get_card, get_member, get_site
 from govern.people.members.routes.blueprint import bp
 from govern.people.members.routes.member_page import to_member
-from govern.people.members.rules.access import (
-    may_manage_members,
-)
+from govern.people.members.rules.access import may_manage_members
 from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
-from govern.web.forms import (
-    PlainForm,
-    int_value,
-    prefilled,
-    submitted,
-    text_value,
-)
+from govern.web.forms import PlainForm, int_value, prefilled, submitted, text_value
 from govern.web.pages import page
 
 

@@ -9,10 +9,7 @@ from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.leaving import list_lost
 from govern.people.members.actions.representatives import appoint_representative
 from govern.people.members.actions.status import move_member
-from govern.people.members.forms.membership import (
-    STATUS_NAMES,
-    StatusForm,
-)
+from govern.people.members.forms.membership import STATUS_NAMES, StatusForm
 from govern.people.members.forms.representatives import ROLE_NAMES
 from govern.people.members.models import StatusChange
 from govern.people.members.queries.membership import list_changes

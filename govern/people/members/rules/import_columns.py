@@ -7,9 +7,7 @@ from typing import Any
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
-from govern.people.members.rules.persons import (
-    PERSON_FIELDS,
-)
+from govern.people.members.rules.persons import PERSON_FIELDS
 from govern.tables.headings import key_of, said_columns, understood_by, words_of
 from govern.tables.sheet import Sheet
 

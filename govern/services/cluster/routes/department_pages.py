@@ -4,11 +4,7 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.services.cluster import actions, queries, signals
-from govern.services.cluster.forms import (
-    DepartmentForm,
-    EndForm,
-    RenameForm,
-)
+from govern.services.cluster.forms import DepartmentForm, EndForm, RenameForm
 from govern.services.cluster.models import Department
 from govern.services.cluster.routes.blueprint import bp, redirect_to
 from govern.services.cluster.rules.settings import may_change_settings

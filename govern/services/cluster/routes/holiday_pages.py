@@ -5,10 +5,7 @@ from flask_babel import ngettext
 from werkzeug.wrappers import Response
 
 from govern.services.cluster import actions, queries
-from govern.services.cluster.forms import (
-    HolidayForm,
-    HolidayListForm,
-)
+from govern.services.cluster.forms import HolidayForm, HolidayListForm
 from govern.services.cluster.models import Holiday
 from govern.services.cluster.routes.blueprint import bp, redirect_to
 from govern.services.cluster.rules.settings import may_change_settings

@@ -8,9 +8,7 @@ from werkzeug.wrappers import Response
 
 from govern.kernel.errors import NotFoundError
 from govern.services.cluster import actions, queries
-from govern.services.cluster.forms import (
-    LogoForm,
-)
+from govern.services.cluster.forms import LogoForm
 from govern.services.cluster.routes.blueprint import bp, redirect_to
 from govern.services.cluster.rules.settings import may_change_settings
 from govern.web.access import actor, allow, public

@@ -7,11 +7,7 @@ from werkzeug.wrappers import Response
 from govern.kernel.actor import Role
 from govern.kernel.catalogues import languages
 from govern.services.cluster import actions, queries, signals
-from govern.services.cluster.forms import (
-    EXTRAS,
-    ExtrasForm,
-    ProfileForm,
-)
+from govern.services.cluster.forms import EXTRAS, ExtrasForm, ProfileForm
 from govern.services.cluster.routes.blueprint import bp
 from govern.services.cluster.routes.setting_up import to_next_step
 from govern.services.cluster.routes.stages import stage_names

@@ -4,9 +4,7 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.services.cluster import actions, queries
-from govern.services.cluster.forms import (
-    StageForm,
-)
+from govern.services.cluster.forms import StageForm
 from govern.services.cluster.routes.blueprint import bp, redirect_to
 from govern.services.cluster.rules.settings import may_change_settings
 from govern.services.cluster.rules.stages import NEXT_STAGES, Stage, StageDraft

@@ -15,12 +15,7 @@ from govern.services.cluster.queries import in_cluster_language
 from govern.services.documents import signals
 from govern.services.documents.actions import signatures as actions
 from govern.services.documents.handlers.rendering import pdf_document
-from govern.services.documents.queries.signatures import (
-    find_current_file,
-    find_next_to_seal,
-    find_seal,
-    list_versions,
-)
+from govern.services.documents.queries.signatures import find_current_file, find_next_to_seal, find_seal, list_versions
 from govern.services.documents.rules.signatures import Seal, check_installed
 from govern.services.documents.rules.wording import Copy
 from govern.services.files.queries import content_of, get_file

@@ -33,12 +33,7 @@ from govern.services.notifications.actions.claiming import (
     pause,
     postpone,
 )
-from govern.services.notifications.actions.composing import (
-    SenderError,
-    compose,
-    read_letterhead,
-    read_sender,
-)
+from govern.services.notifications.actions.composing import SenderError, compose, read_letterhead, read_sender
 from govern.services.notifications.actions.server_url import STARTTLS, TLS, read_server
 from govern.services.notifications.actions.smtp_login import sign_in
 from govern.services.notifications.rules.delivery import (

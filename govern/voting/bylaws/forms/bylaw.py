@@ -10,21 +10,11 @@ from typing import Any
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
-from wtforms import (
-    DateField,
-    FieldList,
-    IntegerField,
-    SelectField,
-    SelectMultipleField,
-    StringField,
-)
+from wtforms import DateField, FieldList, IntegerField, SelectField, SelectMultipleField, StringField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length, NumberRange, Optional
 
-from govern.counting.parameters import (
-    COLLEGE,
-    parameters,
-)
+from govern.counting.parameters import COLLEGE, parameters
 from govern.counting.rule import Criterion, Quorum, Rule
 from govern.kernel import messages
 from govern.kernel.errors import InputError

@@ -6,9 +6,7 @@ from fractions import Fraction
 from typing import Any
 
 from flask_babel import gettext as _
-from wtforms import (
-    StringField,
-)
+from wtforms import StringField
 from wtforms.validators import ValidationError
 
 from govern.counting.numbers import NumberFormatError, share_text, share_words

@@ -12,9 +12,7 @@ from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.voting.elections.queries.contests import get_contest
 from govern.voting.elections.rules.ballots import commitment_of
-from govern.voting.elections.rules.contests import (
-    plain_label,
-)
+from govern.voting.elections.rules.contests import plain_label
 from govern.voting.elections.rules.room_counts import RoomCount, check_room_count, is_added_up
 from govern.voting.votes.actions.casting import BallotSlot, check_paper, replace_ballot, until_stored
 from govern.voting.votes.models import OptionBallot, Vote

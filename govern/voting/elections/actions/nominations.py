@@ -8,10 +8,7 @@ from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.voting.elections.models import ContestOption
 from govern.voting.elections.queries.contests import get_contest
-from govern.voting.elections.rules.contests import (
-    OptionKind,
-    Standing,
-)
+from govern.voting.elections.rules.contests import OptionKind, Standing
 from govern.voting.elections.rules.drafts import check_answer
 from govern.voting.votes.actions import mails
 from govern.voting.votes.queries.votes import lock_vote

@@ -11,9 +11,7 @@ from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language
 from govern.voting.elections.models import ContestOption
 from govern.voting.elections.queries.contests import get_contest
-from govern.voting.elections.rules.contests import (
-    Order,
-)
+from govern.voting.elections.rules.contests import Order
 from govern.voting.elections.rules.drafts import check_ready
 from govern.voting.elections.rules.lots import draw, seed_of
 from govern.voting.votes.actions import mails

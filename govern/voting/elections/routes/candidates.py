@@ -20,11 +20,7 @@ from govern.voting.elections.routes.labels import STANDINGS
 from govern.voting.elections.rules.contests import Standing
 from govern.voting.votes.models import Decision
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
-from govern.voting.votes.rules.access import (
-    may_answer_nomination,
-    may_declare_result,
-    may_manage_votes,
-)
+from govern.voting.votes.rules.access import may_answer_nomination, may_declare_result, may_manage_votes
 from govern.web.access import actor, allow
 from govern.web.forms import flash_message
 from govern.web.pages import page

@@ -23,10 +23,7 @@ from govern.voting.votes.actions.preparing import change_profile
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
 from govern.voting.votes.routes.drafting import chosen_rule, offered_rules, say_saved
-from govern.voting.votes.rules.access import (
-    may_manage_prepared_vote,
-    may_manage_votes,
-)
+from govern.voting.votes.rules.access import may_manage_prepared_vote, may_manage_votes
 from govern.voting.votes.rules.lifecycle import VoteKind
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, attempt, flash_message

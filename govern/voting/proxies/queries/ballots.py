@@ -3,14 +3,7 @@
 from itertools import groupby
 from typing import Any, NamedTuple
 
-from sqlalchemy import (
-    ColumnElement,
-    and_,
-    bindparam,
-    exists,
-    or_,
-    select,
-)
+from sqlalchemy import ColumnElement, and_, bindparam, exists, or_, select
 
 from govern.extensions import db
 from govern.kernel.actor import Actor

@@ -1,8 +1,6 @@
 """The proxies in an exported decision."""
 
-from sqlalchemy import (
-    select,
-)
+from sqlalchemy import select
 
 from govern.extensions import db
 from govern.voting.votes.models import Elector, Proxy

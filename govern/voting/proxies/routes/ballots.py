@@ -13,10 +13,7 @@ from govern.voting.proxies import rules
 from govern.voting.proxies.actions.casting import cast_by_proxy, mark_by_proxy
 from govern.voting.proxies.forms import CarriedForm
 from govern.voting.proxies.queries.ballots import CarriedBallot, list_ballots_carried, place_of
-from govern.voting.proxies.queries.proxies import (
-    get_proxy,
-    is_recused,
-)
+from govern.voting.proxies.queries.proxies import get_proxy, is_recused
 from govern.voting.proxies.routes.blueprint import bp
 from govern.voting.votes.models import Proxy
 from govern.voting.votes.queries.ballots import OwnElector

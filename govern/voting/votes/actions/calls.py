@@ -18,11 +18,7 @@ from govern.voting.votes import signals
 from govern.voting.votes.actions.motions import store_subjects
 from govern.voting.votes.actions.opening import add_call, open_vote
 from govern.voting.votes.actions.recusals import mail_proposed_recusals
-from govern.voting.votes.models import (
-    Motion,
-    Vote,
-    VoteCall,
-)
+from govern.voting.votes.models import Motion, Vote, VoteCall
 from govern.voting.votes.queries.calls import find_call, list_waiting_calls
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion, get_vote

@@ -16,21 +16,11 @@ from govern.voting.bylaws.queries.profiles import terms_of
 from govern.voting.bylaws.rules.days import check_days, days_between
 from govern.voting.votes import signals
 from govern.voting.votes.actions import mails
-from govern.voting.votes.models import (
-    Vote,
-    VoteExtension,
-)
+from govern.voting.votes.models import Vote, VoteExtension
 from govern.voting.votes.queries.lists import is_sealed, list_complete
 from govern.voting.votes.queries.roll import holidays_between
-from govern.voting.votes.queries.votes import (
-    lock_vote,
-)
-from govern.voting.votes.rules.lifecycle import (
-    VoteState,
-    check_withdrawing,
-    last_day,
-    state_of,
-)
+from govern.voting.votes.queries.votes import lock_vote
+from govern.voting.votes.rules.lifecycle import VoteState, check_withdrawing, last_day, state_of
 
 
 def withdraw_vote(actor: Actor, vote: Vote, *, reason: str = "") -> None:

@@ -15,22 +15,10 @@ from govern.kernel.messages import gettext as _
 from govern.services.attachments.queries import describe_papers
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language
-from govern.voting.bylaws.rules.roll import (
-    FROZEN,
-    Block,
-    RollLine,
-    block_of,
-)
+from govern.voting.bylaws.rules.roll import FROZEN, Block, RollLine, block_of
 from govern.voting.votes import signals
 from govern.voting.votes.actions.recusals import tell_recused
-from govern.voting.votes.models import (
-    BallotMandate,
-    Conflict,
-    Elector,
-    RollBlock,
-    Vote,
-    VoteCall,
-)
+from govern.voting.votes.models import BallotMandate, Conflict, Elector, RollBlock, Vote, VoteCall
 from govern.voting.votes.queries.calls import find_call, find_call_after, find_earlier_call, known_mandates
 from govern.voting.votes.queries.recusals import list_conflicts
 from govern.voting.votes.queries.roll import Opening, plan_opening

@@ -14,10 +14,7 @@ from govern.voting.votes import signals
 from govern.voting.votes.actions import mails
 from govern.voting.votes.actions.notice import hash_question, update_notice
 from govern.voting.votes.actions.recusals import mail_proposed_recusals
-from govern.voting.votes.models import (
-    Motion,
-    Vote,
-)
+from govern.voting.votes.models import Motion, Vote
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion, get_vote, lock_motion, lock_vote, votes_of
 from govern.voting.votes.queries.wording import check_subjects_allowed, check_wording

@@ -21,11 +21,7 @@ from govern.voting.bylaws.queries.profiles import find_profile_for, motion_for_v
 from govern.voting.votes import signals
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.preparing import prepare_vote
-from govern.voting.votes.models import (
-    Motion,
-    Subject,
-    Vote,
-)
+from govern.voting.votes.models import Motion, Subject, Vote
 from govern.voting.votes.queries.proposals import rule_for_bylaws
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail, lock_motion

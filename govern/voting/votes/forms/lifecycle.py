@@ -5,10 +5,7 @@ from datetime import datetime
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
-from wtforms import (
-    TextAreaField,
-    TimeField,
-)
+from wtforms import TextAreaField, TimeField
 from wtforms.validators import Length, Optional
 
 from govern.kernel import clock

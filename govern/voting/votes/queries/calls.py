@@ -9,14 +9,7 @@ from govern.extensions import db
 from govern.kernel.canonical import sha256_hex
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.rules.calls import NO_QUORUM, EarlierCall
-from govern.voting.votes.models import (
-    BallotMandate,
-    Decision,
-    Elector,
-    Motion,
-    Vote,
-    VoteCall,
-)
+from govern.voting.votes.models import BallotMandate, Decision, Elector, Motion, Vote, VoteCall
 from govern.voting.votes.queries.lists import in_state
 from govern.voting.votes.queries.votes import votes_of
 from govern.voting.votes.rules.lifecycle import VoteState

@@ -11,11 +11,7 @@ from govern.extensions import db
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.voting.bylaws.rules.sentences import sentences
 from govern.voting.votes import signals
-from govern.voting.votes.models import (
-    Decision,
-    Elector,
-    Vote,
-)
+from govern.voting.votes.models import Decision, Elector, Vote
 from govern.voting.votes.queries.calls import find_call, list_mandates
 from govern.voting.votes.queries.counting import verdict_of
 from govern.voting.votes.queries.kinds import Verdict

@@ -11,16 +11,7 @@ from govern.kernel.findings import Finding, RowFault, of_certified_rows
 from govern.services.audit.queries.payloads import read_afterwards
 from govern.services.audit.queries.self_checks import missing_triggers
 from govern.services.cluster.queries import list_given_outside
-from govern.voting.votes.models import (
-    Ballot,
-    BallotMandate,
-    BallotReason,
-    Decision,
-    Elector,
-    InRoom,
-    RollBlock,
-    Vote,
-)
+from govern.voting.votes.models import Ballot, BallotMandate, BallotReason, Decision, Elector, InRoom, RollBlock, Vote
 from govern.voting.votes.queries.casters import check_casters
 from govern.voting.votes.queries.exports import list_frozen_roll
 from govern.voting.votes.queries.recounts import check_results

@@ -6,11 +6,7 @@ from fractions import Fraction
 from itertools import groupby
 from typing import Any, NamedTuple
 
-from sqlalchemy import (
-    Select,
-    func,
-    select,
-)
+from sqlalchemy import Select, func, select
 
 from govern.counting.electors import Elector as CountedElector
 from govern.counting.electors import Group, MotionFile
@@ -22,15 +18,7 @@ from govern.extensions import db
 from govern.kernel.canonical import canonical_bytes
 from govern.voting.bylaws.queries.profiles import read_rule
 from govern.voting.votes import signals
-from govern.voting.votes.models import (
-    Ballot,
-    Elector,
-    HandCount,
-    InRoom,
-    Motion,
-    RollBlock,
-    Vote,
-)
+from govern.voting.votes.models import Ballot, Elector, HandCount, InRoom, Motion, RollBlock, Vote
 from govern.voting.votes.queries.ballots import ballots_of, check_has_closed, select_choices
 from govern.voting.votes.queries.kinds import Verdict
 from govern.voting.votes.rules.lifecycle import Choice, Room

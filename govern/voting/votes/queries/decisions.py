@@ -12,14 +12,7 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
 from govern.people.bodies.models import Body
-from govern.voting.votes.models import (
-    Decision,
-    Motion,
-    PaperDecision,
-    Subject,
-    SubjectShare,
-    Vote,
-)
+from govern.voting.votes.models import Decision, Motion, PaperDecision, Subject, SubjectShare, Vote
 from govern.voting.votes.queries.lists import closed_to, visible_to
 from govern.voting.votes.rules.decisions import place_in_series
 

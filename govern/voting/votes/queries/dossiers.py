@@ -9,15 +9,7 @@ from sqlalchemy import Select, or_, select
 
 from govern.extensions import db
 from govern.kernel.actor import Actor
-from govern.voting.votes.models import (
-    Annulment,
-    Ballot,
-    BallotReceipt,
-    Decision,
-    Elector,
-    OptionBallot,
-    TextVersion,
-)
+from govern.voting.votes.models import Annulment, Ballot, BallotReceipt, Decision, Elector, OptionBallot, TextVersion
 from govern.voting.votes.queries.ballots import ballots_of
 from govern.voting.votes.queries.electors import is_own_elector
 from govern.voting.votes.queries.motions import list_versions_of

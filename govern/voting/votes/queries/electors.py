@@ -2,17 +2,7 @@
 
 from typing import Any
 
-from sqlalchemy import (
-    ColumnElement,
-    FromClause,
-    Select,
-    and_,
-    exists,
-    false,
-    func,
-    or_,
-    select,
-)
+from sqlalchemy import ColumnElement, FromClause, Select, and_, exists, false, func, or_, select
 
 from govern.kernel.actor import Actor, Capacity
 from govern.people.accounts.models import Appointment
@@ -20,14 +10,7 @@ from govern.people.bodies.models import Seat
 from govern.people.interests.models import InterestConfirmation, InterestDuty
 from govern.voting.bylaws.rules.roll import ElectorKind
 from govern.voting.votes import signals
-from govern.voting.votes.models import (
-    Ballot,
-    BallotReceipt,
-    Conflict,
-    Elector,
-    OptionBallot,
-    Vote,
-)
+from govern.voting.votes.models import Ballot, BallotReceipt, Conflict, Elector, OptionBallot, Vote
 from govern.voting.votes.rules.lifecycle import Room
 
 TOOK_PART = or_(

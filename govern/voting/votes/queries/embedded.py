@@ -8,10 +8,7 @@ from sqlalchemy import Row, Select, or_, select
 
 from govern.extensions import db
 from govern.voting.votes import signals
-from govern.voting.votes.models import (
-    Motion,
-    Vote,
-)
+from govern.voting.votes.models import Motion, Vote
 from govern.voting.votes.queries.lists import in_state
 from govern.voting.votes.queries.notes import Notes, list_notes
 from govern.voting.votes.queries.votes import VoteDetail, select_details

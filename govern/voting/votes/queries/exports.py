@@ -7,13 +7,7 @@ from sqlalchemy import Row, select
 
 from govern.extensions import db
 from govern.voting.bylaws.rules.roll import FROZEN
-from govern.voting.votes.models import (
-    Ballot,
-    Elector,
-    OptionBallot,
-    RollBlock,
-    Vote,
-)
+from govern.voting.votes.models import Ballot, Elector, OptionBallot, RollBlock, Vote
 from govern.voting.votes.queries.ballots import check_has_closed
 
 

@@ -5,9 +5,7 @@ from typing import Any, Protocol
 
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.rules.sentences import Bylaw
-from govern.voting.votes.models import (
-    Vote,
-)
+from govern.voting.votes.models import Vote
 from govern.voting.votes.rules.ballots import BallotPaper
 
 

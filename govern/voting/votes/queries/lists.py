@@ -5,17 +5,7 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Any
 
-from sqlalchemy import (
-    ColumnElement,
-    Select,
-    and_,
-    exists,
-    false,
-    func,
-    or_,
-    select,
-    true,
-)
+from sqlalchemy import ColumnElement, Select, and_, exists, false, func, or_, select, true
 
 from govern.database import at_this_instant, holds_text
 from govern.extensions import db
@@ -23,15 +13,7 @@ from govern.kernel.actor import Actor, Capacity
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.voting.votes import signals
-from govern.voting.votes.models import (
-    Ballot,
-    BallotReceipt,
-    Decision,
-    Elector,
-    Motion,
-    OptionBallot,
-    Vote,
-)
+from govern.voting.votes.models import Ballot, BallotReceipt, Decision, Elector, Motion, OptionBallot, Vote
 from govern.voting.votes.queries.electors import is_own_elector
 from govern.voting.votes.rules.access import is_record_keeper, may_manage_votes, sees_every_vote
 from govern.voting.votes.rules.lifecycle import VoteState

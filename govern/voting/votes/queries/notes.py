@@ -4,13 +4,7 @@ from collections.abc import Collection, Sequence
 from json import loads
 from typing import Any, NamedTuple
 
-from sqlalchemy import (
-    Row,
-    Subquery,
-    literal,
-    select,
-    union_all,
-)
+from sqlalchemy import Row, Subquery, literal, select, union_all
 
 from govern.extensions import db
 from govern.kernel.actor import Actor

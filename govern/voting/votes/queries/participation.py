@@ -4,13 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import (
-    Row,
-    Select,
-    exists,
-    func,
-    select,
-)
+from sqlalchemy import Row, Select, exists, func, select
 
 from govern.extensions import db
 from govern.kernel import clock
@@ -18,11 +12,7 @@ from govern.kernel.actor import Actor
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.statements import build_once
-from govern.voting.votes.models import (
-    Elector,
-    Motion,
-    Vote,
-)
+from govern.voting.votes.models import Elector, Motion, Vote
 from govern.voting.votes.queries.electors import TOOK_PART, is_own_elector
 from govern.voting.votes.queries.lists import in_state, visible_to
 from govern.voting.votes.rules.lifecycle import BY_NUMBERS, VoteState

@@ -5,17 +5,7 @@ from dataclasses import dataclass
 from json import loads
 from typing import Any
 
-from sqlalchemy import (
-    ColumnElement,
-    Row,
-    Select,
-    and_,
-    case,
-    exists,
-    false,
-    or_,
-    select,
-)
+from sqlalchemy import ColumnElement, Row, Select, and_, case, exists, false, or_, select
 from sqlalchemy.orm import aliased
 
 from govern.counting.errors import CountingError
@@ -25,13 +15,7 @@ from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.kernel.findings import Finding
 from govern.services.audit.queries.payloads import read_afterwards
-from govern.voting.votes.models import (
-    Decision,
-    Motion,
-    Recount,
-    RegisterAct,
-    Vote,
-)
+from govern.voting.votes.models import Decision, Motion, Recount, RegisterAct, Vote
 from govern.voting.votes.queries.counting import verdict_of
 from govern.voting.votes.queries.row_faults import fault_of_vote
 from govern.voting.votes.queries.votes import VoteDetail

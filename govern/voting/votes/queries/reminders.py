@@ -3,25 +3,12 @@
 from collections.abc import Collection, Sequence
 from typing import Any
 
-from sqlalchemy import (
-    ColumnElement,
-    Row,
-    and_,
-    func,
-    or_,
-    select,
-)
+from sqlalchemy import ColumnElement, Row, and_, func, or_, select
 
 from govern.extensions import db
 from govern.kernel import clock
 from govern.voting.bylaws.rules.roll import ElectorKind
-from govern.voting.votes.models import (
-    Elector,
-    Motion,
-    Vote,
-    VoteExtension,
-    VoteReminder,
-)
+from govern.voting.votes.models import Elector, Motion, Vote, VoteExtension, VoteReminder
 from govern.voting.votes.queries.electors import TOOK_PART
 from govern.voting.votes.queries.lists import in_state
 from govern.voting.votes.rules.lifecycle import VoteState

@@ -35,14 +35,7 @@ from govern.voting.votes.queries.proposals import check_proposal
 from govern.voting.votes.queries.recusals import list_proposals
 from govern.voting.votes.queries.votes import VoteDetail, get_motion, terms_for_opening, votes_of
 from govern.voting.votes.queries.wording import check_wording
-from govern.voting.votes.rules.lifecycle import (
-    Room,
-    VoteKind,
-    VoteState,
-    check_opening,
-    last_day,
-    state_of,
-)
+from govern.voting.votes.rules.lifecycle import Room, VoteKind, VoteState, check_opening, last_day, state_of
 from govern.voting.votes.rules.recusals import resolve_elector_codes, settle_recusals
 from govern.voting.votes.rules.room import UNLESS_ALL_AGREE, WAY_OUT, InMeeting, is_second_call, minutes_to_second_call
 

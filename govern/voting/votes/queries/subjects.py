@@ -8,12 +8,7 @@ from sqlalchemy import ColumnElement, func, select
 
 from govern.extensions import db
 from govern.services.cluster.models import Department
-from govern.voting.votes.models import (
-    Decision,
-    Subject,
-    SubjectShare,
-    Vote,
-)
+from govern.voting.votes.models import Decision, Subject, SubjectShare, Vote
 from govern.voting.votes.rules.subjects import SubjectDraft
 
 

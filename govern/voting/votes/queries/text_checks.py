@@ -10,13 +10,7 @@ from govern.kernel.findings import Finding, of_certified_rows
 from govern.services.audit.queries.payloads import compare_with_entries, read_afterwards
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.rules.calls import title_of_call
-from govern.voting.votes.models import (
-    Motion,
-    Subject,
-    SubjectShare,
-    TextVersion,
-    Vote,
-)
+from govern.voting.votes.models import Motion, Subject, SubjectShare, TextVersion, Vote
 from govern.voting.votes.queries.subjects import drafts_of
 from govern.voting.votes.rules.figures import match_logged_subjects
 

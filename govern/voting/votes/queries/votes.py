@@ -20,15 +20,7 @@ from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import bylaw_of, find_profile_in_force, read_rule, terms_of
 from govern.voting.bylaws.rules.sentences import Bylaw
 from govern.voting.bylaws.rules.terms import Terms
-from govern.voting.votes.models import (
-    Annulment,
-    Certificate,
-    Decision,
-    Elector,
-    Motion,
-    Vote,
-    VoteExtension,
-)
+from govern.voting.votes.models import Annulment, Certificate, Decision, Elector, Motion, Vote, VoteExtension
 from govern.voting.votes.queries.lists import is_sealed
 from govern.voting.votes.queries.subjects import SubjectLine
 from govern.voting.votes.rules.figures import BUDGET_LINE, is_budget_line, split, words_for_pages

@@ -24,12 +24,7 @@ from govern.voting.votes.queries.ballots import (
 from govern.voting.votes.queries.counting import count_bytes, groups_of, turnout_of
 from govern.voting.votes.queries.motions import list_statements
 from govern.voting.votes.queries.room import is_left_open
-from govern.voting.votes.queries.votes import (
-    VoteDetail,
-    get_any_vote_detail,
-    get_vote_detail,
-    list_extensions,
-)
+from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail, get_vote_detail, list_extensions
 from govern.voting.votes.routes import labels
 from govern.voting.votes.routes.blueprint import bp
 from govern.voting.votes.routes.deadline import describe_end, or_too_late
@@ -50,12 +45,7 @@ from govern.voting.votes.routes.page_values import (
     waiting_values,
 )
 from govern.voting.votes.routes.results import own_vote
-from govern.voting.votes.rules.access import (
-    may_cast_ballot,
-    may_see_ballots,
-    may_see_roll,
-    may_see_vote,
-)
+from govern.voting.votes.rules.access import may_cast_ballot, may_see_ballots, may_see_roll, may_see_vote
 from govern.voting.votes.rules.lifecycle import VoteKind, VoteState, check_open
 from govern.web.access import actor, allow
 from govern.web.pages import page

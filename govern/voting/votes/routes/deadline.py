@@ -13,15 +13,10 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.voting.votes import signals
 from govern.voting.votes.forms.ballots import CHOICES, read_choice
-from govern.voting.votes.queries.votes import (
-    VoteDetail,
-    get_vote_detail,
-)
+from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
 from govern.voting.votes.routes.blueprint import bp
 from govern.voting.votes.routes.for_others import list_others
-from govern.voting.votes.rules.access import (
-    may_see_vote,
-)
+from govern.voting.votes.rules.access import may_see_vote
 from govern.voting.votes.rules.lifecycle import TooLateError, VoteState
 from govern.web import formats
 from govern.web.access import actor, allow

@@ -28,10 +28,7 @@ from govern.voting.votes.queries.wording import readable, write_text
 from govern.voting.votes.routes.blueprint import bp
 from govern.voting.votes.routes.wording import find_editor
 from govern.voting.votes.rules import figures
-from govern.voting.votes.rules.access import (
-    may_manage_prepared_vote,
-    may_manage_votes,
-)
+from govern.voting.votes.rules.access import may_manage_prepared_vote, may_manage_votes
 from govern.voting.votes.rules.lifecycle import VoteState
 from govern.voting.votes.rules.subjects import SubjectDraft
 from govern.web.access import actor, allow

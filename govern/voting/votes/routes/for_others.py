@@ -14,14 +14,8 @@ from govern.kernel.actor import Role
 from govern.kernel.errors import NotAllowedError
 from govern.voting.votes import signals
 from govern.voting.votes.models import BallotMandate, Elector
-from govern.voting.votes.queries.ballots import (
-    OwnElector,
-    find_own_elector,
-)
-from govern.voting.votes.queries.votes import (
-    VoteDetail,
-    get_vote_detail,
-)
+from govern.voting.votes.queries.ballots import OwnElector, find_own_elector
+from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
 from govern.voting.votes.rules.ballots import Content
 from govern.web.access import actor
 

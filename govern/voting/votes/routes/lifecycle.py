@@ -17,12 +17,7 @@ from govern.voting.votes.forms.lifecycle import ExtensionForm, NoticeForm, Reaso
 from govern.voting.votes.queries.certificates import hash_verdict
 from govern.voting.votes.queries.counting import verdict_of
 from govern.voting.votes.queries.room import check_not_left_open
-from govern.voting.votes.queries.votes import (
-    VoteDetail,
-    get_vote_detail,
-    list_appeal_bodies,
-    terms_of_vote,
-)
+from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail, list_appeal_bodies, terms_of_vote
 from govern.voting.votes.queries.wording import faults_of
 from govern.voting.votes.routes import labels
 from govern.voting.votes.routes.blueprint import bp

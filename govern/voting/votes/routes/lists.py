@@ -17,10 +17,7 @@ from govern.voting.votes.queries.lists import VIEWS, VoteFilter, votes_statement
 from govern.voting.votes.queries.turnouts import list_turnouts
 from govern.voting.votes.routes import labels
 from govern.voting.votes.routes.blueprint import bp
-from govern.voting.votes.rules.access import (
-    may_list_votes,
-    may_manage_votes,
-)
+from govern.voting.votes.rules.access import may_list_votes, may_manage_votes
 from govern.voting.votes.rules.lifecycle import Room, VoteState, state_of
 from govern.web import paging
 from govern.web.access import actor, allow

@@ -11,16 +11,10 @@ from govern.kernel.actor import Capacity
 from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.rules.roll import explain_no_vote
-from govern.voting.votes.queries.ballots import (
-    OwnElector,
-)
-from govern.voting.votes.queries.votes import (
-    VoteDetail,
-)
+from govern.voting.votes.queries.ballots import OwnElector
+from govern.voting.votes.queries.votes import VoteDetail
 from govern.voting.votes.routes.labels import by_another
-from govern.voting.votes.rules.access import (
-    may_cast_ballot,
-)
+from govern.voting.votes.rules.access import may_cast_ballot
 from govern.voting.votes.rules.casting import AWAY, may_replace, rank_of
 from govern.web.access import actor
 

@@ -37,9 +37,7 @@ from govern.voting.votes.routes import labels
 from govern.voting.votes.routes.blueprint import bp
 from govern.voting.votes.routes.page_parts import values_of_parts
 from govern.voting.votes.routes.remarks import Remark, list_closing_remarks
-from govern.voting.votes.rules.access import (
-    may_manage_prepared_vote,
-)
+from govern.voting.votes.rules.access import may_manage_prepared_vote
 from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, flash_message

@@ -6,9 +6,7 @@ from typing import Any, NamedTuple
 from flask_babel import LazyString
 from werkzeug.wrappers import Response
 
-from govern.voting.votes.queries.votes import (
-    VoteDetail,
-)
+from govern.voting.votes.queries.votes import VoteDetail
 from govern.voting.votes.routes.for_others import SentBallots
 
 

@@ -10,9 +10,7 @@ from govern.voting.bylaws.rules.sentences import deciding, sentences
 from govern.voting.votes import signals
 from govern.voting.votes.actions.reminders import list_invited_to
 from govern.voting.votes.queries.access import find_ground
-from govern.voting.votes.queries.ballots import (
-    OwnElector,
-)
+from govern.voting.votes.queries.ballots import OwnElector
 from govern.voting.votes.queries.calls import find_call
 from govern.voting.votes.queries.motions import read_motion
 from govern.voting.votes.queries.notes import find_withdrawal
