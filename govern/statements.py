@@ -1,27 +1,5 @@
-"""Statements that are built once and reused, for the pages that people open most."""
+"""Where features written for 0.3.0 import these names from. Govern itself uses ``govern.database.statements``."""
 
-from collections.abc import Callable, Sequence
-from functools import lru_cache
-from typing import Any, TypeVar, cast
+from govern.database.statements import build_once, fetch_rows
 
-from sqlalchemy import Executable, Row
-
-from govern.extensions import db
-
-Builder = TypeVar("Builder", bound=Callable[..., Executable])
-STATEMENTS_PER_BUILDER = 32
-
-
-def build_once(build: Builder) -> Builder:
-    """Reuse the statement that ``build`` returns for the same arguments.
-
-    Home runs some thirty small queries, and SQLAlchemy takes far longer to build one than the database to answer it.
-    A reused statement must not contain the time: use ``at_this_instant()``, and take the day as an argument wherever
-    a condition depends on it. Make an id a ``bindparam`` where you can, so that everybody shares the statement.
-    """
-    return cast(Builder, lru_cache(maxsize=STATEMENTS_PER_BUILDER)(build))
-
-
-def fetch_rows(statement: Executable, **parameters: object) -> Sequence[Row[*tuple[Any, ...]]]:
-    """Run a statement that selects plain columns, without the cost of the ORM."""
-    return db.session.connection().execute(statement, parameters).all()
+__all__ = ["build_once", "fetch_rows"]

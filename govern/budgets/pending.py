@@ -11,6 +11,7 @@ from govern.budgets.models import Booking, Notice, Order
 from govern.budgets.queries.notices import notice_reader_of
 from govern.budgets.queries.plans import select_adopted
 from govern.budgets.queries.spending import billed_to_line
+from govern.database.statements import build_once, fetch_rows
 from govern.finance.ledger.queries.costs import COSTS
 from govern.finance.ledger.rules.booking_texts import read_text
 from govern.kernel.actor import Actor, Role
@@ -18,7 +19,6 @@ from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.pending import PendingItem, PendingKind
-from govern.statements import build_once, fetch_rows
 
 PAID_WHILE_ON_HOLD = PendingKind(
     name="held_cost",

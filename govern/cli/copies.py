@@ -12,8 +12,8 @@ from govern.cli.application import COMMAND_LINE
 from govern.cli.archives import UNFINISHED, remove_unfinished, unfinished_name
 from govern.cli.checking import run_checks
 from govern.cli.locks import RUNNING, WORKING, locked_folder
+from govern.database.old_database import MOVED_FROM, find_old_database
 from govern.full_export.rules.access import FOLDER as EXPORTS
-from govern.old_database import MOVED_FROM, find_old_database
 from govern.system.rules.tasks import FOLDER as DOWNLOADS
 
 SECRET_VARIABLE = "GOVERN_SECRET_KEY"  # noqa: S105 - the name of a variable

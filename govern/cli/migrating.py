@@ -12,9 +12,9 @@ from govern import config, database
 from govern.cli.application import COMMAND_LINE, opened
 from govern.cli.baseline import load_baseline
 from govern.cli.triggers import lacks_triggers, restore_triggers
+from govern.database.old_database import check_not_moved
 from govern.extensions import Model, db
 from govern.kernel.errors import RuleBrokenError
-from govern.old_database import check_not_moved
 
 
 def revisions() -> tuple[str | None, str]:

@@ -18,9 +18,9 @@ from govern.cli.application import COMMAND_LINE, make_app, opened
 from govern.cli.copies import DATABASE_VARIABLE, list_flaws
 from govern.cli.locks import nothing_running
 from govern.cli.migrating import require_database
+from govern.database.old_database import note_old_database
 from govern.extensions import db
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.old_database import note_old_database
 from govern.services.audit.actions import record
 from govern.voting.secret_ballots.actions.destruction import destroy_remains
 from govern.voting.secret_ballots.queries.exposure import has_sealed_ballots

@@ -6,7 +6,8 @@ from typing import NamedTuple
 
 from sqlalchemy import Connection, create_engine, event
 
-from govern import config, database
+from govern import config
+from govern.database import sqlite
 from govern.extensions import db
 
 _SCRATCH = "govern_scratch"
@@ -63,7 +64,7 @@ def _empty_database(connection: Connection) -> Iterator[Connection]:
     """Yield a database in memory or, on PostgreSQL, a schema that is rolled back."""
     if connection.dialect.name == "sqlite":
         engine = create_engine("sqlite://")
-        event.listen(engine, "connect", database.set_up_sqlite)
+        event.listen(engine, "connect", sqlite.set_up_sqlite)
         try:
             with engine.connect() as empty:
                 empty.exec_driver_sql("PRAGMA foreign_keys=OFF")

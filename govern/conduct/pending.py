@@ -9,12 +9,12 @@ from sqlalchemy import Select, exists, select
 from govern.conduct.models import Case, Sitter
 from govern.conduct.queries.cases import waits_for_handler
 from govern.conduct.queries.people import side_of, sitting
+from govern.database.statements import build_once, fetch_rows
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.pending import PendingItem, PendingKind
-from govern.statements import build_once, fetch_rows
 
 CASE = PendingKind(
     name="case",

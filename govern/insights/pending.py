@@ -5,6 +5,7 @@ from datetime import date
 
 from sqlalchemy import Select, func, select
 
+from govern.database.statements import build_once, fetch_rows
 from govern.insights.models import Engagement
 from govern.insights.queries.engagement import needs_a_talk
 from govern.kernel.actor import Actor
@@ -12,7 +13,6 @@ from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.pending import PendingItem, PendingKind
-from govern.statements import build_once, fetch_rows
 
 MEMBERS_TO_CALL = PendingKind(name="engagement", menu_entry="members", icon="users", action=_("See who to call"))
 

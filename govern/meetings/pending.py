@@ -7,6 +7,7 @@ from typing import Any
 from sqlalchemy import Row, Select, and_, bindparam, exists, or_, select
 
 from govern.database import at_this_instant
+from govern.database.statements import build_once, fetch_rows
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
@@ -18,7 +19,6 @@ from govern.meetings.rules.access import CORRECTING_ROLES, may_release_items
 from govern.meetings.rules.lifecycle import SOON_DAYS, Duty, MinutesState
 from govern.pending import PendingItem, PendingKind, Timing
 from govern.people.bodies.models import Body
-from govern.statements import build_once, fetch_rows
 
 MEETING = PendingKind(
     name="meeting",

@@ -6,6 +6,7 @@ from typing import Any
 
 from sqlalchemy import Select, bindparam, exists, select
 
+from govern.database.statements import build_once, fetch_rows
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
@@ -15,7 +16,6 @@ from govern.patients.rules.access import may_answer_patient_round, may_manage_pa
 from govern.patients.rules.rounds import first_day_of_result
 from govern.pending import PendingItem, PendingKind
 from govern.people.members.models import Member
-from govern.statements import build_once, fetch_rows
 
 ANSWER = PendingKind(name="patient_figures", menu_entry="patients", icon="activity", action=_("Submit your figures"))
 RESULT = PendingKind(name="patient_result", menu_entry="patients", icon="activity", action=_("Add up the answers"))

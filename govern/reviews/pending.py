@@ -7,6 +7,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, Row, Select, and_, select
 
 from govern.database import at_this_instant
+from govern.database.statements import build_once, fetch_rows
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
@@ -17,7 +18,6 @@ from govern.reviews.queries.liaisons import has_conflict_of_interest, nobody_ans
 from govern.reviews.queries.reviews import IS_OPEN, IS_PAUSED
 from govern.reviews.rules.access import acts_as_liaison
 from govern.services.cluster.models import Department
-from govern.statements import build_once, fetch_rows
 from govern.voting.votes.models import Decision
 
 REVIEW = PendingKind(

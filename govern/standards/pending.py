@@ -7,6 +7,7 @@ from typing import Any
 from sqlalchemy import Date, Select, bindparam, case, exists, func, or_, select
 from sqlalchemy.orm import aliased
 
+from govern.database.statements import build_once, fetch_rows
 from govern.kernel.actor import Actor, Capacity
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
@@ -18,7 +19,6 @@ from govern.standards.queries.checkers import unchecked_evidence, unchecked_requ
 from govern.standards.queries.evidence import in_effect
 from govern.standards.queries.laws import NAME, UNSETTLED, binds
 from govern.standards.rules.commitments import Verdict
-from govern.statements import build_once, fetch_rows
 from govern.tasks.rules import answers_for
 
 CLAUSES = PendingKind(name="commitments", menu_entry="standards", icon="badge-check", action=_("Answer"))

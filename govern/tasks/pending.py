@@ -6,6 +6,7 @@ from typing import Any
 
 from sqlalchemy import Row, Select, and_, func, or_, select
 
+from govern.database.statements import build_once, fetch_rows
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
@@ -13,7 +14,6 @@ from govern.kernel.messages import ngettext
 from govern.pending import PendingItem, PendingKind
 from govern.people.accounts.models import User
 from govern.people.members.models import Member
-from govern.statements import build_once, fetch_rows
 from govern.tasks.models import Goal, Task
 from govern.tasks.queries.access import is_judged_by, is_managed_by, is_owned_by, list_barred_task_ids
 from govern.tasks.queries.goals import awaits_judgement

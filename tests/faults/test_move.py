@@ -17,8 +17,8 @@ from sqlalchemy import text
 from govern import config
 from govern.cli import table_copy
 from govern.cli.locks import running
+from govern.database.old_database import find_old_database
 from govern.extensions import db
-from govern.old_database import find_old_database
 from govern.services.audit.queries.heads import find_latest_head
 from tests.conftest import _postgres_database, make_app, running_app
 from tests.faults.room import environment

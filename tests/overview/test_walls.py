@@ -8,6 +8,7 @@ from sqlalchemy.exc import DatabaseError
 from structlog.testing import capture_logs
 
 from govern import database
+from govern.database import sqlite
 from govern.extensions import db
 from govern.services.cluster.actions import draw_number
 from govern.services.cluster.models import NumberSeries
@@ -173,8 +174,8 @@ def test_a_database_that_fails_still_gets_an_answer_with_its_headers(app, monkey
 
 
 def test_a_writer_that_cannot_lock_the_file_keeps_nobody_waiting(tmp_path, monkeypatch):
-    queue = database.WriteQueue(str(tmp_path / "missing" / "lock"))
-    monkeypatch.setattr(database, "LOCK_WAIT_SECONDS", 0.2)
+    queue = sqlite.WriteQueue(str(tmp_path / "missing" / "lock"))
+    monkeypatch.setattr(sqlite, "LOCK_WAIT_SECONDS", 0.2)
     for _try in range(2):
         with pytest.raises(FileNotFoundError):
             queue.take(1)

@@ -8,7 +8,8 @@ from pkgutil import resolve_name
 import pytest
 from flask.testing import FlaskClient
 
-from govern import config, database
+from govern import config
+from govern.database import sqlite
 from govern.finance.banking.actions.accounts import add_account
 from govern.finance.ledger.actions.chart import seed_chart
 from govern.kernel.writing import MEGABYTE
@@ -40,7 +41,7 @@ class Room:
         voter = house.delegates["M01"].id, f"member:{house.members['M01'].id}"
         self.staff = app.test_client().as_user(house.staff_user.id, "staff")
         self.voter, self.monkeypatch, self.ballots = app.test_client().as_user(*voter), monkeypatch, []
-        monkeypatch.setattr(database, "LOCK_WAIT_SECONDS", 2)
+        monkeypatch.setattr(sqlite, "LOCK_WAIT_SECONDS", 2)
 
     def slow_down(self, reader):
         """``reader`` takes as long as it takes to cast a ballot."""

@@ -19,6 +19,7 @@ from sqlalchemy import event, select
 from sqlalchemy.exc import DatabaseError
 
 from govern import database
+from govern.database import engines
 from govern.extensions import db
 from govern.kernel import clock
 from govern.overview.queries.todo import list_pending
@@ -55,13 +56,13 @@ def counted_statements(*, with_todo=False):
 @contextmanager
 def refused_by_database(match, kind=DatabaseError):
     """The database itself refuses what is done inside, in words that ``match``; Govern's errors never repeat them."""
-    said, hide = [], database.hide_text
+    said, hide = [], engines.hide_text
 
     def note(error):
         said.append(str(error))
         hide(error)
 
-    with patch.object(database, "hide_text", note), pytest.raises(kind):
+    with patch.object(engines, "hide_text", note), pytest.raises(kind):
         yield
     assert re.search(match, said[0]), said
 

@@ -17,6 +17,7 @@ from sqlalchemy import create_engine, event
 from sqlalchemy.util import LRUCache
 
 from govern import database
+from govern.database import sqlite
 from govern.extensions import db
 from govern.kernel import memory
 from govern.web import pdf
@@ -48,7 +49,7 @@ def install():
     memory.collect_rarely = lambda: None  # a command that runs in this process would lower them again
     GovernApp.jinja_options = {**GovernApp.jinja_options, "bytecode_cache": Compiled()}
     pdf.IDLE_SECONDS = 600  # starting the program that makes them costs as much as ten documents
-    database.PRAGMAS = tuple("synchronous=OFF" if p == "synchronous=FULL" else p for p in database.PRAGMAS)
+    sqlite.PRAGMAS = tuple("synchronous=OFF" if p == "synchronous=FULL" else p for p in sqlite.PRAGMAS)
 
 
 class Lender:

@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from govern.database import queues
+from govern.database.sqlite import queues
 from govern.extensions import db
 from govern.kernel import clock
 from govern.voting.secret_ballots.actions import ceremony

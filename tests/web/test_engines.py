@@ -13,8 +13,8 @@ from sqlalchemy.exc import OperationalError
 from govern import config
 from govern.app import create_app
 from govern.cli.health import postgresql_sign
-from govern.compiled import Compiled
 from govern.config import SettingsError
+from govern.database.compiled import Compiled
 from govern.extensions import db
 from govern.people.installation.rules.signs import OK, WARN
 from tests.support import votes as story

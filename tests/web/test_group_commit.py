@@ -7,8 +7,9 @@ from contextvars import copy_context
 import pytest
 
 from govern import database
+from govern.database import sqlite
+from govern.database.group_commit import _groups, write_in_group
 from govern.extensions import db
-from govern.group_commit import _groups, write_in_group
 from govern.services.audit.models import AuditEntry
 from govern.voting.votes.actions.casting import cast_by_key
 from govern.voting.votes.models import Ballot
@@ -19,7 +20,7 @@ from tests.support.votes import YES
 def in_a_crowd(acts):
     """Run ``acts`` at once, all waiting for the same lock; what each returned or raised."""
     found = [None] * len(acts)
-    queue = database.queues[db.engine]
+    queue = sqlite.queues[db.engine]
     queue.take(0)
 
     def one(place, act):

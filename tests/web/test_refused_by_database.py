@@ -4,8 +4,9 @@ import re
 
 import pytest
 
-from govern import config, database
+from govern import config
 from govern.app import create_app
+from govern.database import sqlite
 from govern.extensions import db
 from govern.services.cluster.models import NumberSeries
 from govern.services.jobs.actions.queue import enqueue, run_due
@@ -85,7 +86,7 @@ def test_a_refused_ballot_leaves_class_and_code_in_the_log(booth, capfd, engine_
 
 @pytest.mark.parametrize("engine_name", ["sqlite"])
 def test_a_full_database_says_so_and_nothing_of_the_ballot(booth, capfd, monkeypatch):
-    monkeypatch.setattr(database, "PRAGMAS", (*database.PRAGMAS, "max_page_count=1"))  # no larger than it is now
+    monkeypatch.setattr(sqlite, "PRAGMAS", (*sqlite.PRAGMAS, "max_page_count=1"))  # no larger than it is now
     with booth.app.app_context():
         db.engine.dispose()
     answers = [booth.cast(reason="abstain " * 100) for _try in range(20)]

@@ -5,6 +5,7 @@ from datetime import date
 
 from sqlalchemy import Select, func, select
 
+from govern.database.statements import build_once, fetch_rows
 from govern.finance.banking.models import BankLine
 from govern.finance.banking.queries.lines import is_open
 from govern.finance.banking.rules.access import may_manage_bank
@@ -13,7 +14,6 @@ from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.pending import PendingItem, PendingKind
-from govern.statements import build_once, fetch_rows
 
 BANK_LINES = PendingKind(name="bank", menu_entry="bank", icon="banknote", action=_("Match"))
 

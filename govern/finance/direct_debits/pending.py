@@ -5,13 +5,13 @@ from datetime import date, timedelta
 
 from sqlalchemy import Select, select
 
+from govern.database.statements import build_once, fetch_rows
 from govern.finance.direct_debits.models import DebitBatch
 from govern.finance.dues.rules.access import may_manage_dues
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.pending import PendingItem, PendingKind
-from govern.statements import build_once, fetch_rows
 
 UNSENT = PendingKind(name="debit_batch", menu_entry="dues", icon="banknote", action=_("Open it"))
 

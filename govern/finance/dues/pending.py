@@ -6,6 +6,7 @@ from typing import Any
 
 from sqlalchemy import Executable, Select, bindparam, exists, false, select, true, union_all
 
+from govern.database.statements import build_once, fetch_rows
 from govern.finance.dues.models import DuesRequest, Relief
 from govern.finance.dues.queries.asking import ask_account
 from govern.finance.dues.queries.unbilled import DECEMBER, is_unbilled
@@ -23,7 +24,6 @@ from govern.people.accounts.queries.validity import has_left
 from govern.people.members.models import Member
 from govern.people.members.rules.status import MemberStatus
 from govern.services.cluster.queries import day_here, select_set_up_time
-from govern.statements import build_once, fetch_rows
 
 PAYMENT = PendingKind(name="invoice", menu_entry="dues", icon="wallet", action=_("See how to pay"))
 DIRECT_DEBIT = PendingKind(name="collected", menu_entry="dues", icon="wallet", action=_("See the invoice"))

@@ -12,6 +12,7 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import joinedload
 
 from govern.database import fetch
+from govern.database.statements import build_once
 from govern.extensions import db
 from govern.finance.banking.queries.accounts import list_bank_days
 from govern.finance.banking.queries.lines import count_received
@@ -48,7 +49,6 @@ from govern.kernel.findings import Finding, of_certified_rows
 from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member
 from govern.people.members.queries.register import member_card
-from govern.statements import build_once
 
 SOME = 100
 """Notices shown at once."""

@@ -9,6 +9,7 @@ from sqlalchemy import ColumnElement, Select, bindparam, case, func, or_, select
 from sqlalchemy.orm import joinedload
 
 from govern.database import fetch
+from govern.database.statements import build_once
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity
@@ -22,7 +23,6 @@ from govern.people.accounts.queries.posts import list_voting_posts
 from govern.people.accounts.queries.validity import has_left
 from govern.people.accounts.rules.appointments import capacity_key
 from govern.people.bodies.rules import BodyKind
-from govern.statements import build_once
 
 
 def vote_of(kind: BodyKind, line: Attendance) -> int | None:

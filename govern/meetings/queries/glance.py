@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from sqlalchemy import bindparam, select, true
 
-from govern.compiled import Compiled
+from govern.database.compiled import Compiled
 from govern.kernel import clock
 from govern.kernel.errors import NotFoundError
 from govern.meetings.models import AgendaItem, Meeting

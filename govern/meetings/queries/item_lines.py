@@ -7,13 +7,13 @@ from typing import Any, NamedTuple
 from flask_babel import gettext as _
 from sqlalchemy import ColumnElement, Row, Select, bindparam, select
 
+from govern.database.statements import build_once
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.meetings.models import ActionItem, AgendaItem, ItemVote
 from govern.meetings.queries.hidden_items import SOURCE, closed_items, hidden_items
 from govern.services.attachments.queries import PaperVersions as PaperLine
 from govern.services.attachments.queries import group_versions, with_papers
-from govern.statements import build_once
 from govern.tasks.queries.tasks import STATES, tasks_of
 from govern.tasks.rules import TaskState
 from govern.voting.votes.models import Vote

@@ -5,9 +5,9 @@ from collections.abc import Collection
 from sqlalchemy import Select, bindparam, select
 
 from govern.database import fetch
+from govern.database.statements import build_once
 from govern.extensions import db
 from govern.meetings.models import Objection
-from govern.statements import build_once
 
 
 def get_objection(objection_id: int) -> Objection:

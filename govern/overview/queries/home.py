@@ -7,6 +7,7 @@ from typing import Any
 
 from sqlalchemy import Select, select, true
 
+from govern.database.statements import build_once, fetch_rows
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.tariffs import weights
 from govern.finance.dues.queries.totals import YearTotals, list_running_totals
@@ -18,7 +19,6 @@ from govern.overview.queries.register import list_newest_with_states
 from govern.people.members.queries.register import get_card
 from govern.services.cluster.queries import uses
 from govern.services.cluster.rules.settings import Extra
-from govern.statements import build_once, fetch_rows
 from govern.tasks.queries.tasks import tasks_late
 from govern.voting.votes.queries.counting import Turnout
 from govern.voting.votes.queries.participation import list_open, turnout_lately

@@ -5,6 +5,7 @@ from typing import Any
 
 from sqlalchemy import ColumnElement, ScalarSelect, Select, and_, exists, func, select
 
+from govern.database.statements import build_once, fetch_rows
 from govern.extensions import db
 from govern.finance.dues.models import Tariff
 from govern.finance.invoices.models import Billing
@@ -26,7 +27,6 @@ from govern.people.members.rules.status import MemberStatus
 from govern.services.cluster.models import Department, Holiday, SetupSkip
 from govern.services.cluster.queries import get_cluster, get_set_up_day, uses
 from govern.services.cluster.rules.settings import Extra, Past
-from govern.statements import build_once, fetch_rows
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.models import Decision
 

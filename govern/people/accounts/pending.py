@@ -6,6 +6,7 @@ from typing import Any
 
 from sqlalchemy import Select, and_, bindparam, or_, select
 
+from govern.database.statements import build_once, fetch_rows
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
@@ -14,7 +15,6 @@ from govern.pending import PendingItem, PendingKind
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.validity import stands_on
 from govern.people.accounts.rules.appointments import CONFIRMS, Awaits
-from govern.statements import build_once, fetch_rows
 
 APPOINTMENT = PendingKind(
     name="appointment",

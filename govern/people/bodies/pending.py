@@ -6,6 +6,7 @@ from typing import Any
 
 from sqlalchemy import Row, Select, bindparam, exists, func, or_, select
 
+from govern.database.statements import build_once, fetch_rows
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
@@ -15,7 +16,6 @@ from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.validity import agreed_on, has_left, stands_on, valid_on
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.queries import LAST_DAY_OF_TERM, term_is_ending
-from govern.statements import build_once, fetch_rows
 
 VACANCY = PendingKind(
     name="vacancy",

@@ -6,13 +6,13 @@ from typing import Any
 
 from sqlalchemy import Select, select
 
+from govern.database.statements import build_once, fetch_rows
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.pending import PendingItem, PendingKind
 from govern.people.installation.models import ServerEvent
 from govern.people.installation.rules.alarms import ALARMS, SHOWN_IN_SYSTEM, Event, may_answer_alarms
-from govern.statements import build_once, fetch_rows
 
 ALARM = PendingKind(name="alarm", menu_entry="settings", icon="triangle-alert", action=_("See what to do"), urgent=True)
 

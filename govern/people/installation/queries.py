@@ -12,6 +12,7 @@ from sqlalchemy import Executable, ScalarSelect, exists, func, select
 from govern import config
 from govern.config import Settings, SettingsError
 from govern.database import short_read
+from govern.database.statements import build_once, fetch_rows
 from govern.extensions import db
 from govern.kernel import clock
 from govern.people.installation import signals
@@ -41,7 +42,6 @@ from govern.services.documents.queries.signatures import find_last_failure
 from govern.services.notifications.actions.server_url import read_server
 from govern.services.notifications.queries import find_pause, is_held, is_paused, list_undelivered
 from govern.services.notifications.rules.server import Server
-from govern.statements import build_once, fetch_rows
 
 LIBRARIES = ("pango-1.0", "pangoft2-1.0", "harfbuzz-subset")
 _MEGABYTE = 1_000_000

@@ -7,13 +7,13 @@ from typing import Any
 from sqlalchemy import Select, bindparam, or_, select
 
 from govern.database import at_this_instant
+from govern.database.statements import build_once, fetch_rows
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.pending import PendingItem, PendingKind
 from govern.people.interests.models import InterestConfirmation, InterestDuty
 from govern.people.interests.rules import DAYS_AHEAD, has_to_confirm
-from govern.statements import build_once, fetch_rows
 
 INTERESTS = PendingKind(
     name="interests", menu_entry="interests", icon="handshake", action=_("See and confirm"), personal=True

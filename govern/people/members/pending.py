@@ -7,6 +7,7 @@ from typing import Any
 from sqlalchemy import Row, Select, and_, bindparam, exists, or_, select, tuple_
 from sqlalchemy.orm import aliased
 
+from govern.database.statements import build_once, fetch_rows
 from govern.kernel.actor import Actor, Capacity
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
@@ -22,7 +23,6 @@ from govern.people.members.models import (
 )
 from govern.people.members.queries.licences import LOOKS_AHEAD, STAFF_LOOKS_AHEAD, ends_by
 from govern.people.members.rules.status import ON_THE_ROLL
-from govern.statements import build_once, fetch_rows
 
 COMPOSITION = PendingKind(
     name="composition",

@@ -5,6 +5,7 @@ from datetime import date
 
 from sqlalchemy import Select, select
 
+from govern.database.statements import build_once, fetch_rows
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
@@ -12,7 +13,6 @@ from govern.kernel.messages import ngettext
 from govern.pending import PendingItem, PendingKind
 from govern.people.witnesses.models import Witness
 from govern.people.witnesses.rules import NOTIFIED_ROLES, Fault
-from govern.statements import build_once, fetch_rows
 
 REFUSING_WITNESS = PendingKind(
     name="witness",

@@ -10,7 +10,7 @@ import structlog
 from sqlalchemy import delete, insert, text
 
 from govern import database
-from govern.compiled import Compiled, Work
+from govern.database.compiled import Compiled, Work
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor

@@ -7,7 +7,8 @@ from typing import Any
 from sqlalchemy import Column, Index, LargeBinary, Table
 from sqlalchemy.orm import Mapped, mapped_column
 
-from govern.database import Instant, Row
+from govern.database import Instant
+from govern.database.rows import Row
 from govern.extensions import Model
 
 

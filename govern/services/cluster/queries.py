@@ -12,6 +12,7 @@ from sqlalchemy.orm import make_transient_to_detached
 
 from govern import database
 from govern.database import Folded, fetch
+from govern.database.statements import build_once
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.countries import country_of_zone
@@ -22,7 +23,6 @@ from govern.services.audit.queries.payloads import read_afterwards
 from govern.services.cluster import signals
 from govern.services.cluster.models import Cluster, Department, Holiday, Logo, NumberSeries, StageChange
 from govern.services.cluster.rules.settings import Extra
-from govern.statements import build_once
 from govern.tables.sheet import Written, written_in
 
 _PREFIX = "cluster_"

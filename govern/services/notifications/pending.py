@@ -5,6 +5,7 @@ from datetime import date
 
 from sqlalchemy import Select, distinct, func, select
 
+from govern.database.statements import build_once, fetch_rows
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
@@ -12,7 +13,6 @@ from govern.kernel.messages import ngettext
 from govern.pending import PendingItem, PendingKind
 from govern.services.notifications.models import Mail
 from govern.services.notifications.queries import is_paused, is_undelivered, waits_in_pause
-from govern.statements import build_once, fetch_rows
 
 BAD_ADDRESSES = PendingKind(name="mail", menu_entry="people", icon="mail", action=_("See what to do"))
 MAIL_PAUSED = PendingKind(name="mail_paused", menu_entry="people", icon="mail", action=_("See why"))

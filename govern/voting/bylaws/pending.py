@@ -7,13 +7,13 @@ from typing import Any
 from sqlalchemy import Select, bindparam, exists, select
 from sqlalchemy.orm import aliased
 
+from govern.database.statements import build_once, fetch_rows
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.pending import PendingItem, PendingKind
 from govern.services.attachments.models import Attachment
-from govern.statements import build_once, fetch_rows
 from govern.voting.bylaws.actions.paper_votes import MINUTES
 from govern.voting.bylaws.models import PaperVote
 from govern.voting.bylaws.rules.access import may_confirm_paper_vote, may_write_bylaws

@@ -7,13 +7,13 @@ from typing import Any
 from sqlalchemy import Select, bindparam, exists, or_, select
 
 from govern.database import at_this_instant
+from govern.database.statements import build_once, fetch_rows
 from govern.kernel.actor import Actor, Capacity
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.pending import PendingItem, PendingKind
 from govern.services.cluster.models import Department
-from govern.statements import build_once, fetch_rows
 from govern.voting.discussion.models import Amendment, Comment, Discussion
 from govern.voting.discussion.queries.comments import IS_PREPARED, IS_UNANSWERED, TOLD_FOR
 from govern.voting.discussion.rules.amendments import UNDECIDED

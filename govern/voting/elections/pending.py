@@ -7,6 +7,7 @@ from typing import Any
 from sqlalchemy import Select, String, and_, bindparam, cast, exists, or_, select
 
 from govern.database import at_this_instant
+from govern.database.statements import build_once, fetch_rows
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
@@ -17,7 +18,6 @@ from govern.people.accounts.queries.validity import valid_on
 from govern.people.bodies.models import Seat
 from govern.people.bodies.rules import SOON
 from govern.services.audit.models import AuditEntry
-from govern.statements import build_once, fetch_rows
 from govern.voting.elections.models import Contest, ContestOption, Seating
 from govern.voting.elections.queries.seats import is_left_open
 from govern.voting.elections.rules.contests import Standing

@@ -8,13 +8,13 @@ from sqlalchemy import ColumnElement, Select, and_, bindparam, exists, func, or_
 from sqlalchemy.orm import aliased
 
 from govern.database import at_this_instant
+from govern.database.statements import build_once, fetch_rows
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.pending import PendingItem, PendingKind
 from govern.people.members.models import Member
-from govern.statements import build_once, fetch_rows
 from govern.voting.bylaws.rules.roll import ElectorKind
 from govern.voting.proxies.queries.ballots import is_needed_in_room
 from govern.voting.proxies.queries.proxies import covers_vote, is_in_force

@@ -6,12 +6,12 @@ from typing import Any
 
 from sqlalchemy import Select, bindparam
 
+from govern.database.statements import build_once, fetch_rows
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.pending import PendingItem, PendingKind
-from govern.statements import build_once, fetch_rows
 from govern.voting.secret_ballots.models import KeyHolder
 from govern.voting.votes.models import Vote
 from govern.voting.votes.pending import select_votes_with_rule

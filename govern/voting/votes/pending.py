@@ -6,6 +6,7 @@ from typing import Any
 
 from sqlalchemy import Select, and_, case, select
 
+from govern.database.statements import build_once, fetch_rows
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
@@ -13,7 +14,6 @@ from govern.kernel.messages import ngettext
 from govern.pending import PendingItem, PendingKind, Timing
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
-from govern.statements import build_once, fetch_rows
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.models import Decision, Elector, Motion, Recount, Vote, VoteCall
 from govern.voting.votes.queries.electors import TOOK_PART, is_away, is_own_elector

@@ -9,6 +9,7 @@ from sqlalchemy import ColumnElement, Select, and_, exists, func, select, true
 from sqlalchemy.orm import aliased, joinedload
 
 from govern.database import fetch
+from govern.database.statements import build_once
 from govern.extensions import db
 from govern.finance.dues import signals
 from govern.finance.dues.models import AccountMovement, Credit, InvoicePlan, OpenItem, Payment, Relief, Tariff
@@ -20,7 +21,6 @@ from govern.finance.invoices.rules.claims import CREDIT_NOTE, NOTES
 from govern.kernel.errors import NotFoundError
 from govern.people.members.models import Member, Succession
 from govern.services.cluster.queries import get_cluster
-from govern.statements import build_once
 
 DAY = timedelta(days=1)
 

@@ -8,6 +8,7 @@ from typing import Any
 
 from sqlalchemy import ColumnElement, Select, Subquery, and_, case, exists, func, literal, select
 
+from govern.database.statements import build_once
 from govern.extensions import db
 from govern.finance.dues.models import Assessment, OpenItem
 from govern.finance.dues.queries.accounts import open_on, suspension_on
@@ -23,7 +24,6 @@ from govern.kernel.actor import Actor
 from govern.people.members.models import Member
 from govern.people.members.queries.mergers import select_heirs
 from govern.people.members.queries.register import on_the_roll
-from govern.statements import build_once
 
 EARLIER_BOOKS = 0
 """Stands for the year of opening balances: they are owed, but were invoiced in no year of these books."""

@@ -7,6 +7,7 @@ from datetime import date, time
 
 from sqlalchemy import Select, exists, select
 
+from govern.database.statements import build_once, fetch_rows
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import StepMissingError
@@ -15,7 +16,6 @@ from govern.kernel.messages import gettext as _
 from govern.services.cluster.models import SetupSkip
 from govern.services.cluster.queries import get_cluster
 from govern.services.cluster.rules.settings import Past
-from govern.statements import build_once, fetch_rows
 
 
 def step_of_paper_invoices(year: int) -> str:

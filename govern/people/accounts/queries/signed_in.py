@@ -7,7 +7,7 @@ from typing import Any, ClassVar
 
 from sqlalchemy import Date, FromClause, Row, Select, and_, bindparam, select
 
-from govern.compiled import Compiled
+from govern.database.compiled import Compiled
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role

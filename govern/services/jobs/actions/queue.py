@@ -10,7 +10,8 @@ from typing import Any, NamedTuple
 import structlog
 from sqlalchemy import delete, or_, select, update
 
-from govern import compiled, database
+from govern import database
+from govern.database import compiled
 from govern.extensions import db
 from govern.kernel import clock
 from govern.services.jobs import signals

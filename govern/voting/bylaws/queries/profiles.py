@@ -12,12 +12,12 @@ from sqlalchemy.orm import joinedload
 
 from govern.counting.rule import Rule, parse_rule
 from govern.database import Folded, fetch
+from govern.database.statements import build_once
 from govern.extensions import db
 from govern.kernel.messages import gettext as _
 from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import in_cluster_language, uses
 from govern.services.cluster.rules.settings import Extra
-from govern.statements import build_once
 from govern.voting.bylaws.models import RuleDraft, RuleProfile
 from govern.voting.bylaws.rules.choices import ProfileStatus
 from govern.voting.bylaws.rules.sentences import Bylaw, sentences

@@ -11,7 +11,7 @@ from typing import Any
 import structlog
 from sqlalchemy import delete, update
 
-from govern.database import queues
+from govern.database.sqlite import queues
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM

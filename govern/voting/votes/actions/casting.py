@@ -11,10 +11,10 @@ from typing import Any, NamedTuple
 
 from sqlalchemy import Integer, and_, bindparam, update
 
-from govern.compiled import Compiled, Work
 from govern.database import upsert_into
+from govern.database.compiled import Compiled, Work
+from govern.database.group_commit import write_in_group
 from govern.extensions import db
-from govern.group_commit import write_in_group
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import sha256_hex

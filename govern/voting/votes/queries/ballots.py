@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, Integer, Row, Select, and_, bindparam, func, or_, select
 from sqlalchemy.orm import aliased
 
-from govern.compiled import Compiled, Work
+from govern.database.compiled import Compiled, Work
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity

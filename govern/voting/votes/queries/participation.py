@@ -6,12 +6,12 @@ from typing import Any
 
 from sqlalchemy import Row, Select, exists, func, select
 
+from govern.database.statements import build_once
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
-from govern.statements import build_once
 from govern.voting.votes.models import Elector, Motion, Vote
 from govern.voting.votes.queries.electors import TOOK_PART, is_own_elector
 from govern.voting.votes.queries.lists import in_state, visible_to

@@ -6,8 +6,8 @@ from typing import Any
 
 from sqlalchemy import Integer, Select, and_, bindparam, func, select, union_all
 
+from govern.database.statements import build_once
 from govern.extensions import db
-from govern.statements import build_once
 from govern.voting.votes.models import Ballot, BallotReceipt, OptionBallot, RollBlock
 from govern.voting.votes.queries.counting import Turnout, add_up_turnout
 

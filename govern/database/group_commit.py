@@ -14,8 +14,9 @@ from weakref import WeakKeyDictionary
 
 from sqlalchemy import Engine
 
-from govern.compiled import Work
-from govern.database import queues, short_write
+from govern.database.compiled import Work
+from govern.database.sqlite import queues
+from govern.database.transactions import short_write
 from govern.extensions import db
 
 T = TypeVar("T")

@@ -12,7 +12,7 @@ from typing import Any, Protocol
 from sqlalchemy import Dialect, Executable
 from sqlalchemy.exc import DBAPIError
 
-from govern.database import hide_text
+from govern.database.engines import hide_text
 from govern.extensions import db
 
 

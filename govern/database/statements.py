@@ -1,0 +1,27 @@
+"""Statements that are built once and reused, for the pages that people open most."""
+
+from collections.abc import Callable, Sequence
+from functools import lru_cache
+from typing import Any, TypeVar, cast
+
+from sqlalchemy import Executable, Row
+
+from govern.extensions import db
+
+Builder = TypeVar("Builder", bound=Callable[..., Executable])
+STATEMENTS_PER_BUILDER = 32
+
+
+def build_once(build: Builder) -> Builder:
+    """Reuse the statement that ``build`` returns for the same arguments.
+
+    Home runs some thirty small queries, and SQLAlchemy takes far longer to build one than the database to answer it.
+    A reused statement must not contain the time: use ``at_this_instant()``, and take the day as an argument wherever
+    a condition depends on it. Make an id a ``bindparam`` where you can, so that everybody shares the statement.
+    """
+    return cast(Builder, lru_cache(maxsize=STATEMENTS_PER_BUILDER)(build))
+
+
+def fetch_rows(statement: Executable, **parameters: object) -> Sequence[Row[*tuple[Any, ...]]]:
+    """Run a statement that selects plain columns, without the cost of the ORM."""
+    return db.session.connection().execute(statement, parameters).all()
