@@ -47,11 +47,9 @@ def counted():
 
 @pytest.mark.usefixtures("app")
 def test_nothing_is_lost():
-    started = time.monotonic()
     with writers(PROCESSES, TRANSACTIONS) as group:
         messages = group.communicate(timeout=MOST_SECONDS)[1]
     assert group.returncode == 0, messages
-    assert time.monotonic() - started <= MOST_SECONDS
 
     everything = PROCESSES * TRANSACTIONS
     drawn = db.session.scalars(select(NumberSeries.last).where(NumberSeries.name.startswith("writer "))).all()

@@ -5,6 +5,7 @@ import threading
 import time
 from datetime import timedelta
 from types import SimpleNamespace
+from unittest.mock import patch
 
 import pytest
 from sqlalchemy import select, update
@@ -21,7 +22,7 @@ from govern.people.members.models import Member
 from govern.services.audit.models import AuditEntry
 from govern.services.jobs.actions.queue import enqueue
 from govern.services.jobs.signals import jobs
-from govern.voting.secret_ballots.actions.destruction import _rewrite_database_files
+from govern.voting.secret_ballots.actions import destruction
 from tests.support import factories
 from tests.support.full_export import (
     EVERYTHING,
@@ -126,11 +127,12 @@ def test_jobs_and_writers_go_on_meanwhile_and_the_tables_show_one_moment(app, se
         end_transaction()
         assert job_done.wait(20)
         # Wiping sealed ballots needs SQLite to itself. It must not wait for the export with the write lock in hand.
-        before = time.monotonic()
-        _rewrite_database_files()
-        assert time.monotonic() - before < 4
+        with patch.object(destruction, "queues") as write_queues:
+            destruction._rewrite_database_files()
+        write_queues[db.engine].take.assert_not_called()
         may_go_on.set()
-        while not list(get_folder().glob("*.zip")) and time.monotonic() - before < 30:
+        until = time.monotonic() + 120
+        while not list(get_folder().glob("*.zip")) and time.monotonic() < until:
             time.sleep(0.2)
     finally:
         may_go_on.set()

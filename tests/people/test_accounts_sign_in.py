@@ -2,7 +2,7 @@
 
 import dataclasses
 from datetime import timedelta
-from time import perf_counter
+from time import process_time
 
 import pytest
 from argon2 import PasswordHasher
@@ -63,9 +63,9 @@ def test_an_unknown_address_costs_the_same_time(app, house, monkeypatch):
     stored = keys.hash_password(PASSWORD)
 
     def seconds(hashed):
-        started = perf_counter()
+        started = process_time()
         assert not keys.password_fits(hashed, "wrong password")
-        return perf_counter() - started
+        return process_time() - started
 
     seconds(None)  # the first call makes the hash to compare with
     assert min(seconds(None) for _try in range(3)) > min(seconds(stored) for _try in range(3)) / 3

@@ -37,6 +37,8 @@ class Inbox:
     def __init__(self):
         self.got, self.late, self.answers, self.asked, self.hangs_up = [], 0, {}, [], False
         self.taken = threading.Event()
+        self.may_answer = threading.Event()
+        self.may_answer.set()
 
     async def handle_RCPT(self, _server, _session, envelope, address, _options):
         self.asked.append(address)
@@ -48,6 +50,7 @@ class Inbox:
     async def handle_DATA(self, _server, _session, envelope):
         self.got.append((envelope.rcpt_tos[0], envelope.content))
         self.taken.set()
+        await asyncio.to_thread(self.may_answer.wait, 120)
         await asyncio.sleep(self.late)
         return "250 OK"
 
@@ -105,8 +108,8 @@ def rows():
 
 @pytest.mark.slow
 def test_a_server_that_takes_a_mail_and_answers_late_gets_it_once(app, inbox, post, monkeypatch):
-    monkeypatch.setattr(sending, "CONNECT_SECONDS", 0.3)
-    inbox.late = 1.2
+    monkeypatch.setattr(sending, "CONNECT_SECONDS", 2)
+    inbox.late = 2.5
     queue("rep@example.org")
     second = []
 
@@ -129,16 +132,18 @@ def test_a_server_that_takes_a_mail_and_answers_late_gets_it_once(app, inbox, po
 def test_work_goes_on_while_a_mail_server_thinks(app, inbox, post, monkeypatch):
     monkeypatch.setitem(app.config, "GOVERN", post)
     monkeypatch.setattr(work, "PAUSE_SECONDS", 0.05)
-    inbox.late = 3
+    inbox.may_answer.clear()
+    inbox.late = 0.5  # so that the worker is told to stop before the answer comes
     rounds = []
     monkeypatch.setattr(areas, "PERIODIC", (lambda: rounds.append(len(inbox.got)),))
     queue("rep@example.org")
     worker = work.start_worker_thread(app)
     assert inbox.taken.wait(20)
-    before, until = len(rounds), time.monotonic() + 2
+    before, until = len(rounds), time.monotonic() + 60
     while len(rounds) < before + 5 and time.monotonic() < until:
         time.sleep(0.05)
     unsent = rows()["rep@example.org"].sent_at is None
+    inbox.may_answer.set()
     worker.stop()
     assert len(rounds) >= before + 5
     assert unsent, "the server had not answered yet"
