@@ -4,7 +4,6 @@ They add and flush; they do not go through actions, so use them only for what th
 """
 
 from datetime import date, timedelta
-from itertools import count
 
 from govern.extensions import db
 from govern.finance.invoices.models import Billing
@@ -21,13 +20,17 @@ from govern.services.audit.handlers import enter_as_found
 from govern.services.cluster.models import Cluster, Department
 from govern.services.cluster.rules.settings import Extra
 
-_next = count(1)
-
 
 def add(row):
     db.session.add(row)
     db.session.flush()
     return row
+
+
+def _next_number(model):
+    """It depends on this database alone, not on the tests that ran before, and lies above those that tests choose."""
+    highest = db.session.scalar(db.select(db.func.max(model.id)))
+    return 7001 + (highest or 0)
 
 
 def cluster(**given):
@@ -69,13 +72,13 @@ def category(code="HOS", name="Hospitals", in_college=None, unit="licensed bed")
 
 
 def member(in_category, code=None, name=None, **given):
-    code = code or f"M{next(_next):02}"
+    code = code or f"M{_next_number(Member)}"
     values = {"status": MemberStatus.ACTIVE, "joined_on": date(2019, 3, 1)}
     return add(Member(code=code, name=name or f"Member {code}", category_id=in_category.id, **values | given))
 
 
 def user(name=None, email=None):
-    number = next(_next)
+    number = _next_number(User)
     name = name or f"Person {number}"
     return add(User(name=name, email=email or f"person{number}@example.org", created_at=clock.now()))
 
