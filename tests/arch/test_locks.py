@@ -4,6 +4,7 @@ import ast
 import re
 import sys
 import tomllib
+from functools import cache
 from importlib.metadata import packages_distributions
 from pathlib import Path
 
@@ -67,6 +68,7 @@ def test_every_wish_is_locked(lock, wishes):
     assert names <= set(locked(lock))
 
 
+@cache
 def imported(*folders):
     """The top-level modules that are not of the standard library and not ours."""
     names = set()

@@ -15,9 +15,10 @@ from tests.support.readback import claimed
 
 @pytest.mark.slow
 def test_each_kind_is_claimed_by_a_test_and_no_other():
-    unread = {kind: module for kind, module in kinds().items() if kind not in claimed("mail")}
+    read = claimed("mail")
+    unread = {kind: module for kind, module in kinds().items() if kind not in read}
     assert not unread, "read each back in a test marked reads_back('mail:KIND')"
-    assert not claimed("mail") - set(kinds()), "no mail is of these kinds"
+    assert not read - set(kinds()), "no mail is of these kinds"
 
 
 def test_the_source_says_how_each_key_begins():

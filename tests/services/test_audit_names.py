@@ -13,7 +13,10 @@ from govern.services.audit.rules.names import ACTIONS, name_of
 def recorded():
     """(file, action) of every ``record(actor, "vote.opened", ...)`` in the code."""
     for path in (Path(__file__).parents[2] / "govern").rglob("*.py"):
-        for call in ast.walk(ast.parse(path.read_text())):
+        source = path.read_text()
+        if "record(" not in source:
+            continue
+        for call in ast.walk(ast.parse(source)):
             name = getattr(call, "func", None)
             if (
                 isinstance(call, ast.Call)
