@@ -1,7 +1,7 @@
 """Every test runs against a real database made by the real migrations: an SQLite file, and a PostgreSQL server."""
 
+import gc
 import os
-import re
 import shutil
 import time
 import uuid
@@ -12,24 +12,31 @@ from datetime import UTC, datetime
 import psycopg
 import pytest
 from flask_migrate import upgrade
-from hypothesis import settings
+from hypothesis import HealthCheck, settings
 from sqlalchemy import make_url
 
 from govern import config, database
 from govern.app import create_app
+from govern.cli.baseline import load_baseline
 from govern.demo.seed import seed_demo
 from govern.extensions import db
 from govern.kernel import clock
 
 pytest.register_assert_rewrite("tests.support")  # before any of it is imported
 
-from tests.support import mailbox, quick  # noqa: E402
+from tests.support import mailbox, quick, selection, worlds  # noqa: E402
 from tests.support.client import CheckedClient  # noqa: E402
 from tests.support.pgserver import temp_postgres  # noqa: E402
 
 quick.install()
 # The same cases every time, so that what fails somewhere fails everywhere. TESTS_AT_RANDOM=1 looks further.
-settings.register_profile("same", derandomize=not os.environ.get("TESTS_AT_RANDOM"))
+# Nothing fails for being slow: the machine may be busy.
+settings.register_profile(
+    "same",
+    derandomize=not os.environ.get("TESTS_AT_RANDOM"),
+    deadline=None,
+    suppress_health_check=[HealthCheck.too_slow],
+)
 settings.load_profile("same")
 D = datetime(2026, 11, 20, 9, 0, tzinfo=UTC)
 """The seeding day of the demo story in the examples of the design."""
@@ -40,45 +47,28 @@ true_now = clock.now
 clock.now = lambda: clock._frozen.get() or D + (true_now() - BEGAN)
 
 
-ON_POSTGRESQL = re.compile(
-    r"faults/|arch/|at_once|_twice|_checks|audit_|allocation|banking\.py|books\.py|casting|checking|contests\.py|_counts"
-    r"|engines|group_commit|import|init|jobs|ledger|record_safe|refused|search|secrecy\.py|settings|uploads|who_reads"
-    r"|test_names|test_accounts\.py|lockout|sessions"
-)
-"""Files whose tests lock, count or migrate, or ask what the two engines answer in different ways."""
-
-
-SLOW = {"journeys", "faults"}
-"""Folders whose tests start a browser or servers."""
-
-
 def pytest_addoption(parser):
-    parser.addoption("--all", action="store_true", help="add PostgreSQL, the browser, the sweeps and what else is slow")
+    parser.addoption("--ci", action="store_true", help="add the slow tests, PostgreSQL's locks and the main job")
+    parser.addoption("--all", action="store_true", help="add every journey, fault and sweep as well")
+
+
+def pytest_configure(config):
+    if config.getoption("--all"):
+        selection.current = selection.Run.ALL
+    elif config.getoption("--ci"):
+        selection.current = selection.Run.CI
 
 
 def pytest_collection_modifyitems(config, items):
     """Leave out what was not asked for. What takes longest begins first, so that no process works on alone."""
-    everything, named = config.getoption("--all"), config.args_source is pytest.Config.ArgsSource.ARGS
-    kept = [item for item in items if _is_wanted(item, everything=everything)]
-    kept = [item for item in kept if everything or named or not _is_slow(item)]
+    named = config.args_source is pytest.Config.ArgsSource.ARGS
+    kept = [item for item in items if selection.is_wanted(item, named=named)]
     config.hook.pytest_deselected(items=list(set(items) - set(kept)))
-    items[:] = sorted(kept, key=lambda item: item.path.parent.name not in SLOW)
+    items[:] = sorted(kept, key=lambda item: item.path.parent.name not in selection.WITH_SERVERS)
 
 
-def _is_slow(item):
-    if item.get_closest_marker("reads_back") and "readback" in item.path.parts:
-        return True  # each plays a story, and prints or sends what comes of it
-    return item.path.parent.name in SLOW or item.get_closest_marker("slow") is not None
-
-
-def _is_wanted(item, *, everything):
-    if item.get_closest_marker("sweep") or item.get_closest_marker("peers"):
-        return everything
-    engine = item.callspec.params.get("engine_name") if hasattr(item, "callspec") else None
-    if engine != "postgresql" or "GOVERN_TEST_ENGINES" in os.environ:
-        return True
-    named = any("engine_name" in mark.args[0] for mark in item.iter_markers("parametrize"))
-    return everything and (named or bool(ON_POSTGRESQL.search(item.nodeid.partition("::")[0])))
+def pytest_collection_finish():
+    gc.freeze()  # the tests stay until the end, so there is no garbage to look for among them
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -147,23 +137,24 @@ def running_app(instance, url, *, new=False):
         yield app
         db.session.remove()
         db.engine.dispose()
-    # One that was made for an installation with HTTPS names its cookies differently, and suits no other test.
-    if app.config["SESSION_COOKIE_NAME"] == "govern":
-        lender.take_back(app)
+    lender.take_back(app)
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _shared_templates(tmp_path_factory):
+    quick.share_templates(worlds.folder_of_run(tmp_path_factory) / "jinja")
 
 
 @pytest.fixture(scope="session")
 def sqlite_template(tmp_path_factory):
-    folder = tmp_path_factory.mktemp("template")
-    app = make_app(folder, f"sqlite:///{folder / 'govern.db'}")
-    database.set_mode(database.WRITE)
-    with app.app_context():
-        upgrade(directory=str(config.MIGRATIONS))
-        db.session.remove()
-        with db.engine.connect() as connection:
-            connection.exec_driver_sql("SELECT 1")
-        db.engine.dispose()
-    return folder / "govern.db"
+    """An empty database, made as an installation makes it. test_migrations.py compares that with all migrations."""
+
+    def migrate(folder):
+        with running_app(folder, f"sqlite:///{folder / 'govern.db'}"):
+            load_baseline()
+            upgrade(directory=str(config.MIGRATIONS))
+
+    return worlds.once_per_run(tmp_path_factory, "template", migrate) / "govern.db"
 
 
 @pytest.fixture(scope="session")
@@ -176,12 +167,8 @@ def postgres_server():
 def postgres_template(postgres_server, tmp_path_factory):
     name = f"template_{uuid.uuid4().hex[:8]}"
     url = _postgres_database(postgres_server, name, None)
-    app = make_app(tmp_path_factory.mktemp("pg"), url)
-    database.set_mode(database.WRITE)
-    with app.app_context():
+    with running_app(tmp_path_factory.mktemp("pg"), url):
         upgrade(directory=str(config.MIGRATIONS))
-        db.session.remove()
-        db.engine.dispose()
     return name
 
 
@@ -250,6 +237,7 @@ def database_url(engine_name, request, tmp_path):
 @pytest.fixture
 def app(database_url, tmp_path):
     with running_app(tmp_path, database_url) as app:
+        worlds.note_empty(db.engine)
         yield app
 
 
@@ -266,6 +254,7 @@ def lite_app(sqlite_template, tmp_path):
     path = tmp_path / "govern.db"
     shutil.copy(sqlite_template, path)
     with running_app(tmp_path, f"sqlite:///{path}") as app:
+        worlds.note_empty(db.engine)
         yield app
 
 
@@ -285,15 +274,13 @@ def at_d():
 @pytest.fixture(scope="session")
 def demo_file(sqlite_template, tmp_path_factory):
     """A seeded SQLite file with its keys beside it; copy the folder before writing to it."""
-    folder = tmp_path_factory.mktemp("demo")
-    shutil.copy(sqlite_template, folder / "govern.db")
-    app = make_app(folder, f"sqlite:///{folder / 'govern.db'}")
-    database.set_mode(database.WRITE)
-    with app.app_context():
-        seed_demo()
-        db.session.remove()
-        db.engine.dispose()
-    return folder / "govern.db"
+
+    def seed(folder):
+        shutil.copy(sqlite_template, folder / "govern.db")
+        with running_app(folder, f"sqlite:///{folder / 'govern.db'}"):
+            seed_demo()
+
+    return worlds.once_per_run(tmp_path_factory, "demo", seed) / "govern.db"
 
 
 @pytest.fixture

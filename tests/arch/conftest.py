@@ -11,7 +11,7 @@ from govern.extensions import db
 from govern.kernel.actor import Capacity, Role
 from govern.people.accounts.models import Appointment, User
 from tests.arch.access_table._objects import make_objects
-from tests.conftest import make_app
+from tests.conftest import running_app
 
 PERSONAS = {
     "delegate": (Capacity.MEMBER, Role.DELEGATE),
@@ -32,10 +32,8 @@ def house(demo_file, tmp_path_factory):
     """An app on a copy of the seeded demo, for the whole table."""
     folder = tmp_path_factory.mktemp("doors") / "demo"
     shutil.copytree(demo_file.parent, folder)
-    app = make_app(folder, f"sqlite:///{folder / 'govern.db'}")
-    with app.app_context():
+    with running_app(folder, f"sqlite:///{folder / 'govern.db'}") as app:
         yield app
-        db.session.remove()
 
 
 @pytest.fixture(scope="module")

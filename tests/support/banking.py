@@ -9,11 +9,13 @@ from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
 from govern.kernel.actor import SYSTEM
 from govern.people.members.actions.register import report_units
 from tests.support import factories
+from tests.support.worlds import copied
 
 IBAN = "DE89370400440532013000"
 SENDER = "DE02120300000000202051"
 
 
+@copied
 def billed(count):
     """``count`` clinics that each owe 1,560.00 EUR for 2026, and one bank account."""
     factories.cluster()

@@ -19,16 +19,26 @@ SETUP = (
 lender = quick.Lender(create_app)
 
 
-def run(folder, *words, status=0, **variables):
-    """What a command says, typed for the installation in ``folder``."""
-    env = {"GOVERN_INSTANCE": str(folder)} | variables
+def invoke(command, words=(), **options):
+    """Run a command in this process, and return Click's result."""
     lent = []
+
+    def lend(settings):
+        lent.append(lender.lend(settings))
+        return lent[-1]
+
     with pytest.MonkeyPatch.context() as patch:  # building an application is half of what a command costs
-        patch.setattr("govern.app.create_app", lambda settings: lent.append(lender.lend(settings)) or lent[-1])
-        result = CliRunner().invoke(govern, list(map(str, words)), env=env)
+        patch.setattr("govern.app.create_app", lend)
+        result = CliRunner().invoke(command, [str(word) for word in words], **options)
     for app in lent:
         lender.take_back(app)
     database.set_mode(database.WRITE)
+    return result
+
+
+def run(folder, *words, status=0, **variables):
+    """What a command says, typed for the installation in ``folder``."""
+    result = invoke(govern, words, env={"GOVERN_INSTANCE": str(folder)} | variables)
     said = result.output + ("" if isinstance(result.exception, SystemExit | None) else str(result.exception))
     assert result.exit_code == status, said
     return said

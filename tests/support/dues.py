@@ -23,6 +23,7 @@ from govern.people.members.models import UnitReport
 from govern.services.cluster.queries import today_here
 from govern.web import pdf
 from tests.support import factories
+from tests.support.worlds import copied
 
 SENDER = Sender(
     seller="Aurel Coast Health Cluster",
@@ -92,6 +93,11 @@ def tariff(categories, from_year=2026, **given):
 
 @pytest.fixture
 def cluster(app, at_d):
+    return found_cluster()
+
+
+@copied
+def found_cluster():
     """The 24 members of the story with their units for 2026 and 2027, and the tariff."""
     factories.cluster()
     categories, members = {}, {}
@@ -115,6 +121,7 @@ def cluster(app, at_d):
 TODAY = date(2026, 11, 20)
 
 
+@copied
 def billed(count, sender=None):
     factories.cluster()
     if sender is not None:

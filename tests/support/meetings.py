@@ -24,6 +24,7 @@ from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.opening import open_vote
 from govern.voting.votes.actions.preparing import prepare_vote
 from tests.support import factories as make
+from tests.support.worlds import copied
 
 START = datetime(2026, 11, 30, 14, tzinfo=UTC)
 AGENDA = (
@@ -47,6 +48,7 @@ class House:
         return self.capacities[name]
 
 
+@copied
 def found():
     """petra: staff; irene: chair; hana (M01) and owen (M02): delegates with a seat; grace (M03): delegate alone."""
     make.cluster()

@@ -7,37 +7,25 @@ keep the settings they always have.
 """
 
 import gc
-import io
 import os
 import sys
+from collections import defaultdict
 
 from flask import Flask
-from jinja2.bccache import BytecodeCache
+from jinja2 import FileSystemBytecodeCache
 from sqlalchemy import create_engine, event
 from sqlalchemy.util import LRUCache
 
 from govern import database
-from govern.database import sqlite
+from govern.app import _flask_config
+from govern.database import engines, sqlite
 from govern.extensions import db
 from govern.kernel import memory
 from govern.web import pdf
 from govern.web.transaction import GovernApp
 
-
-class Compiled(BytecodeCache):
-    """Templates compiled in this process; Jinja itself compares the hash of their source."""
-
-    def __init__(self):
-        self.kept = {}
-
-    def load_bytecode(self, bucket):
-        if kept := self.kept.get((bucket.key, bucket.checksum)):
-            bucket.load_bytecode(io.BytesIO(kept))
-
-    def dump_bytecode(self, bucket):
-        out = io.BytesIO()
-        bucket.write_bytecode(out)
-        self.kept[bucket.key, bucket.checksum] = out.getvalue()
+_dialects = {}
+_statements = LRUCache(20_000)
 
 
 def install():
@@ -47,9 +35,23 @@ def install():
     gc.freeze()  # modules stay, and so do most statements: looking for garbage among them took a fifth of the time
     gc.set_threshold(100_000, 20, 20)
     memory.collect_rarely = lambda: None  # a command that runs in this process would lower them again
-    GovernApp.jinja_options = {**GovernApp.jinja_options, "bytecode_cache": Compiled()}
+    database.prepare = _prepare_and_share_statements
     pdf.IDLE_SECONDS = 600  # starting the program that makes them costs as much as ten documents
     sqlite.PRAGMAS = tuple("synchronous=OFF" if p == "synchronous=FULL" else p for p in sqlite.PRAGMAS)
+
+
+def share_templates(folder):
+    """Let the processes of a run compile each template once between them."""
+    folder.mkdir(exist_ok=True)
+    GovernApp.jinja_options = {**GovernApp.jinja_options, "bytecode_cache": FileSystemBytecodeCache(str(folder))}
+
+
+def _prepare_and_share_statements(engine):
+    """A compiled statement belongs to a dialect, so engines get the first of their kind that has connected."""
+    engines.prepare(engine)
+    engine.dialect = _dialects.get(engine.name, engine.dialect)
+    event.listen(engine, "engine_connect", lambda used: _dialects.setdefault(used.dialect.name, used.dialect))
+    engine.update_execution_options(compiled_cache=_statements)
 
 
 class Lender:
@@ -58,33 +60,23 @@ class Lender:
     def __init__(self, make):
         """``make(settings)``: a new one."""
         self.make = make
-        self.free = []
+        self.free = defaultdict(list)
         self.lent = {}
-        self.dialects = {}
-        self.statements = LRUCache(6000)
 
     def lend(self, settings, *, new=False):
         """One as if just made with ``settings``. ``new``: for a test that adds routes, which a used one refuses."""
-        if new or not self.free:
+        free = self.free[_kind(settings)]
+        if new or not free:
             app = self.make(settings)
             self.lent[app] = (_shape(app), dict(app.config), dict(app.extensions))
-            with app.app_context():
-                self._share_statements(db.engine)
             return app
-        app = self.free.pop()
-        app.config.update(GOVERN=settings, SQLALCHEMY_DATABASE_URI=settings.database_url)
+        app = free.pop()
+        app.config.update(_flask_config(settings))
         app.instance_path = str(settings.instance)
         with app.app_context():
             db.engines[None] = create_engine(settings.database_url, **app.config["SQLALCHEMY_ENGINE_OPTIONS"])
             database.prepare(db.engine)
-            self._share_statements(db.engine)
         return app
-
-    def _share_statements(self, engine):
-        """A compiled statement belongs to a dialect, so engines get the first of their kind that has connected."""
-        engine.dialect = self.dialects.get(engine.name, engine.dialect)
-        event.listen(engine, "engine_connect", lambda used: self.dialects.setdefault(engine.name, used.dialect))
-        engine.update_execution_options(compiled_cache=self.statements)
 
     def take_back(self, app):
         """For the next test, unless this one changed more than settings and what extensions keep."""
@@ -95,7 +87,12 @@ class Lender:
         for kept, first in ((app.config, config), (app.extensions, extensions)):
             kept.clear()
             kept.update(first)
-        self.free.append(app)
+        self.free[_kind(config["GOVERN"])].append(app)
+
+
+def _kind(settings):
+    """The settings that take effect while an application is made."""
+    return settings.mode, settings.proxies
 
 
 def _shape(app):

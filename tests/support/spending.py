@@ -12,6 +12,7 @@ from govern.voting.votes.models import Motion
 from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories as make
 from tests.support.reviews import decide, on_day
+from tests.support.worlds import copied
 
 LINES = {
     "L1": (38_000_00, {}),
@@ -25,22 +26,27 @@ FREE, HELD = 16, 3
 def found():
     """The people by name, as (user, capacity), and the keys of the departments."""
     with on_day(0):
-        make.cluster()
-        seed_chart(SYSTEM)
-        departments = {"tourism": make.department().id, "health": make.department("health", "Department of Health").id}
-        people = {"staff": (make.staff().id, "staff"), "treasurer": (make.officer(Role.TREASURER).id, "office")}
-        for code, name in (("tourism", "Helena Voss"), ("health", "Tomas Arden")):
-            person = make.liaison(make.db.session.get_one(make.Department, departments[code]), name)
-            people[code] = (person.id, f"liaison:{departments[code]}")
-        member = make.member(make.category())
-        people["member"] = (make.delegate(member).id, f"member:{member.id}")
-        lines = [
-            SubjectDraft(
-                "budget_line", code, f"Line {code}", own, {departments[who]: share for who, share in shares.items()}
-            )
-            for code, (own, shares) in LINES.items()
-        ]
-        change(*lines)
+        return _found()
+
+
+@copied
+def _found():
+    make.cluster()
+    seed_chart(SYSTEM)
+    departments = {"tourism": make.department().id, "health": make.department("health", "Department of Health").id}
+    people = {"staff": (make.staff().id, "staff"), "treasurer": (make.officer(Role.TREASURER).id, "office")}
+    for code, name in (("tourism", "Helena Voss"), ("health", "Tomas Arden")):
+        person = make.liaison(make.db.session.get_one(make.Department, departments[code]), name)
+        people[code] = (person.id, f"liaison:{departments[code]}")
+    member = make.member(make.category())
+    people["member"] = (make.delegate(member).id, f"member:{member.id}")
+    lines = [
+        SubjectDraft(
+            "budget_line", code, f"Line {code}", own, {departments[who]: share for who, share in shares.items()}
+        )
+        for code, (own, shares) in LINES.items()
+    ]
+    change(*lines)
     return people | {"departments": departments}
 
 

@@ -18,6 +18,7 @@ from govern.voting.votes.actions.preparing import prepare_vote
 from govern.voting.votes.rules.lifecycle import Choice
 from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories
+from tests.support.worlds import copied
 
 COLLEGES = {"I": "Care", "II": "Hospitality and travel", "III": "Public and knowledge"}
 CATEGORIES = {"HOS": "I", "CLI": "I", "PRO": "I", "REC": "II", "TOU": "II", "GOV": "III", "KNO": "III"}
@@ -96,6 +97,7 @@ class House:
         return self.delegate(name) if name in self.members and name not in self.seats else self.seat(name)
 
 
+@copied
 def found(*, members=None, weights=True, board=False):
     """A cluster with these members (all 24 by default), each with a delegate; M19 is suspended."""
     factories.cluster()

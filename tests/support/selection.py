@@ -1,0 +1,64 @@
+"""Which tests belong to which run: the plain one, ``--ci`` and ``--all``. Each includes the one before."""
+
+import os
+import re
+from enum import IntEnum
+
+
+class Run(IntEnum):
+    PLAIN = 1
+    CI = 2
+    ALL = 3
+
+
+WITH_SERVERS = {"journeys", "faults"}
+"""Folders whose tests start a browser or servers."""
+LOCKS_OR_MIGRATES = re.compile(
+    r"at_once|_twice|audit_log|casting|engines|group_commit|jobs|ledger|lockout|migrations|refused_by_database|uploads"
+)
+"""Files whose tests ``--ci`` runs on PostgreSQL too."""
+DIFFERS_BY_ENGINE = re.compile(
+    r"faults/|arch/|_checks|audit_|allocation|banking\.py|books\.py|checking|contests\.py|_counts|import|init"
+    r"|record_safe|refused|search|secrecy\.py|settings|who_reads|test_names|test_accounts\.py|sessions"
+)
+"""Those that ``--all`` adds: they count, or ask what the two engines answer in different ways."""
+
+current = Run.PLAIN
+"""Set from the command line, before any file of tests is imported."""
+
+
+def examples(most):
+    """Return how many cases a property test draws: a fifth of them in the plain run."""
+    return most // 5 if current is Run.PLAIN else most
+
+
+def is_wanted(item, *, named):
+    """Tell whether this run has the test. ``named``: its file or folder was asked for."""
+    if not _is_engine_wanted(item):
+        return False
+    if current is Run.ALL:
+        return True
+    if item.get_closest_marker("sweep") or item.get_closest_marker("peers"):
+        return False
+    if named:
+        return True
+    if item.path.parent.name in WITH_SERVERS:
+        return current is Run.CI and item.get_closest_marker("ci") is not None
+    return current is Run.CI or not _is_slow(item)
+
+
+def _is_slow(item):
+    if item.get_closest_marker("reads_back") and "readback" in item.path.parts:
+        return True  # each plays a story, and prints or sends what comes of it
+    return item.get_closest_marker("slow") is not None
+
+
+def _is_engine_wanted(item):
+    engine = item.callspec.params.get("engine_name") if hasattr(item, "callspec") else None
+    if engine != "postgresql" or "GOVERN_TEST_ENGINES" in os.environ:
+        return True
+    file = item.nodeid.partition("::")[0]
+    names_its_engines = any("engine_name" in mark.args[0] for mark in item.iter_markers("parametrize"))
+    if names_its_engines or LOCKS_OR_MIGRATES.search(file):
+        return current >= Run.CI
+    return current is Run.ALL and DIFFERS_BY_ENGINE.search(file) is not None
