@@ -15,7 +15,6 @@ from flask_migrate import downgrade, upgrade
 from sqlalchemy import BigInteger, inspect, text
 
 from govern import config
-from govern.app import create_app
 from govern.cli.baseline import load_baseline
 from govern.extensions import Model, db
 from govern.finance.dues.models import Relief
@@ -27,6 +26,7 @@ from govern.voting.proxies.queries.proxies import get_proxy
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.models import Ballot
 from govern.voting.votes.queries.checks import check_commitments
+from tests.conftest import running_app
 from tests.support import factories, proxies, votes
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -57,12 +57,8 @@ def empty(engine_name, request, tmp_path):
         with psycopg.connect(server.replace("+psycopg", ""), autocommit=True) as connection:
             connection.execute(f"CREATE DATABASE {name}")
         url = server.replace("/postgres?", f"/{name}?")
-    settings = {"GOVERN_INSTANCE": str(tmp_path), "GOVERN_DATABASE_URL": url, "GOVERN_SECRET_KEY": "t" * 40}
-    app = create_app(config.load(settings, mode="test"))
-    with app.app_context():
+    with running_app(tmp_path, url) as app:
         yield app
-        db.session.remove()
-        db.engine.dispose()
 
 
 def migrate(how, **to):
@@ -70,14 +66,12 @@ def migrate(how, **to):
 
 
 def dump_of_new_sqlite(folder, *, from_baseline):
-    app = create_app(config.load({"GOVERN_INSTANCE": str(folder), "GOVERN_SECRET_KEY": "t" * 40}, mode="test"))
-    with app.app_context():
+    with running_app(folder, f"sqlite:///{folder / 'govern.db'}"):
         if from_baseline:
             load_baseline()
         migrate(upgrade)
         with db.engine.connect() as connection:
             statements = list(connection.connection.driver_connection.iterdump())
-        db.engine.dispose()
     dump = []
     for statement in statements:
         if not statement.startswith("CREATE TABLE"):

@@ -5,9 +5,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 import pytest
-from click.testing import CliRunner
 
-from govern import database
 from govern.cli import health
 from govern.cli.checking import check
 from govern.cli.doctor import doctor
@@ -21,6 +19,7 @@ from govern.services.audit.queries.self_checks import check_references
 from govern.services.audit.signals import checks
 from govern.services.cluster.models import Cluster
 from tests.support import factories
+from tests.support.commands import invoke
 
 LOGGED = 7
 """Three tasks, and four entries with the facts of the cluster."""
@@ -43,9 +42,7 @@ def installation(app, monkeypatch):
 
 
 def run(command, *arguments):
-    result = CliRunner().invoke(command, [str(argument) for argument in arguments])
-    database.set_mode(database.WRITE)
-    return result
+    return invoke(command, arguments)
 
 
 def break_a_row():

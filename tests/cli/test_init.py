@@ -3,7 +3,6 @@
 import re
 
 import pytest
-from click.testing import CliRunner
 from sqlalchemy import select
 
 from govern import config, database
@@ -17,6 +16,7 @@ from govern.people.accounts.models import Appointment, SignInLink, User
 from govern.services.audit.models import AuditEntry
 from govern.services.cluster.models import Cluster, Department
 from tests.support.client import CheckedClient
+from tests.support.commands import invoke
 
 pytestmark = pytest.mark.slow  # each test runs all migrations
 
@@ -45,7 +45,7 @@ def environment(database_url, tmp_path, monkeypatch):
 def run(answers=ANSWERS, *, typed=None, **changed):
     given = answers | {f"--{name.replace('_', '-')}": value for name, value in changed.items()}
     arguments = [text for pair in given.items() if pair[1] is not None for text in pair]
-    result = CliRunner().invoke(init, arguments, input=typed)
+    result = invoke(init, arguments, input=typed)
     database.set_mode(database.WRITE)
     return result
 
@@ -83,7 +83,7 @@ def test_the_cluster_and_its_first_administrator_are_there(installed):
     begun = ["cluster.founded", "body.added", "rule.adopted"]
     assert told == [*begun, "user.added", "appointment.made", "appointment.made", "invitation.made"]
     db.session.rollback()
-    checked = CliRunner().invoke(check)
+    checked = invoke(check)
     database.set_mode(database.WRITE)
     assert checked.exit_code == 0, checked.output
 
@@ -122,7 +122,7 @@ def test_run_again_founds_nothing_and_makes_a_new_link_for_an_administrator(inst
 @pytest.mark.usefixtures("installed")
 def test_a_department_is_added_once():
     db.session.rollback()
-    results = [CliRunner().invoke(department, ["Health", "Department of Health"]) for _ in range(2)]
+    results = [invoke(department, ["Health", "Department of Health"]) for _ in range(2)]
     assert "Department of Health can be named" in results[0].stdout
     assert "already in use" in str(results[1].exception)
     assert list(db.session.scalars(select(Department.code))) == ["health"]

@@ -12,7 +12,6 @@ from html import unescape
 from pathlib import Path
 
 import pytest
-from click.testing import CliRunner
 from sqlalchemy import select, update
 
 from govern import database
@@ -29,6 +28,7 @@ from govern.voting.votes.actions.recounts import compare_counts
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.decisions import get_decision_by_number, list_decisions
 from tests.conftest import running_app
+from tests.support.commands import invoke
 from tests.support.pages import has, leads_to, notices, to_do
 
 SAMPLE = Path(__file__).parents[1] / "samples" / "15ee3b4"
@@ -170,7 +170,7 @@ def test_the_old_backup_is_restored(tmp_path, monkeypatch):
     monkeypatch.setenv("GOVERN_SECRET_KEY", "t" * 40)
     monkeypatch.setenv("GOVERN_INSTANCE", str(tmp_path / "new"))
     monkeypatch.delenv("GOVERN_DATABASE_URL", raising=False)
-    restored = CliRunner().invoke(restore, [str(SAMPLE / "backup.zip")])
+    restored = invoke(restore, [str(SAMPLE / "backup.zip")])
     assert restored.exit_code == 0, restored.output
-    checked = CliRunner().invoke(check)
+    checked = invoke(check)
     assert checked.exit_code == 0, checked.output

@@ -9,7 +9,6 @@ from contextlib import closing
 from datetime import timedelta
 
 import pytest
-from click.testing import CliRunner
 
 from govern import config, database
 from govern.cli.backup import backup
@@ -18,6 +17,7 @@ from govern.cli.restore import restore
 from govern.cli.upgrading import upgrade
 from govern.kernel import clock
 from govern.kernel.errors import RuleBrokenError
+from tests.support.commands import invoke
 
 ANSWERS = {
     "--address": "govern.example.org",
@@ -50,7 +50,7 @@ def folder(machine, sqlite_template):
 
 def run(answers=ANSWERS, *, typed=None, **changed):
     given = answers | {f"--{name.replace('_', '-')}": value for name, value in changed.items()}
-    result = CliRunner().invoke(setup, [text for pair in given.items() for text in pair], input=typed)
+    result = invoke(setup, [text for pair in given.items() for text in pair], input=typed)
     database.set_mode(database.WRITE)
     return result
 
@@ -195,7 +195,7 @@ def test_so_many_backups_stay_as_are_wanted(folder, tmp_path):
     made = []
     for day in range(3):
         with clock.frozen_at(clock.now() + timedelta(days=day)):
-            assert CliRunner().invoke(backup, ["--keep", "2", str(copies)]).exit_code == 0
+            assert invoke(backup, ["--keep", "2", str(copies)]).exit_code == 0
             made.append(f"govern-{clock.now():%Y%m%dT%H%M%SZ}.zip")
     assert sorted(path.name for path in copies.iterdir()) == [*made[1:], *named]
 
@@ -206,7 +206,7 @@ def test_a_database_that_is_of_this_version_by_name_alone_is_refused(folder, cap
     run()
     with closing(sqlite3.connect(folder / "govern.db")) as connection:
         connection.execute("ALTER TABLE review DROP COLUMN withdrawn_why")
-    result = CliRunner().invoke(upgrade, [])
+    result = invoke(upgrade, [])
     assert isinstance(result.exception, RuleBrokenError)
     assert "The database lacks review.withdrawn_why" in str(result.exception)
 
@@ -214,7 +214,7 @@ def test_a_database_that_is_of_this_version_by_name_alone_is_refused(folder, cap
 @pytest.mark.slow
 def test_a_disk_that_is_not_mounted_gets_no_backup(folder, tmp_path):
     run()
-    result = CliRunner().invoke(backup, [str(tmp_path / "mnt" / "copy.zip")])
+    result = invoke(backup, [str(tmp_path / "mnt" / "copy.zip")])
     assert result.exit_code == 1
     assert f"There is no folder {tmp_path}/mnt" in result.output
     assert not (tmp_path / "mnt").exists()
@@ -223,9 +223,9 @@ def test_a_disk_that_is_not_mounted_gets_no_backup(folder, tmp_path):
 @pytest.mark.slow
 def test_a_backup_brings_everything_back_on_a_new_machine(folder, tmp_path, monkeypatch):
     run()
-    assert CliRunner().invoke(backup, [str(tmp_path / "copy.zip")]).exit_code == 0
+    assert invoke(backup, [str(tmp_path / "copy.zip")]).exit_code == 0
     monkeypatch.setenv("GOVERN_INSTANCE", str(tmp_path / "new"))
-    result = CliRunner().invoke(restore, [str(tmp_path / "copy.zip")])
+    result = invoke(restore, [str(tmp_path / "copy.zip")])
     database.set_mode(database.WRITE)
     assert result.exit_code == 0, result.output
     assert stored(tmp_path / "new") == stored(folder)

@@ -5,7 +5,6 @@ import json
 from datetime import date
 
 import pytest
-from click.testing import CliRunner
 from openpyxl import Workbook
 from sqlalchemy import func, select
 
@@ -31,6 +30,7 @@ from govern.finance.ledger.rules.chart import BANK, PREPAYMENTS
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, RuleBrokenError
 from tests.support.banking import billed
+from tests.support.commands import invoke
 
 TODAY = date(2026, 11, 20)
 TABLE = "Paid on;Member;Invoice;Amount;Text\n2026-03-01;M001;;1.000,50;first\n2026-04-01;;2026-0001;559,50;rest\n"
@@ -158,7 +158,7 @@ def test_the_command(lite_app, at_d, monkeypatch, tmp_path):
 
     def run(command, *arguments):
         db.session.remove()
-        return CliRunner().invoke(command, [str(argument) for argument in arguments])
+        return invoke(command, arguments)
 
     dry = run(payments, file, "--dry-run", "--json")
     assert json.loads(dry.stdout) == {"created": 2, "changed": 0, "unchanged": 0, "refused": []}

@@ -10,7 +10,6 @@ from urllib.parse import unquote
 
 import openpyxl
 import pytest
-from click.testing import CliRunner
 from sqlalchemy import insert, select, update
 
 from govern.app import create_app
@@ -33,6 +32,7 @@ from govern.voting.votes.rules.lifecycle import Choice
 from govern.web import sheets
 from govern.web.pdf import Printer
 from tests.support import commitments, dues, factories, votes
+from tests.support.commands import invoke
 from tests.support.full_export import (
     EVERYTHING,
     YEAR,
@@ -166,7 +166,7 @@ def test_the_command_gives_cases_only_when_asked_and_needs_no_optional_feature(d
 
     def run(*options):
         with pdfs_as_html():
-            result = CliRunner().invoke(export_command, ["--everything", *options, str(out)], catch_exceptions=False)
+            result = invoke(export_command, ["--everything", *options, str(out)], catch_exceptions=False)
         assert result.exit_code == 0, result.output
         return all_text(unpack(out.read_bytes()))
 
@@ -180,7 +180,7 @@ def test_the_command_gives_cases_only_when_asked_and_needs_no_optional_feature(d
     assert not any(token in with_cases for token in tokens)
     assert out.stat().st_mode & 0o777 == 0o600
     for wrong in (["--all", "--everything"], ["--all", "--with-cases"]):
-        assert CliRunner().invoke(export_command, [*wrong, str(out)]).exit_code == 2
+        assert invoke(export_command, [*wrong, str(out)]).exit_code == 2
 
 
 def test_memory_does_not_grow_with_rows_or_attachments(app, tmp_path):

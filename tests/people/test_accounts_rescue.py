@@ -4,7 +4,6 @@ import re
 from datetime import timedelta
 
 import pytest
-from click.testing import CliRunner
 from sqlalchemy import select, update
 
 from govern import database
@@ -19,6 +18,7 @@ from govern.services.audit.models import AuditEntry
 from govern.services.notifications.models import Mail
 from tests.support import factories
 from tests.support.accounts import found_house, hash_cheaply, is_in, post, sign_in
+from tests.support.commands import invoke
 from tests.support.pages import flashed
 
 LINK = re.compile(r"http://127\.0\.0\.1:8000(/\S+)")
@@ -132,10 +132,10 @@ def test_a_secretariat_of_one_is_told_the_command_and_the_command_works(app, hou
     db.session.commit()
     assert f"govern unlock {delegate.email}" in staff(app, first).get(f"/people/{delegate.id}/second-step").text
     monkeypatch.setattr("govern.cli.unlocking.make_app", lambda: app)
-    done = CliRunner().invoke(unlock, [delegate.email])
+    done = invoke(unlock, [delegate.email])
     database.set_mode(database.WRITE)
     assert done.exit_code == 0, done.output
     assert sign_in(app.test_client(), delegate.email).location == "/"
-    again = CliRunner().invoke(unlock, [delegate.email])
+    again = invoke(unlock, [delegate.email])
     database.set_mode(database.WRITE)
     assert again.exit_code == 1

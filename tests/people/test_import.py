@@ -6,7 +6,6 @@ import json
 from datetime import date
 
 import pytest
-from click.testing import CliRunner
 from openpyxl import Workbook
 from sqlalchemy import func, select
 
@@ -25,6 +24,7 @@ from govern.people.members.queries.imports import last_run, plan_of
 from govern.people.members.queries.payers import list_payers
 from govern.services.cluster.queries import get_cluster
 from tests.support import factories
+from tests.support.commands import invoke
 from tests.support.pages import text_in
 
 TODAY = date(2026, 11, 20)
@@ -287,7 +287,7 @@ def command(lite_app, at_d, monkeypatch, tmp_path):
 
     def run(*arguments):
         db.session.remove()  # a command is a process of its own: nothing of the test may be open beside it
-        return CliRunner().invoke(import_group, [str(argument) for argument in arguments])
+        return invoke(import_group, arguments)
 
     return run
 

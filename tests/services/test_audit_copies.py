@@ -7,9 +7,7 @@ import zipfile
 
 import psycopg
 import pytest
-from click.testing import CliRunner
 
-from govern import database
 from govern.cli import databases
 from govern.cli.backup import backup
 from govern.cli.checking import check
@@ -20,6 +18,7 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.services.audit.actions import record, seal
 from govern.services.audit.models import AuditEntry
 from govern.services.audit.queries.verification import verify_log
+from tests.support.commands import invoke
 from tests.support.pgserver import find_binaries
 
 DONE = AuditEntry.object_kind != "table"
@@ -46,9 +45,7 @@ def installation(app, monkeypatch):
 
 
 def run(command, *arguments):
-    result = CliRunner().invoke(command, [str(argument) for argument in arguments])
-    database.set_mode(database.WRITE)
-    return result
+    return invoke(command, arguments)
 
 
 def said(result):

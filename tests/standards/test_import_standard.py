@@ -6,7 +6,6 @@ import re
 from pathlib import Path
 
 import pytest
-from click.testing import CliRunner
 from sqlalchemy import select
 
 from govern.cli.comparing import compare
@@ -23,6 +22,7 @@ from govern.standards.rules.clauses import read_clauses
 from govern.standards.rules.reading import read_standard
 from govern.texts.files import read_file
 from govern.voting.votes.models import Motion, Vote
+from tests.support.commands import invoke
 from tests.support.standards import confirmed
 
 FILES = Path(__file__).with_name("files")
@@ -130,7 +130,7 @@ def test_each_line_that_is_unclear_is_named_and_nothing_is_written(lite_app, mon
     monkeypatch.setattr("govern.cli.importing.make_app", lambda *_a, **_k: lite_app)
     file = tmp_path / "keys.txt"
     file.write_text("# Keys\n\nK-1 MUST Lock. [restated: FLR art. 5]\n\nK-2 Open.\n\nK-1 MAY Lend.\n", encoding="utf-8")
-    done = CliRunner().invoke(standard, [str(file), "--json"])
+    done = invoke(standard, [str(file), "--json"])
     assert done.exit_code == 1
     assert [each["line"] for each in json.loads(done.stdout)["refused"]] == [3, 5, 7]
     assert "keys.txt: line 7: K-1 is already on line 3." in done.stderr
@@ -144,7 +144,7 @@ def test_the_command_drafts_an_edition_and_the_next_one(lite_app, at_d, monkeypa
     def run(text, *options):
         db.session.remove()
         file.write_text(text, encoding="cp1252")
-        return CliRunner().invoke(standard, [str(file), *options])
+        return invoke(standard, [str(file), *options])
 
     assert "Nothing was written" in run(KEYS, "--dry-run").stdout
     assert db.session.scalar(select(Standard.id)) is None
@@ -201,15 +201,15 @@ def test_a_draft_takes_a_file_as_people_saved_it(demo_app):
 
 def test_both_commands_read_word():
     word, pdf = (str(FILES / f"acolhimento.{kind}") for kind in ("docx", "pdf"))
-    read = json.loads(CliRunner().invoke(standard, [word, "--dry-run", "--json"]).stdout)
+    read = json.loads(invoke(standard, [word, "--dry-run", "--json"]).stdout)
     assert (len(read["passages"]), read["passages"][1]["level"]) == (40, "MUST NOT")
     assert read["asides"] == [{"why": "header or footer", "text": "Página 1"}]
-    assert json.loads(CliRunner().invoke(standard, [pdf, "--dry-run", "--json"]).stdout)["passages"] == read["passages"]
+    assert json.loads(invoke(standard, [pdf, "--dry-run", "--json"]).stdout)["passages"] == read["passages"]
 
 
 def test_a_word_file_is_compared_with_its_tracked_changes_accepted(tmp_path):
     earlier = tmp_path / "earlier.txt"
     earlier.write_text(read_file((FILES / "recovery.docx").read_bytes()).text.replace("14", "30"), encoding="utf-8")
-    done = CliRunner().invoke(compare, [str(earlier), str(FILES / "recovery.docx"), "--json"])
+    done = invoke(compare, [str(earlier), str(FILES / "recovery.docx"), "--json"])
     assert [each["code"] for each in json.loads(done.stdout)["changed"]] == ["1.1"]
     assert "deleted: 30" in done.stderr
