@@ -41,7 +41,7 @@ def test_the_table_is_complete(house):
     assert actual == {endpoint: row[0] for endpoint, row in TABLE.items()}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("endpoint", sorted(TABLE))
 def test_doors(house, personas, objects, endpoint):
     allowed = TABLE[endpoint][1]
@@ -64,7 +64,7 @@ def test_doors(house, personas, objects, endpoint):
                     assert status in {403, 404}, (name, method, url, status)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_log_names_to_each_reader_only_what_it_may_open(house, personas):
     """Every kind of object that the demo's log holds, as each role that reads the log."""
     kinds = set(db.session.scalars(select(AuditEntry.object_kind)))

@@ -61,7 +61,7 @@ def stored(name):
     return set(filter(None, db.session.scalars(select(db.metadata.tables[table].c[column]))))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_secretary_gets_what_she_may_read_and_nothing_else(everything):
     wish_to_be_erased = "Yarrowwish"
     password_of_a_call = "Nettlepass"
@@ -69,7 +69,7 @@ def test_the_secretary_gets_what_she_may_read_and_nothing_else(everything):
     assert 'id="faults"' not in everything["index.html"].decode()
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_each_exported_table_with_rows_has_its_sheets(everything):
     missing = set()
     for area in AREAS:
@@ -81,7 +81,7 @@ def test_each_exported_table_with_rows_has_its_sheets(everything):
     assert missing <= {"ballot_reason", "option_ballot"}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_it_holds_no_secret_no_email_and_no_complaint(everything):
     text = all_text(everything)
     for name in SECRETS.split():
@@ -93,7 +93,7 @@ def test_it_holds_no_secret_no_email_and_no_complaint(everything):
     assert not re.search(r"\bsalt\b", text)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_treasurers_year_holds_money_and_nothing_closed(planted, personas):
     files = export(personas["treasurer"], YEAR)
     assert {"Greytransfer", "Blackledger"} <= found_in(files) <= open_to("treasurer")
@@ -103,7 +103,7 @@ def test_the_treasurers_year_holds_money_and_nothing_closed(planted, personas):
     assert [path for path in year_before if path.startswith(("attachments/", "invoices/"))] == []
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("role", ["seat", "dues_contact"])
 def test_the_rules_of_the_pages_would_hold_for_those_who_have_no_button(planted, role, tmp_path):
     """The seat is recused from an item, and the contact is outside the board."""

@@ -184,7 +184,7 @@ def walks(house, objects, personas, planted, matters):
     return found
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("role", [*PERSONAS, "nobody"])
 def test_each_role_reads_of_others_what_it_may_and_nothing_else(walks, role):
     may = {(secret, way) for secret, row in TOLD.items() for way in WAYS if role in getattr(row, way)}
@@ -193,13 +193,13 @@ def test_each_role_reads_of_others_what_it_may_and_nothing_else(walks, role):
     assert set(walks[role].told) == may
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("role", [*PERSONAS, "nobody"])
 def test_no_page_offers_what_it_refuses(walks, role):
     assert walks[role].refused == {}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("role", PERSONAS)
 def test_links_lead_from_home_to_every_page(walks, role):
     lost = walks[role].out_of_reach() - WHEN_NEEDED.keys()

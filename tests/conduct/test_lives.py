@@ -155,7 +155,7 @@ class Life:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", [1, 2])
+@pytest.mark.parametrize("seed", [1, pytest.param(2, marks=pytest.mark.sweep)])
 def test_no_ruling_is_by_somebody_with_a_conflict_or_against_somebody_without_a_turn(cluster, seed):
     life = Life(cluster, seed)
     deeds = {life.step: 75, life.wait: 14, life.merge: 4, life.end_seat: 4, life.declare_tie: 3}

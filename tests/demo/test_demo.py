@@ -32,7 +32,7 @@ OUTCOMES = {
 }
 
 
-@pytest.mark.slow
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "instant",
     [
@@ -74,7 +74,7 @@ def test_mails_name_days_as_people_do(demo_app):
     assert [mail.subject for mail in mails if re.search(r"\b20\d\d-\d\d-\d\d\b", mail.subject + mail.text)] == []
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_whoever_gets_a_mail_can_open_what_it_leads_to(demo_app):
     database.set_mode(database.WRITE)
     capacities, links = defaultdict(set), {}

@@ -57,7 +57,7 @@ def fill_the_disk(_server, workers, room_left=0):
         resource.prlimit(pid, resource.RLIMIT_FSIZE, (room_left, resource.RLIM_INFINITY))
 
 
-@pytest.mark.parametrize("fault", [kill_the_server, kill_one_worker, fill_the_disk])
+@pytest.mark.parametrize("fault", [pytest.param(kill_the_server, marks=pytest.mark.ci), kill_one_worker, fill_the_disk])
 def test_no_acknowledged_ballot_is_lost(room, tmp_path, fault, request):
     vote_id, pairs = room
     port = free_port()

@@ -24,7 +24,7 @@ paid = st.tuples(st.integers(0, 1), st.integers(1, 2000_00), st.integers(0, 200)
 """Which member, minor units, days after the first, whether the bank takes it back."""
 
 
-@settings(max_examples=8, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@settings(max_examples=8, suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
 @given(st.lists(paid, max_size=6), st.randoms(use_true_random=False), st.booleans())
 @pytest.mark.slow
 def test_any_order_of_payments_and_returns_gives_the_same_allocation(lite_app, at_d, drawn, chance, cancelled):

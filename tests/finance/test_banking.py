@@ -351,7 +351,7 @@ def test_any_order_of_imports_gives_the_same_allocation(lite_app, at_d, order):
     assert not check_books().faults
 
 
-@settings(max_examples=12, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@settings(max_examples=12, suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
 @given(st.permutations(range(8)), st.integers(1, 7))
 @pytest.mark.slow
 def test_any_cut_of_one_statement_adds_the_same_movements(lite_app, at_d, order, cut):

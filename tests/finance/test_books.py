@@ -329,7 +329,7 @@ sides = st.lists(
 
 
 @pytest.mark.parametrize("engine_name", ["sqlite"])
-@settings(max_examples=25, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@settings(max_examples=25, suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
 @given(entries=st.lists(sides, min_size=1, max_size=4))
 @pytest.mark.slow
 def test_debits_are_credits_in_every_fund_and_balances_are_sums_of_legs(books, entries):

@@ -25,7 +25,8 @@ from govern.people.members.actions.register import report_units
 from govern.people.members.models import UnitReport
 from govern.people.members.rules.status import MemberStatus
 from tests.support import factories
-from tests.support.dues import EUR, STAFF
+from tests.support.dues import EUR, STAFF, found_cluster
+from tests.support.worlds import copied
 
 
 def balances():
@@ -100,9 +101,14 @@ def test_instalments_must_sum_to_the_invoice(cluster):
 
 
 @pytest.fixture
-def billed(cluster):
+def billed(app, at_d):
+    return billed_and_paid()
+
+
+@copied
+def billed_and_paid():
+    members, _categories = found_cluster()
     open_year(STAFF, 2026)
-    members = cluster[0]
     plans = {
         members["M11"].id: [(date(2026, 3, 1), 510 * EUR), (date(2026, 9, 16), 510 * EUR)],
         members["M12"].id: [(date(2026, month, 1), 200 * EUR) for month in (4, 8, 12)]

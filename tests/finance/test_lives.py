@@ -536,7 +536,12 @@ def compare_pages(app, life, contacts):
 
 
 @pytest.mark.parametrize(
-    ("engine_name", "seed"), [("sqlite", 0), pytest.param("sqlite", 1, marks=pytest.mark.slow), ("postgresql", 2)]
+    ("engine_name", "seed"),
+    [
+        ("sqlite", 0),
+        pytest.param("sqlite", 1, marks=pytest.mark.sweep),
+        pytest.param("postgresql", 2, marks=pytest.mark.sweep),
+    ],
 )
 @pytest.mark.slow
 def test_everything_names_the_same_sum_after_every_step(app, at_d, seed, monkeypatch):

@@ -30,8 +30,9 @@ from govern.kernel.errors import RuleBrokenError
 from govern.services.audit.signals import checks
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
-from tests.support.dues import SENDER, TODAY, browse
+from tests.support.dues import SENDER, TODAY, browse, on_day
 from tests.support.mailbox import Mailbox
+from tests.support.worlds import copied
 
 COLLECT = TODAY + timedelta(days=20)
 
@@ -39,15 +40,22 @@ COLLECT = TODAY + timedelta(days=20)
 @pytest.fixture
 def debits(app, at_d, go_to):
     """Two debits of 1,560.00 that the bank has credited."""
+    batch = collected_batch()
+    go_to(COLLECT)
+    return list_debits(batch)
+
+
+@copied
+def collected_batch():
     members, _invoices, _account = billed(2)
     set_billing(SYSTEM, SENDER, from_day=TODAY)
     for member in members:
         add_mandate(SYSTEM, member, scheme=Scheme.CORE, iban=SENDER.iban, holder="", signed_on=TODAY)
     batch = prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=COLLECT)
     send_batch(SYSTEM, batch, on=TODAY)
-    go_to(COLLECT)
-    book_batch(SYSTEM, batch, on=COLLECT)
-    return list_debits(batch)
+    with on_day(COLLECT):
+        book_batch(SYSTEM, batch, on=COLLECT)
+    return batch
 
 
 @pytest.mark.parametrize("order", list(permutations(range(3))))

@@ -8,6 +8,8 @@ A member behind with its dues is told why it has no vote and what brings it back
 import re
 from datetime import timedelta
 
+import pytest
+
 TITLE = "Shall the cluster fund a night nurse for the aftercare line?"
 SECRETARY, MEMBER, LIAISON = "Petra Lund", "Miguel Sarmento", "Helena Voss"
 SUSPENDED = "idris.kaya@example.org"
@@ -56,6 +58,7 @@ def asked_again(person, vote):
     assert person.page.get_by_role("group", name="Your vote").locator("#choice-error").is_visible()
 
 
+@pytest.mark.ci
 def test_from_a_motion_to_a_ministrys_answer(house, visitor):
     """The secretariat sits at a desk, everybody else has a phone."""
     petra = visitor().sign_in(SECRETARY)

@@ -183,7 +183,7 @@ class Play:
             db.session.commit()
 
 
-@pytest.mark.parametrize("seed", [1, 8])
+@pytest.mark.parametrize("seed", [1, pytest.param(8, marks=pytest.mark.sweep)])
 @pytest.mark.slow
 def test_the_quorum_in_sight_is_that_of_the_count_and_the_minutes_hold_every_adopted_word(app, at_d, seed):
     hall = Assembly(app)

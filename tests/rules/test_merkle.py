@@ -8,6 +8,7 @@ from hypothesis import strategies as st
 
 from govern.services.audit.rules import merkle
 from govern.services.audit.rules.merkle import Frontier, Tree
+from tests.support.selection import examples
 
 MOST = 70
 
@@ -113,7 +114,7 @@ def test_peaks_that_do_not_fit_the_size_are_refused():
         Frontier(3, [b"x" * 32])
 
 
-@settings(max_examples=300)
+@settings(max_examples=examples(300))
 @given(st.data())
 def test_a_changed_inclusion_proof_never_holds(data):
     size = data.draw(st.integers(1, MOST))
@@ -140,7 +141,7 @@ def test_a_changed_inclusion_proof_never_holds(data):
         assert not merkle.includes(root, leaf, position, size, [*path, root])
 
 
-@settings(max_examples=300)
+@settings(max_examples=examples(300))
 @given(st.data())
 def test_a_rewritten_beginning_is_never_consistent(data):
     size = data.draw(st.integers(2, MOST))

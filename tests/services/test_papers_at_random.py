@@ -61,7 +61,7 @@ def lift(vote, proposal):
     db.session.flush()
 
 
-@settings(max_examples=15, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@settings(max_examples=15, suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
 @given(
     amounts=st.lists(st.integers(0, 3), max_size=3),
     declared=st.lists(ties, min_size=1, max_size=5),

@@ -49,7 +49,7 @@ motions = st.fixed_dictionaries(
     },
     optional={"colleges": st.fixed_dictionaries({"needed": st.integers(1, 3), "threshold": shares})},
 )
-slow = settings(max_examples=10, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+slow = settings(max_examples=10, suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
 names = (f"r{number}" for number in count())
 
 

@@ -169,7 +169,7 @@ def actors_of(house):
     }
 
 
-@settings(max_examples=30, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@settings(max_examples=30, suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
 @given(
     recused=st.frozensets(members, max_size=2),
     cap=st.integers(0, 2),

@@ -37,7 +37,7 @@ def unsafe_doors(app):
             yield method, adapter.build(rule.endpoint, values, method=method)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_every_unsafe_door_refuses_a_form_without_the_token(guarded):
     app, person = guarded
     client = app.test_client().as_user(person, "staff")

@@ -8,6 +8,7 @@ from hypothesis import strategies as st
 from govern.bankfiles.command import run
 from govern.bankfiles.reading import read_bank_file
 from govern.kernel.errors import InputError
+from tests.support.selection import examples
 
 FILES = Path(__file__).parent / "files"
 SMALL = (
@@ -72,7 +73,7 @@ def test_an_empty_message_is_refused_whole():
     assert "nothing to read" in told
 
 
-@settings(max_examples=300, deadline=None)
+@settings(max_examples=examples(300))
 @given(st.sampled_from(SMALL), st.integers(0, 400), st.integers(0, 40), st.binary(max_size=6))
 def test_any_damage_is_read_or_refused_and_never_a_crash(content, start, cut, put):
     damaged = content[:start] + put + content[start + cut :]

@@ -171,7 +171,7 @@ def brute_paths(result: dict[str, Any], options: str) -> dict[tuple[str, str], i
     return best
 
 
-@settings(max_examples=80, deadline=None)
+@settings(max_examples=80)
 @given(st.lists(st.tuples(st.permutations("ABCDE"), st.integers(1, 5), st.integers(1, 9)), min_size=1, max_size=7))
 def test_paths_against_every_walk(papers):
     data = ranked({}, "ABCDE")

@@ -8,6 +8,7 @@ from hypothesis import strategies as st
 from govern.counting.electors import parse_motion
 from govern.counting.motion import count_motion
 from tests.support.counting import ELECTOR, RULE, VOTE
+from tests.support.selection import examples
 
 ROLL = st.lists(ELECTOR, max_size=12)
 
@@ -27,7 +28,7 @@ def plain(threshold, comparison):
     return {"criteria": [criterion], "quorum": []}
 
 
-@settings(max_examples=200, deadline=None)
+@settings(max_examples=examples(200))
 @given(ROLL, st.sampled_from(["heads", "weight"]), st.sampled_from(["1/3", "1/2", "2/3"]))
 def test_an_abstention_is_no_vote_cast(electors, how, threshold):
     rule = plain(threshold, "at_least")
@@ -37,7 +38,7 @@ def test_an_abstention_is_no_vote_cast(electors, how, threshold):
     assert (with_them.base, with_them.value, with_them.holds) == (without.base, without.value, without.holds)
 
 
-@settings(max_examples=200, deadline=None)
+@settings(max_examples=examples(200))
 @given(ROLL, RULE, st.lists(st.tuples(VOTE, st.integers(1, 9)), min_size=12, max_size=12))
 def test_a_recused_elector_is_in_no_numerator_and_no_denominator(electors, rule, others):
     """Whatever a recused elector holds or says, and whether it is there at all."""
@@ -50,7 +51,7 @@ def test_a_recused_elector_is_in_no_numerator_and_no_denominator(electors, rule,
     assert count(electors, rule).outcome == count(absent, rule).outcome
 
 
-@settings(max_examples=200, deadline=None)
+@settings(max_examples=examples(200))
 @given(st.integers(0, 40), st.integers(0, 40), st.integers(1, 9), st.integers(1, 9))
 def test_at_least_and_more_than_are_exact(yes, no, above, below):
     threshold = Fraction(min(above, below), max(above, below))

@@ -9,6 +9,7 @@ from hypothesis import strategies as st
 from govern.counting.electors import parse_motion
 from govern.counting.motion import count_motion
 from tests.support.counting import ELECTOR, RULE
+from tests.support.selection import examples
 
 
 def brute_sum(electors: list[dict[str, Any]], how: str, votes: list[Any], within: str | None) -> Fraction:
@@ -86,7 +87,7 @@ def brute_outcome(data: dict[str, Any]) -> str:
     return {"yes": "adopted", "no": "rejected"}.get(casting[0] if casting else None, "rejected")
 
 
-@settings(max_examples=800, deadline=None)
+@settings(max_examples=examples(800))
 @given(st.lists(ELECTOR, max_size=12), RULE, st.integers(0, 11))
 def test_an_independent_recount_agrees(electors, rule, casting):
     for number, elector in enumerate(electors):

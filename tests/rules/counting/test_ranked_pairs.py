@@ -12,6 +12,7 @@ from govern.counting.errors import CountingError
 from govern.counting.ranked_pairs import count_ranked_pairs
 from tests.rules.counting.material import ranked, tennessee
 from tests.support.counting import LEGRAND, WIKIPEDIA
+from tests.support.selection import examples
 
 
 def count(data: dict[str, Any], strength: str = "winning") -> dict[str, Any]:
@@ -125,7 +126,7 @@ def brute_winners(pairwise: dict[str, dict[str, int]], options: str, strength: s
     return found
 
 
-@settings(max_examples=120, deadline=None)
+@settings(max_examples=examples(120))
 @given(
     st.lists(st.tuples(st.permutations("ABCD"), st.integers(1, 4), st.integers(1, 4)), min_size=1, max_size=6),
     st.sampled_from(["winning", "margin"]),

@@ -24,6 +24,7 @@ from tests.rules.counting.material import (
     ranked,
     scores,
 )
+from tests.support.selection import examples
 
 
 @pytest.fixture
@@ -270,7 +271,7 @@ def test_the_bytes_to_damage_are_good(folder):
 EDIT = st.tuples(st.floats(0, 1), st.sampled_from(["drop", "double", "byte"]), st.integers(0, 255), st.integers(1, 30))
 
 
-@settings(max_examples=800, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@settings(max_examples=examples(800), suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
 @given(method=st.sampled_from(sorted(GOOD_BYTES)), edits=st.lists(EDIT, min_size=1, max_size=3))
 def test_damaged_files_are_counted_or_refused_never_a_crash(folder, method, edits):
     ending, data = GOOD_BYTES[method]

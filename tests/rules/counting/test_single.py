@@ -11,6 +11,7 @@ from govern.counting.ballots import parse_ballots
 from govern.counting.errors import CountingError
 from govern.counting.single import count_approval, count_plurality, count_score
 from tests.rules.counting.material import approval, ranked, scores, tennessee
+from tests.support.selection import examples
 
 
 def count(counter, data: dict[str, Any], seats: int = 1) -> dict[str, Any]:
@@ -123,7 +124,7 @@ def can_sit(options: tuple[str, ...], seats: int, reserved: list[dict[str, Any]]
     )
 
 
-@settings(max_examples=150, deadline=None)
+@settings(max_examples=examples(150))
 @given(
     st.lists(st.integers(0, 3), min_size=5, max_size=5),
     st.lists(

@@ -9,6 +9,7 @@ from hypothesis import strategies as st
 from govern.counting.ballots import parse_ballots
 from govern.counting.command import COUNTERS, PAIRED, count_ballots
 from tests.rules.counting.material import approval, ranked, scores
+from tests.support.selection import examples
 
 NAMES = "ABCDE"
 RANKED = ("plurality", "irv", "stv-scottish", "stv-meek", "schulze", "ranked-pairs")
@@ -24,7 +25,7 @@ def winners(data: dict[str, Any], method: str, seats: int) -> list[str]:
     return list(result.winners)
 
 
-@settings(max_examples=150, deadline=None)
+@settings(max_examples=examples(150))
 @given(ORDERS, st.sampled_from(RANKED), st.integers(1, 5))
 def test_whoever_is_elected_stands_on_a_ballot(orders, method, seats):
     papers: dict[str, int] = {}
@@ -38,7 +39,7 @@ def test_whoever_is_elected_stands_on_a_ballot(orders, method, seats):
     assert len(elected) == min(seats, len(supported))
 
 
-@settings(max_examples=100, deadline=None)
+@settings(max_examples=examples(100))
 @given(st.lists(st.sets(st.sampled_from(NAMES)), max_size=6), st.integers(1, 5), st.booleans())
 def test_whoever_is_elected_has_a_mark_or_points(papers, seats, as_points):
     marked = set().union(*papers)

@@ -7,11 +7,12 @@ from hypothesis import strategies as st
 
 from govern.reviews.rules.clock import clock_of, end_of
 from tests.support.review_rules import DAY_0, ZONE, Asked, Stored, on_day
+from tests.support.selection import examples
 
 DAYS = 15
 
 
-@settings(max_examples=200, deadline=None)
+@settings(max_examples=examples(200))
 @given(st.sets(st.integers(1, 30), max_size=6), st.integers(0, 40))
 def test_days_used_are_the_days_it_ran(marks, day):
     marks, now = sorted(marks), on_day(day, 13)

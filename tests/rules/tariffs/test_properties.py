@@ -12,6 +12,7 @@ from hypothesis import strategies as st
 from govern.tariffs import Payer, compute_fee, instalments_of, read_tariff, votes_of
 from govern.tariffs.exact import whole_root
 from tests.rules.tariffs.material import document
+from tests.support.selection import examples
 
 ROOT = Path(__file__).resolve().parents[3]
 AMOUNT = st.integers(0, 5_000_000).map(lambda minor: f"{minor // 100}.{minor % 100:02}")
@@ -35,7 +36,7 @@ def payer(beds, joined):
     return Payer("M", "Member", joined_on=joined, facts={"beds": str(beds)})
 
 
-@settings(max_examples=150, deadline=None)
+@settings(max_examples=examples(150))
 @given(st.tuples(AMOUNT, AMOUNT, AMOUNT, AMOUNT), PRORATION, ROUNDING, st.integers(0, 10**6), DAY)
 def test_fees_are_whole_not_negative_within_floor_and_cap(money, proration, rounding, beds, joined):
     floor, above = money[2:]
@@ -54,7 +55,7 @@ def test_fees_are_whole_not_negative_within_floor_and_cap(money, proration, roun
     assert no_floats(fee)
 
 
-@settings(max_examples=100, deadline=None)
+@settings(max_examples=examples(100))
 @given(AMOUNT, AMOUNT, PRORATION, st.integers(0, 10**4))
 def test_a_whole_year_shared_is_the_full_fee(fixed, price, proration, beds):
     full = tariff_of((fixed, price, "0", "99999999"), "none", "half up")
@@ -64,14 +65,14 @@ def test_a_whole_year_shared_is_the_full_fee(fixed, price, proration, beds):
         assert one.amount_minor == two.amount_minor
 
 
-@settings(max_examples=200, deadline=None)
+@settings(max_examples=examples(200))
 @given(st.integers(0, 10**60), st.integers(1, 12))
 def test_whole_roots(number, degree):
     root = whole_root(number, degree)
     assert root**degree <= number < (root + 1) ** degree
 
 
-@settings(max_examples=100, deadline=None)
+@settings(max_examples=examples(100))
 @given(st.integers(0, 10**11))
 def test_votes_by_a_root_are_exact(paid_minor):
     tariff = read_tariff(document(rules=[{"components": [1]}], votes="ceil(paid^0.7/1000)"))

@@ -11,6 +11,7 @@ from govern.kernel.errors import InputError
 from govern.tariffs import compute_all, figures_read, read_roster, read_tariff
 from govern.tariffs.rounding import apportion
 from tests.rules.tariffs.material import amounts, document, joining, run
+from tests.support.selection import examples
 from tests.support.tariffs import BUDGET
 
 VOTES = document(
@@ -79,7 +80,7 @@ def test_what_would_leave_a_rest_is_refused(rule, fault):
         read_tariff(json.dumps(document(rules=[rule])))
 
 
-@settings(max_examples=200, deadline=None)
+@settings(max_examples=examples(200))
 @given(st.integers(0, 10**12), st.lists(st.fractions(0, 10**6), min_size=1, max_size=40).filter(any))
 def test_parts_sum_to_the_whole_and_nobody_is_off_by_a_unit(minor, weights):
     parts = apportion(minor, weights)

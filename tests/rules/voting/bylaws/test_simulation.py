@@ -10,6 +10,7 @@ from hypothesis import strategies as st
 from govern.counting.rule import Colleges, Criterion, Quorum, Rule
 from govern.voting.bylaws.rules import simulation
 from govern.voting.bylaws.rules.simulation import Voice, category_shares, fewest, passes, simulate, sufficient
+from tests.support.selection import examples
 
 SHARES = st.sampled_from([Fraction(1, 3), Fraction(1, 2), Fraction(3, 5), Fraction(2, 3), Fraction(3, 4), Fraction(1)])
 COLLEGE = st.sampled_from(["I", "II", "III"])
@@ -51,7 +52,7 @@ def sides(voices, number):
     return combinations(voices, number)
 
 
-@settings(max_examples=250, deadline=None)
+@settings(max_examples=examples(250))
 @given(rules(), rolls())
 def test_the_stated_minimum_passes_and_one_less_never_does(rule, voices):
     least, coalition = fewest(rule, voices)
@@ -61,7 +62,7 @@ def test_the_stated_minimum_passes_and_one_less_never_does(rule, voices):
         assert sum(coalition.values()) == least
 
 
-@settings(max_examples=250, deadline=None)
+@settings(max_examples=examples(250))
 @given(rules(), rolls())
 def test_what_always_suffices_does_and_one_less_can_fail(rule, voices):
     sure = sufficient(rule, voices)
