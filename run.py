@@ -3,8 +3,9 @@
 
     python3 run.py                  the demo on http://127.0.0.1:8000 (the same as: python3 run.py demo)
     python3 run.py demo --port 8001
-    python3 run.py test [ARGS]      the checks, then the quick tests, on SQLite; ARGS go to pytest
-    python3 run.py test --all       also the browser, PostgreSQL, and the sweeps over every page and role
+    python3 run.py test [ARGS]      the checks beside the quick tests, on SQLite; ARGS go to pytest
+    python3 run.py test --ci        also the slow tests, PostgreSQL's locks, and the main job in a browser
+    python3 run.py test --all       also every journey and fault, and the exhaustive sweeps
     python3 run.py check            ruff, mypy, import-linter, djlint and missing translations alone
     python3 run.py bench [ARGS]     the benchmarks
     python3 run.py pictures [ARGS]  pictures of every page, as every role; --manual renews those of the manual
@@ -34,10 +35,12 @@ import hashlib
 import importlib.util
 import re
 import shutil
+import signal
 import socket
 import subprocess
 import time
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor, as_completed
 from contextlib import contextmanager
 from pathlib import Path
 from typing import NoReturn
@@ -54,6 +57,7 @@ EXTRAS = {".oidc": "requirements-oidc.txt", ".pades": "requirements-pades.txt"}
 LARGE_LIBRARIES = "flask_sqlalchemy, flask_babel, flask_wtf, markdown_it, structlog, icalendar"
 DEFAULT_PORT = 8000
 USAGE_ERROR = 2
+STOP_SECONDS = 15
 # What the interpreter of the environment is called with.
 CHECKS = {
     "ruff check": ("-m", "ruff", "check", "."),
@@ -160,23 +164,22 @@ def pictures(arguments: list[str]) -> int:
 def check(_arguments: list[str]) -> int:
     """Run the tools that read the code, all at once; 0 when none has anything to say."""
     provide(DEVELOPMENT)
-    started = time.monotonic()
-    running = {name: start_tool(options) for name, options in CHECKS.items()}
-    failed = [name for name, process in running.items() if not passes(name, process)]
-    outcome = f"failed: {', '.join(failed)}" if failed else f"{', '.join(CHECKS)} hold"
-    print(f"checks: {outcome} ({time.monotonic() - started:.1f} s)", flush=True)
-    return 1 if failed else 0
+    return 0 if checks_hold(stop_at_first=False) else 1
 
 
 def test(arguments: list[str]) -> int:
-    """Check, then run the tests; one fault in either and the status is not 0."""
-    checked = check([])
+    """Run the tests with the checks beside them. A check that fails stops everything."""
+    provide(DEVELOPMENT)
     # Asked for a part, one process is quicker than starting several.
-    spread = [] if set(arguments) - {"--all"} or cores() == 1 else ["-n", str(min(cores(), 4)), "--dist", "worksteal"]
-    tested = subprocess.run([PYTHON, "-m", "pytest", *spread, *arguments], cwd=HERE, check=False).returncode
-    if checked:
-        print("The checks above failed.", file=sys.stderr)
-    return tested or checked
+    is_whole_run = set(arguments) <= {"--ci", "--all"}
+    if is_whole_run and cores() > 1:
+        arguments = ["-n", str(min(cores(), 4)), "--dist", "worksteal", *arguments]
+    with subprocess.Popen([PYTHON, "-m", "pytest", *arguments], cwd=HERE) as tests:
+        if checks_hold(stop_at_first=True):
+            return tests.wait()
+        interrupt(tests)
+    print("The tests were stopped because a check failed: see above, or run python3 run.py check.", file=sys.stderr)
+    return 1
 
 
 COMMANDS = {
@@ -215,12 +218,36 @@ def start_tool(options: tuple[str, ...]) -> subprocess.Popen[str]:
     return subprocess.Popen([PYTHON, *options], cwd=HERE, text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
 
 
-def passes(name: str, process: subprocess.Popen[str]) -> bool:
-    """Wait for a tool; what it says is shown only when it found something."""
-    said, _ = process.communicate()
-    if process.returncode:
-        print(f"--- {name}\n{said}", flush=True)
-    return process.returncode == 0
+def checks_hold(*, stop_at_first: bool) -> bool:
+    """Run all checks at once. What a tool says is shown as soon as it ends, and only if it found something."""
+    started = time.monotonic()
+    tools = {name: start_tool(options) for name, options in CHECKS.items()}
+    failed = []
+    with ThreadPoolExecutor(len(tools)) as pool:
+        names = {pool.submit(tool.communicate): name for name, tool in tools.items()}
+        for ended in as_completed(names):
+            name = names[ended]
+            if tools[name].returncode == 0:
+                continue
+            said, _ = ended.result()
+            print(f"\n--- {name}\n{said}", flush=True)
+            failed.append(name)
+            if stop_at_first:
+                break
+        for tool in tools.values():
+            tool.terminate()
+    outcome = f"failed: {', '.join(failed)}" if failed else f"{', '.join(CHECKS)} hold"
+    print(f"\nchecks: {outcome} ({time.monotonic() - started:.1f} s)", flush=True)
+    return not failed
+
+
+def interrupt(tests: subprocess.Popen[bytes]) -> None:
+    """Stop the tests as Ctrl+C does, so that they stop their servers. A job in the background ignores that signal."""
+    tests.send_signal(signal.SIGINT)
+    try:
+        tests.wait(STOP_SECONDS)
+    except subprocess.TimeoutExpired:
+        tests.kill()
 
 
 def refuse_taken_port(arguments: list[str]) -> None:

@@ -7,6 +7,7 @@ import socket
 import subprocess
 import sys
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 
@@ -57,8 +58,11 @@ def steps(run, monkeypatch):
     monkeypatch.setattr(run, "attempt", attempt)
     monkeypatch.setattr(run.os, "execv", execv)
     monkeypatch.setattr(run, "DEFAULT_PORT", 0)  # never taken
-    monkeypatch.delenv("GOVERN_INSTANCE", raising=False)
-    return recorded
+    # run.py changes the directory and the environment of its process, which later tests must not inherit.
+    monkeypatch.chdir(ROOT)
+    with patch.dict(run.os.environ):
+        run.os.environ.pop("GOVERN_INSTANCE", None)
+        yield recorded
 
 
 def started(run, *arguments):
@@ -231,8 +235,7 @@ def test_a_taken_port_is_said_before_any_work(run, steps, capsys, form):
     assert steps == []
 
 
-@pytest.mark.slow
-def test_what_fails_in_the_checks_fails_the_test_run(run, monkeypatch, capsys):
+def test_a_failed_check_is_named_with_what_it_found(run, monkeypatch, capsys):
     monkeypatch.setattr(run, "provide", lambda lock: None)
     monkeypatch.setattr(run, "PYTHON", Path(sys.executable))
     monkeypatch.setattr(run, "CHECKS", {"good": ("-c", ""), "bad": ("-c", "print('line 7'); raise SystemExit(3)")})
@@ -240,4 +243,30 @@ def test_what_fails_in_the_checks_fails_the_test_run(run, monkeypatch, capsys):
     said = capsys.readouterr().out
     assert "--- bad\nline 7" in said
     assert "checks: failed: bad" in said
-    assert run.main(["test", "--version"]) == 1
+
+
+@pytest.fixture
+def run_tests(run, monkeypatch):
+    """Runs the test command with these programs as its checks, and that one in the place of pytest."""
+    monkeypatch.setattr(run, "provide", lambda lock: None)
+    monkeypatch.setattr(run, "PYTHON", Path(sys.executable))
+    monkeypatch.setattr(run, "STOP_SECONDS", 0.1)
+
+    def start(tests, **checks):
+        (run.HERE / "pytest.py").write_text(tests)
+        monkeypatch.setattr(run, "CHECKS", {name: ("-c", program) for name, program in checks.items()})
+        return run.main(["test", "--ci"])
+
+    return start
+
+
+def test_a_failed_check_stops_the_tests_and_the_other_checks(run, run_tests):
+    long = "import os, time; time.sleep(120); os.mkdir('ended')"
+    assert run_tests(long, long=long, bad="raise SystemExit(3)") == 1
+    assert not (run.HERE / "ended").exists()
+
+
+@pytest.mark.parametrize("status", [0, 5])
+def test_the_checks_run_beside_the_tests_whose_status_counts(run_tests, status):
+    waits_for_tests = "import os, signal, time\nsignal.alarm(120)\nwhile not os.path.exists('began'): time.sleep(0.01)"
+    assert run_tests(f"import os; os.mkdir('began'); raise SystemExit({status})", good=waits_for_tests) == status
