@@ -4,9 +4,11 @@ The sample of 376f59b is the demo's cluster on 19 November 2026: a standard, a b
 minutes, papers, a secret election, an approved relief and a merger. That of 5bb051b is nine clinics on
 12 December 2026: a complaint, a deferral, a write-off, two mandates, an assembly with an election, and an extract of
 its minutes. Its closed_case.zip is another cluster, with a reprimand upheld on appeal and published.
+That of 1de8ad2 is seven members in Auckland's time zone on 19 November 2026; the last tests here say what it holds.
 The keys of each were made for it alone.
 """
 
+import csv
 import re
 import shutil
 from collections import Counter
@@ -18,20 +20,37 @@ from click.testing import CliRunner
 from sqlalchemy import func, select
 
 from govern import __version__, database
+from govern.budgets.queries.income import find_adopted_income
+from govern.budgets.queries.plans import list_lines
 from govern.cli import govern
 from govern.conduct.handlers import follow_cases
 from govern.conduct.models import Case
 from govern.conduct.queries.verification import fingerprint
 from govern.extensions import db
+from govern.finance.banking.models import LineBooking
+from govern.finance.dues.actions.payments import account_into
+from govern.finance.dues.models import Payment
+from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.invoices import list_unsent
 from govern.finance.invoices.rules.claims import DOCUMENT
+from govern.finance.ledger.queries.balances import balance_of
+from govern.finance.ledger.rules.chart import BANK
 from govern.kernel import clock
+from govern.meetings.models import Meeting
+from govern.meetings.queries.meetings import list_items
+from govern.meetings.queries.votes import list_votes
+from govern.people.accounts.models import Appointment, User
+from govern.people.bodies.models import Seat
 from govern.people.members.models import Member
 from govern.people.members.queries.mergers import list_heirs
+from govern.services.attachments.queries import papers_of
 from govern.services.documents.queries.issued import get_issued, list_unfixed
 from govern.services.jobs.actions.queue import run_chains
-from govern.standards.models import Answer
-from govern.standards.queries.commitments import list_parties, open_book
+from govern.standards.models import Answer, Evidence
+from govern.standards.queries.commitments import find_party, list_parties, open_book
+from govern.standards.queries.editions import in_force
+from govern.voting.discussion.models import Amendment
+from govern.voting.votes.models import Decision
 from tests.conftest import running_app
 from tests.support.dues import billed
 
@@ -48,17 +67,21 @@ def run(*words):
     return result.output
 
 
-@pytest.fixture
-def folder(tmp_path, monkeypatch):
-    monkeypatch.setenv("HOME", str(tmp_path))
+def point_commands_at(folder, monkeypatch):
+    monkeypatch.setenv("HOME", str(folder.parent))
     monkeypatch.setenv("GOVERN_MODE", "test")
     monkeypatch.setenv("GOVERN_SECRET_KEY", "t" * 40)
-    monkeypatch.setenv("GOVERN_INSTANCE", str(tmp_path / "instance"))
+    monkeypatch.setenv("GOVERN_INSTANCE", str(folder))
     monkeypatch.delenv("GOVERN_DATABASE_URL", raising=False)
+
+
+@pytest.fixture
+def folder(tmp_path, monkeypatch):
+    point_commands_at(tmp_path / "instance", monkeypatch)
     return tmp_path / "instance"
 
 
-@pytest.mark.parametrize(("version", "decisions"), [("376f59b", 6), ("5bb051b", 2)])
+@pytest.mark.parametrize(("version", "decisions"), [("376f59b", 6), ("5bb051b", 2), ("1de8ad2", 1)])
 @pytest.mark.slow
 def test_its_database_is_upgraded_checked_and_exported(folder, tmp_path, version, decisions):
     shutil.copytree(SAMPLES / version / "instance", folder)
@@ -87,13 +110,15 @@ def test_its_answers_still_count_and_its_evidence_waits_to_be_accepted(folder):
 
 
 @pytest.mark.usefixtures("folder")
-@pytest.mark.parametrize("version", ["376f59b", "5bb051b"])
+@pytest.mark.parametrize("version", ["376f59b", "5bb051b", "1de8ad2"])
 @pytest.mark.slow
 def test_its_backup_is_restored(version):
     assert "every check holds" in run("restore", SAMPLES / version / "backup.zip")
 
 
-@pytest.mark.parametrize("file", ["376f59b/bundle.zip", "5bb051b/bundle.zip", "5bb051b/extract.zip"])
+@pytest.mark.parametrize(
+    "file", ["376f59b/bundle.zip", "5bb051b/bundle.zip", "5bb051b/extract.zip", "1de8ad2/bundle.zip"]
+)
 def test_its_bundle_is_verified(file):
     assert "The bundle holds." in run("verify", SAMPLES / file)
 
@@ -108,7 +133,7 @@ def shape(address):
     return re.sub(r"<(?:(\w+)[^>]*:)?\w+>", lambda part: f"<{part[1] or 'string'}>", address)
 
 
-@pytest.mark.parametrize("version", ["15ee3b4", "376f59b", "5bb051b"])
+@pytest.mark.parametrize("version", ["15ee3b4", "376f59b", "5bb051b", "1de8ad2"])
 def test_every_address_is_still_there(lite_app, version):
     today = {shape(f"{method} {rule}") for rule in lite_app.url_map.iter_rules() for method in rule.methods}
     then = (SAMPLES / version / "addresses.txt").read_text().splitlines()
@@ -157,3 +182,109 @@ def test_its_closed_case_is_unchanged_and_provable(folder):
             assert (case.state, case.report, len(case.told_rulings)) == ("closed", "published", 2)
             assert [charge.clause for charge in case.list_broken()] == ["Adverts, M-01"]
             assert fingerprint(case) == before
+
+
+@pytest.fixture(scope="module")
+def upgraded_1de8ad2(tmp_path_factory):
+    folder = shutil.copytree(SAMPLES / "1de8ad2" / "instance", tmp_path_factory.mktemp("1de8ad2") / "instance")
+    for key in folder.glob("*.key"):
+        key.chmod(0o600)
+    with pytest.MonkeyPatch.context() as patch:
+        point_commands_at(folder, patch)
+        run("upgrade")
+    return folder
+
+
+@pytest.fixture
+def kauri(upgraded_1de8ad2, tmp_path, at_d):
+    """An application on a copy of the cluster of 1de8ad2, after the upgrade."""
+    folder = shutil.copytree(upgraded_1de8ad2, tmp_path / "instance")
+    with running_app(folder, f"sqlite:///{folder / 'govern.db'}") as app:
+        yield app
+
+
+def only(model):
+    return db.session.scalars(select(model)).one()
+
+
+@pytest.mark.usefixtures("kauri")
+def test_its_typed_imported_and_returned_payments_are_on_their_accounts():
+    payments = db.session.scalars(select(Payment).order_by(Payment.member_id))
+    assert [
+        (one.member_id, one.amount_minor, account_into(one), one.received_on, one.reversed_on) for one in payments
+    ] == [
+        (1, 1260_00, BANK, date(2026, 9, 10), None),
+        (2, 1000_00, "1020", date(2026, 9, 10), None),
+        (3, 1380_00, BANK, date(2026, 9, 15), None),
+        (4, 1440_00, "1020", date(2026, 9, 15), None),
+        (5, 1500_00, BANK, date(2026, 9, 15), date(2026, 9, 21)),
+        (6, 1560_00, BANK, date(2026, 9, 10), None),
+    ]
+    # The payments of members 1, 2 and 6 were typed, and only the last of them was found on a statement.
+    bookings = db.session.scalars(select(LineBooking).order_by(LineBooking.id))
+    found = [(booking.payment.member_id, booking.kind) for booking in bookings]
+    assert found == [(6, "known"), (3, "payment"), (5, "payment"), (4, "payment"), (5, "return")]
+    assert (balance_of(BANK), balance_of("1020")) == (4200_00, 2440_00)
+    owed = [standing_of(member_id, TODAY).owed_minor for member_id in range(1, 8)]
+    assert owed == [0, 320_00, 0, 0, 1500_00, 0, 1620_00]
+
+
+def test_its_called_meeting_keeps_its_document_and_the_amendment_to_its_motion(kauri):
+    meeting = only(Meeting)
+    assert meeting.called_at == datetime(2026, 11, 17, 21, tzinfo=UTC)
+    assert meeting.competition_confirmed_by == "Petra Lund, Secretariat"
+    [item] = list_items(meeting.id)
+    [vote] = list_votes(item)
+    amendment = only(Amendment)
+    assert (amendment.motion_id, amendment.author, amendment.state) == (vote.motion_id, "Dana Birch", "proposed")
+    assert amendment.new_text == "1. The register is checked every quarter by the board."
+
+    [document] = papers_of("agenda_item", item.id)
+    address = f"/papers/{document.id}"
+    delegate = kauri.test_client().as_user("dana.elm@example.org")
+    assert delegate.get(address).data == b"Two addresses were out of date.\n"
+    assert "15 Dec 2026, 09:00" in delegate.get("/meetings/1").text
+
+
+@pytest.mark.usefixtures("kauri")
+def test_its_recorded_decision_and_its_budget_keep_their_effect():
+    recorded = db.session.scalars(select(Decision).filter_by(number="7/2024")).one()
+    assert (recorded.recorded, recorded.outcome) == (True, "adopted")
+    assert [(adopted.standard.code, adopted.since) for adopted in in_force(TODAY)] == [("CARE", date(2024, 5, 14))]
+    assert find_adopted_income(2027) == 10080_00
+    lines = [(line.code, line.own_minor, line.shares) for line in list_lines(2027, TODAY)]
+    assert lines == [("L1", 6000_00, {}), ("L2", 3000_00, {1: 2000_00, 2: 1500_00})]
+
+
+@pytest.mark.usefixtures("kauri")
+def test_its_seats_still_wait_for_a_newcomer_and_a_delegate_to_accept():
+    holders = select(User.name, Seat.label).join(Appointment, Appointment.user_id == User.id).join(Seat)
+    waiting = db.session.execute(holders.where(Appointment.awaits == "person").order_by(Seat.position)).all()
+    assert waiting == [("Noa Rangi", "Board: second seat"), ("Dana Cedar", "Board: third seat")]
+
+
+@pytest.mark.usefixtures("kauri")
+def test_its_aftercare_agreement_still_proves_the_clause():
+    agreement = only(Evidence)
+    assert (agreement.member_id, agreement.partner_id, agreement.covers_from) == (1, 7, date(2026, 9, 23))
+    states = {line.clause.code: line.state for line in open_book(TODAY, 1).lines_of(find_party(1))}
+    assert states["A-01"] == "shown"
+
+
+def test_its_patient_figures_are_still_released(kauri):
+    sheet = kauri.test_client().as_user("helena.voss@example.org").get("/patients/sheet")
+    _head, *rows = csv.reader(sheet.text.splitlines())
+    assert [row[:3] for row in rows] == [
+        ["2025", "Total number of patients", "810"],
+        ["2025", "Australia", "261"],
+        ["2025", "Other, or not stated", "549"],
+    ]
+
+
+@pytest.mark.usefixtures("kauri")
+def test_its_ruling_is_still_published():
+    case = only(Case)
+    assert (case.member.name, case.state, case.rung) == ("Hazel Clinic", "closed", 3)
+    assert [charge.clause for charge in case.list_broken()] == ["Care Standard, M-01"]
+    assert (case.report, case.published_on) == ("published", date(2026, 10, 20))
+    assert case.report_text == "An advert promised a cure."

@@ -2,10 +2,11 @@
 
 import shutil
 import socket
+import sqlite3
 import subprocess
 import sys
 import time
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from pathlib import Path
 from urllib.request import urlopen
 
@@ -21,7 +22,7 @@ pytestmark = pytest.mark.usefixtures("true_clock")
 
 def code_of(release, folder):
     """The release as it was published, from the history of this repository."""
-    git = ["git", "-c", "safe.directory=*", "archive", "--output", folder / "code.tar", release, "govern", "migrations"]
+    git = ["git", "-c", "safe.directory=*", "archive", "--output", folder / "code.tar", release, ":!tests", ":!docs"]
     if subprocess.run(git, cwd=ROOT, capture_output=True, check=False).returncode:
         return None
     (folder / "code").mkdir()
@@ -55,7 +56,13 @@ def unvisited_server(code, instance, port):
                 time.sleep(0.1)
             yield server
         finally:
-            server.kill()
+            # Since 0.3.0 a server has several processes, and waits for them only when it is asked to stop.
+            server.terminate()
+
+
+def revision_of(instance):
+    with closing(sqlite3.connect(instance / "govern.db")) as connection:
+        return connection.execute("SELECT version_num FROM alembic_version").fetchone()
 
 
 def listens(port):
@@ -63,7 +70,7 @@ def listens(port):
         return probe.connect_ex(("127.0.0.1", port)) == 0
 
 
-@pytest.mark.parametrize("release", ["15ee3b4", "376f59b", "5bb051b"])
+@pytest.mark.parametrize("release", ["15ee3b4", "376f59b", "5bb051b", "1de8ad2"])
 def test_nothing_is_upgraded_until_the_server_of_the_release_has_stopped(release, tmp_path, monkeypatch):
     monkeypatch.setenv("GOVERN_SECRET_KEY", SECRET)
     instance = shutil.copytree(ROOT / "tests" / "samples" / release / "instance", tmp_path / "instance")
@@ -80,4 +87,8 @@ def test_nothing_is_upgraded_until_the_server_of_the_release_has_stopped(release
             tmp_path / "other", "upgrade", status=1, GOVERN_DATABASE_URL=same_database
         )
     assert not list(tmp_path.glob("*/before-upgrade-*"))
-    assert "before the upgrade" in run(instance, "upgrade")
+    before = revision_of(instance)
+    said = run(instance, "upgrade")
+    # The newest release may have today's tables, and then needs no copy.
+    was_migrated = revision_of(instance) != before
+    assert ("before the upgrade" in said) is was_migrated
