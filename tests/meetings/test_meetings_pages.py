@@ -158,6 +158,15 @@ def test_the_register_of_presence(house, sign_in):
         assert "Petra Lund" in staff.post(address, data={"minutes": "1"}, headers=SWAP).text
 
 
+def test_the_whole_list_of_the_first_release_does_not_make_an_excused_person_present(house, sign_in):
+    with clock.frozen_at(AFTER):
+        meeting = hold(house).id
+        first, second, third = (f"p{line.id}" for line in list_attendance(meeting))
+        sent = {first: "excused", second: "invited", third: "online", "rest": "present"}
+        assert sign_in("petra").post(f"/meetings/{meeting}/attendance", data=sent).status_code == 303
+    assert [line.presence for line in list_attendance(meeting)] == ["excused", "present", "online"]
+
+
 def test_two_helpers_at_the_door_see_each_others_presses(house, sign_in):
     with clock.frozen_at(START):
         meeting = hold(house).id

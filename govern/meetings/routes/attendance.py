@@ -1,5 +1,6 @@
 """The register of presence: who is in the room or has given a proxy, one press for each change."""
 
+import re
 from datetime import timedelta
 from enum import StrEnum
 from typing import Any, TypeVar
@@ -18,6 +19,7 @@ from govern.meetings.queries.attendance import (
     get_attendee,
     get_with_movements,
     list_alternates,
+    list_attendance,
     list_with_movements,
     vote_of,
 )
@@ -60,6 +62,8 @@ def record_attendance(meeting: Meeting) -> Response:
     """
     if "minutes" in request.form:
         take_minutes(actor(), meeting)
+    elif any(re.fullmatch(r"p\d+", name) for name in request.form):
+        _record_whole_list(meeting)
     elif rest := request.form.get("rest"):
         mark_rest(actor(), meeting, _choice(Presence, rest))
     else:
@@ -77,6 +81,17 @@ def record_attendance(meeting: Meeting) -> Response:
     if wants_fragment():
         return _show_register(meeting)
     return _back_to_register(meeting.id)
+
+
+def _record_whole_list(meeting: Meeting) -> None:
+    """Record the form of 0.1.0, which has a field for each line ("p17") beside ``rest``."""
+    marks = {}
+    for line in list_attendance(meeting.id):
+        if chosen := request.form.get(f"p{line.id}"):
+            marks[line.id] = _choice(Presence, chosen)
+    attendance_actions.record_attendance(actor(), meeting, marks)
+    if rest := request.form.get("rest"):
+        mark_rest(actor(), meeting, _choice(Presence, rest))
 
 
 @bp.get("/<int:meeting_id>/attendance/now")
