@@ -55,6 +55,15 @@ class DraftForm(EditForm):
                 return name
         return ""
 
+    @property
+    def asks_for_vote(self) -> bool:
+        if "propose" in request.form:
+            return True
+        # The form of 24 December 2026 had no such button: choosing a rule put the draft to the vote.
+        # It is the only one that has the cells without the question.
+        is_early_form = "cells" in request.form and "question" not in request.form
+        return is_early_form and bool(self.profile.data)
+
     def offer(self, rules: Sequence[tuple[str, str]]) -> "DraftForm":
         self.profile.choices = choices_to_pick(_l("Choose a rule"), rules)
         return self

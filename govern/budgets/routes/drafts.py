@@ -216,7 +216,7 @@ def save_draft(year: int) -> Response:
             return redirect(url_for("votes.show", vote_id=vote.id), code=303)
     elif "on_paper" in request.form and may_manage_votes(actor()):
         return redirect(url_for("paper_votes.new", kind="budget", draft=motion.id), code=303)
-    elif "propose" not in request.form:
+    elif not form.asks_for_vote:
         flash_message(_("The draft has been saved."))
     elif breaches_of(motion, subjects_of(motion.id)):
         flash_message(

@@ -24,9 +24,10 @@ from wtforms.widgets import CheckboxInput, ListWidget
 from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
 from govern.services.cluster.forms import DayToCome
+from govern.voting.votes.rules.figures import BUDGET_LINE
 from govern.voting.votes.rules.subjects import SubjectDraft
 from govern.web.amounts import minor_typed
-from govern.web.forms import EditForm, Required, choices_to_pick, sent_or
+from govern.web.forms import EditForm, Required, choices_to_pick, sent_or, text_value
 
 SPARE_ROWS = 2
 LONGEST_TITLE = 200
@@ -56,6 +57,8 @@ class SubjectRow(Form):
     code = StringField(_l("Code"), validators=[Length(max=LONGEST_CODE)])
     title = StringField(_l("Title"), validators=[Length(max=LONGEST_TITLE)])
     own = StringField(_l("Own share"))
+    # Sent only with a budget line, by the form of an earlier release.
+    cost = HiddenField()
 
     @property
     def is_blank(self) -> bool:
@@ -119,7 +122,7 @@ def _draft(row: SubjectRow, at: int, currency: str, faults: list[str]) -> Subjec
     shares = dict.fromkeys(row["reviewers"].data or (), 0) | shares
     code = (row.code.data or "").strip()
     title = (row.title.data or "").strip()
-    return SubjectDraft(row.kind.data, code, title, minor(row.own.data), shares)
+    return SubjectDraft(row.kind.data, code, title, minor(row.own.data), shares, text_value(row.cost))
 
 
 def motion_form(
@@ -151,6 +154,11 @@ def motion_form(
     form: MotionForm = type("MotionFormHere", (MotionForm,), {"subjects": subjects})(**sent_or(data))
     # Of several, none is chosen beforehand: the wrong rule is noticed too late to be changed.
     form.profile.choices = choices_to_pick(_l("Choose a rule"), profiles)
+    for entry in form.subjects:
+        kind = entry.form.kind
+        # The page no longer offers budget lines, but before 0.2.0 it did, and sent that kind for empty rows too.
+        if kind.raw_data == [BUDGET_LINE]:
+            kind.choices = [*kind.choices, SelectChoice(BUDGET_LINE, _("Budget line"))]
     return form
 
 

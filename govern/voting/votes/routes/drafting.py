@@ -250,7 +250,11 @@ def _draft_from_form(form: MotionForm, earlier: VoteDetail | None) -> Vote:
 
 
 def _subjects(form: MotionForm, source: VoteDetail | None) -> list[SubjectDraft]:
-    return [*_carried_budget_lines(form, source), *form.drafts(current_user.cluster.currency)]
+    typed = form.drafts(current_user.cluster.currency)
+    if any(subject.kind == figures.BUDGET_LINE for subject in typed):
+        # A form from before 0.2.0 sends every line that it keeps, so none is carried over.
+        return typed
+    return [*_carried_budget_lines(form, source), *typed]
 
 
 def _carried_budget_lines(form: MotionForm, earlier: VoteDetail | None) -> list[SubjectDraft]:
