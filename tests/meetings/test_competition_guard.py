@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+from lxml import html
 
 from govern.extensions import db
 from govern.kernel import clock
@@ -13,6 +14,7 @@ from govern.meetings.actions.approval import approve
 from govern.meetings.actions.attendance import end_meeting
 from govern.meetings.actions.calling import call_meeting
 from govern.meetings.actions.competition import release_item
+from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.actions.minutes import circulate, write_minute
 from govern.meetings.actions.voting import FloorMotion, put_to_vote
 from govern.meetings.queries.attendance import list_attendance
@@ -23,11 +25,12 @@ from govern.meetings.rules.lifecycle import ItemKind
 from govern.services.cluster.models import Cluster
 from govern.voting.bylaws.queries.profiles import find_newest_profile
 from govern.voting.votes.actions.opening import open_vote
-from govern.voting.votes.queries.votes import get_motion
+from govern.voting.votes.queries.votes import get_motion, get_vote
 from govern.voting.votes.rules.lifecycle import Room
 from tests.support import factories as make
+from tests.support import room
 from tests.support.meetings import START, found, hold, minute, plan, vote_on
-from tests.support.pages import has, text_in, to_do
+from tests.support.pages import has, refusal, text_in, to_do
 
 RUNNING = START + timedelta(minutes=5)
 FIXING = {
@@ -69,15 +72,57 @@ def test_what_the_search_for_words_misses_goes_out_only_if_a_named_person_answer
     staff = sign_in("petra")
     add(staff, meeting_id, title=title, purpose="")
     call = f"/meetings/{meeting_id}/call"
-    assert "checked" not in staff.get(call).text
-    refused = staff.post(call)
+    page = staff.get(call).text
+    assert "checked" not in page
+    [form] = html.fromstring(page).xpath("//form[@action=$call]", call=call)
+    unticked = dict(form.form_values())
+    refused = staff.post(call, data=unticked)
     assert refused.status_code == 422
     assert "Confirm that nothing here is a matter that competitors must decide independently." in refused.text
     assert get_meeting(meeting_id).called_at is None
 
-    assert staff.post(call, data={"competition": "y"}).status_code == 303
+    assert staff.post(call, data=unticked | {"competition": "y"}).status_code == 303
     invited = sign_in("hana", f"seat:{house.seats['hana_seat']}")
     assert f"Confirmed by {house['staff'].signature}" in invited.get(f"/meetings/{meeting_id}").text
+
+
+def test_a_form_without_the_box_is_still_stopped_by_the_guard_and_confirms_nothing(house, sign_in):
+    meeting_id = plan(house).id
+    staff = sign_in("petra")
+    add(staff, meeting_id)
+    call = f"/meetings/{meeting_id}/call"
+    refused = staff.post(call)
+    assert refused.status_code == 422
+    assert "Item 3 mentions “discount”" in refused.text
+    assert get_meeting(meeting_id).called_at is None
+
+    release_item(house["staff"], list_items(meeting_id)[2], reason="Law 12 asks for published prices.")
+    assert staff.post(call).status_code == 303
+    assert get_meeting(meeting_id).called_at is not None
+    assert get_meeting(meeting_id).competition_confirmed_by is None
+
+
+def test_a_vote_on_the_agenda_is_not_opened_past_the_guard_by_a_form_without_the_box(house, sign_in):
+    vote = vote_on(house, opened=False)
+    vote_id = vote.id
+    get_motion(vote.motion_id).text = "All clinics give one discount."
+    attach_vote(house["staff"], list_items(plan(house).id)[0], vote_id)
+    refused = sign_in("petra").post(f"/votes/{vote_id}/open", data={"closes_on": "2026-12-04"})
+    assert "discount" in refusal(refused)
+    assert get_vote(vote_id).opens_at is None
+
+
+@pytest.mark.parametrize("page_says_so", [True, False])
+def test_opening_a_vote_in_the_room_is_a_confirmation_only_from_a_page_that_says_so(app, house, page_says_so):
+    vote_on(house, opened=False)
+    board = room.Room(app, house)
+    sent = room.fields(board.get().text, room="hands")
+    if not page_says_so:
+        sent = {name: value for name, value in sent.items() if not name.endswith("competition")}
+    with board.at():
+        board.staff.post(f"/meetings/items/{board.item}/ballot", data=sent)
+    assert board.vote().opens_at is not None
+    assert board.vote().competition_confirmed_by == (house["staff"].signature if page_says_so else None)
 
 
 def test_nobody_is_invited_to_fix_prices(house, sign_in):

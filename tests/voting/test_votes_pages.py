@@ -288,7 +288,8 @@ def test_from_draft_to_decision(lite_app, house):
     assert db.session.scalars(db.select(Elector)).all() == []
     too_early = opening | {"competition": "y", "closes_on": "2026-11-01"}
     assert client.post(f"{address}/open", data=too_early).status_code == 422
-    unconfirmed = client.post(f"{address}/open", data=opening)
+    [last_look] = lxml.html.fromstring(check).xpath("//form[@action=$action]", action=f"{address}/open")
+    unconfirmed = client.post(last_look.action, data=dict(last_look.form_values()))
     assert unconfirmed.status_code == 422
     assert wrong_fields(unconfirmed) == ["competition"]
     assert client.post(f"{address}/open", data={"competition": "y"} | opening).status_code == 303

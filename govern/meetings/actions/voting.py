@@ -86,6 +86,7 @@ def put_to_vote(  # noqa: PLR0913 - what is said when a vote opens
     release: str = "",
     miscount: str = "",
     waives_notice: bool = False,
+    competition_confirmed: bool = False,
 ) -> Vote:
     """Open a vote in the room and return it: on a new motion, a prepared vote, or the repeat of one that has ended.
 
@@ -115,7 +116,8 @@ def put_to_vote(  # noqa: PLR0913 - what is said when a vote opens
         # A rule grants its second call only so long after the start.
         since_start = clock.now() - meeting.starts_at
     called_at = meeting.called_at if _is_covered_by_call(item, vote) else None
-    open_in_room(actor, vote, InMeeting(room, since_start, waives_notice), called_at=called_at, recusals=recusals)
+    held = InMeeting(room, since_start, waives_notice)
+    open_in_room(actor, vote, held, called_at=called_at, recusals=recusals, competition_confirmed=competition_confirmed)
     take_up(item)
     return vote
 

@@ -25,7 +25,7 @@ from govern.kernel import clock
 from govern.meetings.forms.limits import LONGEST_NOTE, LONGEST_TEXT, LONGEST_TITLE
 from govern.meetings.rules.lifecycle import ItemKind, Mode
 from govern.services.cluster.forms import DayToCome
-from govern.voting.votes.forms.competition import competition_field
+from govern.voting.votes.forms.competition import CompetitionForm
 from govern.web.forms import EditForm, Required
 
 LONGEST_ITEM = 600
@@ -148,11 +148,10 @@ class VoteForm(FlaskForm):
             raise ValidationError(_l("Choose the vote on this item."))
 
 
-class CallForm(FlaskForm):
+class CallForm(CompetitionForm):
     """The call; the reason is needed for a short notice (a by-law)."""
 
     short_notice = TextAreaField(_l("Reason for the shorter notice"), validators=[Length(max=LONGEST_NOTE)])
-    competition = competition_field()
 
 
 class ReasonForm(FlaskForm):

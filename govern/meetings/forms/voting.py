@@ -30,6 +30,8 @@ class OpeningForm(RecusingForm):
     # How many requests for a secret ballot the page has shown.
     demands_seen = HiddenField()
     waives_notice = BooleanField(_l("Every voter is present and agrees to decide this without notice"))
+    # Hidden, and sent by a page which says that opening the vote is a confirmation under competition law.
+    competition = BooleanField()
 
 
 class MotionForm(OpeningForm):

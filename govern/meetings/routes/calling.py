@@ -32,11 +32,12 @@ def call(meeting: Meeting) -> Response:
     # Refuse to show the form for a meeting that is called already. A form that was sent shows that itself.
     if not form.is_submitted():
         check_prepared(meeting.state)
-    if submitted(
-        form,
-        lambda: call_meeting(actor(), meeting, short_notice=form.short_notice.data or ""),
-        _("The meeting has been called. The notice is on its way."),
-    ):
+
+    def act() -> None:
+        short_notice = form.short_notice.data or ""
+        call_meeting(actor(), meeting, short_notice=short_notice, competition_confirmed=form.competition.data)
+
+    if submitted(form, act, _("The meeting has been called. The notice is on its way.")):
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
     items = list_items(meeting.id)
     notice = plan_notice(actor(), meeting)

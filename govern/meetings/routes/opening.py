@@ -166,5 +166,12 @@ def open_from_form(item: AgendaItem, chosen: VoteLine | None, form: OpeningForm)
     # Why competitors may vote on these words, and why a result is counted again; usually both are empty.
     reasons = {"release": text_value(form.release), "miscount": text_value(form.miscount)}
     return voting.put_to_vote(
-        actor(), item, room, question, form.recused(), waives_notice=form.waives_notice.data, **reasons
+        actor(),
+        item,
+        room,
+        question,
+        form.recused(),
+        waives_notice=form.waives_notice.data,
+        competition_confirmed=form.competition.data,
+        **reasons,
     )

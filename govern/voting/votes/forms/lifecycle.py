@@ -11,7 +11,7 @@ from wtforms.validators import Length, Optional
 from govern.kernel import clock
 from govern.kernel.errors import InputError
 from govern.services.cluster.forms import DayToCome
-from govern.voting.votes.forms.competition import competition_field
+from govern.voting.votes.forms.competition import CompetitionForm
 from govern.voting.votes.forms.recusals import RecusingForm
 from govern.web.forms import Required
 
@@ -34,10 +34,8 @@ class OpeningForm(ClosingForm, RecusingForm):
     """When a vote closes, and who is recused."""
 
 
-class ConfirmedOpeningForm(OpeningForm):
+class ConfirmedOpeningForm(OpeningForm, CompetitionForm):
     """The same on the last look before opening, which asks for the confirmation under competition law."""
-
-    competition = competition_field()
 
 
 class ReasonForm(FlaskForm):

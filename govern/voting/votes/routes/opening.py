@@ -130,7 +130,7 @@ def tell_recused(vote: VoteDetail) -> Response:
 @bp.post("/<int:vote_id>/open")
 @allow(may_manage_prepared_vote, vote=get_vote_detail)
 def open_now(vote: VoteDetail) -> Response:
-    """Open the vote from the page of the final check, where competition law must be confirmed."""
+    """Open the vote from the page of the final check, which asks for the confirmation under competition law."""
     form = ConfirmedOpeningForm()
     is_valid = form.validate_on_submit()
     # Only that box was left empty, and it is on the check, not on the form before it.
@@ -185,10 +185,11 @@ def _plan_from_form(form: OpeningForm, vote: VoteDetail) -> Opening:
     return plan_opening(vote.vote, closes_at=closes_at, recusals=form.recused())
 
 
-def _open_from_form(form: OpeningForm, vote: VoteDetail) -> Opening:
+def _open_from_form(form: ConfirmedOpeningForm, vote: VoteDetail) -> Opening:
     closes_at = form.closing(current_user.cluster.zone)
+    confirmed_by = actor().signature if form.competition.data else None
     return open_vote(
-        actor(), vote.vote, closes_at=closes_at, recusals=form.recused(), competition_confirmed_by=actor().signature
+        actor(), vote.vote, closes_at=closes_at, recusals=form.recused(), competition_confirmed_by=confirmed_by
     )
 
 
