@@ -129,6 +129,15 @@ def test_a_merger_moves_what_is_open_and_leaves_paid_what_was_paid(four, paid_on
     assert [rows[invoice.id] for invoice in four[1][:2]] == [(heir.id, DUES), (heir.id, 0)]
 
 
+@pytest.mark.parametrize(("paid", "moved"), [(DUES, False), (DUES - 1, True)])
+def test_a_member_that_has_merged_reads_an_invoice_as_moved_only_if_it_was_still_open(four, paid, moved):
+    gone, heir = four[0][:2]
+    pay(gone, paid, TODAY - timedelta(days=1))
+    former = factories.actor_of(factories.delegate(gone), left_id=gone.id)
+    merge_member(SYSTEM, gone, heir, on=TODAY, reason="One owner", document="Deed 7")
+    assert [(row.id, row.moved) for row in list_invoices(former)] == [(four[1][0].id, moved)]
+
+
 def test_who_left_in_march_is_credited_three_quarters_and_a_debit_note_undoes_that(four):
     member, invoice = four[0][0], four[1][0]
     note = cancel_invoice(SYSTEM, invoice, reason="Left on 31 March", on=TODAY, amount_minor=1170_00)

@@ -1,5 +1,6 @@
 """Opening a year, invoices, payments and standing, against both engines."""
 
+from dataclasses import replace
 from datetime import date, timedelta
 
 import pytest
@@ -14,6 +15,7 @@ from govern.finance.dues.models import Assessment
 from govern.finance.dues.queries.accounts import list_standing, standing_of
 from govern.finance.dues.queries.invoices import InvoiceRow, list_invoices
 from govern.finance.dues.queries.tariffs import category_cap, weights
+from govern.finance.invoices.actions.billing import set_billing
 from govern.finance.invoices.actions.issuing import agree_plan
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.invoices import find_live_invoice
@@ -24,8 +26,8 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.people.members.actions.register import report_units
 from govern.people.members.models import UnitReport
 from govern.people.members.rules.status import MemberStatus
-from tests.support import factories
-from tests.support.dues import EUR, STAFF, found_cluster
+from tests.support import banking, factories
+from tests.support.dues import EUR, SENDER, STAFF, TODAY, found_cluster
 from tests.support.worlds import copied
 
 
@@ -172,6 +174,15 @@ def test_what_is_paid_too_much_waits_for_the_next_invoice(billed):
     assert balance_of(PREPAYMENTS, member_id=member.id) == 0
     assert balance_of(RECEIVABLES, member_id=member.id) == 152_000
     assert standing_of(member.id, date(2026, 11, 20)).owed_minor == 152_000
+
+
+def test_an_invoice_is_not_reissued_while_it_could_not_say_how_to_pay(app, at_d):
+    [member], [wrong], _account = banking.billed(1)
+    cancel_invoice(STAFF, wrong, reason="Wrong number of rooms", on=TODAY)
+    set_billing(STAFF, replace(SENDER, iban="", bic="", creditor_id="", terms=""), from_day=TODAY)
+    with pytest.raises(RuleBrokenError, match="billing details and bank account"):
+        reissue_invoice(STAFF, wrong, issued_on=TODAY)
+    assert find_live_invoice(member.id, 2026) is None
 
 
 @pytest.mark.slow

@@ -75,6 +75,14 @@ def test_help_in_kind_is_marked_by_hand(house):
         promised(house, [])
 
 
+def test_help_in_kind_can_be_marked_on_the_day_it_comes_but_not_the_day_before(house):
+    (venue,) = promised(house, [(date(2026, 9, 1), 0)], fund="dues")
+    with pytest.raises(InputError):
+        note_delivery(SYSTEM, venue, on=date(2026, 11, 21), proof="Letter", today=TODAY)
+    note_delivery(SYSTEM, venue, on=TODAY, proof="Letter", today=TODAY)
+    assert venue.delivered_on == TODAY
+
+
 def test_board_and_liaison_see_it_and_another_department_does_not(app, house):
     staff = app.test_client().as_user(*house["staff"])
     form = {"department": str(house["department"]), "fund": "grant", "what": "Grant 2027", "document": "Letter H-12"}

@@ -3,7 +3,7 @@
 import csv
 import io
 import re
-from datetime import timedelta
+from datetime import date, timedelta
 from types import SimpleNamespace
 from urllib.parse import urlsplit
 
@@ -18,6 +18,7 @@ from govern.patients.models import PatientRound
 from govern.patients.queries.answers import check_answers
 from govern.patients.queries.results import list_results
 from govern.people.accounts.actions.people import invite
+from govern.people.members.actions.mergers import merge_member
 from govern.people.members.actions.status import move_member
 from govern.people.members.models import Category, Member, Succession
 from govern.people.members.rules.status import MemberStatus
@@ -197,6 +198,17 @@ def test_a_secretary_who_acts_for_a_member_neither_reads_nor_gives_its_figures(h
         assert "a colleague must submit" in in_other_hat.get(f"/patients/{year}/answer").text
     in_other_hat.post("/patients/2025/answer", data={"patients": 5})
     assert "0 of 6" in pages.text_in(office(house).get("/patients/2025"), "asked")
+
+
+@pytest.mark.parametrize(("merged_on", "is_named"), [(date(2024, 12, 31), False), (date(2025, 1, 2), True)])
+def test_a_successor_is_asked_to_include_a_member_that_merged_into_it_during_the_year(house, merged_on, is_named):
+    absorbed = factories.member(db.session.get(Category, house.clinics), name="Harbour Clinic")
+    successor = db.session.get(Member, house.ids[0])
+    merge_member(SYSTEM, absorbed, successor, on=merged_on, reason="One owner", document="Deed 7")
+    ask(house, 2025)
+    page = delegate(house, 0).get("/patients/2025/answer")
+    assert page.status_code == 200
+    assert ("Harbour Clinic" in pages.notices(page, "info")) is is_named
 
 
 def test_years_with_other_members_are_not_comparable_but_a_merger_changes_nothing(house):

@@ -284,6 +284,16 @@ def test_who_comes_back_gets_nobody_back_unasked(app, house):
     assert db.session.get(Appointment, old).valid_to == LAST - timedelta(days=1)
 
 
+def test_an_appointment_that_began_on_the_day_before_the_return_ends_too(house):
+    eve = LAST - timedelta(days=1)
+    key = house.keys["M04"]
+    post = factories.appointment(factories.user(), Capacity.MEMBER, Role.ALTERNATE, member_id=key, valid_from=eve)
+    leaves(house, "M04")
+    with at(LAST):
+        move_member(SYSTEM, get_member(key), MemberStatus.ACTIVE, on=LAST, reason="Asked to return")
+    assert post.valid_to == eve
+
+
 def test_who_is_invited_again_acts_after_accepting(app, house):
     leaves(house, "M02")
     key, person = house.keys["M02"], house.delegates["M02"]
