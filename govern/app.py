@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from datetime import tzinfo
 
-from flask import Flask, request
+from flask import Flask, current_app, has_app_context, request
 from flask_login import current_user
 from werkzeug.datastructures import LanguageAccept
 from werkzeug.middleware.proxy_fix import ProxyFix
@@ -14,9 +14,11 @@ from govern.extensions import Migrations, babel, csrf, db, htmx, login_manager
 from govern.features import FEATURES, Package
 from govern.kernel.catalogues import SOURCE, languages
 from govern.kernel.clock import zone_of
+from govern.kernel.local_time import zone_found_by
 from govern.kernel.writing import MEGABYTE
 from govern.people.accounts.rules.sign_in import SESSION_LIFETIME
 from govern.services.audit.handlers import watch_session
+from govern.services.cluster.queries import find_zone
 from govern.web import (
     access,
     acting,
@@ -33,6 +35,7 @@ from govern.web import (
 )
 
 SIZE_LIMIT = 8 * MEGABYTE + transaction.BESIDE_FILES
+_ZONE_KEY = "govern.zone"
 
 
 def create_app(settings: Settings | None = None, *, features: Sequence[Package] = FEATURES) -> Flask:
@@ -48,7 +51,8 @@ def create_app(settings: Settings | None = None, *, features: Sequence[Package] 
     app.extensions["migrate"] = Migrations(str(config.MIGRATIONS))
     for extension in (login_manager, csrf, htmx):
         extension.init_app(app)
-    babel.init_app(app, locale_selector=choose_locale, timezone_selector=_zone)
+    babel.init_app(app, locale_selector=choose_locale)
+    zone_found_by(_find_zone)
     with app.app_context():
         database.prepare(db.engine)
     watch_session()
@@ -108,8 +112,15 @@ def choose_locale() -> str:
     return SOURCE
 
 
-def _zone() -> tzinfo:
-    # The zone itself: from a name Flask-Babel would make one by rules of its own.
-    if current_user and current_user.is_authenticated:
-        return zone_of(current_user.cluster.zone)
-    return zone_of("UTC")
+def _find_zone() -> tzinfo | None:
+    # The pages of the first start are an application of their own, without a database.
+    if not has_app_context() or "sqlalchemy" not in current_app.extensions:
+        return None
+    if not request:
+        return find_zone()
+    # A page may show hundreds of times. The application context is no place for this: it can outlive a change of zone.
+    kept = request.environ
+    if _ZONE_KEY not in kept:
+        kept[_ZONE_KEY] = zone_of(current_user.cluster.zone) if current_user.is_authenticated else find_zone()
+    zone: tzinfo | None = kept[_ZONE_KEY]
+    return zone

@@ -5,7 +5,7 @@ values as they are: a day as a ``date``, an amount as ``Money``, several things 
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from datetime import UTC, date
+from datetime import date
 from decimal import Decimal
 from typing import Any
 
@@ -69,7 +69,7 @@ class _Source(Writer):
         return str.__str__(value) if isinstance(value, Message) else super().value(value)
 
 
-ENGLISH = _Source(Locale("en"), UTC)
+ENGLISH = _Source(Locale("en"))
 
 
 def gettext(text: str, /, **values: Any) -> Message:

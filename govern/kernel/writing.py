@@ -1,11 +1,11 @@
-"""How values are written for people, in a language and a time zone. Pure.
+"""How values are written for people, in a language and the cluster's time zone.
 
 House style: "EUR 12,000.00", "Tue 24 Nov 2026", "Tue 24 Nov 2026, 16:00". Nothing here computes with floats.
 """
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import date, datetime, time, timedelta, tzinfo
+from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from functools import lru_cache
 from typing import Any
@@ -16,6 +16,7 @@ from babel.lists import format_list
 from babel.numbers import format_decimal
 
 from govern.kernel.currency import Money, exponent
+from govern.kernel.local_time import time_here
 
 DAY = "EEE d MMM y"
 DAYS = {"pt": "d MMM y (EEEEEE)"}
@@ -31,10 +32,12 @@ REMEMBERED = 2048
 
 @dataclass(frozen=True, slots=True)
 class Writer:
-    """Writes values in ``locale``; instants are shown in ``zone``."""
+    """Writes values in ``locale``; instants are shown in the cluster's zone.
+
+    Only an instant makes it ask for that zone, so all else can be written while the database is down or has no tables.
+    """
 
     locale: Locale
-    zone: tzinfo
 
     def amount(self, minor: int, currency: str) -> str:
         """``minor`` units of ``currency`` as a grouped number without the code: "12,000.00"; decimals by ISO 4217."""
@@ -72,7 +75,7 @@ class Writer:
 
     def hour(self, value: datetime) -> str:
         """The time of an aware instant in the zone: "16:00"."""
-        return _hour_text(value.astimezone(self.zone).time().replace(second=0, microsecond=0), self.locale)
+        return _hour_text(time_here(value).time().replace(second=0, microsecond=0), self.locale)
 
     def moment_text(self, value: datetime) -> str:
         """An aware instant as plain text: "Tue 24 Nov 2026, 16:00"."""
@@ -80,13 +83,13 @@ class Writer:
 
     def closing_text(self, value: datetime) -> str:
         """The end of something as plain text: midnight belongs to the day that ends ("Tue 24 Nov 2026, 24:00")."""
-        if value.astimezone(self.zone).time() != time.min:
+        if time_here(value).time() != time.min:
             return self.moment_text(value)
         return f"{self.day(value - timedelta(microseconds=1))}, 24:00"
 
     def local(self, value: date) -> date:
         """The calendar day: a date as it is, an aware instant in the zone."""
-        return value.astimezone(self.zone).date() if isinstance(value, datetime) else value
+        return time_here(value).date() if isinstance(value, datetime) else value
 
     def value(self, value: Any) -> str:
         """Whatever stands in a sentence; several things as "a, b and c"."""

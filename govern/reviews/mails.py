@@ -9,6 +9,7 @@ from flask_babel import gettext as _
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.clock import local_day
+from govern.kernel.messages import shown
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.people import list_holders
 from govern.people.accounts.rules.appointments import capacity_key
@@ -16,7 +17,7 @@ from govern.reviews.models import ReviewPause
 from govern.reviews.queries.liaisons import list_liaisons
 from govern.reviews.queries.reviews import ReviewLine
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
-from govern.services.notifications.actions.formats import day_text, link
+from govern.services.notifications.actions.formats import link
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Part, Quote, Words
 
@@ -58,7 +59,7 @@ def call_to_answer(lines: Sequence[ReviewLine], *, again: bool = False) -> None:
 def _write_call(requests: Sequence[_Request], role: str, *, again: bool) -> Words:
     """Write the email that asks for answers. The reviews are of one decision and department, and end on one day."""
     first = requests[0].line
-    day = day_text(local_day(first.last_moment, get_cluster().zone))
+    day = shown(local_day(first.last_moment, get_cluster().zone))
     values = {"title": first.decision_title, "number": first.number, "department": first.department, "day": day}
     if again:
         subject = _("Reminder: answer by %(day)s, decision %(number)s", **values)

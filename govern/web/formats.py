@@ -4,17 +4,15 @@ House style: "EUR 12,000.00", "Tue 24 Nov 2026", "Tue 24 Nov 2026, 16:00", "in 3
 installed here; other code takes ``current()``. Nothing here computes with floats.
 """
 
-from collections.abc import Iterable, Iterator
-from contextlib import contextmanager
-from contextvars import ContextVar
-from datetime import date, datetime, timedelta, tzinfo
+from collections.abc import Iterable
+from datetime import date, datetime, timedelta
 from functools import lru_cache
 from typing import Any, Literal
 
 from babel import Locale
 from babel.dates import format_timedelta
 from flask import Flask, has_app_context
-from flask_babel import get_locale, get_timezone, get_translations
+from flask_babel import get_locale, get_translations
 from flask_babel import gettext as _
 from jinja2 import Environment, pass_environment
 from jinja2.filters import sync_do_groupby
@@ -22,6 +20,7 @@ from markupsafe import Markup
 
 from govern.kernel import clock
 from govern.kernel.countries import country_names
+from govern.kernel.local_time import time_here
 from govern.kernel.messages import Message, shown_by, written
 from govern.kernel.texts import fold, in_fours
 from govern.kernel.writing import Writer, day_text
@@ -85,7 +84,7 @@ class Formats(Writer):
         return self._time(value, self.closing_text(value))
 
     def _time(self, value: datetime, text: str) -> Markup:
-        machine = value.astimezone(self.zone).isoformat(timespec="minutes")
+        machine = time_here(value).isoformat(timespec="minutes")
         return Markup('<time datetime="{}">{}</time>').format(machine, text)
 
     def until(self, value: date, now: datetime) -> str:
@@ -110,29 +109,14 @@ class Formats(Writer):
         return str(format_timedelta(delta, granularity=unit, threshold=ALWAYS, add_direction=True, locale=self.locale))
 
 
-_zone: ContextVar[tzinfo | None] = ContextVar("zone", default=None)
-
-
-@contextmanager
-def in_zone(name: str) -> Iterator[None]:
-    """Inside, times are those of this zone, also where nobody is signed in: for documents."""
-    token = _zone.set(clock.zone_of(name))
-    try:
-        yield
-    finally:
-        _zone.reset(token)
-
-
 def current() -> Formats:
-    """The formats of this request: the reader's language, the cluster's zone. Outside a request English and UTC."""
-    locale = get_locale()
-    zone = _zone.get() or get_timezone()
-    return _formats(str(locale or "en"), zone)
+    """The formats of the reader's language; English where nobody reads."""
+    return _formats(str(get_locale() or "en"))
 
 
 @lru_cache(maxsize=100)
-def _formats(locale: str, zone: tzinfo) -> Formats:
-    return Formats(Locale.parse(locale), zone)
+def _formats(locale: str) -> Formats:
+    return Formats(Locale.parse(locale))
 
 
 def init_app(app: Flask) -> None:

@@ -76,7 +76,8 @@ def build_shell(errors: Sequence[tuple[str, str]] = (), counts: dict[str, int] |
         cluster = frame.visitor_cluster()
         if cluster is None:
             return shell
-        return replace(shell, cluster_name=cluster.name, help_email=cluster.help_email)
+        zone_note = _name_zone(cluster.zone, locale)
+        return replace(shell, cluster_name=cluster.name, help_email=cluster.help_email, zone_note=zone_note)
 
     actor: Actor = current_user.actor
     if counts is None:
@@ -92,7 +93,7 @@ def build_shell(errors: Sequence[tuple[str, str]] = (), counts: dict[str, int] |
         shell,
         cluster_name=current_user.cluster.name,
         help_email=current_user.cluster.help_email,
-        zone_note=_("Times shown in %(zone)s", zone=city_of(current_user.cluster.zone, locale)),
+        zone_note=_name_zone(current_user.cluster.zone, locale),
         person_name=actor.name,
         initials=_initials_of(actor.name),
         capacity_label=actor.label,
@@ -122,6 +123,10 @@ def is_own_mail_waiting() -> bool:
 def skip_menu_counts() -> None:
     """Let this page leave the menu's counts out if they are stale, because a whole hall is asking for it."""
     g.skips_menu_counts = True
+
+
+def _name_zone(zone: str, locale: Locale) -> str:
+    return str(_("Times shown in %(zone)s", zone=city_of(zone, locale)))
 
 
 def _counts_for(frame: Frame, actor: Actor, *, was_refused: bool) -> dict[str, int]:

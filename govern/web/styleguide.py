@@ -12,6 +12,7 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from wtforms.validators import InputRequired
 
 from govern.kernel import clock
+from govern.kernel.local_time import time_here
 from govern.web.access import public
 from govern.web.forms import flash_message
 from govern.web.pages import page
@@ -58,4 +59,4 @@ def styleguide() -> Response:
         flash_message(_("The form has no errors."), href=url_for("web.styleguide"), href_text=_("See it again"))
         return redirect(url_for("web.styleguide"), 303)
     now = clock.now()
-    return page("styleguide/index.html", form=form, refused=refused_sample(), now=now, today=now.date())
+    return page("styleguide/index.html", form=form, refused=refused_sample(), now=now, today=time_here(now).date())

@@ -299,8 +299,9 @@ def test_the_style_guide_opens_for_anybody_and_refuses_an_empty_form(app):
 
 
 @pytest.fixture
-def english():
-    return Formats(Locale("en"), ZoneInfo("Asia/Dubai"))
+def english(monkeypatch):
+    monkeypatch.setattr("govern.kernel.local_time._find_zone", lambda: ZoneInfo("Asia/Dubai"))
+    return Formats(Locale("en"))
 
 
 @pytest.mark.parametrize(

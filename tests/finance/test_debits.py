@@ -33,7 +33,7 @@ from govern.finance.invoices.queries.papers import get_paper
 from govern.finance.invoices.queries.payers import contacts_of
 from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.rules.chart import BANK, BANK_CHARGES
-from govern.kernel import clock
+from govern.kernel import clock, messages
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import Message
@@ -42,7 +42,6 @@ from govern.people.members.actions.register import change_member
 from govern.people.members.models import Member
 from govern.services.audit.rules.names import name_of
 from govern.services.files.queries import content_of, get_file
-from govern.services.notifications.actions.formats import day_text
 from govern.services.notifications.models import Mail
 from tests.support import factories
 from tests.support.dues import SENDER, TODAY, billed, browse
@@ -203,8 +202,8 @@ def test_banks_take_the_file_from_14_days_before_to_the_working_day_before():
 def test_every_dues_contact_is_told_before(keys):
     prepared(keys)
     mail = db.session.scalars(select(Mail)).one()
-    assert mail.subject == f"EUR 1,560.00 will be collected on {day_text(COLLECT)}"
-    assert day_text(COLLECT) in mail.text
+    assert mail.subject == f"EUR 1,560.00 will be collected on {messages.shown(COLLECT)}"
+    assert messages.shown(COLLECT) in mail.text
     assert "3000" in mail.text
     assert "DE89" not in mail.text, "a mail names the end of the account only"
 

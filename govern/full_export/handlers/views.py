@@ -19,7 +19,6 @@ from govern.people.accounts.queries.signed_in import SignedIn
 from govern.services.cluster.queries import CLUSTER_COLUMNS, cluster_of
 from govern.services.files.routes import NO_PDF
 from govern.services.files.rules.exports import ExportFile
-from govern.web import formats
 from govern.web.assets import asset
 
 PRINT_STYLE = "document.css"
@@ -50,7 +49,7 @@ def reading_as(actor: Actor) -> Iterator[None]:
             method="export",
         )
         request_context = current_app.test_request_context(base_url=config.current().origin)
-        with request_context, force_locale(cluster.locale), formats.in_zone(cluster.zone):
+        with request_context, force_locale(cluster.locale):
             yield
 
 

@@ -7,6 +7,7 @@ from flask_babel import gettext as _
 from flask_babel import ngettext
 
 from govern.kernel.actor import Capacity, Role
+from govern.kernel.messages import shown
 from govern.meetings.models import Correction, Meeting
 from govern.meetings.queries.item_lines import ItemLine
 from govern.meetings.queries.next_agenda import meeting_day_text
@@ -14,7 +15,7 @@ from govern.meetings.rules.lifecycle import Participant
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.people import list_holders
 from govern.services.cluster.queries import today_here, translated_for
-from govern.services.notifications.actions.formats import day_text, link
+from govern.services.notifications.actions.formats import link
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Quote
 from govern.tasks.queries.access import list_barred_task_ids
@@ -94,7 +95,7 @@ def _tasks_of(reader: Sequence[Participant], meeting: Meeting, lines: Sequence[I
     if of_body:
         of_body -= list_barred_task_ids(seat_holder(reader[0].user_id, meeting.body_id), of_body)
     task_lines = [
-        _("%(task)s, by %(day)s", task=task.title, day=day_text(task.due_on))
+        _("%(task)s, by %(day)s", task=task.title, day=shown(task.due_on))
         for task in tasks
         if task.member_id in members or task.id in of_body
     ]

@@ -16,7 +16,6 @@ from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.services.attachments.queries import papers_of
 from govern.services.cluster.queries import translated_for
-from govern.services.notifications.actions.formats import day_text
 from govern.tasks.models import Task
 from govern.tasks.queries.goals import list_missed
 
@@ -67,7 +66,7 @@ def _describe_missed() -> str:
                 "%(goal)s (%(owner)s, %(day)s): %(finding)s",
                 goal=task.title,
                 owner=owner,
-                day=day_text(task.due_on),
+                day=task.due_on,
                 finding=goal.finding,
             )
         lines.append(str(line))

@@ -8,6 +8,7 @@ from sqlalchemy import ColumnElement, Row, and_, or_, select
 
 from govern.extensions import db
 from govern.kernel.actor import Actor
+from govern.kernel.messages import shown
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.hidden_items import SOURCE, guarded_tasks
 from govern.meetings.queries.meetings import day_of_meeting
@@ -15,7 +16,6 @@ from govern.meetings.queries.votes import is_confidential, select_votes
 from govern.meetings.rules.agenda_text import ItemText
 from govern.meetings.rules.lifecycle import ItemKind, MeetingState, MinutesState, Outcome
 from govern.services.cluster.queries import translated_for
-from govern.services.notifications.actions.formats import day_text
 from govern.tasks.models import Task
 from govern.tasks.queries.access import came_from
 from govern.tasks.queries.tasks import list_marked, list_readable
@@ -57,7 +57,7 @@ def approval_title(meeting: Meeting) -> str:
 
 
 def meeting_day_text(meeting: Meeting) -> str:
-    return day_text(day_of_meeting(meeting))
+    return shown(day_of_meeting(meeting))
 
 
 def tasks_title() -> str:
@@ -94,7 +94,7 @@ def task_lines(body_id: int) -> list[str]:
             else:
                 owner_name = owner or _("Secretariat")
                 lines.append(
-                    _("%(task)s (%(owner)s, %(day)s)", task=task.title, owner=owner_name, day=day_text(task.due_on))
+                    _("%(task)s (%(owner)s, %(day)s)", task=task.title, owner=owner_name, day=shown(task.due_on))
                 )
     return lines
 

@@ -42,7 +42,6 @@ from govern.voting.votes.rules.decisions import may_manage_register
 from govern.voting.votes.rules.lifecycle import VoteKind
 from govern.voting.votes.rules.results import steps_of
 from govern.voting.votes.signals import before_vote
-from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.pages import page
 from govern.web.pdf import Document, PdfMissingError, render, render_document, render_print
@@ -152,8 +151,7 @@ class DossierPrinter:
         if self.missing:
             return None
         declared = get_decision_head(decision_of(detail).number)
-        with formats.in_zone(get_cluster().zone):
-            html = render_document(PAPER, **_on_paper(declared, CLERK, official=True))
+        html = render_document(PAPER, **_on_paper(declared, CLERK, official=True))
         try:
             return render(Document(html))
         except PdfMissingError as missing:

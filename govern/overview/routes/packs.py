@@ -22,7 +22,6 @@ from govern.services.files.actions.exports import start_export
 from govern.services.files.queries import find_export, get_file
 from govern.services.files.routes import send_file
 from govern.services.files.rules.exports import ExportFile, ExportProgress, ExportState, Maker
-from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.pages import page
 from govern.web.pdf import Document, render, render_document
@@ -74,15 +73,14 @@ def make_pack_pdf(step: ExportProgress) -> list[ExportFile]:
     meeting, chapters = read_pack(step.arguments)
     cluster = get_cluster()
     sender = replace(sender_on(today_here()), iban="")  # an agenda asks for no payment
-    with formats.in_zone(cluster.zone):
-        html = render_document(
-            "overview/pack_paper.html",
-            language=cluster.locale,
-            address=address,
-            meeting=meeting,
-            chapters=chapters,
-            sender=sender,
-        )
+    html = render_document(
+        "overview/pack_paper.html",
+        language=cluster.locale,
+        address=address,
+        meeting=meeting,
+        chapters=chapters,
+        sender=sender,
+    )
     frame = render(Document(html, seconds=PACK_SECONDS))
 
     papers = []

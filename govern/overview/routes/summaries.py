@@ -17,7 +17,7 @@ from govern.pending import PendingItem
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.posts import list_posts_of
 from govern.people.accounts.queries.signed_in import capacity_of
-from govern.services.cluster.queries import get_cluster, today_here, translated_for
+from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.models import SummaryReader
 from govern.services.notifications.rules.shape import Item, Listing
@@ -32,7 +32,7 @@ def send_summaries(_arguments: object = None) -> None:
     if not readers or today_here().weekday() != MONDAY:
         return
     for user in readers:
-        with translated_for(user), formats.in_zone(get_cluster().zone):
+        with translated_for(user):
             lines = list_todo(_roles_of(user))
             if lines:
                 _queue_summary(user, lines)

@@ -17,7 +17,7 @@ from govern.services.audit.queries.gaps import find_log_name
 from govern.services.audit.rules.gaps import GAP_OBJECT, RENAMED, Gap
 from govern.services.cluster.actions import continue_numbering
 from govern.services.cluster.queries import find_cluster, last_number, today_here, translated_for
-from govern.services.notifications.actions.formats import link
+from govern.services.notifications.actions.formats import link, moment_with_zone
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Fact, Facts
 
@@ -93,8 +93,8 @@ def _announce(actor: Actor, gap: Gap) -> None:
     for user in list_holders(TOLD_OF_GAPS, today_here()):
         with translated_for(user):
             facts = [
-                Fact(_("Missing from"), gap.since, wraps=True),
-                Fact(_("Missing until"), gap.until, wraps=True),
+                Fact(_("Missing from"), moment_with_zone(gap.since), wraps=True),
+                Fact(_("Missing until"), moment_with_zone(gap.until), wraps=True),
                 Fact(_("Confirmed by"), actor.name, wraps=True),
             ]
             queue_mail(

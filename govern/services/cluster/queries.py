@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
-from datetime import date, datetime
+from datetime import date, datetime, tzinfo
 from typing import Any, NamedTuple, Protocol
 
 from flask_babel import force_locale
@@ -12,6 +12,7 @@ from sqlalchemy.orm import make_transient_to_detached
 
 from govern import database
 from govern.database import Folded, fetch
+from govern.database.compiled import Compiled
 from govern.database.statements import build_once
 from govern.extensions import db
 from govern.kernel import clock
@@ -31,6 +32,7 @@ CLUSTER_COLUMNS = (
     select(Logo.id).exists().label(f"{_PREFIX}has_logo"),
 )
 """What ``cluster_of`` needs of a joined row."""
+_ZONE = Compiled(select(Cluster.zone))
 
 
 class ClusterProfile(NamedTuple):
@@ -109,7 +111,19 @@ def written_here(given: Mapping[str, Any]) -> Written:
 
 def find_cluster() -> Cluster | None:
     """Return the cluster's profile, or None before ``govern setup``."""
-    return db.session.get(Cluster, 1)
+    cluster = db.session.get(Cluster, 1)
+    db.session.info["cluster"] = cluster  # kept as by get_cluster
+    return cluster
+
+
+def find_zone() -> tzinfo | None:
+    """Return the cluster's time zone, or None before ``govern setup``. Others ask ``local_time.zone_here``."""
+    if db.session().in_transaction():
+        cluster = find_cluster()
+        return clock.zone_of(cluster.zone) if cluster else None
+    # Beginning a transaction would take SQLite's write lock, and keep it while an email is sent or a PDF is made.
+    rows = _ZONE.all_at_once({})
+    return clock.zone_of(rows[0].zone) if rows else None
 
 
 def uses(extra: str) -> bool:

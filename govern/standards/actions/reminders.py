@@ -13,6 +13,7 @@ from sqlalchemy import delete, func, select
 from govern.database import Folded
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.messages import shown
 from govern.people.bodies.queries import list_bodies
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Member
@@ -20,7 +21,6 @@ from govern.reviews.models import Review
 from govern.services.cluster.queries import find_cluster, today_here
 from govern.services.jobs.actions.queue import enqueue
 from govern.services.jobs.rules import Finish
-from govern.services.notifications.actions.formats import day_text
 from govern.services.notifications.rules.shape import Item, Listing
 from govern.standards.actions.answers import recount
 from govern.standards.actions.evidence import follow_agreements
@@ -117,18 +117,18 @@ def _list_warnings(member_id: int, lines: Sequence[CommitmentLine], today: date)
 
 def _write_exception_ends(code: str, day: date) -> MailText:
     text = _("Say whether you now comply with %(code)s or need more time.", code=code)
-    return _("Your exception to %(code)s ends on %(day)s", code=code, day=day_text(day)), text, _("Answer")
+    return _("Your exception to %(code)s ends on %(day)s", code=code, day=shown(day)), text, _("Answer")
 
 
 def _write_proof_ends(title: str, code: str, day: date) -> MailText:
     text = _("After that date you will have no evidence for %(code)s. Add new evidence.", code=code)
-    return _("%(title)s expires on %(day)s", title=title, day=day_text(day)), text, _("Add evidence")
+    return _("%(title)s expires on %(day)s", title=title, day=shown(day)), text, _("Add evidence")
 
 
 def _write_reminder(clauses: int, due_on: date) -> MailText:
     text = _(
         "Your answer was due on %(day)s. The board is informed when an answer is two weeks overdue.",
-        day=day_text(due_on),
+        day=shown(due_on),
     )
     subject = ngettext(
         "%(num)s clause is waiting for your answer", "%(num)s clauses are waiting for your answer", clauses
@@ -153,5 +153,5 @@ def tell_board(_arguments: object = None) -> None:
 
 def _write_to_board(due_on: date, members: Sequence[str]) -> MailText:
     subject = ngettext("%(num)s member has not answered", "%(num)s members have not answered", len(members))
-    text = _("The answers were due on %(day)s. These members have not answered:", day=day_text(due_on))
+    text = _("The answers were due on %(day)s. These members have not answered:", day=shown(due_on))
     return subject, [text, Listing([Item(name) for name in members])], _("See all answers")

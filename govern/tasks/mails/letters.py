@@ -9,12 +9,13 @@ from flask_babel import lazy_gettext as _l
 
 from govern.kernel import clock
 from govern.kernel.actor import Actor
+from govern.kernel.messages import shown
 from govern.people.accounts.actions.login import make_ballot_link
 from govern.people.accounts.actions.mails import link_accepts
 from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.rules.sign_in import INVITATION_LIFETIME
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
-from govern.services.notifications.actions.formats import day_text, link
+from govern.services.notifications.actions.formats import link
 from govern.services.notifications.actions.preferences import wants_summary
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.mail import MailKind
@@ -65,7 +66,7 @@ def mail_assignment(actor: Actor, task: Task, event: TaskEvent) -> None:
         if reader.user.id == actor.user_id:
             continue
         with translated_for(reader.user):
-            day = day_text(task.due_on)
+            day = shown(task.due_on)
             title = _title_for(task, reader)
             opening = _("You have a new task: %(title)s", title=title)
             label = _("Accept or decline the task")
@@ -148,7 +149,7 @@ def mail_reminder(tasks: Sequence[tuple[Task, Reader]], today: date) -> None:
         subject = _reminder_subject([task for task, _reader in tasks], today)
         items = []
         for task, reader in tasks:
-            due = _("Due at the end of %(day)s.", day=day_text(task.due_on))
+            due = _("Due at the end of %(day)s.", day=shown(task.due_on))
             if reader.stands_in:
                 due += " " + _("Nobody acts for its owner yet.")
             items.append(Item(_title_for(task, reader), note=due, link=_link_to_task(task, reader)))

@@ -13,10 +13,9 @@ from sqlalchemy import ColumnElement
 from werkzeug.wrappers import Response
 
 from govern.kernel.actor import AS
-from govern.kernel.clock import zone_of
-from govern.services.cluster.queries import get_cluster, today_here
+from govern.kernel.messages import shown
+from govern.services.cluster.queries import day_here, today_here
 from govern.services.files.routes import send_table
-from govern.services.notifications.actions.formats import day_text
 from govern.tasks import rules
 from govern.tasks.actions.giving import give_task
 from govern.tasks.forms import GivingForm, key_of, offer_to, task_filter
@@ -77,10 +76,9 @@ def _owner_options(readable: ColumnElement[bool]) -> list[tuple[str, str]]:
 
 def _meeting_options(readable: ColumnElement[bool]) -> list[tuple[int, str]]:
     """Return the meetings with their days, because those of one body often have the same title."""
-    zone = zone_of(get_cluster().zone)
     options = []
     for meeting_id, title, starts_at in list_listed_meetings(readable):
-        options.append((meeting_id, f"{title}, {day_text(starts_at.astimezone(zone).date())}"))
+        options.append((meeting_id, f"{title}, {shown(day_here(starts_at))}"))
     return options
 
 

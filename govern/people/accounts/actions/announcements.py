@@ -5,12 +5,13 @@ from collections.abc import Sequence
 from flask_babel import gettext as _
 
 from govern.kernel.actor import Actor, Capacity, Role
+from govern.kernel.messages import shown
 from govern.people.accounts.actions.mails import post_text, span, written_for
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.leaving import list_duties
 from govern.people.accounts.queries.people import get_appointment_label, list_holders, list_representatives
 from govern.services.cluster.queries import today_here
-from govern.services.notifications.actions.formats import day_text, link
+from govern.services.notifications.actions.formats import link
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Item, Listing
 
@@ -26,7 +27,7 @@ def tell_ended(actor: Actor, ended: Sequence[Appointment], *, successor: str = "
         subject = _("You no longer act for %(label)s", label=label)
         if successor and first.valid_to and first.valid_to >= today_here():
             # The successor begins later, and until then this person still acts.
-            subject = _("You will act for %(label)s until %(day)s", label=label, day=day_text(first.valid_to))
+            subject = _("You will act for %(label)s until %(day)s", label=label, day=shown(first.valid_to))
             opening = _("%(successor)s takes over the following day.", successor=successor)
         elif successor:
             opening = _(

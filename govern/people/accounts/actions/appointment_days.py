@@ -9,13 +9,13 @@ from flask_babel import gettext as _
 from govern.config import address
 from govern.kernel import clock
 from govern.kernel.actor import Role
+from govern.kernel.messages import shown
 from govern.people.accounts.actions.mails import list_ballots, post_text, written_for
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.people import get_appointment, get_appointment_label, list_representatives
 from govern.people.accounts.rules.deputies import is_deputy
 from govern.services.cluster.queries import find_cluster, today_here
 from govern.services.jobs.actions.queue import enqueue
-from govern.services.notifications.actions.formats import day_text
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Part
 
@@ -58,7 +58,7 @@ def tell_first_day(arguments: Mapping[str, Any]) -> None:
             subject = _("From today you act for %(label)s", label=post_text(post))
             said = ""
             if post.valid_to:
-                said = _("The last day is %(day)s.", day=day_text(post.valid_to))
+                said = _("The last day is %(day)s.", day=shown(post.valid_to))
             _write(f"begins:{post.id}", user, subject, said, *list_ballots(user, post))
     elif is_deputy(post):
         for delegate, _held in _delegates(post):

@@ -10,6 +10,7 @@ from govern import config
 from govern.extensions import db
 from govern.kernel import clock, messages
 from govern.kernel.actor import Actor, Role
+from govern.kernel.messages import shown
 from govern.people.accounts import signals
 from govern.people.accounts.keys import token_hash
 from govern.people.accounts.models import Appointment, SignInLink, User
@@ -17,7 +18,6 @@ from govern.people.accounts.queries.people import get_appointment_label
 from govern.people.bodies.models import Seat
 from govern.services.cluster.models import Cluster
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
-from govern.services.notifications.actions.formats import day_text
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Fact, Facts, Part
 
@@ -62,9 +62,9 @@ def post_text(held: Appointment) -> str:
 def span(held: Appointment) -> str:
     """Say on which days an appointment is valid; "" for one that has begun and has no end."""
     if held.valid_to:
-        return str(_("from %(first)s to %(last)s", first=day_text(held.valid_from), last=day_text(held.valid_to)))
+        return str(_("from %(first)s to %(last)s", first=shown(held.valid_from), last=shown(held.valid_to)))
     if held.valid_from > today_here():
-        return str(_("from %(first)s", first=day_text(held.valid_from)))
+        return str(_("from %(first)s", first=shown(held.valid_from)))
     return ""
 
 
@@ -200,7 +200,7 @@ def appointed(user: User, appointment: Appointment, label: str, *, again: bool =
     key = f"appointed:{appointment.id}:{occasion}" if again else f"appointed:{appointment.id}"
     with written_for(user) as cluster:
         label = f"{label} ({ROLE_NAMES[appointment.role]})"
-        day = day_text(appointment.valid_from)
+        day = shown(appointment.valid_from)
         if appointment.seat_id:
             subject = _("Your appointment from %(day)s: %(label)s", day=day, label=label)
         elif appointment.valid_from > clock.today(cluster.zone):
@@ -209,7 +209,7 @@ def appointed(user: User, appointment: Appointment, label: str, *, again: bool =
             subject = _("You now act for %(label)s", label=label)
         text = f"{subject}."
         if appointment.valid_to:
-            last_day = _("The last day is %(day)s.", day=day_text(appointment.valid_to))
+            last_day = _("The last day is %(day)s.", day=shown(appointment.valid_to))
             text = f"{text} {last_day}"
         queue_mail(
             key=key,

@@ -89,11 +89,11 @@ def confirm_rescue(actor: Actor, request: Rescue) -> None:
     after = {"request": request.id, "asked_by": request.asked_by, "due": request.due_at}
     record(actor, "second_step.rescue_confirmed", "user", request.user_id, after=after)
     user = get_user(request.user_id)
-    with mails.written_for(user) as cluster:
+    with mails.written_for(user):
         said = _(
             "From %(when)s (%(zone)s) you will be able to sign in without a code from your authenticator.",
-            when=closing_text(request.due_at, cluster.zone),
-            zone=zone_text(cluster.zone),
+            when=closing_text(request.due_at),
+            zone=zone_text(),
         )
         _tell_owner(user, request, said)
 

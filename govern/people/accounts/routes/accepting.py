@@ -6,6 +6,7 @@ from flask_login import current_user
 from werkzeug.wrappers import Response
 
 from govern.kernel.errors import RuleBrokenError
+from govern.kernel.messages import shown
 from govern.people.accounts import keys
 from govern.people.accounts.actions.login import INVITATION, switch_capacity
 from govern.people.accounts.actions.mails import ROLE_NAMES, post_text
@@ -23,7 +24,6 @@ from govern.people.accounts.rules.access import may_answer_appointment
 from govern.people.accounts.rules.appointments import Awaits
 from govern.people.accounts.rules.sign_in import SHORTEST_PASSWORD, check_password
 from govern.services.cluster.queries import today_here
-from govern.services.notifications.actions.formats import day_text
 from govern.web import acting
 from govern.web.access import actor, allow, public
 from govern.web.forms import flash_message, text_value
@@ -122,7 +122,7 @@ def _agreed(answered: Question) -> str:
     if post.awaits is Awaits.PERSON:
         return str(_("Thank you. %(name)s will get an email and can act for %(label)s after accepting.", **names))
     if post.seat_id:
-        return str(_("%(name)s holds the seat “%(label)s” from %(day)s.", day=day_text(post.valid_from), **names))
+        return str(_("%(name)s holds the seat “%(label)s” from %(day)s.", day=shown(post.valid_from), **names))
     if _is_coming(post):
-        return str(_("%(name)s will act for %(label)s from %(day)s.", day=day_text(post.valid_from), **names))
+        return str(_("%(name)s will act for %(label)s from %(day)s.", day=shown(post.valid_from), **names))
     return str(_("%(name)s now acts for %(label)s.", **names))

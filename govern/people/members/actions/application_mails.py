@@ -4,10 +4,10 @@ from datetime import date
 
 from flask_babel import gettext as _
 
+from govern.kernel.messages import shown
 from govern.people.members.models import Application
 from govern.people.members.rules.admission import ADMITTED
 from govern.services.cluster.queries import get_cluster, translated_for
-from govern.services.notifications.actions.formats import day_text
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Fact, Facts, Outcome, Part, Quote
 
@@ -67,7 +67,7 @@ def send_answer(application: Application, address: str, appeal_on: date) -> None
             text = [Outcome(outcome, good=True), begins]
         else:
             outcome = _("The application from %(name)s has been refused.", name=application.name)
-            appeal = _("You can appeal to the assembly until %(day)s.", day=day_text(appeal_on))
+            appeal = _("You can appeal to the assembly until %(day)s.", day=shown(appeal_on))
             text = [Outcome(outcome, good=False), Quote(application.reasons, _("Reasons")), appeal]
         button = None
         if address:

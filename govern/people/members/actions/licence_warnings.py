@@ -4,11 +4,11 @@ from flask_babel import gettext as _
 
 from govern.kernel import clock
 from govern.kernel.actor import Role
+from govern.kernel.messages import shown
 from govern.people.accounts.queries.people import list_representatives
 from govern.people.members.queries.licences import list_expiring
 from govern.people.members.rules.licences import warning_due
 from govern.services.cluster.queries import find_cluster, translated_for
-from govern.services.notifications.actions.formats import day_text
 from govern.services.notifications.actions.queue import queue_mail
 
 WARNED_ROLES = frozenset({Role.DELEGATE, Role.MEMBER_ADMIN})
@@ -28,7 +28,7 @@ def warn_of_licences(_arguments: object = None) -> None:
             if appointment.role not in WARNED_ROLES:
                 continue
             with translated_for(person):
-                day = day_text(licence.valid_to)
+                day = shown(licence.valid_to)
                 queue_mail(
                     # The key sends each warning once, and once more if the licence is given another last day.
                     key=f"licence:{licence.id}:{licence.valid_to}:{warning}:{person.id}",

@@ -10,7 +10,6 @@ from flask_babel import force_locale, get_locale
 
 from govern.services.cluster.queries import get_cluster
 from govern.services.documents.rules.wording import MAIN, Copy, EmbeddedFile, Wording
-from govern.web import formats
 from govern.web.pdf import Attachment, Document, render_document, render_print
 
 FRAME = "documents/issued.html"
@@ -18,9 +17,9 @@ FRAME = "documents/issued.html"
 
 @contextmanager
 def as_issued(language: str | None = None) -> Iterator[None]:
-    """Inside, words and times are the cluster's, whoever is signed in. ``language``: that of an earlier document."""
+    """Inside, words are the cluster's, whoever is signed in. ``language``: that of an earlier document."""
     cluster = get_cluster()
-    with force_locale(language or cluster.locale), formats.in_zone(cluster.zone):
+    with force_locale(language or cluster.locale):
         yield
 
 

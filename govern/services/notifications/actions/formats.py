@@ -1,33 +1,30 @@
-"""Days, hours and addresses of pages in mails, written as on the pages and in the language now in force."""
+"""Hours and addresses of pages in mails, written as on the pages and in the language now in force."""
 
-from datetime import UTC, date, datetime, tzinfo
+from datetime import datetime
 
 from babel import Locale
 from flask_babel import get_locale
 
 from govern.config import address
 from govern.kernel.actor import under
-from govern.kernel.clock import zone_of
+from govern.kernel.local_time import zone_here
+from govern.kernel.messages import shown
 from govern.kernel.writing import Writer, city_of
 
 
-def _writer(zone: tzinfo = UTC) -> Writer:
-    return Writer(get_locale() or Locale("en"), zone)
+def closing_text(instant: datetime) -> str:
+    """Write a deadline. Midnight belongs to the day that ends: "Thu 24 Dec 2026, 24:00"."""
+    return Writer(get_locale() or Locale("en")).closing_text(instant)
 
 
-def day_text(day: date) -> str:
-    """Write a calendar day: "Thu 24 Dec 2026"."""
-    return _writer().day(day)
+def zone_text() -> str:
+    """Name the cluster's time zone as it is written behind an hour: "Lisbon"."""
+    return city_of(str(zone_here()), get_locale() or Locale("en"))
 
 
-def closing_text(instant: datetime, zone: str) -> str:
-    """Write a deadline in ``zone``. Midnight belongs to the day that ends: "Thu 24 Dec 2026, 24:00"."""
-    return _writer(zone_of(zone)).closing_text(instant)
-
-
-def zone_text(zone: str) -> str:
-    """Name the time zone as it is written behind an hour: "Lisbon"."""
-    return city_of(zone, get_locale() or Locale("en"))
+def moment_with_zone(instant: datetime) -> str:
+    """Write an instant for somebody who may read it elsewhere: "Thu 24 Dec 2026, 16:00 (Lisbon)"."""
+    return f"{shown(instant)} ({zone_text()})"
 
 
 def link(path: str, role: str) -> str:

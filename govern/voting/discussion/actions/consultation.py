@@ -14,7 +14,7 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.people.accounts.queries.people import list_holders
 from govern.people.accounts.rules.appointments import capacity_key
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.cluster.queries import today_here
 from govern.services.notifications.actions.formats import closing_text
 from govern.voting.bylaws.queries.profiles import get_profile, terms_of
 from govern.voting.discussion.models import Discussion
@@ -52,7 +52,7 @@ def tell_departments(vote: Vote, by_mail: bool) -> None:  # noqa: FBT001 - the s
             readers = [(user, Capacity.STAFF.value) for user in list_holders({Role.SECRETARIAT}, today_here())]
         until = ""
         if end is not None:
-            until = closing_text(end, get_cluster().zone)
+            until = closing_text(end)
         # The time is part of the key, so that a second notice is sent again.
         key = f"vote-{vote.id}-consulted-{department_id}-{vote.announced_at:%Y%m%d%H%M%S}"
         mails.tell(vote, readers, key, partial(_write_consultation, name, codes, until, vacant=not liaisons))

@@ -8,10 +8,10 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 from flask_babel import ngettext
 
+from govern.kernel.messages import shown
 from govern.kernel.texts import fold
 from govern.people.bodies.queries import get_body_by_id
 from govern.services.cluster.queries import today_here
-from govern.services.notifications.actions.formats import day_text
 from govern.voting.bylaws.rules.choices import ELECTIONS
 from govern.voting.bylaws.rules.terms import reserved_words
 from govern.voting.elections.queries.contests import ContestDetail
@@ -148,9 +148,7 @@ def handover_words(detail: ContestDetail) -> list[str]:
     begins = bench.free_from(office)
     if holder and begins > bench.day:
         name = holder.post.user.name
-        sentences.append(
-            _("The new term begins on %(day)s, after %(name)s's term ends.", day=day_text(begins), name=name)
-        )
+        sentences.append(_("The new term begins on %(day)s, after %(name)s's term ends.", day=shown(begins), name=name))
     elif holder:
         sentences.append(_("%(name)s holds this seat until the result is declared.", name=holder.post.user.name))
     for option in detail.standing:
@@ -172,7 +170,7 @@ def _ordinary_words(bench: Bench, detail: ContestDetail) -> list[str]:
         )
     for day in dict.fromkeys(map(bench.free_from, free)):
         if day > bench.day:
-            sentences.append(_("A new term will begin on %(day)s, after the current one ends.", day=day_text(day)))
+            sentences.append(_("A new term will begin on %(day)s, after the current one ends.", day=shown(day)))
     return sentences
 
 

@@ -18,7 +18,7 @@ from govern.people.accounts.queries.invited import Invitation, list_invited_vote
 from govern.people.accounts.queries.people import get_user, list_held
 from govern.people.accounts.queries.posts import list_voting_posts
 from govern.people.accounts.queries.signed_in import capacity_of
-from govern.services.cluster.queries import get_cluster, today_here, translated_for
+from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.formats import closing_text, link, zone_text
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Fact, Facts, Parts, parts_of
@@ -122,8 +122,7 @@ def closing_of(vote: Vote) -> str:
     """When it closes, with the time zone: "Thu 24 Dec 2026, 24:00 (Lisbon)"; "" where no end is set."""
     if vote.closes_at is None:
         return ""
-    zone = get_cluster().zone
-    return f"{closing_text(vote.closes_at, zone)} ({zone_text(zone)})"
+    return f"{closing_text(vote.closes_at)} ({zone_text()})"
 
 
 def tell_roll(vote: Vote, what: str, write: Writer) -> None:

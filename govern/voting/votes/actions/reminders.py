@@ -23,7 +23,7 @@ from govern.people.accounts.queries.invited import Invitation, list_invited_vote
 from govern.people.accounts.queries.posts import list_voting_posts
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.rules.deputies import is_deputy
-from govern.services.cluster.queries import find_cluster, get_cluster, today_here, translated_for
+from govern.services.cluster.queries import find_cluster, today_here, translated_for
 from govern.services.jobs.actions.periodic import do_each
 from govern.services.notifications.actions.formats import closing_text, link
 from govern.services.notifications.actions.preferences import wants_summary
@@ -167,9 +167,7 @@ def _queue_reminder(reminder: Reminder, elector: Elector, post: Appointment, use
     if vote.closes_at is None:
         raise AssertionError("an open vote closes")
     path = f"/votes/{vote.id}"
-    subject, lead = _subject_and_lead(
-        stage, _title_for(vote, reminder.motion, post), closing_text(vote.closes_at, get_cluster().zone)
-    )
+    subject, lead = _subject_and_lead(stage, _title_for(vote, reminder.motion, post), closing_text(vote.closes_at))
     facts = [Fact(_("You are voting on behalf of"), elector.label, wraps=True), Fact(_("Closes"), closing_of(vote))]
     more: list[Part] = []
     # A matter that is kept from somebody is quoted only to a confirmed address, and to nobody with a conflict.

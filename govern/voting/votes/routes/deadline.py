@@ -11,6 +11,7 @@ from werkzeug.wrappers import Response
 
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.local_time import time_here
 from govern.voting.votes import signals
 from govern.voting.votes.forms.ballots import CHOICES, read_choice
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
@@ -68,7 +69,7 @@ def or_too_late(view: Callable[..., Any]) -> Callable[..., Any]:
             vote = get_vote_detail(url_values.get("vote_id") or url_values["ballot_id"])
             if not may_see_vote(actor(), vote):
                 raise
-            now = clock.now().astimezone(formats.current().zone)
+            now = time_here(clock.now())
             came = f"{formats.current().day(now)}, {now:%H:%M:%S}"
             values: dict[str, Any] = {
                 "title": describe_end(vote),
