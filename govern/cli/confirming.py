@@ -8,6 +8,7 @@ from govern.cli.application import COMMAND_LINE, make_app, opened
 from govern.cli.migrating import require_database
 from govern.database import WRITE, set_mode
 from govern.extensions import db
+from govern.kernel.local_time import zone_here
 from govern.people.installation.rules.restoring import SERIES, SKIPPED, LastNumbers
 from govern.services.audit.rules.gaps import describe_gap
 
@@ -35,10 +36,11 @@ def confirm_restore(*, nothing_lost: bool, **typed: Sequence[str]) -> None:
         last_numbers = _read_numbers(typed, years[-1])
         gap = handlers.confirm_restore(COMMAND_LINE, last_numbers, nothing_lost=nothing_lost)
         db.session.commit()
+        zone = zone_here()
     click.echo("Confirmed. Mails go out again.")
     if gap is None:
         return
-    click.echo(describe_gap(gap))
+    click.echo(describe_gap(gap, zone))
     click.echo("Members, chairs and auditors get a mail. Give each witness the new name and key of the log.")
     for series in SERIES.values():
         unknown = [str(year) for year in years if (series.name, year) not in last_numbers]

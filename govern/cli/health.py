@@ -16,13 +16,14 @@ from govern.cli.migrating import revisions
 from govern.config import Settings, SettingsError
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.local_time import time_here, zone_here
 from govern.people.installation.queries import list_signs
 from govern.people.installation.rules.signs import BAD, OK, WARN, Sign
 from govern.services.audit.keys import VARIABLES
 from govern.services.audit.queries.entries import newest_instant
 from govern.services.audit.queries.key_check import find_wrong_keys
 from govern.services.audit.queries.unsealed import find_oldest_unsealed
-from govern.services.cluster.queries import find_cluster
+from govern.services.cluster.queries import get_cluster
 from govern.services.jobs.queries import list_faults
 from govern.services.notifications.actions.sending import check_server
 from govern.voting.secret_ballots.queries.exposure import find_uncleaned, list_exposures
@@ -56,6 +57,12 @@ def examine(settings: Settings) -> list[Sign]:
     if there != needed:
         todo = "govern setup" if there is None else "govern upgrade"
         return [*signs, Sign(BAD, "database", f"has version {there or 'none'}, needed is {needed}. Run: {todo}")]
+    try:
+        zone_here()
+    except (ZoneInfoNotFoundError, ValueError):
+        # The signs below give times in that zone.
+        advice = f"the cluster's time zone {get_cluster().zone} is unknown here: install tzdata"
+        return [*signs, Sign(BAD, "clock", advice)]
     return [
         *signs,
         Sign(OK, "database", f"version {there} is current"),
@@ -168,29 +175,22 @@ def secret_signs() -> Iterator[Sign]:
     for exposure in list_exposures():
         number = len(exposure.copies)
         backups = "backups" if number > 1 else "backup"
-        days = sorted({f"{made_at:%Y-%m-%d}" for made_at in exposure.copies})
+        days = sorted({f"{time_here(made_at):%Y-%m-%d}" for made_at in exposure.copies})
         yield Sign(
             WARN,
             "secret votes",
             f"{number} {backups} made while the ballots of “{exposure.title}” were sealed ({', '.join(days)}) "
             "would show, with the holders' passphrases, who voted how. Delete what was copied then, "
-            f"replicas and archived logs too, by {exposure.delete_by:%Y-%m-%d}.",
+            f"replicas and archived logs too, by {time_here(exposure.delete_by):%Y-%m-%d}.",
         )
 
 
 def _clocks() -> Iterator[Sign]:
     now = clock.now()
     newest = newest_instant()
-    cluster = find_cluster()
     if newest is not None and newest > now + CLOCK_SKEW:
         yield Sign(BAD, "clock", f"it shows {_when(now)}, but the log has an entry of {_when(newest)}: set the clock")
         return
-    if cluster is not None:
-        try:
-            clock.zone_of(cluster.zone)
-        except (ZoneInfoNotFoundError, ValueError):
-            yield Sign(BAD, "clock", f"the cluster's time zone {cluster.zone} is unknown here: install tzdata")
-            return
     if db.engine.dialect.name == "postgresql":
         there: datetime = db.session.execute(text("SELECT clock_timestamp()")).scalar_one()
         if abs(there - clock.now()) > CLOCK_SKEW:
@@ -200,4 +200,4 @@ def _clocks() -> Iterator[Sign]:
 
 
 def _when(instant: datetime) -> str:
-    return f"{instant:%Y-%m-%d %H:%M:%S} UTC"
+    return f"{time_here(instant):%Y-%m-%d %H:%M:%S} {zone_here()}"

@@ -25,6 +25,7 @@ def test_it_takes_the_last_numbers_and_warns_without_them(live, machine):
     said = run(silent, "confirm-restore")
     assert "Warning: no --last-invoice" in said
     assert "A backup was restored" in said
+    assert "Europe/Zurich is missing" in said
 
     assert run(moved, "confirm-restore", "--nothing-lost") == "Confirmed. Mails go out again.\n"
     with opened(moved):

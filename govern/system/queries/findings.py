@@ -9,6 +9,7 @@ from typing import Any
 from govern.extensions import db
 from govern.kernel.canonical import digest
 from govern.kernel.findings import Finding, RowFault
+from govern.kernel.local_time import time_here
 from govern.services.audit.queries.facts import UNREADABLE
 from govern.services.audit.queries.payloads import read_payloads
 from govern.services.audit.queries.self_checks import log_holds
@@ -105,7 +106,7 @@ def without_accepted(findings: Sequence[Finding]) -> list[Finding]:
     for acceptance in acceptances:
         people = f"{acceptance.proposed_by} and {acceptance.agreed_by}"
         for fault in acceptance.faults:
-            notes.append(f"{fault} Accepted on {acceptance.at:%Y-%m-%d} by {people}: {acceptance.reason}")
+            notes.append(f"{fault} Accepted on {time_here(acceptance.at):%Y-%m-%d} by {people}: {acceptance.reason}")
             # A certified row was logged as it was. If it is found so again, it was changed and changed back.
             if fault.row is None:
                 accepted_ids.add(fault.id)

@@ -2,6 +2,7 @@
 
 from base64 import b64decode
 from collections.abc import Mapping, Sequence
+from datetime import UTC
 from typing import Any
 
 from govern.counting.errors import CountingError
@@ -46,7 +47,7 @@ def verify(data: bytes, *, key: str | None = None, witness: Witnessed = None, co
     with expecting_export("audit.json"):
         _check_log(report, files, head, signer)
         if not report.faults:
-            report.notes += [describe_gap(gap) for gap in list_gaps(files)]
+            report.notes += [describe_gap(gap, UTC) for gap in list_gaps(files)]
     for folder in manifest.get("decisions", []):
         try:
             check_decision(report, files, folder)

@@ -6,6 +6,7 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel.findings import Finding
+from govern.kernel.local_time import zone_here
 from govern.services.audit import signals
 from govern.services.audit.models import AuditEntry, AuditSeal
 from govern.services.audit.queries.payloads import read_afterwards
@@ -22,7 +23,7 @@ def list_gaps() -> list[Gap]:
 def check_gaps() -> Finding:
     """Name each gap. One that the log admits is no fault, and is never forgotten."""
     gaps = list_gaps()
-    return Finding("audit log: gaps after a restore", len(gaps), notes=[describe_gap(gap) for gap in gaps])
+    return Finding("audit log: gaps after a restore", len(gaps), notes=[describe_gap(gap, zone_here()) for gap in gaps])
 
 
 def find_unconfirmed_restore() -> datetime | None:

@@ -6,7 +6,7 @@ new name, and an entry says which name it continues.
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, tzinfo
 from hashlib import sha256
 from typing import Any
 
@@ -43,9 +43,11 @@ def name_after_restore(old_name: str, restored_at: datetime) -> str:
     return origin_of(sha256(canonical_bytes([old_name, restored_at])).digest())
 
 
-def describe_gap(gap: Gap) -> str:
+def describe_gap(gap: Gap, zone: tzinfo) -> str:
     """Say it as the commands print it."""
+    since = gap.since.astimezone(zone)
+    until = gap.until.astimezone(zone)
     return (
-        f"A backup was restored: whatever was done between {gap.since:%Y-%m-%d %H:%M} and {gap.until:%Y-%m-%d %H:%M} "
-        f"UTC is missing. The log {gap.old_name} goes on as {gap.name}."
+        f"A backup was restored: whatever was done between {since:%Y-%m-%d %H:%M} and {until:%Y-%m-%d %H:%M} "
+        f"{zone} is missing. The log {gap.old_name} goes on as {gap.name}."
     )
