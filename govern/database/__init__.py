@@ -1,6 +1,7 @@
 """How SQLite and PostgreSQL are driven. Models, queries, actions and migrations import these names from here."""
 
 from govern.database.columns import Folded, Instant, at_this_instant, choice_type, holds_text, in_year
+from govern.database.days import start_of_day_here
 from govern.database.engines import prepare
 from govern.database.rows import columns_referring_to, fetch, find_referred, upsert_into
 from govern.database.sqlite import PoolByMode
@@ -38,6 +39,7 @@ __all__ = [
     "set_mode",
     "short_read",
     "short_write",
+    "start_of_day_here",
     "start_writing",
     "upsert_into",
 ]

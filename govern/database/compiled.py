@@ -93,6 +93,7 @@ class _Plan:
         self.sql = str(compiled)
         self.order: Sequence[str] | None = compiled.positiontup
         self.fixed = dict(compiled.params)
+        self.read_each_time = {name: bind.callable for bind, name in compiled.bind_names.items() if bind.callable}
         self.going_in = {
             name: process
             for bind, name in compiled.bind_names.items()
@@ -112,6 +113,8 @@ class _Plan:
     def bind(self, values: Mapping[str, Any]) -> Any:
         """``values`` as the driver wants them."""
         bound = {**self.fixed, **values}
+        for name, read in self.read_each_time.items():
+            bound[name] = read()
         for name, process in self.going_in.items():
             bound[name] = process(bound[name])
         return bound if self.order is None else [bound[name] for name in self.order]

@@ -11,6 +11,7 @@ from weakref import WeakKeyDictionary
 from sqlalchemy import Connection, Dialect, Engine, PoolProxiedConnection, QueuePool, event
 
 from govern.config import SettingsError
+from govern.database.days import start_of_day_on_sqlite
 from govern.database.transactions import is_reading
 from govern.kernel.texts import fold
 
@@ -108,6 +109,7 @@ PRAGMAS = (
 def set_up_sqlite(dbapi: Any, _record: Any) -> None:
     dbapi.isolation_level = None  # the driver never begins by itself; the begin listener does
     dbapi.create_function("folded", 1, lambda text: text and fold(text), deterministic=True)
+    dbapi.create_function("start_of_day", 2, start_of_day_on_sqlite, deterministic=True)
     cursor = dbapi.cursor()
     for pragma in PRAGMAS:
         cursor.execute(f"PRAGMA {pragma}")

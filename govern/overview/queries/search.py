@@ -25,7 +25,7 @@ from sqlalchemy import (
     union_all,
 )
 
-from govern.database import Instant, holds_text, in_year
+from govern.database import Instant, holds_text, in_year, start_of_day_here
 from govern.extensions import db
 from govern.finance.invoices.models import Invoice
 from govern.finance.ledger.rules.access import may_read_books
@@ -141,8 +141,8 @@ def _newest_of_each_kind(found: Any, search: Search) -> Select[*tuple[Any, ...]]
     match_rank = func.row_number().over(partition_by=[found.c.kind, found.c.key], order_by=found.c.worse)
     matches = select(found, match_rank.label("best")).subquery("once")
 
-    day = func.coalesce(func.date(matches.c.at), matches.c.day)
-    newest_first = [nulls_last(day.desc()), matches.c.title, matches.c.key]
+    at = func.coalesce(matches.c.at, start_of_day_here(matches.c.day))
+    newest_first = [nulls_last(at.desc()), matches.c.title, matches.c.key]
     position = func.row_number().over(partition_by=matches.c.kind, order_by=newest_first)
     total = func.count().over(partition_by=matches.c.kind)
     ranked = select(matches, position.label("nth"), total.label("total")).where(matches.c.best == 1)

@@ -8,6 +8,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, Row, and_, case, func, or_, select
 from sqlalchemy.orm import aliased
 
+from govern.database import start_of_day_here
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Role
@@ -96,7 +97,7 @@ def list_terms(  # noqa: PLR0913 - its filters
 def _held_on(post: Any, day: Any) -> ColumnElement[bool]:
     """Condition: the appointment was in force on a day that may have passed, whatever became of it since."""
     lasted = or_(post.valid_to.is_(None), post.valid_to >= day)
-    return and_(post.valid_from <= day, lasted, or_(post.ended_at.is_(None), func.date(post.ended_at) >= day))
+    return and_(post.valid_from <= day, lasted, or_(post.ended_at.is_(None), post.ended_at >= start_of_day_here(day)))
 
 
 def _left_on() -> ColumnElement[date]:

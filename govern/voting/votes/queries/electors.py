@@ -2,8 +2,9 @@
 
 from typing import Any
 
-from sqlalchemy import ColumnElement, FromClause, Select, and_, exists, false, func, or_, select
+from sqlalchemy import ColumnElement, FromClause, Select, and_, exists, false, or_, select
 
+from govern.database import start_of_day_here
 from govern.kernel.actor import Actor, Capacity
 from govern.people.accounts.models import Appointment
 from govern.people.bodies.models import Seat
@@ -57,7 +58,7 @@ def _holds_during_vote(post: FromClause) -> ColumnElement[bool]:
     return and_(
         post.c.ended_at.is_(None),
         post.c.awaits.is_(None),
-        post.c.valid_from <= func.date(_VOTE.c.closes_at),
+        start_of_day_here(post.c.valid_from) < _VOTE.c.closes_at,
         or_(post.c.valid_to.is_(None), post.c.valid_to >= _VOTE.c.record_date),
     )
 
