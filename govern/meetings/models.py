@@ -111,7 +111,8 @@ class Meeting(Model):
         """Whether its minutes were approved outside Govern. Then ``approved_at`` is only when they were recorded."""
         if not self.recorded or self.circulated_at is None or self.corrections_until is None:
             return False
-        # Such minutes get no time for corrections, where all others get ten days.
+        # Such minutes get no time for corrections, where all others get ten days. Their last day is the cluster's
+        # yesterday, which in no zone is later than the day in UTC.
         return self.corrections_until <= self.circulated_at.date()
 
     @property

@@ -13,6 +13,7 @@ from govern.extensions import db
 from govern.kernel.errors import NotFoundError
 from govern.people.members.models import Member
 from govern.people.members.queries.register import member_card, on_the_roll
+from govern.services.cluster.queries import day_here
 from govern.standards.models import Answer, Waiting
 from govern.standards.queries.evidence import concerns, is_newest, list_proofs
 from govern.standards.queries.questions import Catalogue, Question, Questionnaire, get_catalogue
@@ -73,7 +74,7 @@ class CommitmentLine:
         starts = [self.question.since, joined]
         if request := self.objection:
             if self.state is State.REFUSED and request.checked_at:
-                starts.append(request.checked_at.date())
+                starts.append(day_here(request.checked_at))
             else:
                 starts.append(request.until)
         return max(day for day in starts if day) + ANSWER_PERIOD

@@ -14,6 +14,7 @@ from govern import database
 from govern.database import compiled
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.local_time import time_here
 from govern.services.jobs import signals
 from govern.services.jobs.models import Job, Submission
 from govern.services.jobs.rules import (
@@ -182,8 +183,9 @@ def forget_done(_arguments: Mapping[str, Any]) -> None:
 
 
 def plan_daily() -> None:
-    """Queue today's run of every job that is done once a day (UTC); for the worker, in the caller's transaction."""
-    day = clock.now().date().isoformat()
+    """Queue today's run of every job that is done once a day; for the worker, in the caller's transaction."""
+    # The cluster's day: a status or a merger takes effect at its midnight, and the jobs ask which day it is there.
+    day = time_here(clock.now()).date().isoformat()
     wanted = {f"daily:{kind}:{day}": kind for kind in signals.daily_jobs.all()}
     with database.short_read() as connection:
         planned = set(connection.scalars(select(Job.key).where(Job.key.in_(wanted))))
