@@ -24,6 +24,7 @@ from govern.reviews.actions.answers import answer_review
 from govern.reviews.actions.clocks import record_deemings
 from govern.reviews.models import Review
 from govern.reviews.rules.clock import Answer
+from govern.services.cluster.actions import change_profile
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.documents.queries.issued import check_fixed
@@ -142,9 +143,10 @@ def test_nothing_that_happens_later_changes_an_issued_document(hall):
 
     with hall.at(40 * 24 * 60):
         set_billing(hall.house["staff"], SENDER, from_day=today_here())
-    get_cluster().locale = "pt_PT"
-    get_cluster().zone = "Asia/Bangkok"
-    get_cluster().name = "Another name"
+        # In Bangkok the minutes were signed a day later than in Chicago.
+        changed = {"locale": "pt_PT", "zone": "Asia/Bangkok", "name": "Another name"}
+        others = {"legal_form": "", "territory": "", "founded_on": None, "currency": "EUR", "help_email": ""}
+        change_profile(hall.house["staff"], get_cluster(), **changed, **others)
     db.session.get_one(Body, hall.meeting.body_id).name = "Another body"
     db.session.get_one(User, hall.house.people["petra"]).locale = "pt_PT"
     assert [hall.get(path).data for path in paths] == issued

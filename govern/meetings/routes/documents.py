@@ -21,7 +21,7 @@ from govern.meetings.routes.minutes_text import describe_minutes, list_addenda, 
 from govern.meetings.rules.approval import find_chair
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.meetings.rules.seal import EXTRACT_DOCUMENT, MINUTES_DOCUMENT, item_part
-from govern.services.cluster.queries import day_here, find_logo
+from govern.services.cluster.queries import day_at_the_time, day_here, find_logo
 from govern.services.documents.handlers.rendering import as_issued, draft_block, draft_part, draft_wording
 from govern.services.documents.queries.issued import get_issued
 from govern.services.documents.rules.wording import Addition, Copy, Issued, Wording, with_parts
@@ -128,7 +128,7 @@ def _list_additions(found: Minutes, lines: Sequence[ItemLine]) -> list[Addition]
         text = f"{row.text} ({row.by})"
         if row.item is not None:
             text = _("On item %(item)s: %(text)s", item=row.item.position, text=text)
-        additions.append(Addition(day_here(row.at), text, corrects=True))
+        additions.append(Addition(day_at_the_time(row.at), text, corrects=True))
     for line in lines:
         additions += _list_annulments(meeting, line)
     if meeting.signed_at is not None:
@@ -137,10 +137,10 @@ def _list_additions(found: Minutes, lines: Sequence[ItemLine]) -> list[Addition]
             text = _("%(name)s, chair of the meeting, signed the minutes in Govern.", name=meeting.signed_by)
         else:
             text = _("%(name)s signed the minutes in Govern.", name=meeting.signed_by)
-        additions.append(Addition(day_here(meeting.signed_at), text))
+        additions.append(Addition(day_at_the_time(meeting.signed_at), text))
     if meeting.writer_signed_at is not None:
         text = _("%(name)s, who wrote the minutes, signed them in Govern.", name=facts_of(found)["writer"])
-        additions.append(Addition(day_here(meeting.writer_signed_at), text))
+        additions.append(Addition(day_at_the_time(meeting.writer_signed_at), text))
     return additions
 
 
@@ -157,7 +157,7 @@ def _list_annulments(meeting: Meeting, line: ItemLine) -> list[Addition]:
             text = _(
                 "Decision %(number)s (item %(item)s) was annulled.", number=decision.number, item=line.item.position
             )
-            additions.append(Addition(day_here(annulled_at), text, corrects=True))
+            additions.append(Addition(day_at_the_time(annulled_at), text, corrects=True))
     return additions
 
 

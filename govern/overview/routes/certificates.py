@@ -19,7 +19,7 @@ from govern.overview.routes.decision_rows import OUTCOMES
 from govern.overview.rules.access import may_read_dossier
 from govern.reviews.queries.reviews import reviews_of
 from govern.services.audit.queries.checkpoints import list_cosignatures, prove_witnessed
-from govern.services.cluster.queries import day_here
+from govern.services.cluster.queries import day_at_the_time, day_here
 from govern.services.documents.actions.fixing import fix_documents
 from govern.services.documents.handlers.rendering import as_issued, draft_block, draft_wording
 from govern.services.documents.queries.issued import get_issued
@@ -114,7 +114,7 @@ def _witnesses(decision_id: int) -> list[Addition]:
             key=cosignature.key,
             signature=in_fours(cosignature.line.split()[-1]),
         )
-        additions.append(Addition(day_here(cosignature.signed_at), text))
+        additions.append(Addition(day_at_the_time(cosignature.signed_at), text))
     return additions
 
 

@@ -20,7 +20,7 @@ from govern.kernel.countries import country_of_zone
 from govern.kernel.errors import GovernError
 from govern.kernel.messages import Message
 from govern.services.audit.models import AuditEntry
-from govern.services.audit.queries.payloads import read_afterwards
+from govern.services.audit.queries.payloads import read_afterwards, read_payloads
 from govern.services.cluster import signals
 from govern.services.cluster.models import Cluster, Department, Holiday, Logo, NumberSeries, StageChange
 from govern.services.cluster.rules.settings import Extra
@@ -97,6 +97,25 @@ def today_here() -> date:
 def day_here(instant: datetime) -> date:
     """Return the day of an instant in the cluster's time zone."""
     return clock.local_day(instant, get_cluster().zone)
+
+
+def day_at_the_time(instant: datetime) -> date:
+    """Return the day of an instant in the zone that the cluster had then, for documents that must never change."""
+    for changed_at, zone_before in _list_zone_changes():
+        if instant < changed_at:
+            return clock.local_day(instant, zone_before)
+    return day_here(instant)
+
+
+def _list_zone_changes() -> list[tuple[datetime, str]]:
+    """Return when the zone was changed and what it was before, the oldest first. A request reads them only once."""
+    if "zone changes" not in db.session.info:
+        changes = []
+        for entry in read_payloads(("cluster.changed",)):
+            if zone_before := entry["with"]["before"].get("zone"):
+                changes.append((datetime.fromisoformat(entry["at"]), zone_before))
+        db.session.info["zone changes"] = changes
+    return list(db.session.info["zone changes"])
 
 
 def country_here() -> str:

@@ -9,7 +9,7 @@ from werkzeug.wrappers import Response
 from govern.kernel.errors import NotFoundError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.queries.checkpoints import list_cosignatures
-from govern.services.cluster.queries import day_here, get_cluster
+from govern.services.cluster.queries import day_at_the_time, get_cluster
 from govern.services.documents.queries.signatures import list_signed_files
 from govern.services.documents.rules.wording import Addition
 from govern.voting.votes import signals
@@ -76,7 +76,7 @@ def tell_annulment(decision_id: int, *, with_reason: bool) -> list[Addition]:
         text = _("This decision was annulled by %(name)s. Reason: %(reason)s", name=name, reason=annulment.reason)
     else:
         text = _("This decision was annulled by %(name)s.", name=name)
-    return [Addition(day_here(annulment.annulled_at), text, corrects=True)]
+    return [Addition(day_at_the_time(annulment.annulled_at), text, corrects=True)]
 
 
 @bp.get("/<int:vote_id>/certificate")
