@@ -19,6 +19,7 @@ from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.clock import at_local, frozen_at
 from govern.people.accounts.models import User
 from tests.support import factories
+from tests.support.factories import ZONE
 from tests.support.pages import is_empty
 
 DAY = date(2025, 5, 2)
@@ -245,7 +246,7 @@ def test_the_last_period_that_is_over_and_open_is_offered(app, keys, today, clos
     if end:
         close_period(SYSTEM, name="Before", last_on=end, today=date.fromisoformat(today))
         db.session.commit()
-    with frozen_at(at_local(date.fromisoformat(today), time(9), "Europe/Lisbon")):
+    with frozen_at(at_local(date.fromisoformat(today), time(9), ZONE)):
         page = browse(app, keys["treasurer"]).get("/ledger/closings").text
     assert f'value="{offered[0]}"' in page
     assert f"Before closing: {offered[1]}<" in page

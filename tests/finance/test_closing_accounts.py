@@ -13,6 +13,7 @@ from govern.people.accounts.rules.appointments import Awaits
 from govern.services.notifications.models import Mail
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.factories import ZONE
 from tests.support.pages import text_in
 
 
@@ -28,7 +29,7 @@ def house(app, at_d):
 
 
 def today():
-    return clock.today("Europe/Lisbon")
+    return clock.today(ZONE)
 
 
 def leave(client, person, **typed):

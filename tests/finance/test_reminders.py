@@ -26,10 +26,9 @@ from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.reminders import ReminderStage, due_stage
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.factories import ZONE
 from tests.support.pages import leads_to
 from tests.support.votes import YES, simple
-
-ZONE = "Europe/Lisbon"
 
 
 @pytest.fixture
@@ -60,15 +59,15 @@ def morning_before(vote, days):
 
 def test_stages_follow_the_calendar_of_the_zone_also_over_a_change_of_the_clock():
     opens = datetime(2026, 10, 12, 9, 0, tzinfo=UTC)
-    closes = clock.at_local(date(2026, 10, 26), time(17), ZONE)  # summer time ends on the 25th
-    last = clock.at_local(date(2026, 10, 25), time(9), ZONE)
-    assert last.hour == 9  # UTC: the zone's own nine o'clock, after the change
+    closes = clock.at_local(date(2026, 11, 2), time(17), ZONE)  # summer time ends on 1 November
+    last = clock.at_local(date(2026, 11, 1), time(9), ZONE)
+    assert last.hour == 15  # UTC: the zone's own nine o'clock, after the change
     stages = {
         opens - timedelta(seconds=1): None,
         opens: ReminderStage.OPENED,
         opens + timedelta(days=1): None,
-        clock.at_local(date(2026, 10, 23), time(9), ZONE) - timedelta(seconds=1): None,
-        clock.at_local(date(2026, 10, 23), time(9), ZONE): ReminderStage.THREE_DAYS,
+        clock.at_local(date(2026, 10, 30), time(9), ZONE) - timedelta(seconds=1): None,
+        clock.at_local(date(2026, 10, 30), time(9), ZONE): ReminderStage.THREE_DAYS,
         last - timedelta(seconds=1): ReminderStage.THREE_DAYS,
         last: ReminderStage.LAST_DAY,
         closes - timedelta(seconds=1): ReminderStage.LAST_DAY,

@@ -31,8 +31,10 @@ from govern.people.accounts.queries.people import list_representatives
 from govern.people.interests.actions import confirm
 from govern.people.interests.queries import is_due
 from govern.people.members.models import Member
+from govern.services.cluster.queries import today_here
 from govern.voting.votes.actions.casting import cast_by_key
 from govern.voting.votes.rules.lifecycle import Choice
+from tests.support.factories import ZONE
 
 CHROMIUM = shutil.which("chromium") or shutil.which("chromium-browser")
 AXE = next((Path(__file__).parents[1] / "vendor").glob("axe-core-*/axe.min.js"))
@@ -138,7 +140,7 @@ class House:
         with self.app.app_context():
             database.set_mode(database.WRITE)
             member = db.session.scalar(select(Member).where(Member.code == code))
-            rows = list_representatives(member.id, clock.today("Europe/Lisbon"))
+            rows = list_representatives(member.id, today_here())
             user = next(person for appointment, person in rows if appointment.role is Role.DELEGATE)
             actor = Actor(
                 user_id=user.id,
@@ -182,7 +184,7 @@ def founded(tmp_path, monkeypatch):
         monkeypatch.setenv(f"GOVERN_{name}", value)
     who = {
         "name": "Harbour Health Cluster",
-        "zone": "Europe/Lisbon",
+        "zone": ZONE,
         "currency": "EUR",
         "admin-email": "ada@example.org",
     }

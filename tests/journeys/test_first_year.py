@@ -13,6 +13,7 @@ from openpyxl import Workbook
 
 from govern.kernel import clock
 from tests.journeys.conftest import Visitor
+from tests.support.factories import ZONE
 
 ACCOUNT = "PT50000201231234567890154"
 DUES = {"Clinics": 900, "Hospitals": 2400, "Recovery hotels": 1200}
@@ -124,7 +125,7 @@ def ada(founded, browser):
 def at(house, day):
     """Put the clock forward to the morning of a day."""
     house.ahead = timedelta()
-    house.ahead = timedelta(days=(day - clock.today("Europe/Lisbon")).days)
+    house.ahead = timedelta(days=(day - clock.today(ZONE)).days)
 
 
 def bring_members(ada, house):

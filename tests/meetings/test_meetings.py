@@ -78,7 +78,7 @@ def test_the_call_invites_seat_holders_once_and_tells_them(house):
     ]
     sent = mails("meeting-called")
     assert len(sent) == 3
-    assert sent[0].subject == "Notice: Board meeting, Mon 30 Nov 2026, 14:00 (Lisbon)"
+    assert sent[0].subject == "Notice: Board meeting, Mon 30 Nov 2026, 14:00 (Chicago)"
     letter = db.session.scalars(select(Mail.text).where(Mail.key.startswith("meeting-called"))).first()
     assert "1. Room for the secretariat\n   Choose between two offers." in letter
     logged = db.session.scalars(select(AuditEntry.action).where(AuditEntry.object_kind == "meeting")).all()

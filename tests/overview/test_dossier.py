@@ -2,7 +2,7 @@
 
 import re
 import time
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 from io import BytesIO
 
 import pypdf
@@ -35,6 +35,7 @@ from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import contests as contests_material
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.factories import ZONE
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
 TEXT = "The harbour gets a new lamp."
@@ -152,7 +153,7 @@ def test_what_closes_as_the_year_ends_is_dated_by_its_last_day(app, house):
     """24:00 on 31 December is not the first minute of January, on no page and no paper."""
     with clock.frozen_at(datetime(2026, 12, 28, 9, tzinfo=UTC)):
         vote = story.prepare(house, story.adopt(house, story.simple()), title="Lamp")
-        open_vote(house.staff, vote, closes_at=datetime(2027, 1, 1, tzinfo=UTC))
+        open_vote(house.staff, vote, closes_at=clock.end_of_day(date(2026, 12, 31), ZONE))
     with story.after_closing(vote):
         number, address = declare(house.staff, vote).number, f"/votes/{vote.id}/certificate"
         client = app.test_client().as_user(house.staff_user.id, "staff")

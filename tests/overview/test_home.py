@@ -16,6 +16,7 @@ from govern.voting.votes.actions.opening import open_vote
 from tests.support import factories as make
 from tests.support import votes as story
 from tests.support.dues import billed
+from tests.support.factories import ZONE
 from tests.support.pages import figures
 
 OVERDUE = "/tasks/?owner=all&amp;show=overdue"
@@ -81,9 +82,9 @@ def test_a_vote_until_midnight_ends_on_the_day_before(app, at_d):
     house = story.found(members=["M01"], weights=False)
     vote = story.prepare(house, story.adopt(house, story.simple()))
     last = date(2026, 12, 31)
-    open_vote(house.staff, vote, closes_at=clock.end_of_day(last, "Europe/Lisbon"))
+    open_vote(house.staff, vote, closes_at=clock.end_of_day(last, ZONE))
     delegate, staff, member = house.delegates["M01"].id, house.staff_user.id, house.members["M01"].id
-    with clock.frozen_at(clock.start_of_day(last - timedelta(days=3), "Europe/Lisbon")):
+    with clock.frozen_at(clock.start_of_day(last - timedelta(days=3), ZONE)):
         page = app.test_client().as_user(delegate).get("/").text
         assert "until Thu 31 Dec 2026, 24:00, in 3 days" in page
         assert 'class="tag warn"' in page

@@ -28,6 +28,7 @@ from govern.voting.votes.queries.register import acts_of
 from govern.voting.votes.rules.decisions import ActKind
 from tests.support import contests, factories
 from tests.support import votes as story
+from tests.support.factories import ZONE
 from tests.support.votes import NO, YES, simple
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
@@ -58,7 +59,7 @@ def state(decision, day):
 
 
 def today():
-    return clock.today("Europe/Lisbon")
+    return clock.today(ZONE)
 
 
 def found_in(actor, day, text="", wanted=None, **chosen):
@@ -68,7 +69,7 @@ def found_in(actor, day, text="", wanted=None, **chosen):
 
 def test_a_decision_is_superseded_by_a_later_one_from_its_day_on(house, rule):
     first, second = decided(house, rule), decided(house, rule)
-    day = clock.local_day(second.decided_at, "Europe/Lisbon")
+    day = clock.local_day(second.decided_at, ZONE)
     enter_act(house.staff, first, ActKind.SUPERSEDED, by=second.number, effective_on=day + DAY, reason="New budget")
     assert state(first, day) is DecisionState.IN_FORCE
     assert state(first, day + DAY) is DecisionState.SUPERSEDED
@@ -78,7 +79,7 @@ def test_a_decision_is_superseded_by_a_later_one_from_its_day_on(house, rule):
 
 def test_a_stay_ends_by_itself_or_is_lifted(house, rule):
     first, second = decided(house, rule), decided(house, rule)
-    day = clock.local_day(first.decided_at, "Europe/Lisbon")
+    day = clock.local_day(first.decided_at, ZONE)
     stay = {"effective_on": day, "reason": "Appeal A-1"}
     enter_act(house.staff, first, ActKind.STAYED, ends_on=day + 3 * DAY, **stay)
     lifted = enter_act(house.staff, second, ActKind.STAYED, **stay)
@@ -103,7 +104,7 @@ def test_a_stay_ends_by_itself_or_is_lifted(house, rule):
 )
 def test_what_cannot_be_entered_is_refused(house, rule, given, message):
     first, second = decided(house, rule), decided(house, rule)
-    day = clock.local_day(first.decided_at, "Europe/Lisbon")
+    day = clock.local_day(first.decided_at, ZONE)
     values = {"kind": ActKind.RESCINDED, "by": second.number, "effective_on": 0, "reason": "Mistake"} | given
     values["effective_on"] = day + values["effective_on"] * DAY
     if values["by"] == "own":
@@ -114,7 +115,7 @@ def test_what_cannot_be_entered_is_refused(house, rule, given, message):
 
 def test_nothing_is_taken_from_what_had_no_effect_nor_by_it(house, rule):
     adopted, rejected = decided(house, rule), decided(house, rule, choice=NO)
-    day = clock.local_day(rejected.decided_at, "Europe/Lisbon")
+    day = clock.local_day(rejected.decided_at, ZONE)
     with pytest.raises(RuleBrokenError, match="never in force"):
         enter_act(house.staff, rejected, ActKind.STAYED, effective_on=day, reason="x")
     with pytest.raises(RuleBrokenError, match="never in force"):
@@ -128,7 +129,7 @@ def test_nothing_is_taken_from_what_had_no_effect_nor_by_it(house, rule):
 def test_the_register_is_cut_down_to_each_state_and_every_decision_has_exactly_one(house, rule):
     decisions = [decided(house, rule, title=f"Matter {nth}") for nth in range(6)]
     decisions.append(decided(house, rule, title="Rejected", choice=NO))
-    day = clock.local_day(decisions[0].decided_at, "Europe/Lisbon")
+    day = clock.local_day(decisions[0].decided_at, ZONE)
     last = decisions[5].number
     enter_act(house.staff, decisions[0], ActKind.SUPERSEDED, by=last, effective_on=day, reason="x")
     enter_act(house.staff, decisions[1], ActKind.STAYED, effective_on=day, reason="x")

@@ -24,6 +24,7 @@ from govern.services.notifications.models import Mail
 from tests.support import factories
 from tests.support.accounts import PASSWORD, found_house, hash_cheaply, is_in, make_session, post, sign_in
 from tests.support.client import counted_statements
+from tests.support.factories import ZONE
 from tests.support.pages import has, leads_to, wrong_fields
 
 
@@ -235,10 +236,10 @@ def test_appointments_hold_from_the_first_to_the_last_day(app, house):
 
     db.session.execute(SignInSession.__table__.update().values(expires_at=clock.now() + timedelta(days=3000)))
     db.session.commit()
-    day = clock.start_of_day(date(2026, 3, 1), "Europe/Lisbon")
+    day = clock.start_of_day(date(2026, 3, 1), ZONE)
     assert roles(day - timedelta(seconds=1)) == frozenset()
     assert roles(day) == {Role.DELEGATE}
-    end = clock.end_of_day(date(2026, 3, 31), "Europe/Lisbon")
+    end = clock.end_of_day(date(2026, 3, 31), ZONE)
     assert roles(end - timedelta(seconds=1)) == {Role.DELEGATE}
     assert roles(end) == frozenset()
 

@@ -21,10 +21,9 @@ from govern.voting.votes.actions.reminders import remind_due
 from govern.voting.votes.models import Ballot
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.factories import ZONE
 from tests.support.pages import has
 from tests.support.votes import simple
-
-ZONE = "Europe/Lisbon"
 
 
 @pytest.fixture

@@ -16,6 +16,7 @@ from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.models import Ballot
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.factories import ZONE
 from tests.support.todo import waiting_for
 from tests.support.votes import YES
 
@@ -32,8 +33,8 @@ def as_delegate(app, house, code):
 
 
 def test_a_confirmation_counts_to_the_same_day_of_the_next_year():
-    assert rules.confirmed_until(date(2026, 11, 20), "Europe/Lisbon") == datetime(2027, 11, 20, tzinfo=UTC)
-    assert rules.confirmed_until(date(2028, 2, 29), "Europe/Lisbon") == datetime(2029, 3, 1, tzinfo=UTC)
+    assert rules.confirmed_until(date(2026, 11, 20), ZONE) == datetime(2027, 11, 20, 6, tzinfo=UTC)
+    assert rules.confirmed_until(date(2028, 2, 29), ZONE) == datetime(2029, 3, 1, 6, tzinfo=UTC)
     now = datetime(2027, 11, 20, tzinfo=UTC)
     assert rules.is_due(now, now, now)
     assert not rules.is_due(now, now + timedelta(microseconds=1), now)
@@ -50,7 +51,7 @@ def test_the_next_ballot_waits_for_the_yearly_confirmation():
         cast_ballot(house.delegate("M01"), vote, YES)
     actions.confirm(house.delegate("M01"))
     cast_ballot(house.delegate("M01"), vote, YES)
-    with clock.frozen_at(datetime(2027, 11, 20, 0, 0, tzinfo=UTC)):
+    with clock.frozen_at(clock.start_of_day(date(2027, 11, 20), ZONE)):
         later = opened(house)
         with pytest.raises(NotAllowedError, match="One click"):
             cast_ballot(house.delegate("M01"), later, YES)
@@ -151,7 +152,7 @@ def test_the_form_declares_and_the_register_shows_it_to_members_and_not_to_liais
 @pytest.mark.usefixtures("app")
 def test_what_has_had_its_last_day_is_neither_in_force_nor_confirmed():
     house = story.found(members=["M01"], weights=False)
-    who, last = house.delegate("M01"), clock.today("Europe/Lisbon")
+    who, last = house.delegate("M01"), clock.today(ZONE)
     actions.declare(who, replace(LINE, until=last), member_id=house.members["M01"].id)
     assert len(queries.list_own(who)) == 1
     with clock.frozen_at(clock.now() + timedelta(days=1)):

@@ -72,7 +72,7 @@ def test_the_notice_is_an_invitation_that_moves_and_ends(app, house, called):
     ends = later + timedelta(hours=2)
     move_meeting(house["staff"], called, starts_at=later, ends_at=ends, place="Hall 2", mode=Mode.HYBRID)
     moved = sent(app)
-    assert [subject for subject, *_rest in moved] == ["Moved: Board meeting, now Mon 30 Nov 2026, 14:30 (Lisbon)"] * 3
+    assert [subject for subject, *_rest in moved] == ["Moved: Board meeting, now Mon 30 Nov 2026, 14:30 (Chicago)"] * 3
     again = moved[0][2]
     assert (again["UID"], again["LOCATION"]) == (event["UID"], "Hall 2")
     assert again["SEQUENCE"] > event["SEQUENCE"]

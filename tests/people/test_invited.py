@@ -1,7 +1,7 @@
 """Whoever is invited and has not accepted gets votes and tasks too, accepts by their link, and can be reminded."""
 
 import re
-from datetime import timedelta
+from datetime import time, timedelta
 from urllib.parse import urlsplit
 
 import pyotp
@@ -38,6 +38,7 @@ from tests.conftest import D
 from tests.support import factories, meetings
 from tests.support import votes as story
 from tests.support.audit import seal_all
+from tests.support.factories import ZONE
 from tests.support.mailbox import Mailbox
 from tests.support.motions import tie
 from tests.support.pages import flashed, has, leads_to, text_in, to_do
@@ -117,7 +118,7 @@ def test_reminders_go_to_the_invited_too_but_not_where_somebody_else_has_to_agre
     open_vote(house)
     box = Mailbox()
     for day in (0, 17, 19):
-        with clock.frozen_at(D + timedelta(days=day, hours=1)):
+        with clock.frozen_at(clock.at_local(D.date() + timedelta(days=day), time(10), ZONE)):
             remind_due()
             told = [mail.to for mail in box.take("vote")]
         assert NIA in told

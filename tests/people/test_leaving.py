@@ -34,6 +34,7 @@ from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.factories import ZONE
 from tests.support.pages import text_in
 from tests.support.todo import waiting_for
 
@@ -66,7 +67,7 @@ def leaves(house, code, on=TODAY, to=MemberStatus.RESIGNED):
 
 def at(day):
     """Noon of a day in the cluster."""
-    return clock.frozen_at(datetime(day.year, day.month, day.day, 12, tzinfo=clock.zone_of("Europe/Lisbon")))
+    return clock.frozen_at(datetime(day.year, day.month, day.day, 12, tzinfo=clock.zone_of(ZONE)))
 
 
 def opened(app, person, path):
@@ -192,7 +193,7 @@ def test_a_proxy_ends_with_the_membership_of_either_side(house, gone):
 
 
 def meeting_on(house, day, body):
-    start = datetime(day.year, day.month, day.day, 10, tzinfo=clock.zone_of("Europe/Lisbon"))
+    start = datetime(day.year, day.month, day.day, 10, tzinfo=clock.zone_of(ZONE))
     values = {"body_id": body.id, "title": f"Meeting of {day}", "created_at": clock.now()}
     meeting = factories.add(Meeting(starts_at=start, ends_at=start + timedelta(hours=2), **values))
     factories.add(

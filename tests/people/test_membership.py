@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy import func, select
 
 from govern.extensions import db
-from govern.kernel import clock
+from govern.kernel import clock, messages
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.meetings.models import AgendaItem, Meeting
@@ -27,7 +27,6 @@ from govern.people.members.models import Application, Category, Criterion, Membe
 from govern.people.members.rules.by_laws import ByLaws
 from govern.people.members.rules.status import MemberStatus
 from govern.people.members.rules.voting_rights import why_no_vote
-from govern.services.notifications.actions.formats import day_text
 from govern.services.notifications.models import Mail
 from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
 from govern.voting.votes.actions.motions import draft_motion
@@ -38,6 +37,7 @@ from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import factories
 from tests.support import membership as shared
+from tests.support.factories import ZONE
 from tests.support.membership import TODAY, applied, brought_to_the_board, browse, decide, member, on_roll
 from tests.support.pages import flashed, text_in
 from tests.support.todo import waiting_for
@@ -77,7 +77,7 @@ def test_an_application_is_admitted_by_the_boards_vote(app, house):
     key, answer_on = found.id, found.answer_on
     assert browse(app, house).post(f"/members/applications/{key}/answer", data={"reasons": ""}).status_code == 303
     received = db.session.scalar(select(Mail.text).where(Mail.key == f"application-received:{key}"))
-    assert f"Answer due by: {day_text(answer_on)}" in received
+    assert f"Answer due by: {messages.shown(answer_on)}" in received
     assert "has been admitted" in db.session.scalar(select(Mail.text).where(Mail.key == f"application-answered:{key}"))
     assert "Membership begins" in visitor.get(address).text
 
@@ -154,7 +154,7 @@ def test_history_is_kept_and_every_day_has_its_status(app, house):
     ]
     assert statuses == ["active", "suspended", "active", "active", None]
     assert north.status is MemberStatus.ACTIVE  # until the day comes
-    with clock.frozen_at(clock.at_local(date(2027, 1, 2), clock.time(9), "Europe/Lisbon")):
+    with clock.frozen_at(clock.at_local(date(2027, 1, 2), clock.time(9), ZONE)):
         assert apply_due_changes() == 1
     assert north.status is MemberStatus.RESIGNED
     with pytest.raises(RuleBrokenError):

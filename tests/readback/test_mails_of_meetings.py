@@ -42,7 +42,7 @@ from tests.support.mailbox import Mailbox
 from tests.support.meetings import START, found, hold, minute, plan, vote_on
 from tests.support.votes import YES, simple
 
-WHEN = "Mon 30 Nov 2026, 14:00 (Lisbon)"
+WHEN = "Mon 30 Nov 2026, 14:00 (Chicago)"
 MEETING = {"Meeting": "Board meeting", "When": WHEN, "Place": "Rua do Cais 4"}
 
 
@@ -67,12 +67,12 @@ def test_a_notice_and_what_follows_it(house):
     mail.says("Choose between two offers.", "Vote: Admit X", meeting.statement)
     mail.never_says("Dismiss.")
     (calendar,) = mail.files.values()
-    assert b"DTSTART:20261130T140000Z" in calendar
+    assert b"DTSTART:20261130T200000Z" in calendar  # 14:00 in Chicago
 
     later = START + timedelta(days=2, hours=1)
     given = {"ends_at": later + timedelta(hours=2), "place": "Town hall", "mode": meeting.mode}
     move_meeting(house["staff"], meeting, starts_at=later, **given)
-    now = MEETING | {"When": "Wed 2 Dec 2026, 15:00 (Lisbon)", "Place": "Town hall"}
+    now = MEETING | {"When": "Wed 2 Dec 2026, 15:00 (Chicago)", "Place": "Town hall"}
     assert box.one("meeting-moved", to=house.to["hana"]).facts == now | {"Previously scheduled for": WHEN}
 
     cancel_meeting(house["staff"], meeting, reason="The hall is flooded")

@@ -2,7 +2,7 @@
 
 from contextlib import contextmanager
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date, time, timedelta
 from urllib.parse import urlsplit
 
 import pytest
@@ -37,6 +37,7 @@ from tests.conftest import D
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.audit import seal_all
+from tests.support.factories import ZONE
 from tests.support.mailbox import Mailbox, Received
 
 TODAY = D.date()
@@ -57,7 +58,7 @@ def appoint(house, role, *, by=None, **given):
 
 
 def after(days):
-    return clock.frozen_at(D + timedelta(days=days))
+    return clock.frozen_at(clock.at_local(TODAY + timedelta(days=days), time(9), ZONE))
 
 
 def work():
@@ -119,7 +120,7 @@ def test_the_days_of_a_deputy(house):
     with after(2):
         work()
         mail = box.one("begins", to=NIA)
-    mail.says("Member M01 (deputy)", "Tue 24 Nov 2026", "Thu 10 Dec 2026, 09:00 (Lisbon)")
+    mail.says("Member M01 (deputy)", "Tue 24 Nov 2026", "Thu 10 Dec 2026, 03:00 (Chicago)")
     assert mail.items == ["- Budget 2027"]
     with after(5):
         work()
@@ -167,7 +168,7 @@ def test_a_lost_authenticator(house):
     box.one("rescue-asked", to=house.marta.email).says("Petra Lund")
     confirm_rescue(factories.actor_of(samir, Capacity.STAFF, Role.SECRETARIAT), request)
     assert request.due_at == D + timedelta(days=1)
-    box.one("rescue-due", to=house.marta.email).says("Sat 21 Nov 2026, 09:00")
+    box.one("rescue-due", to=house.marta.email).says("Sat 21 Nov 2026, 03:00 (Chicago)")
 
 
 @pytest.mark.reads_back(

@@ -1,6 +1,6 @@
 """The mails about votes, read as they leave, say what the record says."""
 
-from datetime import date, timedelta
+from datetime import date, time, timedelta
 from io import BytesIO
 
 import pytest
@@ -37,13 +37,14 @@ from tests.conftest import D
 from tests.support import contests, factories
 from tests.support import votes as story
 from tests.support.audit import seal_all
+from tests.support.factories import ZONE
 from tests.support.mailbox import Mailbox
 from tests.support.motions import tie
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
 TITLE = "A bridge to the <island> & back"
 WORDS = "17. The bridge costs EUR 164,000.50.\n18. It opens on 1 May 2028."
-CLOSES = "Fri 4 Dec 2026, 09:00 (Lisbon)"
+CLOSES = "Fri 4 Dec 2026, 03:00 (Chicago)"
 
 
 @pytest.fixture
@@ -110,7 +111,7 @@ def test_while_a_vote_is_open(house):
     box = Mailbox()
     vote = story.open_now(house, prepare(house))
     for day, subject in ((0, "Vote open"), (11, "Please vote by Fri 4 Dec"), (13, "Last day to vote")):
-        with clock.frozen_at(D + timedelta(days=day)):
+        with clock.frozen_at(clock.at_local(D.date() + timedelta(days=day), time(9), ZONE)):
             remind_due()
             mail = box.one("vote", to=house.to["M01"])
         assert mail.subject.startswith(subject)
@@ -128,7 +129,7 @@ def test_while_a_vote_is_open(house):
 
     extend_vote(house.staff, vote, closes_at=D + timedelta(days=16), reason="A storm")
     mail = box.one("vote-extended", to=house.to["M01"])
-    assert mail.facts == {"Question": TITLE, "Closes": "Sun 6 Dec 2026, 09:00 (Lisbon)"}
+    assert mail.facts == {"Question": TITLE, "Closes": "Sun 6 Dec 2026, 03:00 (Chicago)"}
     mail.says("A storm")
 
     withdraw_vote(house.staff, vote, reason="The sum is wrong")

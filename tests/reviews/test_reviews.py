@@ -26,8 +26,9 @@ from govern.services.notifications.models import Mail
 from govern.tasks.queries.tasks import tasks_of
 from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories as make
+from tests.support.factories import ZONE
 from tests.support.pages import figures_in, has, leads_to, text_in
-from tests.support.reviews import DAY_0, ZONE, _world, budget, decide, list_reviews, on_day, review, state
+from tests.support.reviews import DAY_0, _world, budget, decide, list_reviews, on_day, review, state
 from tests.support.todo import waiting_for
 
 AT_NOON = time(12)
@@ -45,7 +46,7 @@ def test_clocks_start_for_the_departments_in_scope_and_the_rest_is_executable(wo
     assert sorted(code for department, code in started if department == tourism) == ["L2", "L3", "L4", "L6"]
     assert sorted(code for department, code in started if department == health) == ["L5", "L6", "L7"]
     ends = {r.ends_at for r in reviews_of(world["decision"])}
-    assert {at.isoformat() for at in ends} == {"2026-11-08T00:00:00+00:00"}  # 24:00 of day 15, after summer time
+    assert {at.isoformat() for at in ends} == {"2026-11-08T06:00:00+00:00"}  # 24:00 of day 15, after summer time
     effect = states_of([world["decision"]])[world["decision"]]
     assert effect.of("L1").state is effect.of("L8").state is EffectState.EFFECTIVE
     assert effect.of("L6").state is EffectState.UNDER_REVIEW
@@ -268,7 +269,7 @@ def test_the_register_costs_the_same_at_any_size(lite_app):
             "subject_kind": "budget_line",
             "days": 15,
             "notified_at": clock.now(),
-            "ends_at": datetime.fromisoformat("2026-11-08T00:00:00+00:00"),
+            "ends_at": datetime.fromisoformat("2026-11-08T06:00:00+00:00"),
         }
         seen = set()
         for start, rows in ((0, 10), (10, 90), (100, 900)):

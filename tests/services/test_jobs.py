@@ -32,6 +32,7 @@ from govern.services.jobs.models import Job
 from govern.services.jobs.rules import KEPT_DONE, LEASE, MOST_TRIES, wait_before_next
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.models import Mail
+from tests.support import factories
 
 ROOT = Path(__file__).resolve().parents[2]
 JOBS, PROCESSES = 100, 4
@@ -211,12 +212,14 @@ def test_a_kind_has_one_handler(app):
         signals.jobs.fill(app, {"test.note": len})
 
 
-def test_daily_jobs_run_once_a_day(app, monkeypatch):
+def test_daily_jobs_run_once_on_each_day_of_the_cluster(app, monkeypatch):
+    factories.cluster()
+    db.session.commit()
     ran = []
     monkeypatch.setattr(signals, "daily_jobs", KeyedSlot())
     signals.daily_jobs.fill(app, {"test.daily": ran.append})
-    start = clock.now().replace(hour=8)
-    for hours, times in ((0, 1), (3, 1), (26, 2)):
+    start = clock.start_of_day(clock.today(factories.ZONE), factories.ZONE)
+    for hours, times in ((0, 1), (23, 1), (24, 2)):
         with clock.frozen_at(start + timedelta(hours=hours)):
             plan_daily()
             db.session.commit()

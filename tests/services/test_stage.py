@@ -17,6 +17,7 @@ from govern.voting.bylaws.rules.terms import Terms
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.client import refused_by_database
+from tests.support.factories import ZONE
 from tests.support.pages import has, text_in
 
 FORM = {"stage": "exploring", "valid_from": "2026-11-02", "reason": "a first round of talks"}
@@ -32,7 +33,7 @@ def petra(app, at_d):
 
 
 def today():
-    return clock.today("Europe/Lisbon")
+    return clock.today(ZONE)
 
 
 def test_exploring_offers_only_a_consultative_poll():

@@ -1,12 +1,13 @@
 """Somebody who is no competitor accepts or returns evidence, and decides on requests."""
 
-from datetime import timedelta
+from datetime import time, timedelta
 
 import pytest
 
 from govern.extensions import db
+from govern.kernel import clock
 from tests.support import factories as make
-from tests.support.commitments import TODAY, add, client_of, file, mails, say, staff_of, state
+from tests.support.commitments import TODAY, add, client_of, file, line_of, mails, say, staff_of, state
 from tests.support.pages import figures, to_do
 
 
@@ -74,3 +75,11 @@ def test_whom_the_committee_names_checks_everybody_but_competitors(world, piece,
     assert checker.get("/papers/on/evidence-1").status_code == (200 if checks else 403)
     checker.post(f"{piece}/verdict", data={"verdict": "accepted"})
     assert state(world, "lumen", "C-05") == ("shown" if checks else "submitted")
+
+
+def test_the_time_to_answer_runs_from_the_clusters_day_of_a_refusal(world):
+    lumen, refused_on = client_of(world, "lumen"), TODAY + timedelta(days=3)
+    say(lumen, world, "lumen", "A-01", "exempt", reason="We do no surgery.")
+    with clock.frozen_at(clock.at_local(refused_on, time(20), make.ZONE)):
+        staff_of(world).post("/standards/requests/1", data={"verdict": "returned", "note": "You do."})
+        assert line_of(world, "lumen", "A-01").due_on(None) == refused_on + timedelta(days=90)

@@ -70,8 +70,12 @@ def staff_of(world):
 
 def state(world, name, code, days=0):
     """Where a member stands with a clause, so many days from today."""
+    return line_of(world, name, code, days).state
+
+
+def line_of(world, name, code, days=0):
     lines = open_book(TODAY + timedelta(days=days), world[name]).lines_of(find_party(world[name]))
-    return next(line for line in lines if line.clause.code == code).state
+    return next(line for line in lines if line.clause.code == code)
 
 
 def mails(to):

@@ -20,6 +20,9 @@ from govern.services.audit.handlers import enter_as_found
 from govern.services.cluster.models import Cluster, Department
 from govern.services.cluster.rules.settings import Extra
 
+ZONE = "America/Chicago"
+"""Far from UTC and with daylight saving, so that an hour or a day taken in UTC shows. The demo is in Lisbon."""
+
 
 def add(row):
     db.session.add(row)
@@ -38,7 +41,7 @@ def cluster(**given):
     values = {
         "id": 1,
         "name": "Aurel Coast Health Cluster",
-        "zone": "Europe/Lisbon",
+        "zone": ZONE,
         "currency": "EUR",
         "help_email": "help@example.org",
         "extras": " ".join(Extra),

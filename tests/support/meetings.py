@@ -1,7 +1,7 @@
 """A small cluster that meets: an assembly of three members, a board of a chair and two members' seats."""
 
 from dataclasses import dataclass, field
-from datetime import UTC, date, datetime, timedelta
+from datetime import date, time, timedelta
 
 from lxml import html
 from sqlalchemy import select
@@ -26,7 +26,7 @@ from govern.voting.votes.actions.preparing import prepare_vote
 from tests.support import factories as make
 from tests.support.worlds import copied
 
-START = datetime(2026, 11, 30, 14, tzinfo=UTC)
+START = clock.at_local(date(2026, 11, 30), time(14), make.ZONE)
 AGENDA = (
     ("Room for the secretariat", ItemKind.DECISION, "Choose between two offers."),
     ("Calendar", ItemKind.INFORMATION, "Take note of the dates."),

@@ -16,8 +16,8 @@ from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.models import Decision, Motion, Vote
 from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories as make
+from tests.support.factories import ZONE
 
-ZONE = "Europe/Lisbon"
 DAY_0 = date(2026, 10, 23)
 
 

@@ -87,6 +87,14 @@ def test_it_takes_both_and_stays_visible(house):
         assert (words in shown, words in note) == (True, True)
 
 
+def test_an_acceptance_is_noted_with_the_clusters_day(house):
+    past_govern(RENAMED)
+    with clock.frozen_at(D + timedelta(hours=17)):  # 20:00 in Chicago, and the next day in UTC
+        accept_all(house)
+        (note,) = [note for finding in run_checks() for note in finding.notes]
+    assert "Accepted on 2026-11-20" in note
+
+
 @pytest.mark.parametrize(
     "harm",
     [

@@ -22,6 +22,7 @@ from govern.tasks.actions.tasks import accept_task, complete_task, correct_task,
 from govern.tasks.queries.goals import get_goal
 from govern.tasks.rules import GoalState, Owner, goal_state
 from tests.support import factories as make
+from tests.support.factories import ZONE
 from tests.support.meetings import START, found, plan
 from tests.support.tasks import TODAY, _world
 
@@ -48,7 +49,7 @@ def set_goal(world, **other):
 
 
 def stands(task):
-    return goal_state(task.state, task.due_on, get_goal(task.id), clock.today("Europe/Lisbon"))
+    return goal_state(task.state, task.due_on, get_goal(task.id), clock.today(ZONE))
 
 
 @pytest.mark.parametrize(

@@ -20,6 +20,7 @@ from govern.tasks.models import Task, TaskEvent
 from govern.tasks.queries.shared import list_parts
 from govern.tasks.rules import TaskState, Terms
 from tests.support import factories as make
+from tests.support.factories import ZONE
 from tests.support.pages import has, text_in
 from tests.support.tasks import TODAY, _world, assign, share
 
@@ -75,7 +76,7 @@ def test_a_series_is_announced_before_a_merger_and_when_it_passes_on(world):
     [holding] = list_holdings(world["lumen"], TODAY)
     assert "future tasks will go to the successor" in str(holding.detail)
     merge(world)
-    with clock.frozen_at(clock.at_local(date(2027, 1, 5), time(9), "Europe/Lisbon")):
+    with clock.frozen_at(clock.at_local(date(2027, 1, 5), time(9), ZONE)):
         repeat_tasks()
     told = [(mail.user_id, MERGED in mail.text) for mail in mails("Repeating task passed")]
     assert told == [(world["petra"], True), (world["sofia"], True)]

@@ -25,6 +25,7 @@ from govern.tasks.models import Task
 from govern.tasks.queries.shared import list_parts
 from govern.tasks.rules import TaskState, Terms
 from tests.support import factories as make
+from tests.support.factories import ZONE
 from tests.support.tasks import TODAY, _world, share
 
 
@@ -35,7 +36,7 @@ def world(app, at_d):
 
 @contextmanager
 def on(day):
-    with clock.frozen_at(clock.at_local(day, time(9), "Europe/Lisbon")):
+    with clock.frozen_at(clock.at_local(day, time(9), ZONE)):
         yield
 
 

@@ -17,6 +17,7 @@ from govern.tasks.actions.tasks import cancel_task, complete_task, decline_task
 from govern.tasks.models import Task
 from govern.tasks.rules import TaskState
 from tests.support import factories as make
+from tests.support.factories import ZONE
 from tests.support.pages import text_in
 from tests.support.tasks import TODAY, _world, assign
 from tests.support.todo import waiting_for
@@ -30,7 +31,7 @@ def world(app, at_d):
 def reminded(world, day):
     """Who is reminded on this day of how many tasks; the worker may well run twice."""
     before = set(db.session.scalars(select(Mail.id)))
-    with clock.frozen_at(clock.at_local(day, clock.now().time().replace(hour=9), "Europe/Lisbon")):
+    with clock.frozen_at(clock.at_local(day, clock.now().time().replace(hour=9), ZONE)):
         remind_of_tasks()
         remind_of_tasks()
     names = {world[name]: name for name in ("petra", "hana", "sofia")}

@@ -37,6 +37,7 @@ from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import contests as contests_material
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.factories import ZONE
 from tests.support.motions import CHAIR, decide
 from tests.support.reviews import list_reviews
 
@@ -139,7 +140,7 @@ def test_what_it_superseded_stands_again(house):
     earlier = decide(house, title="First")
     with clock.frozen_at(earlier.declared_at):
         later = decide(house, code="second", title="Second")
-    day = clock.local_day(later.declared_at, "Europe/Lisbon")
+    day = clock.local_day(later.declared_at, ZONE)
     enter_act(house.staff, earlier, ActKind.SUPERSEDED, reason="New words", effective_on=day, by=later.number)
     assert states_on([earlier], day)[earlier.id][0] is DecisionState.SUPERSEDED
     assert f"Decision {earlier.number} is no longer replaced." in annul(house, later)
@@ -154,7 +155,7 @@ def test_the_elected_leave_their_seats(house):
     seat = factories.seat(house.board, 10, "The new seat")
     with story.after_closing(vote):
         decision = declare(house.staff, vote)
-        day = clock.local_day(decision.declared_at, "Europe/Lisbon")
+        day = clock.local_day(decision.declared_at, ZONE)
         factories.appointment(
             house.delegates["M13"],
             Capacity.SEAT,
@@ -178,7 +179,7 @@ def test_who_was_to_take_a_seat_later_does_not(house):
         decision = declare(house.staff, vote)
         for position in (10, 11):
             factories.seat(house.board, position, f"Seat {position}")
-        day = clock.local_day(decision.declared_at, "Europe/Lisbon")
+        day = clock.local_day(decision.declared_at, ZONE)
         places = seat_elected(house.staff, decision, on=day + timedelta(days=20))
     told = annul(house, decision)
     assert told.count("will not take the seat") == len(places) == 2

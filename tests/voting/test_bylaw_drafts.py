@@ -21,6 +21,7 @@ from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.calls import list_waiting_calls
 from govern.voting.votes.queries.votes import get_vote
 from tests.support import votes as story
+from tests.support.factories import ZONE
 from tests.support.motions import fields_of
 from tests.support.votes import NO, STATUTES, YES
 
@@ -61,12 +62,12 @@ def declared(house, vote):
 def test_it_comes_into_force_when_the_vote_closes_and_never_backwards(house, hour):
     current = story.adopt(house, story.simple("2/3", "at_least"), code="statutes")
     version, vote = amend(house)
-    assert find_profile_in_force("statutes", clock.today("Europe/Lisbon")).id == current.id
+    assert find_profile_in_force("statutes", clock.today(ZONE)).id == current.id
     closes_at = clock.now().replace(hour=0) + timedelta(days=14, hours=hour)
     open_vote(house.staff, vote, closes_at=closes_at)
     story.cast_all(house, vote, YES)
     decision = declared(house, vote)
-    closed = clock.local_day(vote.closes_at, "Europe/Lisbon")
+    closed = clock.local_day(vote.closes_at, ZONE)
     assert (version.status, version.in_force_from) == (ProfileStatus.ADOPTED, closed)
     assert find_profile_in_force("statutes", closed).id == version.id
     assert list_adopted_by(decision.number) == [version]

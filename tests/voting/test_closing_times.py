@@ -42,7 +42,7 @@ def test_an_extension_is_looked_at_before_anybody_is_told(office):
     assert staff.post(f"{address}/check", data=near | {"reason": ""}).status_code == 422
     assert staff.post(f"{address}/check", data=near | {"closes_on": "2026-11-21"}).status_code == 422
     assert staff.post(address, data=near).status_code == 303
-    assert get_vote(vote_id).closes_at == datetime(2026, 12, 4, 23, tzinfo=UTC)
+    assert get_vote(vote_id).closes_at == datetime(2026, 12, 5, 5, tzinfo=UTC)  # 23:00 in Chicago
 
 
 @pytest.mark.parametrize(("day", "warned"), [("2026-12-04", False), ("2026-12-05", True), ("2062-12-04", True)])
@@ -61,16 +61,17 @@ def test_a_member_that_must_ask_its_own_organ_first_gets_the_days_for_it(lite_ap
 
 
 def test_a_time_that_clocks_skip_is_refused_and_one_they_show_twice_is_told(office):
-    """In Lisbon the clocks go from 01:00 to 02:00 on 28 March 2027, and from 02:00 back to 01:00 on 31 October."""
+    """In Chicago the clocks go from 02:00 to 03:00 on 14 March 2027, and from 02:00 back to 01:00 on 7 November."""
     staff, prepared, running = office
-    spring, autumn = ({"closes_on": day, "closes_at": "01:30", "reason": "x"} for day in ("2027-03-28", "2027-10-31"))
+    spring = {"closes_on": "2027-03-14", "closes_at": "02:30", "reason": "x"}
+    autumn = {"closes_on": "2027-11-07", "closes_at": "01:30", "reason": "x"}
     for address in (f"/votes/{prepared}/check", f"/votes/{running}/extension/check"):
         refused = staff.post(address, data=spring)
-        assert (refused.status_code, "01:30 does not exist" in refused.text) == (422, True)
+        assert (refused.status_code, "02:30 does not exist" in refused.text) == (422, True)
         assert "This time occurs twice" in staff.post(address, data=autumn).text
         assert "occurs twice" not in staff.post(address, data=autumn | {"closes_at": "02:00"}).text
     assert staff.post(f"/votes/{running}/extension", data=autumn).status_code == 303
-    assert get_vote(running).closes_at == datetime(2027, 10, 31, 0, 30, tzinfo=UTC)
+    assert get_vote(running).closes_at == datetime(2027, 11, 7, 6, 30, tzinfo=UTC)
 
 
 def test_the_check_says_who_has_no_vote_for_arrears_and_how_far_the_bank_is_read(lite_app, at_d):

@@ -67,7 +67,7 @@ def test_notice_reaches_the_ministry_that_will_review_with_its_last_day(house, m
     assert "Mon 18 Jan 2027" in mail.subject
     assert f"/votes/{forum.vote.id}/discussion" in mail.text or f"/votes/{forum.vote.id}" in mail.text
     ((kind, due),) = waits_for(ministries["health"])
-    assert (kind, due.isoformat()) == ("consultation", "2027-01-19T00:00:00+00:00")
+    assert (kind, due.isoformat()) == ("consultation", "2027-01-19T06:00:00+00:00")
     assert mails_to(ministries["tourism"]) == []
     assert waits_for(ministries["tourism"]) == set()
 
@@ -76,7 +76,7 @@ def test_more_days_for_ministries_stand_on_their_home(house, ministries):
     forum = announced(house, ministries["health"])
     set_window(house.staff, forum, closes_at=None, grace_days=5)
     ((_kind, due),) = waits_for(ministries["health"])
-    assert due.isoformat() == "2027-01-24T00:00:00+00:00"
+    assert due.isoformat() == "2027-01-24T06:00:00+00:00"
     with clock.frozen_at(due):
         assert waits_for(ministries["health"]) == set()
 

@@ -15,7 +15,7 @@ from tests.support.pages import notices
 from tests.support.proxies import accepted, opened
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
-CLOSED = "This vote closed on Fri 4 Dec 2026, 09:00"
+CLOSED = "This vote closed on Fri 4 Dec 2026, 03:00"
 
 
 @pytest.fixture

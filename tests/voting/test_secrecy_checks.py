@@ -1,6 +1,6 @@
 """The self-checks and the doctor over secret votes: sound ones pass, each kind of tampering is named."""
 
-from datetime import timedelta
+from datetime import date, time, timedelta
 
 import pytest
 
@@ -16,6 +16,7 @@ from govern.voting.secret_ballots.queries.checks import CHECKS
 from govern.voting.votes.models import BallotReceipt
 from tests.support import secrecy as secret
 from tests.support import votes as story
+from tests.support.factories import ZONE
 
 
 @pytest.fixture
@@ -97,3 +98,12 @@ def test_the_doctor_names_copies_made_while_ballots_were_sealed_and_when_they_mu
         assert f"by {due:%Y-%m-%d}" in copies.text
     with clock.frozen_at(vote.closes_at + timedelta(days=61)):
         assert list(secret_signs()) == []
+
+
+def test_the_doctor_dates_copies_by_the_clusters_day(house):
+    with clock.frozen_at(clock.at_local(date(2026, 11, 20), time(20), ZONE)):
+        held(house)  # it closes 14 days later, at the same hour
+        record(SYSTEM, "backup.made", "backup", "sealed")
+        (copies,) = secret_signs()
+    assert "(2026-11-20)" in copies.text
+    assert "by 2027-01-03" in copies.text

@@ -29,6 +29,7 @@ from govern.voting.votes.rules.subjects import SubjectDraft
 from govern.voting.votes.signals import declared
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.factories import ZONE
 from tests.support.votes import ABSTAIN, ADMISSION, BUDGET, NO, STANDARD, STATUTES, YES
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
@@ -287,10 +288,10 @@ def test_declaring_draws_the_number_of_the_last_day_of_voting_and_tells_others_o
     profile = story.adopt(house, story.simple())
     vote = story.prepare(house, profile, subjects=[subject])
     with clock.frozen_at(datetime(2026, 12, 30, 9, tzinfo=UTC)):
-        open_vote(house.staff, vote, closes_at=datetime(2027, 1, 1, tzinfo=UTC))
+        open_vote(house.staff, vote, closes_at=clock.end_of_day(date(2026, 12, 31), ZONE))
         with pytest.raises(RuleBrokenError, match="still open"):
             declare(house.staff, vote)
-    with clock.frozen_at(datetime(2027, 1, 1, 0, 30, tzinfo=UTC)):
+    with clock.frozen_at(vote.closes_at + timedelta(minutes=30)):
         decision = declare(house.staff, vote)
         assert declare(house.staff, vote) is decision
     # What closes at 24:00 on 31 December was decided on that day, and in that year.

@@ -34,6 +34,7 @@ from govern.voting.votes.queries.votes import find_certificate, get_motion, get_
 from govern.voting.votes.rules.lifecycle import Stage, stage_of
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.factories import ZONE
 from tests.support.votes import ABSTAIN, NO, STATUTES, YES
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
@@ -82,7 +83,7 @@ def test_a_first_call_that_fails_by_15_of_16_is_followed_by_a_second_after_14_da
         opened = get_vote(call.vote_id)
         assert (opened.text, opened.text_hash) == (vote.text, vote.text_hash)
         assert opened.closes_at == call.opens_at + timedelta(days=12)
-        assert opened.record_date == clock.local_day(call.opens_at, "Europe/Lisbon")
+        assert opened.record_date == clock.local_day(call.opens_at, ZONE)
         assert turnout_of(opened).heads_entitled == 22  # the roll is that of the new record date
         assert json.loads(opened.rule)["quorum"][0]["share"] == "1/3"
         for code in ("M01", "M02", "M03", "M04", "M05", "M06", "M07", "M08"):

@@ -295,7 +295,7 @@ def test_from_draft_to_decision(lite_app, house):
     assert client.post(f"{address}/open", data={"competition": "y"} | opening).status_code == 303
     assert "Confirmed by" in client.get(address).text
     vote = db.session.scalars(db.select(Vote)).one()
-    assert vote.closes_at.isoformat() == "2026-12-05T00:00:00+00:00"
+    assert vote.closes_at.isoformat() == "2026-12-05T06:00:00+00:00"
     assert client.get(f"{address}/edit").status_code == 403
     assert reader(lite_app, delegate).post(f"{address}/ballots", data={"choice": "yes"}).status_code == 303
     follow = client.get(f"/votes/new?follows={address.rsplit('/', 1)[1]}").text

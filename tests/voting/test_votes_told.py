@@ -21,6 +21,7 @@ from govern.voting.votes.queries.motions import list_statements
 from govern.voting.votes.queries.participation import participation, turnout_lately
 from tests.support import contests, factories
 from tests.support import votes as story
+from tests.support.factories import ZONE
 from tests.support.votes import NO, YES
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
@@ -65,11 +66,11 @@ def test_without_quorum_an_agenda_names_nobody_as_elected(app):
 
 def test_who_could_not_vote_missed_nothing_and_midnight_belongs_to_the_year_that_ends():
     house = story.found(members={"M01", "M02", "M03"})
-    ends = clock.end_of_day(date(2026, 12, 31), "Europe/Lisbon")
+    ends = clock.end_of_day(date(2026, 12, 31), ZONE)
     vote = story.prepare(house, story.adopt(house, story.simple()))
     open_vote(house.staff, vote, closes_at=ends, recusals={"M02": "supplier"})
     cast_ballot(house.delegate("M01"), vote, YES)
-    begins, later = clock.start_of_day(date(2026, 1, 1), "Europe/Lisbon"), ends + timedelta(days=365)
+    begins, later = clock.start_of_day(date(2026, 1, 1), ZONE), ends + timedelta(days=365)
     with clock.frozen_at(ends + timedelta(days=1)):
         assert declare(SYSTEM, vote).year == 2026
         told = {
