@@ -3,6 +3,7 @@
 import re
 from datetime import date, timedelta
 
+import lxml.html
 import pytest
 from sqlalchemy import func, select
 
@@ -61,6 +62,15 @@ def test_an_application_names_a_country_of_the_list(app, house):
     refused = app.test_client().post("/members/apply?category=CLI", data={"name": "Bright Arch", "country": "Portugal"})
     assert refused.status_code == 422
     assert '<option value="PT">Portugal</option>' in refused.text
+
+
+def test_an_application_keeps_an_address_that_an_earlier_form_sent_as_one_text(app, house):
+    typed = {"name": "Bright Arch", "contact": "Noor", "email": "noor@example.org", "address": "Quay 1, Faro"}
+    visitor = app.test_client()
+    (form,) = lxml.html.fromstring(visitor.get("/members/apply?category=CLI").text).xpath("//main//form")
+    answers = {name: "Yes" for name in form.fields if name.startswith("answer_")}
+    visitor.post(form.action, data=dict(form.form_values()) | answers | typed)
+    assert db.session.scalars(select(Application.address)).all() == ["Quay 1, Faro"]
 
 
 def test_an_application_is_admitted_by_the_boards_vote(app, house):

@@ -33,6 +33,8 @@ class ApplicationForm(FlaskForm):
     name = StringField(_l("Organisation"), [Required(), Length(max=LONG)])
     contact = StringField(_l("Contact person"), [Required(), Length(max=LONG)])
     email = StringField(_l("Email address"), [Required(), an_email])
+    # Not on the page: forms from before 0.3.0 send the whole address in it.
+    address = TextAreaField(_l("Address"), [Length(max=LONG)])
     street = StringField(_l("Street and number"), [Length(max=LONG)])
     postcode = StringField(_l("Postcode"), [Length(max=SHORT)])
     town = StringField(_l("Town"), [Length(max=LONG)])
@@ -47,7 +49,7 @@ class ApplicationForm(FlaskForm):
     def values(self) -> dict[str, Any]:
         """Return the arguments of ``submit_application``, without category and answers."""
         texts = texts_of(self, "name", "contact", "email", "website", "licence", "statement")
-        texts |= texts_of(self, "street", "postcode", "town", "country", "tax_number")
+        texts |= texts_of(self, "address", "street", "postcode", "town", "country", "tax_number")
         return texts | {"units": self.units.data, "inside_territory": bool(self.inside_territory.data)}
 
     def answers(self, criteria: Iterable[Any]) -> dict[int, str]:
