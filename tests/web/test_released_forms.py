@@ -19,6 +19,8 @@ from govern.finance.invoices.models import Invoice
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
 from govern.meetings.models import AgendaItem, Attendance, Meeting
+from govern.meetings.queries.meetings import get_item
+from govern.meetings.queries.votes import list_votes
 from govern.people.members.actions.register import report_units
 from govern.reviews.models import Review
 from govern.services.audit.models import AuditEntry
@@ -26,7 +28,7 @@ from govern.services.jobs.actions.queue import run_chains
 from govern.tasks.models import Task
 from govern.voting.votes.actions.declaring import declare_due
 from govern.voting.votes.models import Decision, Subject, Vote
-from tests.support import factories, votes
+from tests.support import factories, meetings, votes
 from tests.support.pages import text_in
 
 SAMPLES = Path(__file__).parents[1] / "samples"
@@ -105,3 +107,20 @@ def test_the_main_job_is_done_with_the_forms_of_a_release(clients, release, conf
     for address in ("/meetings/1", "/votes/1"):
         page = clients["secretariat"].get(address)
         assert ("Confirmed by" in page.text) is (confirmed_by is not None)
+
+
+def test_the_form_of_an_item_still_attaches_keeps_and_removes_its_vote(lite_app, at_d):
+    house = meetings.found()
+    meeting_id = meetings.plan(house, agenda=()).id
+    vote_id = meetings.vote_on(house, opened=False).id
+    staff = lite_app.test_client().as_user(house.people["petra"])
+
+    def votes_after(address, **old_field):
+        typed = {"title": "Admission of X", "kind": "decision", "minutes_planned": 10}
+        assert staff.post(address, data=typed | old_field).status_code == 303
+        return [vote.id for vote in list_votes(get_item(1))]
+
+    assert votes_after(f"/meetings/{meeting_id}/items/new", vote=vote_id) == [vote_id]
+    assert votes_after("/meetings/items/1/edit", vote=vote_id) == [vote_id]
+    assert votes_after("/meetings/items/1/edit") == [vote_id]
+    assert votes_after("/meetings/items/1/edit", vote=0) == []
