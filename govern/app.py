@@ -14,7 +14,7 @@ from govern.extensions import Migrations, babel, csrf, db, htmx, login_manager
 from govern.features import FEATURES, Package
 from govern.kernel.catalogues import SOURCE, languages
 from govern.kernel.clock import zone_of
-from govern.kernel.local_time import zone_found_by
+from govern.kernel.local_time import zone_found_by, zone_here
 from govern.kernel.writing import MEGABYTE
 from govern.people.accounts.rules.sign_in import SESSION_LIFETIME
 from govern.services.audit.handlers import watch_session
@@ -51,7 +51,7 @@ def create_app(settings: Settings | None = None, *, features: Sequence[Package] 
     app.extensions["migrate"] = Migrations(str(config.MIGRATIONS))
     for extension in (login_manager, csrf, htmx):
         extension.init_app(app)
-    babel.init_app(app, locale_selector=choose_locale)
+    babel.init_app(app, locale_selector=choose_locale, timezone_selector=zone_here)
     zone_found_by(_find_zone)
     with app.app_context():
         database.prepare(db.engine)

@@ -5,6 +5,7 @@ from types import SimpleNamespace
 import lxml.html
 import pytest
 from flask import Blueprint, current_app, render_template_string
+from flask_babel import format_datetime
 
 from govern.app import create_app
 from govern.extensions import db
@@ -14,6 +15,7 @@ from govern.pending import PendingItem, PendingKind, pending_items
 from govern.services.audit.signals import checks
 from govern.web.access import allow
 from govern.web.shell import NavEntry, build_shell
+from tests.support import factories
 from tests.support.client import CheckedClient
 from tests.support.meetings import found
 from tests.support.pages import to_do
@@ -75,3 +77,8 @@ def test_features_of_both_forms_run_beside_some_of_govern(lite_app):
 def test_a_part_that_cannot_work_any_more_is_refused_with_the_way_out(part, way_out):
     with pytest.raises(TypeError, match=way_out):
         Feature(blueprint("ours"), join=lambda: None, **{part: lambda _anything: None})
+
+
+def test_flask_babel_gives_a_feature_the_time_of_the_cluster(lite_app, at_d):
+    factories.cluster(zone="Asia/Tokyo")
+    assert format_datetime(at_d, "HH:mm") == "18:00"
