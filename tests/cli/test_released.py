@@ -16,10 +16,9 @@ from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 
 import pytest
-from click.testing import CliRunner
 from sqlalchemy import func, select
 
-from govern import __version__, database
+from govern import __version__
 from govern.budgets.queries.income import find_adopted_income
 from govern.budgets.queries.plans import list_lines
 from govern.cli import govern
@@ -52,6 +51,7 @@ from govern.standards.queries.editions import in_force
 from govern.voting.discussion.models import Amendment
 from govern.voting.votes.models import Decision
 from tests.conftest import running_app
+from tests.support.commands import invoke
 from tests.support.dues import billed
 
 SAMPLES = Path(__file__).parents[1] / "samples"
@@ -61,8 +61,7 @@ TODAY = date(2026, 11, 20)
 
 def run(*words):
     """What the command prints; it must end well."""
-    result = CliRunner().invoke(govern, list(map(str, words)), catch_exceptions=False)
-    database.set_mode(database.WRITE)
+    result = invoke(govern, words, catch_exceptions=False)
     assert result.exit_code == 0, result.output
     return result.output
 
