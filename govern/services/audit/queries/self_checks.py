@@ -1,9 +1,11 @@
 """What govern check verifies here: the log, its triggers, the references between tables, the database file."""
 
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 
 from sqlalchemy import column, exists, func, inspect, select, table, text
 from sqlalchemy.engine.interfaces import ReflectedForeignKeyConstraint
+from sqlalchemy.exc import DatabaseError
 
 from govern.extensions import db
 from govern.kernel.findings import Finding, of_certified_rows
@@ -102,9 +104,21 @@ def check_file() -> Finding:
     """Check that the file of an SQLite database is undamaged, indexes included. For PostgreSQL do nothing."""
     answers: Sequence[str] = []
     if db.engine.dialect.name == "sqlite":
+        _refresh_text_indexes()
         answers = db.session.scalars(text("PRAGMA integrity_check(1)")).all()
     faults = [f"The file of the database is damaged: {answer}" for answer in answers if answer != "ok"]
     return Finding("the file of the database", len(answers), faults)
+
+
+def _refresh_text_indexes() -> None:
+    """Make this connection notice what others have written to the full-text indexes, by reading from each.
+
+    A newer SQLite checks them too, but against what the connection remembers, and would call a sound index damaged.
+    """
+    names = db.session.scalars(text("SELECT name FROM sqlite_master WHERE sql LIKE 'CREATE VIRTUAL TABLE %'")).all()
+    for name in names:
+        with suppress(DatabaseError):  # real damage is for the check to name
+            db.session.execute(select(column("rowid")).select_from(table(name)).limit(1)).all()
 
 
 CHECKS = (check_log, check_triggers, check_references, check_file)
