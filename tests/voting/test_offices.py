@@ -16,7 +16,8 @@ from govern.people.bodies.queries import get_seat
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.actions.status import move_member
 from govern.people.members.rules.status import MemberStatus
-from govern.services.cluster.queries import today_here
+from govern.services.cluster.actions import change_profile
+from govern.services.cluster.queries import get_cluster, today_here
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.elections.actions.nominations import answer_nomination
 from govern.voting.elections.actions.preparing import prepare_contest
@@ -247,6 +248,11 @@ def test_the_particulars_stay_as_they_were_and_every_round_has_its_ballots(board
     board.body.name = get_seat(board.seats["Chair"]).label = board.house.members["M01"].name = "Renamed"
     ada = Candidate("Ada", "Member M01", from_floor=False, elected=True, declined_on=today_here().isoformat())
     bo = Candidate("Bo", "Member M02", from_floor=False, elected=False)
+    kept = ("name", "locale", "legal_form", "territory", "founded_on", "currency", "help_email")
+    profile = {name: getattr(get_cluster(), name) for name in kept}
+    with clock.frozen_at(clock.now() + timedelta(minutes=1)):
+        change_profile(board.staff, get_cluster(), zone="Pacific/Honolulu", **profile)
+        assert today_here().isoformat() != ada.declined_on
     assert describe_elections([run_off.id]) == {run_off.id: Election("Board", "Chair", [ada, bo])}
 
 

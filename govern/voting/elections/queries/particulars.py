@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.people.accounts.models import Appointment
-from govern.services.cluster.queries import day_here
+from govern.services.cluster.queries import day_at_the_time
 from govern.voting.elections.models import Contest, ContestOption, Seating
 from govern.voting.elections.rules.contests import OptionKind
 from govern.voting.elections.rules.freezing import particulars_of
@@ -43,7 +43,7 @@ def describe_elections(vote_ids: Collection[int]) -> dict[int, Election]:
             organisation=fixed.get("organisations", {}).get(option.label, ""),
             elected=result is not None and option.label in winners_of(loads(result)),
             from_floor=option.from_floor,
-            declined_on=day_here(option.declined_at).isoformat() if option.declined_at else "",
+            declined_on=day_at_the_time(option.declined_at).isoformat() if option.declined_at else "",
             successor=option.successor,
         )
         if post is not None:
