@@ -31,7 +31,7 @@ def test_any_order_of_payments_and_returns_gives_the_same_allocation(lite_app, a
     outcomes = []
     for turn in range(2):
         db.session.rollback()
-        members, invoices, _account = billed(2)
+        members, invoices, _account = billed.__wrapped__(2)  # not committed, so that it can be rolled back
         order = list(drawn)
         if turn:
             chance.shuffle(order)

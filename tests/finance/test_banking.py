@@ -356,7 +356,7 @@ def test_any_order_of_imports_gives_the_same_allocation(lite_app, at_d, order):
 @pytest.mark.slow
 def test_any_cut_of_one_statement_adds_the_same_movements(lite_app, at_d, order, cut):
     db.session.rollback()
-    billed(1)
+    billed.__wrapped__(1)  # not committed, so that it can be rolled back
     all_ones = [transaction(f"{5 + index // 2}.00", f"text {index // 2}") for index in range(8)]
     for chosen in (order[:cut], order, order[cut:]):
         bring_in(camt(*[all_ones[index] for index in sorted(chosen)]))

@@ -51,7 +51,7 @@ def copied(build):
 
     It must do nothing but write the database, and return rows and plain values. Its work is always committed. It runs
     every time on PostgreSQL, while the clock is running, and once the test has opened the database. A test that
-    patches what it calls uses ``.__wrapped__``.
+    patches what it calls, or rolls it back, uses ``.__wrapped__``.
     """
     worlds = {}
 
