@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+import pytest
 from playwright.sync_api import expect
 
 from govern.kernel import clock
@@ -9,6 +10,7 @@ from govern.kernel import clock
 TITLE = "Send your licence"
 
 
+@pytest.mark.ci
 def test_a_task_for_all_members_takes_six_clicks_to_give_and_follow_up(house, visitor):
     petra = visitor().sign_in("Petra Lund")
     page = petra.page
