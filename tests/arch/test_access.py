@@ -145,6 +145,7 @@ def test_every_private_door_lets_somebody_in():
     assert shut <= OBJECTLESS
 
 
+@pytest.mark.slow
 def test_whose_appointments_have_ended_opens_nothing_of_the_cluster(house, objects):
     """A former delegate can still sign in; the register, the votes and the meetings are closed to it."""
     person = User(name="Former Delegate", email="former@example.org", created_at=clock.now())
@@ -153,6 +154,7 @@ def test_whose_appointments_have_ended_opens_nothing_of_the_cluster(house, objec
     _opens_nothing_but(house, objects, person, OPEN_TO_ANYBODY)
 
 
+@pytest.mark.slow
 def test_whose_member_has_left_opens_its_dues_alone(house, objects):
     """The appointment still stands, but the member is gone."""
     left = factories.member(db.session.get_one(Category, 1), "M90", "Gone", status=MemberStatus.RESIGNED)

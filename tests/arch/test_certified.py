@@ -185,6 +185,7 @@ FORGERIES = {
 }
 
 
+@pytest.mark.slow
 def test_forged_standards_rules_minutes_and_promises_are_found(demo_app):
     assert faults() == []
     tamper(*(statement for statements in FORGERIES.values() for statement in statements))
@@ -192,6 +193,7 @@ def test_forged_standards_rules_minutes_and_promises_are_found(demo_app):
     assert {table for table, statements in FORGERIES.items() if named.count(table) < len(statements)} == set()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("table", ["elector", "ballot", "ballot_reason", "ballot_receipt", "opened_ballot"])
 @pytest.mark.parametrize("how", ["changed", "removed", "added"])
 def test_rolls_and_ballots_have_proofs_of_their_own(demo_app, table, how):
@@ -217,6 +219,7 @@ def test_an_altered_paper_is_not_handed_out(demo_app):
     assert reader.get("/papers/30").status_code == 409
 
 
+@pytest.mark.slow
 def test_a_damaged_index_is_a_fault_and_a_destroyed_file_one_sentence(demo_app):
     file = Path(db.engine.url.database)
     root = db.session.scalar(text("select rootpage from sqlite_master where name = 'ix_user_email'"))
@@ -233,11 +236,13 @@ def test_a_damaged_index_is_a_fault_and_a_destroyed_file_one_sentence(demo_app):
         run_checks()
 
 
+@pytest.mark.slow
 def test_removing_the_cluster_does_not_switch_the_checks_off(demo_app):
     tamper("delete from cluster")
     assert any(fault.startswith("Table cluster: ") for fault in faults())
 
 
+@pytest.mark.slow
 def test_a_resolution_and_a_reason_cannot_be_taken_from_a_ballot(demo_app):
     tamper("update ballot_mandate set number = 'R-0'")
     changed = faults()
@@ -330,6 +335,7 @@ def test_a_value_that_cannot_be_read_is_a_fault_and_no_crash(demo_app):
     assert [fault.partition(":")[0] for fault in check_facts().faults] == ["Table attendance"]
 
 
+@pytest.mark.slow
 def test_the_upgrade_does_not_vouch_for_what_older_entries_disprove(tmp_path):
     shutil.copytree(SAMPLES / "376f59b" / "instance", tmp_path / "old")
     for key in (tmp_path / "old").glob("*.key"):

@@ -81,6 +81,7 @@ def imported(*folders):
     return names - sys.stdlib_module_names - {"govern", "tests", "bench"} - OPTIONAL
 
 
+@pytest.mark.slow
 def test_what_nothing_imports_says_why_it_is_wanted():
     """A package that comes with another, or serves from outside, has a comment behind it; the rest is used or goes."""
     given = packages_distributions()
@@ -90,6 +91,7 @@ def test_what_nothing_imports_says_why_it_is_wanted():
     assert names - used - INSTALLERS == set()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("lock", "folders"), [("requirements.txt", ["govern", "migrations"]), ("requirements-dev.txt", ["tests", "bench"])]
 )

@@ -84,6 +84,7 @@ def dump_of_new_sqlite(folder, *, from_baseline):
     return sorted(dump)
 
 
+@pytest.mark.slow
 def test_a_database_made_from_the_baseline_equals_one_made_by_all_migrations(tmp_path_factory):
     quick = dump_of_new_sqlite(tmp_path_factory.mktemp("quick"), from_baseline=True)
     slow = dump_of_new_sqlite(tmp_path_factory.mktemp("slow"), from_baseline=False)

@@ -4,6 +4,8 @@ import ast
 from datetime import date
 from pathlib import Path
 
+import pytest
+
 from govern.finance.dues.actions.invoicing import charge_costs
 from govern.finance.ledger.actions.chart import seed_chart
 from govern.finance.ledger.queries.reports import owed_by_member
@@ -30,6 +32,7 @@ def _raw_names(node):
         yield node.lineno
 
 
+@pytest.mark.slow
 def test_no_query_orders_names_by_their_bytes():
     found = []
     for file in SOURCE.rglob("*.py"):

@@ -59,6 +59,7 @@ def texts():
     return {name: text_of(name) for name in committed() if name not in SPEAKING}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("pattern", [REGISTRIES, MACHINES, SECRETS], ids=["registries", "machines", "secrets"])
 def test_nothing_is_committed_that_belongs_to_one_machine(texts, pattern):
     found = [
@@ -97,6 +98,7 @@ WRITTEN_BY_GOVERN = {"text.md"}
 READABLE = (".py", ".html", ".md", ".toml", ".js", ".css", ".in")
 
 
+@pytest.mark.slow
 def test_rules_are_stated_and_not_referred_to(texts):
     """A reason stands where it holds: nobody else has the document it was taken from."""
     pages = {Path(name).name for name in texts} | WRITTEN_BY_GOVERN

@@ -5,6 +5,8 @@ import re
 from functools import cache
 from pathlib import Path
 
+import pytest
+
 TESTS = Path(__file__).parents[1]
 GOVERN = TESTS.parent / "govern"
 WORDS = re.compile(r"[^\W\d_]{2,}(?: [^\W\d_]+)+")
@@ -45,6 +47,7 @@ def test_a_quoted_sentence_is_noticed():
     assert quoted(tree, in_fours("No meeting is planned.", "Such as: Buy a new scanner"), set()) == [3]
 
 
+@pytest.mark.slow
 def test_no_sentence_of_a_template_is_asserted():
     """Read the page with tests/support/pages.py. What the code puts into words (a reason, a rule) is a result."""
     pages, code = in_fours(*(file.read_text() for file in GOVERN.rglob("*.html"))), in_fours(*texts_of_govern())
@@ -80,6 +83,7 @@ def test_words_that_nothing_could_say_are_noticed():
     assert list(blind(tree, "Vote now")) == [(5, "Call it off")]
 
 
+@pytest.mark.slow
 def test_words_that_are_said_to_be_absent_could_be_there():
     """After a rewording such an assertion holds for ever. Assert on an id or a link, or see the words first."""
     helpers = [file for file in TESTS.rglob("*.py") if not file.name.startswith("test_")]

@@ -226,6 +226,7 @@ def test_a_line_cut_below_what_is_spent_is_told_and_its_payer_owes_no_more_than_
     assert re.search(r"Total used\D*([\d,.]+)", client.get("/budgets/statements/2").text)[1] == "2,100.00"
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("free")
 def test_entry_cost_home_and_review_warn_of_what_is_amiss(app, house):
     client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]

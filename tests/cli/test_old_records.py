@@ -157,6 +157,7 @@ def test_the_secretariat_sees_it_until_it_is_dealt_with(old_app):
     assert sum(len(finding.notes) for finding in run_checks()) == len(CORRECTED) - 2
 
 
+@pytest.mark.slow
 def test_the_old_bundle_is_verified():
     report = verify((SAMPLE / "bundle.zip").read_bytes())
     assert report.faults == []

@@ -103,6 +103,7 @@ def test_a_flaw_blocks_no_upgrade_and_no_earlier_copy_is_given_up_for_a_flawed_o
     assert unchecked.exists()
 
 
+@pytest.mark.slow
 @on_sqlite
 @pytest.mark.usefixtures("at_d")
 def test_a_spared_copy_is_said_to_hold_sealed_ballots(app, machine, monkeypatch, tmp_path_factory):

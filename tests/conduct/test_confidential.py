@@ -86,6 +86,7 @@ def test_no_word_of_a_case_is_found_outside_it(cluster):
     assert [who for who in OUTSIDERS[:-1] if cluster.mails(who)] == []
 
 
+@pytest.mark.slow
 def test_the_panel_reads_nothing_that_the_member_cannot_answer(cluster):
     case = cluster.complain().hear()
     for who in ("patient", "office", "clinic", "judge"):

@@ -137,6 +137,7 @@ def test_an_employee_stays_unknown_and_a_name_is_shown_only_with_consent(cluster
     assert ("Quill" in page, "rita@" in page) == (True, False)
 
 
+@pytest.mark.slow
 def test_low_prices_hired_staff_and_late_complaints_wait_for_a_reason_and_a_clause(cluster):
     held = ({"text": "Their prices are too low."}, {"text": "They hired our nurses."}, {"happened_on": "2026-05-19"})
     for said in held:

@@ -239,6 +239,7 @@ def test_the_queue_costs_the_same_for_few_and_many(app, keys, count):
     assert len(client.statements) == 14
 
 
+@pytest.mark.slow
 def test_past_payments_are_uploaded_mapped_checked_recorded_and_undone(app, keys):
     client = browse(app, keys)
 

@@ -246,6 +246,7 @@ def test_books_and_bank_are_compared_on_the_closing_day_although_the_statement_r
     assert not any("books" in point.text for point in closing_points(date(2026, 1, 15)))
 
 
+@pytest.mark.slow
 def test_a_member_that_heard_of_a_mistake_hears_of_its_correction(clinic):
     factories.delegate(clinic, role=Role.DUES_CONTACT)
     mailbox = Mailbox()

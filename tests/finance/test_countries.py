@@ -125,6 +125,7 @@ def test_what_cannot_work_is_not_offered(app, at_d, currency, offered):
     assert found == (offered,) * 3
 
 
+@pytest.mark.slow
 def test_rows_say_what_was_credited_and_pages_name_the_tax_and_who_bills(app, at_d):
     member, invoice = bill("INR", 50_000_00, GST)
     cancel_invoice(SYSTEM, invoice, reason="Left", on=TODAY, amount_minor=11_800_00)

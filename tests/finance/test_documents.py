@@ -63,6 +63,7 @@ def test_the_pdf_says_what_is_owed_and_its_code_can_be_scanned(keys, needs_pdf):
     assert paper(keys).reference in lines
 
 
+@pytest.mark.slow
 def test_the_same_record_gives_the_same_bytes(keys, needs_pdf):
     first = made(keys)
     assert made(keys) == first
@@ -280,6 +281,7 @@ def test_an_invoice_is_read_by_its_member_and_nobody_else(lite_app, keys):
     assert "no-store" in xml.headers["Cache-Control"]
 
 
+@pytest.mark.slow
 def test_a_late_document_is_given_up_and_the_next_one_is_made(needs_pdf, monkeypatch):
     document = pdf.Document("<title>x</title>")
     monkeypatch.setattr(pdf, "LONGEST_SECONDS", 0)

@@ -70,6 +70,7 @@ def pay(member, minor):
     record_payment(SYSTEM, member, received_on=date(2026, 1, 20), amount_minor=minor)
 
 
+@pytest.mark.slow
 def test_no_sum_and_no_difference_of_sums_tells_what_one_member_owes(books):
     """All but two members pay everything: what is open, and what came in, would tell the debt of the two."""
     day = date(2026, 12, 1)

@@ -96,6 +96,7 @@ def test_a_credit_note_lowers_the_income_its_invoice_made(member, on):
     assert holds()
 
 
+@pytest.mark.slow
 def test_dues_of_a_year_that_is_over_belong_to_it_until_its_books_are_closed(member):
     invoice = bill(2025, date(2026, 3, 2))
     assert income(2025, 2026) == [6000, 0]

@@ -32,6 +32,7 @@ SENDER = Sender(
 )
 
 
+@pytest.mark.slow
 def test_our_dues_show_the_reference_and_the_code_until_it_is_paid(at_d, cluster):
     set_billing(STAFF, SENDER, from_day=date(2026, 1, 1))
     open_year(STAFF, 2026)
@@ -59,6 +60,7 @@ def ours(member):
     return contact.get("/dues/mine").text.replace("\u00a0", " ")
 
 
+@pytest.mark.slow
 def test_what_is_asked_for_next_is_one_instalment_and_not_the_whole_invoice(at_d, cluster):
     open_year(STAFF, 2027)
     member = cluster[0]["M02"]

@@ -96,6 +96,7 @@ def test_a_recovery_does_not_cost_a_discount_that_was_earned_before():
     assert find_earned_discounts(claims, [(paid, 980), (later, 400), (later, -400)]) == {1: paid}
 
 
+@pytest.mark.slow
 def test_by_hand_it_is_a_recovery_up_to_the_loss_and_the_pages_say_so(app, lost):
     member, _other, invoice = lost
     staff, key, number, invoice_id = browse(app, factories.staff().id), member.id, invoice.number, invoice.id

@@ -84,6 +84,7 @@ CASES += [(-1, "returned", other) for other in ("entry", *FROM_BANK)]
 CASES += [(-1, other, "returned") for other in ("entry", "line_to_account", "line_as_charge")]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("sign", "first", "second"), CASES)
 def test_money_counts_twice_only_if_a_person_says_that_it_is_different(app, at_d, sign, first, second):
     treasurer = Treasurer(app, sign)

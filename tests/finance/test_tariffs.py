@@ -232,6 +232,7 @@ def test_a_relief_needs_a_second_person_and_lowers_the_assessment(at_d, cluster)
     assert find_assessment(cluster[0]["M23"].id, 2027).amount_minor == 0
 
 
+@pytest.mark.slow
 def test_a_hold_keeps_the_vote_and_a_deferral_is_not_asked_for_until_it_ends(at_d, cluster):
     member = cluster[0]["M19"]
     open_year(STAFF, 2026)
@@ -252,6 +253,7 @@ def test_a_hold_keeps_the_vote_and_a_deferral_is_not_asked_for_until_it_ends(at_
     assert (later.good, later.owed_minor, later.next_minor) == (False, 600_00, 600_00)
 
 
+@pytest.mark.slow
 def test_the_pages(at_d, cluster):
     staff = current_app.test_client().as_user(factories.staff(), "staff")
     draft_id = save_draft(STAFF, changed(), from_year=2028).id
@@ -323,6 +325,7 @@ def test_who_owes_nothing_by_a_relief_needs_no_figure(at_d, cluster, kind):
     assert "Lends the hall, approved by Second Person" in made[member.id].computation
 
 
+@pytest.mark.slow
 def test_invoices_fall_due_by_the_instalments_of_the_tariff(at_d, cluster):
     parts = [{"share": "1/2", "due": "02-28"}, {"share": "1/4", "due": "06-30"}, {"share": "1/4", "due": "09-30"}]
     adopt_document(
@@ -343,6 +346,7 @@ def test_invoices_fall_due_by_the_instalments_of_the_tariff(at_d, cluster):
     assert len(found["M09"]) == 1
 
 
+@pytest.mark.slow
 def test_open_dues_of_an_absorbed_member_count_for_its_successor(at_d, cluster):
     open_year(STAFF, 2027)
     issue_invoices(STAFF, 2027, issued_on=date(2027, 1, 10))

@@ -102,6 +102,7 @@ def test_pages_and_files_show_the_year(app, books):
     assert "500.00" not in account
 
 
+@pytest.mark.slow
 def test_the_year_on_paper_holds_what_assembly_and_auditors_ask_for(app, books):
     member = factories.member(factories.category(), "M001", "Clinic Aurora")
     charge_costs(SYSTEM, member, amount_minor=12_00, text="Returned debit", issued_on=date(2026, 11, 2))
@@ -131,6 +132,7 @@ def test_the_year_on_paper_holds_what_assembly_and_auditors_ask_for(app, books):
     assert client.get("/ledger/years/2027/pdf").status_code == 404
 
 
+@pytest.mark.slow
 def test_a_long_year_is_printed_in_the_background(app, books, monkeypatch):
     monkeypatch.setattr("govern.overview.routes.accounts.AT_ONCE", 1)
     client = app.test_client().as_user(factories.officer(Role.AUDITOR), "office")

@@ -318,6 +318,7 @@ def test_the_log_does_not_tell_auditors_who_takes_part_less(demo_app):
     assert not any("talked" in action for action in actions)
 
 
+@pytest.mark.slow
 def test_a_figure_of_money_names_the_year_of_its_budget(app, at_d):
     """In January the budget of the new year is often not adopted yet: the last one is counted, and says so."""
     house = story.found(members={"M01"}, weights=False)

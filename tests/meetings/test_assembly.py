@@ -87,6 +87,7 @@ def seal(hall):
         db.session.commit()
 
 
+@pytest.mark.slow
 def test_the_notice_reaches_every_member_with_what_will_be_voted(hall):
     care = db.session.get_one(Member, hall.house.members["M01"]).category
     invited, silent = (
@@ -257,6 +258,7 @@ def test_a_vote_started_again_is_the_same_vote(hall):
     assert [number for number, *_rest in decisions()] == ["2026-001", "2026-002"]
 
 
+@pytest.mark.slow
 def test_words_put_in_the_room_pass_the_guard_and_the_rule_is_asked_about(hall):
     hall.call()
     hall.mark(*NAMES[:5])

@@ -94,6 +94,7 @@ def test_the_secretary_enters_answers_and_a_guest_where_the_vote_is_opened(hall)
     assert (late.status_code, len(standings(hall))) == (422, 2)
 
 
+@pytest.mark.slow
 def test_a_demanded_secret_ballot_keeps_rule_and_notice_and_holds_for_the_run_off(hall):
     step = hall.press(hall.block(3), "Put to the vote")
     hall.press(step, "Accept")
@@ -148,6 +149,7 @@ def test_whoever_gets_no_paper_is_named_with_the_reason(hall):
     assert ["M07" in named[1], "suspended" in named[1], len(named)] == [True, True, 2]
 
 
+@pytest.mark.slow
 def test_called_words_change_only_by_a_vote_in_the_room_which_the_minutes_mark(hall):
     staff = hall.house["staff"]
     with hall.at():
@@ -182,6 +184,7 @@ def test_an_election_has_its_notice_back_once_rule_and_method_are_as_called(hall
     assert vote.announced_at == called_at
 
 
+@pytest.mark.slow
 def test_a_paper_in_the_box_counts_when_its_voter_leaves_during_the_count(hall):
     hall.mark(NAMES[7], made=Mark.OUT)
     step = hall.press(hall.block(3), "Put to the vote")

@@ -42,6 +42,7 @@ def send(hall, client, block, **typed):
         return client.post(form.get("hx-post"), data=dict(form.form_values()) | typed, headers=SWAP)
 
 
+@pytest.mark.slow
 def test_a_phone_hears_of_the_vote_alone_and_gets_ballot_and_receipt_in_place(hall):
     vote, hana = hall.prepare(3, "Hours", "It opens at nine."), hall.client("hana")
     hall.call()
@@ -138,6 +139,7 @@ def test_a_secret_motion_is_held_under_its_item_and_counts_those_present(hall, t
     assert (number in block, number in hall.get("~/minutes").text) == (True, True)
 
 
+@pytest.mark.slow
 def test_an_amendment_from_the_floor_is_typed_under_the_item(hall):
     vote = hall.prepare(3, "Hours", "It opens at nine.\n\nIt closes at five.")
     hall.call()
@@ -190,6 +192,7 @@ def test_the_guard_reads_a_vote_outside_any_meeting(hall, text, warned):
     assert ('id="sensitive"' in hall.get(f"/votes/{vote}/opening").text) == warned
 
 
+@pytest.mark.slow
 def test_a_suspension_a_part_of_a_name_and_a_text_that_was_never_combined(hall):
     hall.call()
     hall.mark(*NAMES[:7])

@@ -107,6 +107,7 @@ def test_the_register_of_circulated_minutes_offers_no_press_that_is_refused(hous
         assert "Add somebody" not in shown
 
 
+@pytest.mark.slow
 def test_what_too_few_decided_comes_again_and_an_ended_meeting_is_over(app, house, staff):
     adopt_ordinary(house["staff"], house.board)
     db.session.commit()

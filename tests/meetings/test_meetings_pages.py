@@ -48,6 +48,7 @@ def seat(house, name):
     return f"seat:{house.seats[name]}"
 
 
+@pytest.mark.slow
 def test_planning_and_calling(house, sign_in):
     staff, body = sign_in("petra"), house.board.id
     assert is_empty(staff.get("/meetings/"), "meetings")
@@ -127,6 +128,7 @@ def test_who_sees_a_board_meeting(house, sign_in):
     assert holder.get("/meetings/999").status_code == 404
 
 
+@pytest.mark.slow
 def test_the_register_of_presence(house, sign_in):
     with clock.frozen_at(AFTER):
         meeting = hold(house).id
@@ -221,6 +223,7 @@ def test_a_second_writer_sees_the_first_ones_text(house, sign_in):
         assert "Restore this text" not in kept
 
 
+@pytest.mark.slow
 def test_minutes_on_one_screen(house, sign_in):
     with clock.frozen_at(AFTER):
         meeting = hold(house).id
@@ -311,6 +314,7 @@ def test_corrections_and_approval(house, sign_in):
         assert 'data-saved="no"' in swapped.text
 
 
+@pytest.mark.slow
 def test_the_embedded_vote_says_where_it_stands_and_never_more(house, sign_in):
     recused = house.seats["hana_seat"]
     with clock.frozen_at(START + timedelta(minutes=5)):

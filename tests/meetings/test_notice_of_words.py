@@ -60,6 +60,7 @@ def test_from_the_floor_only_the_words_of_the_agenda_have_notice(hall):
     assert move("Discharge of the board").opens_at
 
 
+@pytest.mark.slow
 def test_everybody_together_can_do_without_notice_and_the_papers_say_so(hall):
     reword(hall)
     assert "in person: Clinic M09" in hall.press(hall.block(4), *OPEN, waives_notice="y")

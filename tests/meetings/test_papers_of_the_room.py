@@ -61,6 +61,7 @@ def count(hall, step, dora, nora):
     hall.press(step, "Close with these totals", marks1=dora, marks2=nora, blank="1")
 
 
+@pytest.mark.slow
 def test_minutes_and_certificate_give_the_proxy_the_blank_the_term_and_a_declined_seat(hall):
     step = hall.press(hall.block(3), "Put to the vote")
     assert "Nora has no account" in step
@@ -76,6 +77,7 @@ def test_minutes_and_certificate_give_the_proxy_the_blank_the_term_and_a_decline
         assert "Dora declined the seat." in read(hall, address)
 
 
+@pytest.mark.slow
 def test_the_true_winner_of_a_miscount_is_invited_and_the_minutes_tell_the_whole_story(hall):
     step = hall.press(hall.block(3), "Put to the vote", "Show of hands", "Withdraw the vote")
     count(hall, hall.press(step, "Vote again", "Show of hands"), "4", "1")
@@ -93,6 +95,7 @@ def test_the_true_winner_of_a_miscount_is_invited_and_the_minutes_tell_the_whole
         assert any(option.email for option in list_options(first)) == kept
 
 
+@pytest.mark.slow
 def test_a_certificate_on_second_call_does_not_read_as_if_the_quorum_was_missed(hall):
     hall.adopt_by_hands(hall.press(hall.block(2), "Put to the vote"))
     hall.at(30)

@@ -58,6 +58,7 @@ def seal(hall):
     db.session.commit()
 
 
+@pytest.mark.slow
 def test_late_comers_count_neither_for_the_opening_nor_for_the_second_call_nor_for_earlier_votes(hall):
     hall.mark(*NAMES[:3])
     hall.at(29)

@@ -196,6 +196,7 @@ def test_a_supplier_without_a_seat_stays_out_of_the_decision_when_its_interest_h
     assert "zeppelin" not in kept
 
 
+@pytest.mark.slow
 def test_a_certificate_says_who_was_recused_and_the_roll_tells_members_why(app, house, reads):
     room = Room(app, house)
     decide(room, **RECUSED)

@@ -29,6 +29,7 @@ def test_a_cluster_with_old_invoices_is_asked_before_it_bills_the_year(secretary
     assert has(secretary.get("/dues/years/2027"), "send")
 
 
+@pytest.mark.slow
 def test_only_members_who_were_not_invoiced_before_get_an_invoice(secretary):
     assert secretary.get(f"{YEAR}/before-govern").text.count(" checked") == 3
     secretary.post(f"{YEAR}/before-govern", data={"members": [1, 2, 3]})

@@ -1,5 +1,7 @@
 """A secretary corrects a table and imports it again."""
 
+import pytest
+
 from govern.people.accounts.models import Appointment
 from tests.support.moving_in import bring_in, faults_of_check, stored, upload
 from tests.support.pages import text_in
@@ -11,6 +13,7 @@ def test_a_task_with_a_corrected_date_does_not_come_in_twice(secretary):
     assert "a different due date" in text_in(secretary.get(preview), "faults")
 
 
+@pytest.mark.slow
 def test_one_past_term_is_removed_and_imported_again(secretary):
     table = "name,office,body,first day,last day\nOlga Past,President,Board,{},2019-05-19\n"
     first_import = bring_in(secretary, "offices", table.format("2015-05-20"))

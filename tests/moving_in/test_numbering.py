@@ -30,6 +30,7 @@ def charge(on=TODAY):
     return charge_costs(SYSTEM, stored(Member)[1], amount_minor=5_00, text="A stand", issued_on=on).number
 
 
+@pytest.mark.slow
 def test_nothing_is_numbered_until_the_last_number_on_paper_is_known(secretary):
     adopt_document(SYSTEM, TARIFF, from_year=2026, adopted_by="Assembly")
     open_year(SYSTEM, 2026)
@@ -77,6 +78,7 @@ def test_a_new_cluster_and_a_later_year_are_not_asked(secretary):
     assert charge(date(2027, 1, 4)) == "2027-0001"
 
 
+@pytest.mark.slow
 def test_the_series_can_go_back_over_the_number_of_an_undone_import(secretary):
     address = bring_in(secretary, "opening", DEBT, on=TODAY)
     assert secretary.post(f"{address}/undo").status_code == 303

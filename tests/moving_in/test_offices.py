@@ -43,6 +43,7 @@ def invite_and_accept(app, secretary):
         assert app.test_client().post(urlsplit(mail.button).path, data={"name": name}).status_code == 303
 
 
+@pytest.mark.slow
 def test_nobody_is_told_and_nobody_has_rights_until_invited(secretary):
     bring_in(secretary, "offices", OFFICES, document=MINUTES)
     assert list_holders({Role.CHAIR, Role.SEAT, Role.AUDITOR}, TODAY) == []
@@ -88,6 +89,7 @@ def test_those_who_are_elected_again_begin_when_their_imported_term_ends(app, at
     assert begun == {(user, first) for user in sitting for first in (date(2024, 1, 1), date(2027, 1, 1))}
 
 
+@pytest.mark.slow
 def test_a_new_body_gets_its_seats_once_and_loses_them_by_an_undo(secretary):
     table = OFFICES + "".join(
         f"{name} Lind,{seat},Quality committee,2026-01-01,,{name}@example.org\n"

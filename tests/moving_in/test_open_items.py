@@ -36,6 +36,7 @@ def balances():
     return [standing.balance_minor for _member, standing in sorted(list_standing(TODAY).items())]
 
 
+@pytest.mark.slow
 def test_debts_and_credits_come_in_once_and_without_a_mail(secretary):
     mails_after_work()
     bring_in(secretary, "opening", ITEMS, on=ON)
@@ -66,6 +67,7 @@ def test_an_invoice_shows_its_own_date_or_none(secretary):
     assert "<dd>Not known</dd>" not in str(dated)
 
 
+@pytest.mark.slow
 def test_the_corrected_file_keeps_its_numbers_after_an_undo(secretary):
     address = bring_in(secretary, "opening", ITEMS, on=ON)
     corrected = ITEMS.replace("500,00", "600,00")

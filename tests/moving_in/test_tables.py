@@ -32,6 +32,7 @@ Birchwater Clinic,OLD-2,DE89370400440532013000,2020-02-01,
 """
 
 
+@pytest.mark.slow
 def test_running_tasks_come_in_overdue_and_without_a_mail(secretary):
     bring_in(secretary, "tasks", TASKS)
     assert [(task.title, task.due_on, task.state, task.detail) for task in stored(Task)] == [
@@ -44,6 +45,7 @@ def test_running_tasks_come_in_overdue_and_without_a_mail(secretary):
         assert any(key.startswith("task") for key in mails_after_work())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "content", "model"), [("tasks", TASKS, Task), ("mandates", MANDATES, Mandate)], ids="tm"
 )

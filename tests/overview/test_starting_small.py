@@ -85,6 +85,7 @@ def test_what_has_data_shows_and_cannot_be_switched_off(small):
     assert 'value="ministries"' not in small.get("/settings/extras").text
 
 
+@pytest.mark.slow
 def test_a_vote_takes_four_fields_and_home_tells_how_many_have_voted(lite_app):
     house = votes.found()
     rule = votes.adopt(house, votes.simple())

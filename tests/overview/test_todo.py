@@ -261,6 +261,7 @@ def everybody():
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("demo_app")
 def test_no_reused_statement_stays_at_the_moment_it_was_built(at_d):
     def values_sent_at(moment):

@@ -1,5 +1,7 @@
 """An election that was held on paper fills seats."""
 
+import pytest
+
 from govern.people.accounts.models import Appointment
 from govern.voting.votes.models import Decision
 from tests.support.moving_in import faults_of_check, mails_after_work, stored, upload
@@ -13,6 +15,7 @@ def terms():
     return [(str(post.valid_from), post.document) for post in stored(Appointment) if post.seat_id]
 
 
+@pytest.mark.slow
 def test_the_elected_hold_their_terms_once_two_people_have_recorded_it(clerk, second):
     preview = upload(clerk, "offices", TABLE)
     assert leads_to(clerk.get(preview), "/votes/on-paper/new?kind=election&draft=1")

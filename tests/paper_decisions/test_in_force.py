@@ -55,6 +55,7 @@ def planned():
     return {each.code: each.usable // 100 for each in list_lines(2026, TODAY)}
 
 
+@pytest.mark.slow
 def test_an_old_standard_holds_since_its_own_day_and_nobody_is_late(clerk, second, standard):
     record(clerk, second, **standard)
     assert [adopted.since for adopted in in_force(TODAY)] == [date(2019, 5, 14)]
@@ -69,6 +70,7 @@ def test_the_second_person_confirms_only_the_words_that_were_entered(clerk, seco
     assert in_force(TODAY) == []
 
 
+@pytest.mark.slow
 def test_an_undone_standard_is_a_draft_again(clerk, second, standard):
     assert undo(clerk, second, record(clerk, second, **standard)) == ""
     assert in_force(TODAY) == []
@@ -76,6 +78,7 @@ def test_an_undone_standard_is_a_draft_again(clerk, second, standard):
     assert ([adopted.since for adopted in in_force(TODAY)], faults_of_check()) == ([date(2019, 6, 1)], [])
 
 
+@pytest.mark.slow
 def test_paper_is_no_way_around_the_departments(clerk, second, standard, ministry, at_d):
     record(clerk, second, number="1", **standard, **NOW)
     page = record(clerk, second, number="2", **budget(line("L1", 100, {ministry: 50}), line("L2", 70)), **NOW)
@@ -105,6 +108,7 @@ def test_an_earlier_budget_never_replaces_a_vote_even_one_held_while_it_waited(c
     assert planned() == {"L1": 100}
 
 
+@pytest.mark.slow
 def test_a_tariff_is_put_in_force_and_out_again(clerk, second):
     document = {"format": "govern-tariff/1", "name": "Dues", "currency": "EUR"}
     document["rules"] = [{"name": "Members", "components": [1200]}]
@@ -115,6 +119,7 @@ def test_a_tariff_is_put_in_force_and_out_again(clerk, second):
     assert (undo(clerk, second, page), stored(Tariff), faults_of_check()) == ("", [], [])
 
 
+@pytest.mark.slow
 def test_a_rule_is_put_in_force_and_out_again(clerk, second):
     def majority():
         return rule_data(find_profile_in_force("ordinary", TODAY))["criteria"][0]["threshold"]

@@ -28,6 +28,7 @@ def numbers():
     return [decision.number for decision in stored(Decision)]
 
 
+@pytest.mark.slow
 def test_an_earlier_decision_counts_once_another_person_confirms_it(clerk, second, member):
     page = enter(clerk, text="The lighthouse is rented.", minutes=b"Item 7.").location
     assert "Another person" in press(clerk, page, "confirm")
@@ -60,6 +61,7 @@ def test_a_later_vote_replaces_it_and_then_it_cannot_be_undone(clerk, second, vo
     assert "older one" in refusal(clerk.post("/decisions/2026-001/acts/new", data=backwards))
 
 
+@pytest.mark.slow
 def test_undoing_takes_two_people_and_frees_the_number(clerk, second):
     page = record(clerk, second)
     assert "another agrees" in press(second, page, "undo")
@@ -87,6 +89,7 @@ def test_a_decision_since_setting_up_needs_minutes_and_the_members_hear_of_it(cl
     corrected[0].says("Rui Second", "have undone", "decision 2")
 
 
+@pytest.mark.slow
 def test_a_closed_decision_stays_with_its_body(app, clerk, second, member):
     board = factories.body("B", "Directors", BodyKind.BOARD).id
     committee = factories.body("C", "Committee", BodyKind.COMMITTEE)
@@ -120,6 +123,7 @@ def test_a_suspended_decision_is_not_exported_as_adopted(clerk, second, since):
     assert row[5] == "suspended"
 
 
+@pytest.mark.slow
 def test_a_vote_never_gets_a_number_from_paper(clerk, second, vote_on):
     page = enter(clerk, decided_on="2026-03-01", number="2026-007").location
     assert vote_on("Before it is confirmed") == "2026-008"
@@ -127,6 +131,7 @@ def test_a_vote_never_gets_a_number_from_paper(clerk, second, vote_on):
     assert [fault for fault in faults_of_check() if "missing" in fault] == []
 
 
+@pytest.mark.slow
 def test_a_table_keeps_numbers_results_and_ends(clerk, second):
     table = (
         "No;Date;Body;Subject;Result;Revoked on\n"
@@ -182,6 +187,7 @@ def test_invited_delegates_are_told_too_and_members_without_one_are_named(clerk,
     Mailbox().one("paper-vote", to=invited).says("Porto", "Accept the invitation")
 
 
+@pytest.mark.slow
 def test_one_row_is_corrected_although_another_has_been_relied_on(clerk, second):
     table = "number,date,body,title\n1,2018-05-14,GA,Dues\n2,2019-05-14,GA,{}\n"
     bring_in(clerk, "decisions", table.format("Lgoo"))

@@ -103,6 +103,7 @@ def test_a_member_that_leaves_after_the_last_day_was_still_asked(house):
         assert "5 of 6 members" in office(house).get("/patients/").text
 
 
+@pytest.mark.slow
 @pytest.mark.reads_back("mail:patients-asked", "mail:patients-result")
 def test_members_are_asked_and_everybody_reads_the_sums(house):
     assert not pages.leads_to(office(house).get("/"), "/patients/")
@@ -147,6 +148,7 @@ def test_the_secretariat_is_warned_where_too_few_could_answer(house):
         assert pages.text_in(office(house).get("/patients/"), "result").count("Not shown") == 2
 
 
+@pytest.mark.slow
 def test_an_answer_is_checked_corrected_and_taken_back(house):
     play_year(house, 2024)
     ask(house)
@@ -183,6 +185,7 @@ def test_pasted_cells_fill_the_form_and_send_nothing(house):
     assert "0 of 6" in pages.text_in(office(house).get("/patients/2025"), "asked")
 
 
+@pytest.mark.slow
 def test_a_secretary_who_acts_for_a_member_neither_reads_nor_gives_its_figures(house):
     secretary = factories.staff("Samir Okoye")
     factories.appointment(secretary, Capacity.MEMBER, Role.ALTERNATE, member_id=house.ids[0], rank=1)
@@ -211,6 +214,7 @@ def test_a_successor_is_asked_to_include_a_member_that_merged_into_it_during_the
     assert ("Harbour Clinic" in pages.notices(page, "info")) is is_named
 
 
+@pytest.mark.slow
 def test_years_with_other_members_are_not_comparable_but_a_merger_changes_nothing(house):
     play_year(house, 2023, range(5))
     play_year(house, 2024)
@@ -223,6 +227,7 @@ def test_years_with_other_members_are_not_comparable_but_a_merger_changes_nothin
     assert [result.patients.comparable for result in list_results(today_here())] == [None, False, True]
 
 
+@pytest.mark.slow
 @pytest.mark.reads_back("export:patients.sheet")
 def test_a_result_goes_to_the_ministry_and_the_public_with_its_note(house):
     play_year(house, 2025)

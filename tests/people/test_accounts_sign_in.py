@@ -149,6 +149,7 @@ def test_with_https_the_cookie_is_secure_and_bound_to_the_host(tmp_path, sqlite_
     assert made.config["SESSION_COOKIE_NAME"] == "__Host-govern"
 
 
+@pytest.mark.slow
 def test_addresses_are_taken_from_proxies_only_where_there_are_any(tmp_path):
     given = {"GOVERN_INSTANCE": str(tmp_path), "GOVERN_SECRET_KEY": "t" * 40}
     for proxies, seen in (("0", "127.0.0.1"), ("1", "192.0.2.55")):

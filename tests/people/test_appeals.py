@@ -61,6 +61,7 @@ def assembly():
     db.session.commit()
 
 
+@pytest.mark.slow
 def test_the_assembly_admits_whom_the_board_refused(app, house):
     address = refused_and_appealed(app, house)
     assembly()

@@ -104,6 +104,7 @@ def test_ten_thousand_rows_are_written_and_undone(house):
     assert db.session.scalar(select(func.count()).select_from(Member)) == 0
 
 
+@pytest.mark.slow
 def test_a_long_file_is_the_workers_and_is_all_or_nothing(app, house):
     client = app.test_client().as_user(house, "staff")
     rows = "".join(f"Hospital {n},General\n" for n in range(2500))

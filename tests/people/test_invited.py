@@ -272,6 +272,7 @@ def test_who_shares_a_mailbox_is_asked_for_a_password_after_accepting(lite_app, 
     box.one("password-link").says("Nia Brook")
 
 
+@pytest.mark.slow
 @pytest.mark.reads_back("mail:invitation-reminder")
 def test_one_button_reminds_once_a_day_and_earlier_ballot_links_go_on_working(lite_app, house):
     invite_nia(house)

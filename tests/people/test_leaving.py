@@ -86,6 +86,7 @@ READ_BY_MEMBERS = (
 )
 
 
+@pytest.mark.slow
 def test_from_its_last_day_on_its_people_see_its_dues_and_nothing_else(app, house):
     person = house.people["M02"]
     leaves(house, "M02", on=LAST)
@@ -351,6 +352,7 @@ def test_a_suspension_before_it_leaves_forgets_no_departure(house):
             assert (get_member(key).left_on, sitting_on(seat, day)) == (later, holders)
 
 
+@pytest.mark.slow
 def test_who_left_is_offered_no_page_that_refuses(app, house):
     leaves(house, "M02")
     client = app.test_client().as_user(house.people["M02"])

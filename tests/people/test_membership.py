@@ -92,6 +92,7 @@ def test_an_application_is_admitted_by_the_boards_vote(app, house):
     assert "Membership begins" in visitor.get(address).text
 
 
+@pytest.mark.slow
 def test_a_refusal_needs_reasons_and_can_be_appealed_in_time(app, house):
     address, vote_id = brought_to_the_board(app, house)
     decide(app, house, vote_id, Choice.NO, Choice.NO, Choice.YES)

@@ -59,6 +59,7 @@ def checkpoint_in_a_mail():
     return f"{note}\n{key}"
 
 
+@pytest.mark.slow
 def test_an_invoice_number_that_went_out_after_the_backup_is_not_given_again(lite_app, at_d):
     billed(2)
     ada = administrator(lite_app)

@@ -23,6 +23,7 @@ def staff(demo_app):
     return demo_app.test_client().as_user(email_of(RECORDS), "staff")
 
 
+@pytest.mark.slow
 def test_pages_json_and_feed_have_the_same_rows_and_no_person(demo_app):
     client, everything = demo_app.test_client(), []
     described = client.get("/public/openapi.json").json

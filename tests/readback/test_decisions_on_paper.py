@@ -255,6 +255,7 @@ def test_the_upgrade_fixes_earlier_documents_with_the_numbers_that_were_voted(tm
         assert in_order(pdf_as_seen(staff.get(certificate("2026-002")).data), "7 for", POINTS)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("next_year")
 def test_the_upgrade_does_not_fix_minutes_that_were_altered(tmp_path):
     with upgraded_sample(tmp_path / "old", "UPDATE agenda_item SET minute = 'Forged.' WHERE position = 2") as app:
@@ -265,6 +266,7 @@ def test_the_upgrade_does_not_fix_minutes_that_were_altered(tmp_path):
         assert check_fixed().notes == []
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("next_year")
 def test_one_damaged_document_stops_neither_the_upgrade_nor_the_others(tmp_path):
     with upgraded_sample(tmp_path / "old", "UPDATE certificate SET document = 'no JSON' WHERE decision_id = 1"):

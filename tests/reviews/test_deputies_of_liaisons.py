@@ -33,6 +33,7 @@ def answering(world):
     return [each.user.name for each in list_liaisons(review(world, "tourism", "L2"))]
 
 
+@pytest.mark.slow
 @pytest.mark.reads_back("mail:liaison-named", "mail:liaison-confirmed")
 def test_a_deputy_is_confirmed_accepts_answers_and_stays_when_the_liaison_leaves(lite_app, world):
     mailbox = Mailbox()
@@ -68,6 +69,7 @@ def test_a_deputy_is_confirmed_accepts_answers_and_stays_when_the_liaison_leaves
     assert review(world, "tourism", "L2").answered_by.startswith("Marc Olin")
 
 
+@pytest.mark.slow
 @pytest.mark.reads_back("mail:liaison-refused")
 def test_a_naming_is_refused_withdrawn_or_declined_and_only_those_who_knew_are_told(lite_app, world):
     mailbox, helena, petra = Mailbox(), world["helena"], world["petra"]

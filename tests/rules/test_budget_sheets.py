@@ -279,6 +279,7 @@ def written(rng, rows):
     return "\n".join(map(between.join, [("Code", "Title", "Own share", "Department of Tourism"), *cells])).encode()
 
 
+@pytest.mark.slow
 def test_the_total_is_the_sheets_own_or_something_is_asked():
     taken = 0
     for seed in range(300):
@@ -338,6 +339,7 @@ def drawn_with_words(rng):
     return " / ".join([head, *(text for block in blocks for text in block), *result]), spent
 
 
+@pytest.mark.slow
 def test_unknown_words_give_the_same_result_or_a_question():
     def result(reading):
         return [(line.row, line.shares) for line in reading.lines], reading.income
@@ -417,6 +419,7 @@ def test_an_unticked_line_leaves_the_sums_and_the_answers_as_they_are():
     assert after.marks == {**before.marks, "row-13": "out"}
 
 
+@pytest.mark.slow
 def test_unticking_any_line_lowers_the_total_by_just_that_line_or_asks():
     outcomes = Counter()
     for seed in range(120):

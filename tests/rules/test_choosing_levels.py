@@ -271,6 +271,7 @@ def _readings(text):
     return found
 
 
+@pytest.mark.slow
 def test_with_unknown_words_for_headings_and_keywords_the_result_is_the_same_or_a_question():
     known = _readings(re.sub("[«»]", "", SAMPLE))
     assert [deed for deed, level in known.items() if level == "?"] == ["deed8", "deed9", "deed12"]

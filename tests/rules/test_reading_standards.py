@@ -86,6 +86,7 @@ def _standard(chance):
     return chance.choice(["\n", "\n\n", "\r\n"]).join(lines), meant
 
 
+@pytest.mark.slow
 def test_every_word_stands_in_the_draft_in_its_order_and_no_level_is_turned_round():
     asked = []
     for seed in range(250):
@@ -203,6 +204,7 @@ def _damaged(content, chance):
     return chance.choice([content[:at], content[:at] + chance.randbytes(4) + content[at + 4 :]])
 
 
+@pytest.mark.slow
 def test_damaged_files_are_read_or_refused():
     word, pdf = (FILES / "recovery.docx").read_bytes(), (FILES / "acolhimento.pdf").read_bytes()
     with ZipFile(io.BytesIO(word)) as archive:

@@ -59,6 +59,7 @@ def test_a_spreadsheet_with_half_a_part_is_refused(part):
         read_sheet(spreadsheet(lambda name, text: text[: len(text) // 2] if name == part else text))
 
 
+@pytest.mark.slow
 def test_a_small_file_that_unpacks_to_a_huge_one_is_refused_before_it_is_read():
     row = b"<row>" + b" " * LARGEST_UNPACKED + b"</row></sheetData>"
     bomb = spreadsheet(lambda name, text: text.replace(b"</sheetData>", row) if name == SHEET else text)

@@ -97,6 +97,7 @@ def test_everything_comes_back(installation, tmp_path_factory):
     assert run(restore, again, "--force").exit_code == 0
 
 
+@pytest.mark.slow
 def test_making_a_copy_is_itself_recorded(installation, tmp_path_factory):
     make_backup(tmp_path_factory)
     last = db.session.scalars(db.select(AuditEntry).order_by(AuditEntry.id.desc())).first()
@@ -105,6 +106,7 @@ def test_making_a_copy_is_itself_recorded(installation, tmp_path_factory):
     assert (installation / "audit.key").exists()
 
 
+@pytest.mark.slow
 def test_an_installation_is_only_replaced_when_told_to(installation, tmp_path_factory):
     file = make_backup(tmp_path_factory)
     record(SYSTEM, "task.completed", "task", "after the copy")
@@ -181,6 +183,7 @@ def test_what_is_no_copy_is_refused(installation, tmp_path_factory):
     assert "instance folder itself" in said(run(backup, installation / "copy.zip"))
 
 
+@pytest.mark.slow
 def test_a_copy_of_a_log_that_was_tampered_with_is_not_put_in_place(installation, tmp_path_factory):
     if db.engine.dialect.name == "sqlite":
         connection = sqlite3.connect(db.engine.url.database)

@@ -60,6 +60,7 @@ def test_names_are_made_safe():
     assert clean_name("", TEXT) == "file.txt"
 
 
+@pytest.mark.slow
 @given(st.text(max_size=300))
 def test_no_name_leads_out_of_its_folder(name):
     made = clean_name(name, PDF)

@@ -179,6 +179,7 @@ def test_what_is_taken_away_is_deleted_with_all_versions(staff, reader, item):
     assert b"Names of patients" in logged("paper.taken_away")[0]
 
 
+@pytest.mark.slow
 def test_papers_are_fixed_with_the_approved_minutes(app, house, staff):
     with clock.frozen_at(material.START + timedelta(hours=3)):
         meeting = material.circulated(house)

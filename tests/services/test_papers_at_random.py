@@ -61,6 +61,7 @@ def lift(vote, proposal):
     db.session.flush()
 
 
+@pytest.mark.slow
 @settings(max_examples=15, suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
 @given(
     amounts=st.lists(st.integers(0, 3), max_size=3),

@@ -144,6 +144,7 @@ def test_a_long_text_is_answered_and_discussed_in_parts_and_no_press_loses_an_an
     assert "room128x" in client.get(f"{vote}/discussion?part=2").text
 
 
+@pytest.mark.slow
 def test_an_answer_against_the_words_is_confirmed_and_a_withdrawn_text_is_edited_again(demo_app):
     _staff, client = _office(demo_app)
     draft = client.post("/standards/new", data={"text": "# Odd Code\n\nMembers must:\n\na) forge."}).location

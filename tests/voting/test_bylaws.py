@@ -114,6 +114,7 @@ def test_a_rule_is_recorded_with_every_parameter(client, house):
     assert 'value="3/4"' in copy
 
 
+@pytest.mark.slow
 def test_what_a_body_cannot_hold_is_refused_and_reserved_seats_are_copied(client, house):
     story.seat_board(house)
     board = house.board.id

@@ -315,6 +315,7 @@ def test_a_winner_whose_member_leaves_before_the_term_is_pointed_out(
     assert [warning in staff.get(page).text for page in pages] == [is_warned] * 3
 
 
+@pytest.mark.slow
 def test_ballot_result_and_certificate_name_the_office(lite_app, board):
     board.body.most_seats = 1
     board.sit("Cy", "Chair", days_left=160)

@@ -26,6 +26,7 @@ from tests.support.votes import ABSTAIN, YES
 pytestmark = pytest.mark.usefixtures("at_d")
 
 
+@pytest.mark.slow
 def test_the_pages_give_accept_and_vote_by_proxy(app):
     house = story.found(members=["M01", "M02", "M03"], weights=False)
     vote_id = opened(house).id

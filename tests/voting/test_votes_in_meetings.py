@@ -207,6 +207,7 @@ def test_whoever_comes_in_meanwhile_is_not_taken_for_a_yes(room):
     assert loads(room.decision().result)["criteria"][0]["yes"] == "3"
 
 
+@pytest.mark.slow
 def test_what_the_checks_say_of_a_vote_in_a_meeting(room):
     room.post("/close", room.opened())
     with room.at():
@@ -297,6 +298,7 @@ class Assembly(Room):
         answer_proxy(self.house["hana"], grant_proxy(self.house["grace"], vote, holder=hana, **paper), accept=True)
 
 
+@pytest.mark.slow
 def test_who_carries_a_proxy_raises_a_hand_for_that_member_too(app, house):
     room = Assembly(app, house, body=house.assembly, title="Assembly")
     page = room.get().text

@@ -195,6 +195,7 @@ def test_an_election_is_certified_and_annulled_as_a_motion_is(lite_app):
         assert "Elected" not in row
 
 
+@pytest.mark.slow
 def test_an_election_without_quorum_is_held_again_and_what_hinders_it_is_told(lite_app):
     """Same options, lower quorum; the clock opens it, and where it cannot, the secretariat reads why."""
     house = story.found(members=["M13", "M16", "M17"], weights=False, board=True)

@@ -362,6 +362,7 @@ def crowd(vote, count):
     db.session.flush()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("moment", ["open", "closed"])
 def test_statements_do_not_grow_with_the_roll(lite_app, house, moment):
     needed = {}
@@ -379,6 +380,7 @@ def test_statements_do_not_grow_with_the_roll(lite_app, house, moment):
             assert len(counts) == 1
 
 
+@pytest.mark.slow
 def test_statements_do_not_grow_with_the_list(lite_app, house):
     profile = story.adopt(house, story.simple())
     people = {"staff": (house.staff_user.id, "staff"), "M01": door(house, "M01")}

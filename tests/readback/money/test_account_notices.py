@@ -188,6 +188,7 @@ def test_the_answer_to_a_request_is_the_notice(hotels):
     assert mail.items == ["- Pay online", "- EUR 500.00 by Sat 1 Aug 2026"]
 
 
+@pytest.mark.slow
 def test_a_merger_that_costs_the_successor_its_vote(hotels):
     aurora, borealis = hotels
     aurora.pays(1000_00)

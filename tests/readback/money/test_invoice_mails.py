@@ -90,6 +90,7 @@ def test_the_invoice_asks_for_what_is_open_whatever_has_happened(go_to):
     assert asks(invoice, aurora, None).subject == "Invoice 2026-0001: nothing to pay"
 
 
+@pytest.mark.slow
 def test_a_discount_is_taken_off_only_where_paying_that_amount_earns_it(go_to):
     aurora, borealis = two_hotels(early_payment={"until": "01-31", "percent": 5})
     aurora.pays(100_00)

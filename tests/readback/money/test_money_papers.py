@@ -81,6 +81,7 @@ def test_an_invoice_states_the_credit_of_its_day_and_asks_for_the_rest():
     says(content, "Cancels part of invoice 2026-0001 dated Sat 10 Jan 2026: Fewer rooms")
 
 
+@pytest.mark.slow
 def test_credit_pays_the_first_instalments():
     aurora, _borealis = two_hotels(instalments={"parts": [{"share": "1/2", "due": day} for day in ("03-31", "09-30")]})
     aurora.pays(600_00)

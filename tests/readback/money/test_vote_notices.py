@@ -154,6 +154,7 @@ def test_the_end_of_a_deferral_is_no_surprise(go_to):
         assert db.session.scalars(select(ExclusionProposal.member_id)).all() == proposed
 
 
+@pytest.mark.slow
 def test_an_invoice_that_is_issued_again_is_sent_and_the_forms_name_the_lost_discount(go_to):
     aurora, _borealis = two_hotels(early_payment={"until": "01-31", "percent": 2})
     bill()

@@ -2,6 +2,7 @@
 
 from pathlib import Path
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -73,6 +74,7 @@ def test_an_empty_message_is_refused_whole():
     assert "nothing to read" in told
 
 
+@pytest.mark.slow
 @settings(max_examples=examples(300))
 @given(st.sampled_from(SMALL), st.integers(0, 400), st.integers(0, 40), st.binary(max_size=6))
 def test_any_damage_is_read_or_refused_and_never_a_crash(content, start, cut, put):

@@ -2,6 +2,7 @@
 
 from fractions import Fraction
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -28,6 +29,7 @@ def plain(threshold, comparison):
     return {"criteria": [criterion], "quorum": []}
 
 
+@pytest.mark.slow
 @settings(max_examples=examples(200))
 @given(ROLL, st.sampled_from(["heads", "weight"]), st.sampled_from(["1/3", "1/2", "2/3"]))
 def test_an_abstention_is_no_vote_cast(electors, how, threshold):
@@ -38,6 +40,7 @@ def test_an_abstention_is_no_vote_cast(electors, how, threshold):
     assert (with_them.base, with_them.value, with_them.holds) == (without.base, without.value, without.holds)
 
 
+@pytest.mark.slow
 @settings(max_examples=examples(200))
 @given(ROLL, RULE, st.lists(st.tuples(VOTE, st.integers(1, 9)), min_size=12, max_size=12))
 def test_a_recused_elector_is_in_no_numerator_and_no_denominator(electors, rule, others):
@@ -51,6 +54,7 @@ def test_a_recused_elector_is_in_no_numerator_and_no_denominator(electors, rule,
     assert count(electors, rule).outcome == count(absent, rule).outcome
 
 
+@pytest.mark.slow
 @settings(max_examples=examples(200))
 @given(st.integers(0, 40), st.integers(0, 40), st.integers(1, 9), st.integers(1, 9))
 def test_at_least_and_more_than_are_exact(yes, no, above, below):

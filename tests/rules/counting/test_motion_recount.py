@@ -3,6 +3,7 @@
 from fractions import Fraction
 from typing import Any
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -87,6 +88,7 @@ def brute_outcome(data: dict[str, Any]) -> str:
     return {"yes": "adopted", "no": "rejected"}.get(casting[0] if casting else None, "rejected")
 
 
+@pytest.mark.slow
 @settings(max_examples=examples(800))
 @given(st.lists(ELECTOR, max_size=12), RULE, st.integers(0, 11))
 def test_an_independent_recount_agrees(electors, rule, casting):

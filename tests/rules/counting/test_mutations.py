@@ -202,6 +202,7 @@ def test_the_whole_file_is_counted(tmp_path, name):
 PLAIN = {"criteria": [{"name": "All", "count": "heads", "base": "cast", "threshold": "1/2", "comparison": "more_than"}]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("method", "head", "element"),
     [

@@ -271,6 +271,7 @@ def test_the_bytes_to_damage_are_good(folder):
 EDIT = st.tuples(st.floats(0, 1), st.sampled_from(["drop", "double", "byte"]), st.integers(0, 255), st.integers(1, 30))
 
 
+@pytest.mark.slow
 @settings(max_examples=examples(800), suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow])
 @given(method=st.sampled_from(sorted(GOOD_BYTES)), edits=st.lists(EDIT, min_size=1, max_size=3))
 def test_damaged_files_are_counted_or_refused_never_a_crash(folder, method, edits):

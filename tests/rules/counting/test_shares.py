@@ -67,6 +67,7 @@ def test_completion_keeps_the_last_outcome_that_fits():
     assert (sorted(result["selected"]), result["cost"]) == (["A", "B"], 70)
 
 
+@pytest.mark.slow
 def test_completion_does_not_stop_at_the_first_exhaustive_selection():
     """Random budgets until one goes on past a selection to which nothing that still fits could be added."""
     dice = random.Random(3)  # noqa: S311 - votes for a test
@@ -147,6 +148,7 @@ def random_budget(dice: random.Random) -> Budget:
     return made(dice.randint(200, 900), costs, *votes)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("utility", ["cost", "count"])
 def test_against_the_definition_on_random_budgets(utility):
     dice = random.Random(9)  # noqa: S311 - votes for a test

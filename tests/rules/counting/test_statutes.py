@@ -90,6 +90,7 @@ def test_what_cannot_hold_is_refused_at_its_place(method, asked, where):
     assert [fault.where for fault in refused.value.faults] == [where]
 
 
+@pytest.mark.slow
 def test_nobody_wins_without_the_majority_or_over_the_limit_and_no_seat_is_lost():
     draw = random.Random(26)  # noqa: S311 - seeded cases
     for _case in range(1500):

@@ -25,6 +25,7 @@ def winners(data: dict[str, Any], method: str, seats: int) -> list[str]:
     return list(result.winners)
 
 
+@pytest.mark.slow
 @settings(max_examples=examples(150))
 @given(ORDERS, st.sampled_from(RANKED), st.integers(1, 5))
 def test_whoever_is_elected_stands_on_a_ballot(orders, method, seats):

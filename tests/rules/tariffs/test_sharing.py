@@ -80,6 +80,7 @@ def test_what_would_leave_a_rest_is_refused(rule, fault):
         read_tariff(json.dumps(document(rules=[rule])))
 
 
+@pytest.mark.slow
 @settings(max_examples=examples(200))
 @given(st.integers(0, 10**12), st.lists(st.fractions(0, 10**6), min_size=1, max_size=40).filter(any))
 def test_parts_sum_to_the_whole_and_nobody_is_off_by_a_unit(minor, weights):

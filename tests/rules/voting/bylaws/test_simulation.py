@@ -52,6 +52,7 @@ def sides(voices, number):
     return combinations(voices, number)
 
 
+@pytest.mark.slow
 @settings(max_examples=examples(250))
 @given(rules(), rolls())
 def test_the_stated_minimum_passes_and_one_less_never_does(rule, voices):
@@ -62,6 +63,7 @@ def test_the_stated_minimum_passes_and_one_less_never_does(rule, voices):
         assert sum(coalition.values()) == least
 
 
+@pytest.mark.slow
 @settings(max_examples=examples(250))
 @given(rules(), rolls())
 def test_what_always_suffices_does_and_one_less_can_fail(rule, voices):
