@@ -3,6 +3,7 @@
 from datetime import UTC, date, datetime
 
 import pytest
+from lxml import html
 
 from govern.finance.banking.actions.accounts import add_account
 from govern.finance.banking.models import BankImport, BankStatement
@@ -88,3 +89,13 @@ def test_the_check_says_who_has_no_vote_for_arrears_and_how_far_the_bank_is_read
     assert all("1 member cannot vote: dues are overdue" in text for text in shown)
     assert "No bank statement has been imported" in shown[0]
     assert "Tue 3 Mar 2026" in notices(shown[1], "warn")
+
+
+def test_the_way_back_from_the_check_keeps_what_was_typed(office):
+    staff, vote_id, _running = office
+    typed = {"closes_on": "2026-12-20", "closes_at": "16:00", "recusals": "M01: supplier"}
+    check = html.fromstring(staff.post(f"/votes/{vote_id}/check", data=typed).text)
+    [back] = check.xpath("//form[@id=//button/@form]")
+    page = html.fromstring(staff.post(back.action, data=dict(back.form_values())).text)
+    [form] = page.xpath("//form[.//textarea]")
+    assert {name: form.fields[name].strip() for name in typed} == typed

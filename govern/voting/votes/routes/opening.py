@@ -76,7 +76,8 @@ def opening(vote: VoteDetail) -> Response:
 def check(vote: VoteDetail) -> Response:
     """Everything that opening would freeze; nothing is written."""
     form = OpeningForm()
-    if form.validate_on_submit():
+    # "again" is the button that leads back from the check to the form, with what was typed.
+    if form.validate_on_submit() and "again" not in request.form:
         return _check_page(form, vote)
     return _form_page(form, vote)
 
