@@ -7,12 +7,13 @@ import pytest
 from sqlalchemy import event
 
 from govern.extensions import db
+from govern.meetings.actions.calling import move_meeting
 from govern.meetings.actions.reply_tokens import reply_token
 from govern.meetings.models import Attendance
-from govern.meetings.queries.attendance import list_attendance
+from govern.meetings.queries.attendance import lines_of, list_attendance
 from tests.support.assembly import Assembly
 from tests.support.meetings import START
-from tests.support.pages import leads_to
+from tests.support.pages import flashed, leads_to
 from tests.support.room import SWAP
 
 
@@ -69,3 +70,28 @@ def test_a_phone_that_arrives_reads_its_own_line_and_gets_the_list_on_demand(hal
     assert leads_to(arrival, f"{hall.page}/people")
     assert "Dora" in hana.get(f"{hall.page}/people", headers=SWAP).text
     assert "Dora" not in arrival.text
+
+
+@pytest.mark.parametrize("headers", [SWAP, {}], ids=["in place", "without scripts"])
+@pytest.mark.parametrize("signed_in", [True, False])
+def test_a_reply_to_the_old_date_does_not_count_for_the_new_one(lite_app, hall, signed_in, headers):
+    hana = hall.house.people["hana"]
+    client = hall.client("hana") if signed_in else lite_app.test_client()
+    address = hall.page if signed_in else f"/meetings/replies/{reply_token(hall.key, hana)}"
+
+    def say_yes(page):
+        [form] = lxml.html.fromstring(page.text).xpath("//form[button[@id='reply-yes']]")
+        return client.post(form.action, data=dict(form.form_values(), answer="yes"), headers=headers)
+
+    old_page = client.get(address)
+    later = START + timedelta(days=7)
+    period = {"starts_at": later, "ends_at": later + timedelta(hours=2)}
+    move_meeting(hall.house["staff"], hall.meeting, **period, place="Hall", mode=hall.meeting.mode)
+    refused = say_yes(old_page)
+    assert {line.answer for line in lines_of(hall.key, hana)} == {None}
+    assert refused.headers["HX-Redirect" if headers else "Location"] == address
+
+    new_page = client.get(address)
+    assert f"not saved because the meeting has moved to {later:%a} {later.day} " in flashed(new_page, "warn")
+    say_yes(new_page)
+    assert {line.answer for line in lines_of(hall.key, hana)} == {"yes"}

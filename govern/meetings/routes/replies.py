@@ -21,6 +21,7 @@ from govern.meetings.routes.proxies import takes_proxies
 from govern.meetings.rules.access import may_read_meeting
 from govern.meetings.rules.lifecycle import Answer, MeetingState, Mode
 from govern.people.accounts.queries.people import get_user
+from govern.web import formats
 from govern.web.access import find_actor, public
 from govern.web.forms import accepted, flash_message
 from govern.web.pages import page
@@ -38,6 +39,8 @@ def reply(token: str) -> Response:
     # The lines were found by this account, so the 0 only satisfies the type checker.
     user = get_user(lines[0].user_id or 0)
     form = FlaskForm()
+    if form.validate_on_submit() and _has_moved_unseen(meeting):
+        return _ask_again(meeting, user.id, token)
     # Nobody need be signed in, so the log names the person whom the link was sent to.
     who = Actor(user.id, user.name, label=lines[0].organisation)
     is_saved = form.validate_on_submit() and accepted(form, lambda: _store_answer(who, meeting, lines))
@@ -55,11 +58,42 @@ def reply(token: str) -> Response:
     if not is_saved:
         return page("meetings/reply.html", **shown)
     # Whoever is signed in as that person goes on to the meeting. Anybody else stays on this page.
-    me = find_actor()
-    if me is not None and me.user_id == user.id and may_read_meeting(me, meeting):
+    if _reads_meeting_as(user.id, meeting):
         flash_message(_("Your answer has been saved. You can change it until the meeting begins."))
         return redirect(url_for(".show", meeting_id=meeting.id, _anchor="reply"), code=303)
     return redirect(url_for(".reply", token=token), code=303)
+
+
+def _has_moved_unseen(meeting: Meeting) -> bool:
+    """Return whether the reply comes from a page that showed another start. One without that mark is let through."""
+    seen = request.form.get("start_seen")
+    if seen is None or meeting.state is not MeetingState.CALLED:
+        return False
+    return seen != _start_mark(meeting)
+
+
+def _start_mark(meeting: Meeting) -> str:
+    return str(int(meeting.starts_at.timestamp()))
+
+
+def _ask_again(meeting: Meeting, user_id: int, token: str) -> Response:
+    """Load the whole page again, because the old date stands outside the block of answers."""
+    start = formats.current().moment_text(meeting.starts_at)
+    text = _("Your reply was not saved because the meeting has moved to %(moment)s. Reply again.", moment=start)
+    flash_message(text, kind="warn")
+    if _reads_meeting_as(user_id, meeting):
+        address = url_for(".show", meeting_id=meeting.id)
+    else:
+        address = url_for(".reply", token=token)
+    if wants_fragment():
+        return Response(status=204, headers={"HX-Redirect": address})
+    return redirect(address, code=303)
+
+
+def _reads_meeting_as(user_id: int, meeting: Meeting) -> bool:
+    """Return whether the visitor is signed in as this person, and may open the meeting's page."""
+    me = find_actor()
+    return me is not None and me.user_id == user_id and may_read_meeting(me, meeting)
 
 
 def _invited(token: str) -> tuple[Meeting, list[Attendance]]:
@@ -102,6 +136,7 @@ def reply_choices(meeting: Meeting, lines: list[Attendance], token: str = "") ->
         # The lines were found by the reader's account, so the 0 only satisfies the type checker.
         "token": token or reply_token(meeting.id, lines[0].user_id or 0),
         "lines": lines,
+        "start_mark": _start_mark(meeting),
         "others": {key: others.values() for key, others in list_stand_ins(lines, day_of_meeting(meeting)).items()},
         "by_proxy": any(line.member_id for line in lines) and takes_proxies(meeting),
         "online": meeting.mode is not Mode.IN_PERSON,
