@@ -248,3 +248,52 @@ def test_the_words_that_were_found_stand_beside_the_box_that_opens_a_vote(house,
     address = f"/votes/{vote.id}/check"
     check = sign_in("petra").post(address, data={"closes_on": "2026-12-20"})
     assert "commission" in text_in(check, "sensitive")
+
+
+def confirming_fields(page):
+    return dict(html.fromstring(page.text).get_element_by_id("confirm").form_values())
+
+
+@pytest.mark.parametrize("changed", ["agenda", "vote"])
+def test_a_call_is_confirmed_again_if_its_words_changed_meanwhile(house, sign_in, changed):
+    meeting_id = plan(house, start=clock.now() + timedelta(days=1)).id
+    vote = vote_on(house, opened=False)
+    motion_id = vote.motion_id
+    attach_vote(house["staff"], list_items(meeting_id)[0], vote.id)
+    staff = sign_in("petra")
+    call = f"/meetings/{meeting_id}/call"
+    typed = confirming_fields(staff.get(call)) | {"competition": "y", "short_notice": "All agreed"}
+    if changed == "agenda":
+        add(staff, meeting_id, title="Each clinic keeps to forty beds", purpose="")
+    else:
+        get_motion(motion_id).text = "Each clinic keeps to forty beds."
+
+    refused = staff.post(call, data=typed)
+    assert "The wording changed after you opened this page." in refusal(refused)
+    assert get_meeting(meeting_id).called_at is None
+    again = confirming_fields(refused)
+    assert "competition" not in again
+    assert staff.post(call, data=again | {"competition": "y"}).status_code == 303
+    assert get_meeting(meeting_id).short_notice == "All agreed"
+
+
+def test_an_opening_is_confirmed_again_if_the_text_was_replaced_meanwhile(house, sign_in):
+    vote_id = vote_on(house, opened=False).id
+    staff = sign_in("petra")
+    check = staff.post(f"/votes/{vote_id}/check", data={"closes_on": "2026-12-20", "closes_at": "16:00"})
+    get_motion(get_vote(vote_id).motion_id).text = "Each clinic keeps to forty beds."
+
+    refused = staff.post(f"/votes/{vote_id}/open", data=confirming_fields(check) | {"competition": "y"})
+    assert get_vote(vote_id).opens_at is None
+    assert has(refused, "new-words")
+    again = confirming_fields(refused)
+    assert "competition" not in again
+    assert again["closes_at"] == "16:00"
+    assert staff.post(f"/votes/{vote_id}/open", data=again | {"competition": "y"}).status_code == 303
+
+
+def test_a_meeting_says_that_the_confirmation_covers_the_agenda_as_called(house, sign_in):
+    meeting = plan(house)
+    address = f"/meetings/{meeting.id}"
+    call_meeting(house["staff"], meeting, competition_confirmed=True)
+    assert "This covers the agenda as it was when the meeting was called" in sign_in("petra").get(address).text

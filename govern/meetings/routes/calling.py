@@ -28,7 +28,7 @@ from govern.web.pages import page
 @allow(may_manage_meetings, meeting=get_meeting)
 def call(meeting: Meeting) -> Response:
     """Show who gets the notice and how much notice it gives; then fix the agenda and send it."""
-    form = CallForm()
+    form = CallForm().covering(_list_words(meeting))
     # Refuse to show the form for a meeting that is called already. A form that was sent shows that itself.
     if not form.is_submitted():
         check_prepared(meeting.state)
@@ -67,6 +67,15 @@ def cancel(meeting: Meeting) -> Response:
     ):
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
     return page("meetings/cancel.html", form=form, meeting=meeting)
+
+
+def _list_words(meeting: Meeting) -> list[str]:
+    """Return what the confirmation under competition law covers: each item, and the votes prepared under it."""
+    vote_texts = words_to_vote(meeting.id)
+    words = []
+    for item in list_items(meeting.id):
+        words += [item.title, item.purpose, *vote_texts.get(item.id, ())]
+    return words
 
 
 def _faults(meeting: Meeting, items: Sequence[AgendaItem], notice: Notice) -> Iterator[tuple[str, str]]:

@@ -10,7 +10,6 @@ from flask_babel import gettext as _
 from flask_babel import ngettext
 from flask_login import current_user
 from werkzeug.wrappers import Response
-from wtforms import Field
 
 from govern.counting.electors import Elector
 from govern.counting.motion import count_motion
@@ -91,17 +90,21 @@ def _check_page(form: OpeningForm, vote: VoteDetail) -> Response:
         "votes/check.html",
         vote=vote,
         form=form,
-        competition=_competition_box(form),
+        confirming=_confirming_form(form, vote),
         untold=_has_uninformed_recusal(planned, vote),
         **_check_page_values(planned, vote),
     )
 
 
-def _competition_box(form: OpeningForm) -> Field:
-    """Return the box to tick: with its error after it was left empty, and otherwise never ticked in advance."""
+def _confirming_form(form: OpeningForm, vote: VoteDetail) -> ConfirmedOpeningForm:
+    """Return the form of the box to tick: with its error after a refusal, and otherwise never ticked in advance."""
     if isinstance(form, ConfirmedOpeningForm):
-        return form.competition
-    return ConfirmedOpeningForm(formdata=None).competition
+        return form
+    return ConfirmedOpeningForm(formdata=None).covering(_list_words(vote))
+
+
+def _list_words(vote: VoteDetail) -> list[str]:
+    return [vote.motion.title, vote.text]
 
 
 def _has_uninformed_recusal(planned: Opening, vote: VoteDetail) -> bool:
@@ -125,16 +128,16 @@ def tell_recused(vote: VoteDetail) -> Response:
         return _form_page(form, vote)
     recusals_actions.tell_before_opening(actor(), vote.vote, planned.roll)
     values = _check_page_values(planned, vote)
-    return page("votes/check.html", vote=vote, form=form, competition=_competition_box(form), told=True, **values)
+    return page("votes/check.html", vote=vote, form=form, confirming=_confirming_form(form, vote), told=True, **values)
 
 
 @bp.post("/<int:vote_id>/open")
 @allow(may_manage_prepared_vote, vote=get_vote_detail)
 def open_now(vote: VoteDetail) -> Response:
     """Open the vote from the page of the final check, which asks for the confirmation under competition law."""
-    form = ConfirmedOpeningForm()
+    form = ConfirmedOpeningForm().covering(_list_words(vote))
     is_valid = form.validate_on_submit()
-    # Only that box was left empty, and it is on the check, not on the form before it.
+    # Only that box was refused, and it is on the check, not on the form before it.
     if set(form.errors) == {"competition"}:
         return _check_page(form, vote)
     if is_valid and (opened := attempt(form, lambda: _open_from_form(form, vote))):
