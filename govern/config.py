@@ -34,6 +34,7 @@ IN_FILE = (
     "GOVERN_SECOND_STEP",
     *MAIL,
 )
+DEFAULT_ORIGIN = "http://127.0.0.1:8000"
 NOBODY = "govern@localhost"
 ROOT = Path(__file__).parent
 # A link to the folder beside the package; some programs that unpack an archive of the code lose it.
@@ -56,7 +57,7 @@ class Settings:
     instance: Path
     database_url: str
     secret_key: str
-    origin: str = "http://127.0.0.1:8000"
+    origin: str = DEFAULT_ORIGIN
     mail_url: str = ""
     mail_from: str = NOBODY
     mail_ca_file: str = ""
@@ -79,7 +80,7 @@ def load(environ: Mapping[str, str] | None = None, *, mode: str | None = None) -
     instance = Path(env.get("GOVERN_INSTANCE", "instance")).absolute()
     mail_url, mail_from, mail_ca_file = (env.get(name, "") for name in MAIL)
     env = with_file(env)
-    origin = env.get("GOVERN_ORIGIN", "http://127.0.0.1:8000").rstrip("/")
+    origin = env.get("GOVERN_ORIGIN", DEFAULT_ORIGIN).rstrip("/")
     return Settings(
         mode=chosen,
         instance=instance,

@@ -57,6 +57,19 @@ def opened(app: Flask) -> Iterator[Flask]:
             db.engine.dispose()
 
 
+def describe_assumed_origin() -> str:
+    """Say which address the emails of a command link to for want of a setting; "" if one is set.
+
+    ``govern run`` takes its address from its own port, which other commands cannot know.
+    """
+    if "GOVERN_ORIGIN" in config.with_file(os.environ):
+        return ""
+    return (
+        f"GOVERN_ORIGIN is not set, so emails from commands link to {config.DEFAULT_ORIGIN}. "
+        "If you open Govern at another address or port, set GOVERN_ORIGIN to that address in the environment."
+    )
+
+
 def mode_of(env: Mapping[str, str], folder: Path | None = None) -> str:
     """Return the mode that is set, or else the one that the folder was made in. A demonstration needs no secret."""
     folder = folder or Path(env.get("GOVERN_INSTANCE", "instance"))

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 
 import click
 
-from govern.cli.application import COMMAND_LINE, make_app, opened
+from govern.cli.application import COMMAND_LINE, describe_assumed_origin, make_app, opened
 from govern.cli.migrating import require_database
 from govern.database import WRITE, set_mode
 from govern.extensions import db
@@ -42,6 +42,8 @@ def confirm_restore(*, nothing_lost: bool, **typed: Sequence[str]) -> None:
         return
     click.echo(describe_gap(gap, zone))
     click.echo("Members, chairs and auditors get a mail. Give each witness the new name and key of the log.")
+    if assumed := describe_assumed_origin():
+        click.echo(assumed, err=True)
     for series in SERIES.values():
         unknown = [str(year) for year in years if (series.name, year) not in last_numbers]
         if series.is_gapless and unknown:

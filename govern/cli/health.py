@@ -12,6 +12,7 @@ from zoneinfo import ZoneInfoNotFoundError
 from sqlalchemy import text
 
 from govern import config, database
+from govern.cli.application import describe_assumed_origin
 from govern.cli.migrating import revisions
 from govern.config import Settings, SettingsError
 from govern.extensions import db
@@ -114,7 +115,10 @@ def _settings(settings: Settings) -> Iterator[Sign]:
     if settings.is_demo:
         yield Sign(WARN, "settings", "this is a demonstration: anybody on this machine signs in without a password")
         return
-    yield Sign(OK, "settings", f"mode {settings.mode}, address {settings.origin}")
+    if assumed := describe_assumed_origin():
+        yield Sign(WARN, "settings", f"mode {settings.mode}. {assumed}")
+    else:
+        yield Sign(OK, "settings", f"mode {settings.mode}, address {settings.origin}")
     for name in VARIABLES.values():
         if os.environ.get(name):
             yield Sign(OK, "settings", f"{name} comes from the environment: a backup will not contain it")

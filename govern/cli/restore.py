@@ -12,7 +12,7 @@ from flask import Flask
 
 from govern import config
 from govern.cli import databases, services
-from govern.cli.application import mode_of, opened
+from govern.cli.application import describe_assumed_origin, mode_of, opened
 from govern.cli.archives import Manifest, file_digest, read_archive
 from govern.cli.checking import run_checks
 from govern.cli.copies import (
@@ -56,6 +56,9 @@ def restore(file: Path, key_file: IO[str] | None, *, force: bool, accept_flaws: 
     plan = restore_backup(file, ask_for_key(file, key_file), force=force, accept_flaws=accept_flaws)
     if plan:
         _write_services(plan)
+    # Said here too, because after the confirmation its email is already written.
+    if assumed := describe_assumed_origin():
+        click.echo(assumed, err=True)
     click.echo("It sends no mail yet. If it replaces the original, run: govern confirm-restore")
 
 
