@@ -3,9 +3,11 @@
 import os
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from datetime import UTC, datetime, tzinfo
 from pathlib import Path
 from secrets import token_hex
 from typing import IO
+from zoneinfo import ZoneInfoNotFoundError
 
 import click
 from flask import Flask
@@ -30,6 +32,7 @@ from govern.database import WRITE, set_mode
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import InputError, RuleBrokenError, WrongKeyError
+from govern.kernel.local_time import zone_here
 from govern.people.installation.rules.alarms import Event
 from govern.services.audit.keys import VARIABLES
 
@@ -88,14 +91,15 @@ def restore_backup(file: Path, recovery_key: str, *, force: bool, accept_flaws: 
         aside = folder / f"{SET_ASIDE_PREFIX}{manifest.stamp()}"
         with nothing_running(target, folder):
             with target.replaced(work / manifest.database, aside) as url:
-                flaws = _upgrade_and_check(
+                flaws, zone = _upgrade_and_check(
                     _app_in(copy, url), file_digest(archive), manifest.made_at, accept_flaws=accept_flaws
                 )
             _move_in(copy, folder, aside, target)
     for flaw in flaws:
         click.echo(flaw.replace(str(copy), str(folder)), err=True)
     result = "IT HAS THE FLAWS ABOVE" if flaws else "every check holds"
-    click.echo(f"Restored the copy of {manifest.made_at}; {result}.")
+    made_at = datetime.fromisoformat(manifest.made_at).astimezone(zone)
+    click.echo(f"Restored the copy of {made_at:%Y-%m-%d %H:%M} {zone}; {result}.")
     if aside.exists() or target.set_aside:
         click.echo(f"What was there before is in {target.set_aside or aside}.")
     for change in changes:
@@ -144,8 +148,8 @@ def _describe_setting(name: str, value: str) -> str:
     return "the database is in the instance folder"
 
 
-def _upgrade_and_check(app: Flask, digest: str, made_at: str, *, accept_flaws: bool) -> Sequence[str]:
-    """Bring the restored installation to this version where it lies, and check it; returns the flaws accepted."""
+def _upgrade_and_check(app: Flask, digest: str, made_at: str, *, accept_flaws: bool) -> tuple[Sequence[str], tzinfo]:
+    """Bring the restored installation to this version and check it; return the flaws accepted, and its zone."""
     from govern.people.installation.actions import note_restored, raise_alarm
     from govern.system.actions.findings import store_check
     from govern.system.actions.tasks import forget_tasks
@@ -170,7 +174,16 @@ def _upgrade_and_check(app: Flask, digest: str, made_at: str, *, accept_flaws: b
         if has_keys:
             record_backup("backup.restored", digest, {"made_at": made_at, "flaws": len(flaws)})
         db.session.commit()
-    return flaws
+        zone = _zone_of_copy()
+    return flaws, zone
+
+
+def _zone_of_copy() -> tzinfo:
+    try:
+        return zone_here()
+    except (ZoneInfoNotFoundError, ValueError):
+        # A zone that this machine lacks must not undo the restore; ``govern doctor`` names it.
+        return UTC
 
 
 def _write_services(plan: services.Plan) -> None:

@@ -1,7 +1,11 @@
 """``govern confirm-restore`` never guesses that nothing was lost."""
 
+from datetime import UTC, datetime
+
 import pytest
 
+from govern import config
+from govern.kernel import clock
 from govern.services.audit.queries.gaps import list_gaps
 from govern.services.cluster.queries import last_number
 from tests.support.commands import opened, run
@@ -30,3 +34,22 @@ def test_it_takes_the_last_numbers_and_warns_without_them(live, machine):
     assert run(moved, "confirm-restore", "--nothing-lost") == "Confirmed. Mails go out again.\n"
     with opened(moved):
         assert list_gaps() == []
+
+
+def test_commands_say_which_address_they_assume(live, machine):
+    assumed = "GOVERN_ORIGIN is not set, so emails from commands link to http://127.0.0.1:8000."
+    config.store(live, {"GOVERN_ORIGIN": ""})
+    run(live, "backup", machine / "copy.zip")
+    copy = machine / "copy"
+    assert assumed in run(copy, "restore", machine / "copy.zip")
+    assert assumed in run(copy, "confirm-restore")
+    assert f"warn  settings: mode production. {assumed}" in run(copy, "doctor")
+    assert assumed not in run(copy, "doctor", GOVERN_ORIGIN="http://127.0.0.1:8473")
+
+
+def test_the_time_of_the_copy_is_the_clusters(live, machine):
+    year = clock.now().year + 1
+    with clock.frozen_at(datetime(year, 1, 5, 23, 41, tzinfo=UTC)):
+        run(live, "backup", machine / "copy.zip")
+        said = run(machine / "copy", "restore", machine / "copy.zip")
+    assert f"Restored the copy of {year}-01-06 00:41 Europe/Zurich;" in said
