@@ -40,6 +40,8 @@ IN_HEAD = (
     "approved_by",
 )
 IN_NOTICE = ("notice_days", "short_notice", "unreached", "moves", "second_call_at")
+SENTENCE_ENDS = (".", "!", "?", "…", "؟")
+CLOSING_MARKS = "\"'”»)"
 
 
 def read_whole(meeting: Meeting) -> Minutes:
@@ -73,6 +75,9 @@ def facts_of(minutes: Minutes) -> dict[str, Any]:
         return facts
     if writer := find_writer(meeting, minutes.attendance):
         facts["writer"] = writer.name
+    if meeting.short_notice and not meeting.short_notice.rstrip(CLOSING_MARKS).endswith(SENTENCE_ENDS):
+        # Another sentence follows the reason. Minutes that were sealed without this key keep their words.
+        facts["stop_after_short_notice"] = True
     # Nobody counted a meeting that was recorded afterwards.
     if not meeting.recorded:
         facts |= _count_attendance(meeting, minutes.attendance)
