@@ -18,7 +18,7 @@ from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.actions.minutes import circulate, write_minute
 from govern.meetings.actions.voting import FloorMotion, put_to_vote
 from govern.meetings.queries.attendance import list_attendance
-from govern.meetings.queries.meetings import get_meeting, list_items
+from govern.meetings.queries.meetings import get_item, get_meeting, list_items
 from govern.meetings.queries.objections import objections_of
 from govern.meetings.queries.seal import check_minutes
 from govern.meetings.rules.lifecycle import ItemKind
@@ -290,6 +290,22 @@ def test_an_opening_is_confirmed_again_if_the_text_was_replaced_meanwhile(house,
     assert "competition" not in again
     assert again["closes_at"] == "16:00"
     assert staff.post(f"/votes/{vote_id}/open", data=again | {"competition": "y"}).status_code == 303
+
+
+def test_a_vote_does_not_open_in_the_room_on_words_that_the_page_did_not_show(app, house):
+    vote_id = vote_on(house, opened=False).id
+    board = room.Room(app, house)
+    address = f"/meetings/items/{board.item}/ballot"
+    with board.at():
+        attach_vote(house["staff"], get_item(board.item), vote_id)
+        shown = board.staff.get(f"{address}?vote={vote_id}")
+        get_motion(get_vote(vote_id).motion_id).text = "The office closes at five."
+        refused = board.staff.post(address, data=room.fields(shown.text, room="hands"))
+        assert get_vote(vote_id).opens_at is None
+        assert "The wording changed after you opened this page." in refused.text
+        assert "The office closes at five." in refused.text
+        board.staff.post(address, data=room.fields(refused.text, room="hands"))
+    assert get_vote(vote_id).opens_at is not None
 
 
 def test_a_meeting_says_that_the_confirmation_covers_the_agenda_as_called(house, sign_in):

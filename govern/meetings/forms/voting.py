@@ -29,6 +29,8 @@ class OpeningForm(RecusingForm):
     miscount = StringField(_l("Reason for the recount"), validators=[Length(max=LONGEST_NOTE)])
     # How many requests for a secret ballot the page has shown.
     demands_seen = HiddenField()
+    # The fingerprint of the prepared wording that the page has shown.
+    words_seen = HiddenField()
     waives_notice = BooleanField(_l("Every voter is present and agrees to decide this without notice"))
     # Hidden, and sent by a page which says that opening the vote is a confirmation under competition law.
     competition = BooleanField()

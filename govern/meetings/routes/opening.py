@@ -7,6 +7,7 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.kernel import clock
+from govern.kernel.canonical import digest
 from govern.meetings.actions import voting
 from govern.meetings.forms.voting import MotionForm, OpeningForm
 from govern.meetings.models import AgendaItem
@@ -41,7 +42,7 @@ def show_opening(line: ItemLine, chosen: VoteLine | None, tried: OpeningForm | N
     if isinstance(form, MotionForm):
         texts = [text_value(form.title), text_value(form.text)]
     elif chosen is not None:
-        texts = [chosen.detail.motion.title, chosen.detail.text]
+        texts = chosen.detail.words
     # If the motion mentions competitors' prices or the like, the form asks why they may vote on it.
     to_release = sensitive_words(*blocking_sentences(line.item, *texts))
 
@@ -53,6 +54,7 @@ def show_opening(line: ItemLine, chosen: VoteLine | None, tried: OpeningForm | N
         ring = key_ring_of(chosen.detail)
     floor = describe_floor(line.item, chosen)
     form.demands_seen.data = str(len(floor.demands))
+    form.words_seen.data = digest(chosen.detail.words)
     return show_block(
         line,
         tried,
@@ -112,7 +114,25 @@ def _recused_from_withdrawn(item: AgendaItem, chosen: VoteLine | None) -> list[P
     return get_recusals(earlier.id).proposals
 
 
-def ask_about_rule(item: AgendaItem, form: OpeningForm) -> bool:
+def ask_before_opening(item: AgendaItem, chosen: VoteLine | None, form: OpeningForm) -> bool:
+    """Put a question on the form, and return True, if the secretary should look again before the vote opens."""
+    # Every question is put at once, because the page that comes back counts as having asked them all.
+    asked = [_ask_about_wording(chosen, form), _ask_about_rule(item, form), _ask_about_secrecy(chosen, form)]
+    return any(asked)
+
+
+def _ask_about_wording(chosen: VoteLine | None, form: OpeningForm) -> bool:
+    """Put a warning on the form, and return True, if the page showed other words than would be voted on."""
+    # The forms of earlier releases send no fingerprint.
+    if chosen is None or not form.words_seen.data:
+        return False
+    if form.words_seen.data == digest(chosen.detail.words):
+        return False
+    form.form_errors.append(_("The wording changed after you opened this page. Read it, then confirm again."))
+    return True
+
+
+def _ask_about_rule(item: AgendaItem, form: OpeningForm) -> bool:
     """Put a question on the form, and return True, if the title suggests another rule than the chosen one.
 
     Statutes and budgets often have a rule of their own. The question is asked once; a second press keeps the choice.
@@ -136,7 +156,7 @@ def ask_about_rule(item: AgendaItem, form: OpeningForm) -> bool:
     return True
 
 
-def ask_about_secrecy(chosen: VoteLine | None, form: OpeningForm) -> bool:
+def _ask_about_secrecy(chosen: VoteLine | None, form: OpeningForm) -> bool:
     """Put a warning on the form, and return True, if more voters want a secret ballot than the page has shown."""
     if chosen is None or terms_of_vote(chosen.detail).secrecy == "secret":
         return False

@@ -21,13 +21,7 @@ from govern.meetings.routes.counting import (
     read_hands_form,
     show_counting,
 )
-from govern.meetings.routes.opening import (
-    ask_about_rule,
-    ask_about_secrecy,
-    make_opening_form,
-    open_from_form,
-    show_opening,
-)
+from govern.meetings.routes.opening import ask_before_opening, make_opening_form, open_from_form, show_opening
 from govern.meetings.routes.vote_block import find_chosen_vote, finish_step, form_prefix, list_candidates, show_block
 from govern.meetings.routes.writing import back_to_item
 from govern.meetings.rules.access import may_manage_meetings
@@ -50,8 +44,7 @@ def ballot(agenda_item: AgendaItem) -> Response:
 
     form = make_opening_form(line, chosen)
     vote = None
-    # Before the vote opens, the form asks once if the title suggests another rule, or somebody wants it secret.
-    if form.validate_on_submit() and not ask_about_rule(agenda_item, form) and not ask_about_secrecy(chosen, form):
+    if form.validate_on_submit() and not ask_before_opening(agenda_item, chosen, form):
         vote = attempt(form, lambda: open_from_form(agenda_item, chosen, form))
     if vote is None:
         return show_opening(get_item_line(actor(), agenda_item), chosen, form)

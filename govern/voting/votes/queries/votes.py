@@ -44,6 +44,11 @@ class VoteDetail:
         return cls(*row[: len(fields(cls))])
 
     @property
+    def words(self) -> list[str]:
+        """The title and the text: what somebody who opens the vote has read and answers for."""
+        return [self.motion.title, self.text]
+
+    @property
     def body_name(self) -> str:
         return self.body.name
 
