@@ -235,9 +235,9 @@ def database_url(engine_name, request, tmp_path):
 
 
 @pytest.fixture
-def app(database_url, tmp_path):
+def app(database_url, tmp_path, request):
     with running_app(tmp_path, database_url) as app:
-        worlds.note_empty(db.engine)
+        worlds.note_empty(db.engine, request)
         yield app
 
 
@@ -249,12 +249,12 @@ def new_app(database_url, tmp_path):
 
 
 @pytest.fixture
-def lite_app(sqlite_template, tmp_path):
+def lite_app(sqlite_template, tmp_path, request):
     """An app on SQLite only, for what does not depend on the engine."""
     path = tmp_path / "govern.db"
     shutil.copy(sqlite_template, path)
     with running_app(tmp_path, f"sqlite:///{path}") as app:
-        worlds.note_empty(db.engine)
+        worlds.note_empty(db.engine, request)
         yield app
 
 

@@ -39,9 +39,11 @@ def once_per_run(tmp_path_factory, name, fill):
     return folder
 
 
-def note_empty(engine):
+def note_empty(engine, request):
     """Let a copy take the place of this database, until something opens it."""
-    if engine.name == "sqlite":
+    # A world that is built under a patch must not reach other tests, and a copy would not show the patch.
+    may_patch = "monkeypatch" in request.fixturenames
+    if engine.name == "sqlite" and not may_patch:
         _untouched.add(engine)
         event.listen(engine, "connect", lambda *_connection: _untouched.discard(engine))
 
@@ -50,8 +52,8 @@ def copied(build):
     """Have a function that fills an empty database run once in a process for the same arguments and instant.
 
     It must do nothing but write the database, and return rows and plain values. Its work is always committed. It runs
-    every time on PostgreSQL, while the clock is running, and once the test has opened the database. A test that
-    patches what it calls, or rolls it back, uses ``.__wrapped__``.
+    every time on PostgreSQL, while the clock is running, in a test with ``monkeypatch``, and once the test has opened
+    the database. A test that rolls it back uses ``.__wrapped__``.
     """
     worlds = {}
 
