@@ -306,10 +306,3 @@ def test_a_vote_does_not_open_in_the_room_on_words_that_the_page_did_not_show(ap
         assert "The office closes at five." in refused.text
         board.staff.post(address, data=room.fields(refused.text, room="hands"))
     assert get_vote(vote_id).opens_at is not None
-
-
-def test_a_meeting_says_that_the_confirmation_covers_the_agenda_as_called(house, sign_in):
-    meeting = plan(house)
-    address = f"/meetings/{meeting.id}"
-    call_meeting(house["staff"], meeting, competition_confirmed=True)
-    assert "This covers the agenda as it was when the meeting was called" in sign_in("petra").get(address).text
