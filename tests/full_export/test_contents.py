@@ -183,6 +183,7 @@ def test_the_command_gives_cases_only_when_asked_and_needs_no_optional_feature(d
         assert invoke(export_command, [*wrong, str(out)]).exit_code == 2
 
 
+@pytest.mark.sweep
 def test_memory_does_not_grow_with_rows_or_attachments(app, tmp_path):
     found_cluster(app)
 

@@ -327,6 +327,7 @@ class Life:
         self.signers = []
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("engine_name", ["sqlite"])
 @pytest.mark.parametrize("seed", [1, 2])
 def test_whatever_happens_the_pdf_has_every_addition_and_only_valid_signatures(hall, tmp_path, seed):
