@@ -292,14 +292,15 @@ def test_an_opening_is_confirmed_again_if_the_text_was_replaced_meanwhile(house,
     assert staff.post(f"/votes/{vote_id}/open", data=again | {"competition": "y"}).status_code == 303
 
 
-def test_a_vote_does_not_open_in_the_room_on_words_that_the_page_did_not_show(app, house):
+@pytest.mark.parametrize("changed", ["title", "text"])
+def test_a_vote_does_not_open_in_the_room_on_words_that_the_page_did_not_show(app, house, changed):
     vote_id = vote_on(house, opened=False).id
     board = room.Room(app, house)
     address = f"/meetings/items/{board.item}/ballot"
     with board.at():
         attach_vote(house["staff"], get_item(board.item), vote_id)
         shown = board.staff.get(f"{address}?vote={vote_id}")
-        get_motion(get_vote(vote_id).motion_id).text = "The office closes at five."
+        setattr(get_motion(get_vote(vote_id).motion_id), changed, "The office closes at five.")
         refused = board.staff.post(address, data=room.fields(shown.text, room="hands"))
         assert get_vote(vote_id).opens_at is None
         assert "The wording changed after you opened this page." in refused.text

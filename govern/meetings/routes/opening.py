@@ -42,7 +42,7 @@ def show_opening(line: ItemLine, chosen: VoteLine | None, tried: OpeningForm | N
     if isinstance(form, MotionForm):
         texts = [text_value(form.title), text_value(form.text)]
     elif chosen is not None:
-        texts = chosen.detail.words
+        texts = chosen.detail.title_and_text
     # If the motion mentions competitors' prices or the like, the form asks why they may vote on it.
     to_release = sensitive_words(*blocking_sentences(line.item, *texts))
 
@@ -54,7 +54,7 @@ def show_opening(line: ItemLine, chosen: VoteLine | None, tried: OpeningForm | N
         ring = key_ring_of(chosen.detail)
     floor = describe_floor(line.item, chosen)
     form.demands_seen.data = str(len(floor.demands))
-    form.words_seen.data = digest(chosen.detail.words)
+    form.words_seen.data = digest(chosen.detail.title_and_text)
     return show_block(
         line,
         tried,
@@ -126,7 +126,7 @@ def _ask_about_wording(chosen: VoteLine | None, form: OpeningForm) -> bool:
     # The forms of earlier releases send no fingerprint.
     if chosen is None or not form.words_seen.data:
         return False
-    if form.words_seen.data == digest(chosen.detail.words):
+    if form.words_seen.data == digest(chosen.detail.title_and_text):
         return False
     form.form_errors.append(_("The wording changed after you opened this page. Read it, then confirm again."))
     return True

@@ -44,8 +44,8 @@ class VoteDetail:
         return cls(*row[: len(fields(cls))])
 
     @property
-    def words(self) -> list[str]:
-        """The title and the text: what somebody who opens the vote has read and answers for."""
+    def title_and_text(self) -> list[str]:
+        """What somebody who opens the vote has read and answers for."""
         return [self.motion.title, self.text]
 
     @property

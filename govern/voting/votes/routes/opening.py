@@ -100,7 +100,7 @@ def _confirming_form(form: OpeningForm, vote: VoteDetail) -> ConfirmedOpeningFor
     """Return the form of the box to tick: with its error after a refusal, and otherwise never ticked in advance."""
     if isinstance(form, ConfirmedOpeningForm):
         return form
-    return ConfirmedOpeningForm(formdata=None).covering(vote.words)
+    return ConfirmedOpeningForm(formdata=None).covering(vote.title_and_text)
 
 
 def _has_uninformed_recusal(planned: Opening, vote: VoteDetail) -> bool:
@@ -131,7 +131,7 @@ def tell_recused(vote: VoteDetail) -> Response:
 @allow(may_manage_prepared_vote, vote=get_vote_detail)
 def open_now(vote: VoteDetail) -> Response:
     """Open the vote from the page of the final check, which asks for the confirmation under competition law."""
-    form = ConfirmedOpeningForm().covering(vote.words)
+    form = ConfirmedOpeningForm().covering(vote.title_and_text)
     is_valid = form.validate_on_submit()
     # Only that box was refused, and it is on the check, not on the form before it.
     if set(form.errors) == {"competition"}:
