@@ -20,7 +20,7 @@ PRODUCTION = "production"
 MODES = (PRODUCTION, DEMO, "test")
 SHORTEST_SECRET = 32
 THREADS = 8
-"""Of each server process. Python works in one at a time; the others let ballots pass a slow upload or a PDF."""
+"""Of each server process. Python works in one at a time; the others let ballots pass a passphrase or a PDF."""
 WRITING_TRIES = 50
 WRITING_PAUSE = 0.02
 SECOND_STEPS = ("", "staff", "all")

@@ -1,24 +1,23 @@
 """``govern serve`` for a real cluster, and ``govern demo``, which is one process with the worker in it."""
 
 import errno
-import logging
 import socket
 import sys
+import threading
+from contextlib import suppress
 
 import click
 from flask import Flask
 
 from govern import config, database
 from govern.cli.application import make_app
+from govern.cli.http_server import HttpServer, serving_in_thread
 from govern.cli.locks import running
 from govern.cli.upgrading import upgrade_database
 from govern.cli.web_server import listen, serve_until_stopped, workers_option
 from govern.extensions import db
 from govern.kernel import memory
 from govern.services.cluster.queries import find_cluster, today_here
-
-DEMO_THREADS = 3
-"""Python works in one at a time, and more only hinder each other; so many let ballots pass a PDF or a passphrase."""
 
 
 def serve_demo(app: Flask, port: int) -> None:
@@ -81,15 +80,10 @@ def check_port(host: str, port: int) -> None:
 
 def _serve_in_this_process(app: Flask, port: int) -> None:
     """Serve until Ctrl+C or SystemExit, and then give the requests under way some seconds to end."""
-    from waitress import serve
-
-    logging.getLogger("waitress.queue").setLevel(logging.ERROR)  # it warns of each request that waits for a thread
     memory.give_back()
-    # With proxies in front the application itself reads as many of their headers as there are proxies.
-    is_direct = not app.config["GOVERN"].proxies
-    serve(
-        app, host="127.0.0.1", port=port, threads=DEMO_THREADS, ident="govern", clear_untrusted_proxy_headers=is_direct
-    )
+    server = HttpServer(app, socket.create_server(("127.0.0.1", port)))
+    with serving_in_thread(server), suppress(KeyboardInterrupt, SystemExit):
+        threading.Event().wait()
 
 
 @click.command()

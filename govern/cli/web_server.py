@@ -1,4 +1,4 @@
-"""The web server of ``govern serve`` and ``govern run``: gunicorn, with a process for each core.
+"""The web server of ``govern serve`` and ``govern run``: gunicorn keeps an ``HttpServer`` running on each core.
 
 The application is loaded once and then forked, so the processes share its memory. Start the server before any thread,
 and with no connection to SQLite open: neither survives a fork.
@@ -16,9 +16,10 @@ from wsgiref.types import WSGIApplication
 
 import click
 from gunicorn.app.base import BaseApplication
+from gunicorn.workers.base import Worker
 from sqlalchemy.orm import configure_mappers
 
-from govern.config import THREADS
+from govern.cli.http_server import STOP_SECONDS, HttpServer
 from govern.kernel import memory
 from govern.kernel.writing import MEGABYTE
 
@@ -28,9 +29,6 @@ MEMORY_OF_A_WORKER = 300 * MEGABYTE
 """Once it has shown every page."""
 MEMORY_OF_THE_REST = 600 * MEGABYTE
 """For the system, the background work and a backup."""
-STOP_SECONDS = 5
-KEEP_ALIVE_SECONDS = 130
-"""Longer than Caddy's two minutes, so that it never sends a ballot down a connection that we are closing."""
 CONTAINER_MEMORY = Path("/sys/fs/cgroup/memory.max")
 FOLDER_IN_MEMORY = "/dev/shm"  # noqa: S108 - gunicorn makes nameless files there
 
@@ -76,7 +74,19 @@ class Lifeline:
         os._exit(1)
 
 
-class Gunicorn(BaseApplication):  # type: ignore[misc]  # gunicorn has no type annotations
+class HttpWorker(Worker):  # type: ignore[misc]  # gunicorn has no type annotations
+    """Gunicorn's own workers read and write a socket in the application's thread, so a slow phone would keep it."""
+
+    def run(self) -> None:
+        [listener] = self.sockets
+        server = HttpServer(self.wsgi, listener.sock)
+        while self.alive:
+            self.notify()
+            server.serve_a_moment()
+        server.stop()
+
+
+class Gunicorn(BaseApplication):  # type: ignore[misc]
     """Gunicorn with our options alone: it reads no file of settings and no command line."""
 
     def __init__(self, app: WSGIApplication, options: dict[str, object]) -> None:
@@ -103,16 +113,11 @@ def serve_until_stopped(app: WSGIApplication, listener: int, workers: int | None
     options: dict[str, object] = {
         "bind": f"fd://{listener}",
         "workers": workers or count_workers(_usable_cores(), _usable_memory()),
-        "worker_class": "gthread",
-        "threads": THREADS,
-        "keepalive": KEEP_ALIVE_SECONDS,
-        "graceful_timeout": STOP_SECONDS,
+        "worker_class": HttpWorker,
+        "graceful_timeout": STOP_SECONDS + 1,
         "timeout": 300,  # decrypting a large backup keeps a worker from giving signs of life
-        "limit_request_line": 8190,  # as much as nginx passes on
         "loglevel": "warning",
         "control_socket_disable": True,
-        # The application itself reads as many headers of proxies as its settings say that there are proxies.
-        "forwarded_allow_ips": "",
         "post_fork": lambda _server, _worker: lifeline.hold(),
     }
     if os.access(FOLDER_IN_MEMORY, os.W_OK):

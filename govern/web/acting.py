@@ -8,7 +8,7 @@ from contextlib import suppress
 from typing import Any
 
 from flask import Flask, g, request
-from werkzeug.exceptions import RequestEntityTooLarge
+from werkzeug.exceptions import ClientDisconnected, RequestEntityTooLarge
 
 from govern.kernel.actor import AS as NAME
 
@@ -16,7 +16,8 @@ from govern.kernel.actor import AS as NAME
 def requested_role() -> str:
     """The role that the form was shown for, else the one that the address names; "" for the one chosen last."""
     said = ""
-    with suppress(RequestEntityTooLarge):  # such a form cannot be read, and whoever sent it is to be told so
+    # Such a form cannot be read, and whoever sent it is to be told so.
+    with suppress(ClientDisconnected, RequestEntityTooLarge):
         said = request.form.get(NAME, "")
     return said or request.args.get(NAME, "")
 

@@ -11,7 +11,7 @@ from flask_babel import gettext as _
 from flask_login import current_user
 from flask_wtf.csrf import CSRFError
 from sqlalchemy.exc import DataError, IntegrityError
-from werkzeug.exceptions import HTTPException
+from werkzeug.exceptions import ClientDisconnected, HTTPException
 from werkzeug.wrappers import Response
 
 from govern.extensions import db
@@ -112,6 +112,11 @@ def _bad_input(error: Exception) -> Response:
 
 def _malformed(error: Exception) -> Response:
     return _answer(400, _("This request could not be read"), str(error))
+
+
+def _cut_off(_error: Exception) -> Response:
+    title = _("Your vote was not counted") if _holds_ballot() else _("This request could not be read")
+    return _answer(400, title, _("Only part of the form arrived, so nothing was saved. Go back and send it again."))
 
 
 def _unstorable(_error: Exception) -> Response:
@@ -218,6 +223,7 @@ def init_app(app: Flask) -> None:
         InputError: _bad_input,
         IntegrityError: _conflict,
         UnreadableError: _malformed,
+        ClientDisconnected: _cut_off,
         DataError: _unstorable,
         OverflowError: _unstorable,
         TimeoutError: _busy,

@@ -90,5 +90,5 @@ def init_app(app: Flask) -> None:
         else:
             database.set_mode(database.WRITE)
         if request.method not in SAFE:
-            # Wait for the whole form before the write lock is taken, or one slow phone would stop everybody.
-            request.form  # noqa: B018
+            # Under a server that does not buffer, one slow phone would otherwise hold the write lock.
+            request.get_data(parse_form_data=True)

@@ -5,6 +5,8 @@ from typing import IO, Any
 from flask import Request
 from werkzeug.datastructures import MultiDict
 from werkzeug.formparser import FormDataParser
+from werkzeug.utils import cached_property
+from werkzeug.wsgi import get_input_stream
 
 from govern.kernel.texts import printable
 
@@ -27,6 +29,15 @@ def _typed(text: str) -> str:
 
 
 class TypedRequest(Request):
-    """A request whose forms hold text only."""
+    """A request whose forms are whole, and hold text only."""
 
     form_data_parser_class = TextParser
+
+    @cached_property
+    def stream(self) -> IO[bytes]:
+        """The body. Reading it raises ClientDisconnected if it ends before its Content-Length."""
+        environ = dict(self.environ)
+        if self.content_length is not None:
+            # Werkzeug does not count where a server sets this, and gunicorn sets it even for half a body.
+            environ.pop("wsgi.input_terminated", None)
+        return get_input_stream(environ, max_content_length=self.max_content_length)

@@ -1,27 +1,20 @@
-"""The processes of one server act as one, and a slow phone holds up nobody else."""
+"""The processes of one server act as one."""
 
 import os
 import re
 import signal
-import socket
-import time
 from contextlib import contextmanager
-from datetime import timedelta
 from itertools import cycle
 from types import SimpleNamespace
-from urllib.parse import urlsplit
 
 import pytest
 import requests
 
 from bench.serving import children_of
 from govern import config
-from govern.extensions import db
-from govern.kernel import clock
 from govern.people.accounts.rules.limits import PASSWORD_BY_ACCOUNT
 from tests.faults import room
 from tests.journeys.conftest import free_port, wait_until_up
-from tests.support import factories
 from tests.support.running import LONGEST_WAIT, Running
 
 pytestmark = pytest.mark.usefixtures("true_clock")
@@ -87,27 +80,3 @@ def test_what_one_worker_founds_counts_or_uses_up_holds_in_the_other(tmp_path):
 
         os.kill(web_server, signal.SIGKILL)
         assert govern.process.wait(LONGEST_WAIT) == 1, "so that a supervisor starts it again"
-
-
-def test_a_form_that_trickles_in_holds_up_no_ballot(lite_app, tmp_path):
-    delegate = factories.delegate(room.members(1)[0])
-    vote_id = room.open_one(clock.now() + timedelta(days=3)).id
-    pair = room.sign_in(lite_app, delegate)
-    db.session.commit()
-    port = free_port()
-    with room.serve(tmp_path, port, GOVERN_SECRET_KEY=lite_app.secret_key) as server:
-        try:
-            with socket.create_connection(("127.0.0.1", port)) as phone:
-                # A complainant's link needs no form token, so nothing else waits for the form.
-                phone.sendall(
-                    b"POST /complaint/link HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 9\r\n"
-                    b"Content-Type: application/x-www-form-urlencoded\r\n\r\ntext="
-                )
-                time.sleep(1)
-                assert room.cast(urlsplit(f"http://127.0.0.1:{port}"), vote_id, pair, "yes")
-                with pytest.raises(BlockingIOError):  # its view has not begun
-                    phone.recv(1, socket.MSG_DONTWAIT)
-                phone.sendall(b"late")
-                assert phone.recv(12) == b"HTTP/1.1 404"
-        finally:
-            server.terminate()

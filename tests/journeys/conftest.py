@@ -6,10 +6,9 @@ import os
 import re
 import shutil
 import socket
-import threading
 import time
 import urllib.request
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from datetime import timedelta
 from pathlib import Path
 
@@ -17,12 +16,11 @@ import pytest
 from click.testing import CliRunner
 from playwright.sync_api import Error, sync_playwright
 from sqlalchemy import select
-from waitress import wasyncore
-from waitress.server import create_server
 
 from govern import config, database
 from govern.app import create_app
 from govern.cli.founding import init
+from govern.cli.http_server import HttpServer, serving_in_thread
 from govern.cli.work import run_round
 from govern.extensions import db
 from govern.kernel import clock
@@ -114,15 +112,9 @@ class House:
         self.address = f"http://127.0.0.1:{port}"
         env = {"GOVERN_INSTANCE": str(folder), "GOVERN_SECRET_KEY": "t" * 40, "GOVERN_ORIGIN": self.address}
         self.app = create_app(config.load(env, mode=config.DEMO))
-        self.sockets = {}
-        self.server = create_server(self.app, map=self.sockets, host="127.0.0.1", port=port, threads=4)
-        self.stopping = threading.Event()
-        self.thread = threading.Thread(target=self.serve, daemon=True)
-        self.thread.start()
-
-    def serve(self):
-        while not self.stopping.is_set():
-            wasyncore.loop(timeout=0.1, map=self.sockets, count=1)
+        self.serving = ExitStack()
+        server = HttpServer(self.app, socket.create_server(("127.0.0.1", port)))
+        self.serving.enter_context(serving_in_thread(server, stop_seconds=60))
 
     def work(self):
         """One round of the worker."""
@@ -157,11 +149,7 @@ class House:
             db.session.commit()
 
     def stop(self):
-        # The sockets are closed last: a thread that still waits on one would fail with "Bad file descriptor".
-        self.server.task_dispatcher.shutdown(timeout=60)
-        self.stopping.set()
-        self.thread.join(60)
-        wasyncore.close_all(self.sockets)
+        self.serving.close()
         with self.app.app_context():
             db.engine.dispose()
 

@@ -7,6 +7,8 @@ import click
 
 from govern.cli.first_start.installation import Installation
 from govern.cli.first_start.pages import FirstStart, create_first_start_app
+from govern.cli.first_start.uploads import LARGEST_BACKUP
+from govern.cli.http_server import LARGEST_BODY, MEGABYTE
 
 
 class Gate:
@@ -25,6 +27,12 @@ class Gate:
         else:
             click.echo("This is a restored copy. To sign in and confirm it, open this link. It works once:")
         click.echo(f"  {self.installation.settings.origin}{self.first_start.path}")
+
+    def largest_body(self, path: str) -> int:
+        """Tell the server how much to take in: a whole backup only from the holder of the link."""
+        if self.first_start.owns(path):
+            return LARGEST_BACKUP + MEGABYTE
+        return LARGEST_BODY
 
     def __call__(self, environ: WSGIEnvironment, start_response: StartResponse) -> Iterable[bytes]:
         self.installation.catch_up()

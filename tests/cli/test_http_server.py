@@ -1,0 +1,161 @@
+"""What the HTTP server holds for slow clients, and the bounds on that."""
+
+import socket
+import tempfile
+import threading
+import time
+from contextlib import ExitStack
+from http.client import HTTPResponse
+
+import pytest
+
+from govern.cli.first_start.uploads import LARGEST_BACKUP
+from govern.cli.http_server import LARGEST_BODY, MEGABYTE, HttpServer, Limits, serving_in_thread
+from govern.services.attachments.rules.uploads import MOST_AT_ONCE
+from govern.web.transaction import BESIDE_FILES
+from tests.support.wire import connect, head, read_answer
+
+DOCUMENT = 12 * MEGABYTE
+
+
+class Echo:
+    """Answers with the length of the body that it got."""
+
+    def __init__(self):
+        self.asked = threading.Event()
+        self.may_answer = threading.Event()
+
+    def largest_body(self, path):
+        return 1000 if path == "/small" else LARGEST_BODY
+
+    def __call__(self, environ, start_response):
+        self.asked.set()
+        if environ["PATH_INFO"] == "/slow":
+            self.may_answer.wait(30)
+        start_response("200 OK", [])
+        if environ["PATH_INFO"] == "/document":
+            return [bytes(DOCUMENT)]
+        return [str(len(environ["wsgi.input"].read())).encode()]
+
+
+class Served:
+    def __init__(self, stack, limits):
+        listener = socket.create_server(("127.0.0.1", 0))
+        self.stack = stack
+        self.port = listener.getsockname()[1]
+        self.app = Echo()
+        self.server = HttpServer(self.app, listener, limits)
+        self.serving = stack.enter_context(ExitStack())
+        self.serving.enter_context(serving_in_thread(self.server))
+
+    def send(self, data):
+        client = self.stack.enter_context(connect(self.port))
+        client.sendall(data)
+        return client
+
+    def keeps(self, *clients):
+        """Whether it comes to have exactly these connections."""
+        wanted = {client.getsockname() for client in clients}
+        end = time.monotonic() + 20
+        while time.monotonic() < end:
+            if {connection.addr for connection in self.server.connections} == wanted:
+                return True
+            time.sleep(0.01)
+        return False
+
+    def download(self):
+        client = self.send(head("GET", "/document"))
+        answer = HTTPResponse(client)
+        self.stack.callback(answer.close)
+        answer.begin()
+        answer.peek(1)
+        return client, answer
+
+
+@pytest.fixture
+def serve():
+    with ExitStack() as stack:
+        yield lambda **limits: Served(stack, Limits(**limits))
+
+
+def test_the_server_takes_what_the_forms_offer():
+    assert MOST_AT_ONCE + BESIDE_FILES < LARGEST_BODY
+    assert Limits().disk > LARGEST_BACKUP + MEGABYTE
+
+
+def test_too_large_a_body_is_answered_before_it_comes_and_is_never_read_as_a_request(serve):
+    body = head("GET", "/document") * 100
+    client = serve().send(head("POST", "/small", len(body)) + body[:70])
+    assert read_answer(client) == (200, b"0")
+    client.sendall(body[70:] + head("POST", "/large", len(body)) + body)
+    assert read_answer(client) == (200, str(len(body)).encode())
+
+
+def test_a_client_that_asks_first_is_not_invited_to_send_too_much(serve):
+    client = serve().send(head("POST", "/small", 5000, "Expect: 100-continue"))
+    assert read_answer(client) == (200, b"0")
+    assert client.recv(1) == b""
+
+
+def test_a_body_of_unknown_length_has_the_same_limit(serve):
+    client = serve().send(head("POST", "/small", None, "Transfer-Encoding: chunked") + b"fff\r\n" + bytes(2000))
+    assert read_answer(client)[0] == 413
+
+
+def test_a_ballot_needs_no_temporary_file_even_after_a_download(serve, monkeypatch, tmp_path):
+    client, answer = serve().download()
+    assert len(answer.read()) == DOCUMENT
+    monkeypatch.setattr(tempfile, "tempdir", str(tmp_path / "missing"))
+    client.sendall(head("POST", "/ballots", 200_000) + bytes(200_000))
+    assert read_answer(client) == (200, b"200000")
+
+
+@pytest.mark.slow
+def test_silent_clients_are_closed_but_not_one_that_waits_for_us(serve):
+    served = serve(idle_seconds=0.5)
+    waiting = served.send(head("GET", "/slow"))
+    served.send(b"")
+    served.send(head("POST", "/", 100) + b"half")
+    served.download()
+    assert served.keeps(waiting)
+    served.app.may_answer.set()
+    assert read_answer(waiting) == (200, b"0")
+
+
+@pytest.mark.slow
+def test_stalled_connections_make_room_for_a_new_one(serve):
+    served = serve(connections=20)
+    for _phone in range(24):
+        served.send(head("POST", "/", 100))
+    assert read_answer(served.send(head("GET", "/"))) == (200, b"0")
+    assert len(served.server.connections) <= 20
+
+
+@pytest.mark.parametrize(("limit", "size"), [("memory", MEGABYTE // 2), ("disk", 2 * MEGABYTE)])
+def test_beyond_a_limit_the_upload_goes_that_is_silent_for_longest_and_never_a_ballot(serve, limit, size):
+    served = serve(**{limit: size * 5 // 2})
+    ballot = served.send(head("POST", "/", 10) + b"choice=")
+    uploads = [served.send(head("POST", "/", size + 1) + bytes(size)) for _phone in range(3)]
+    assert served.keeps(ballot, *uploads[1:])
+    ballot.sendall(b"yes")
+    assert read_answer(ballot) == (200, b"10")
+
+
+@pytest.mark.slow
+def test_downloads_count_towards_the_temporary_disk(serve):
+    served = serve(disk=DOCUMENT * 7 // 2)
+    clients, answers = zip(*(served.download() for _phone in range(4)), strict=True)
+    assert served.keeps(*clients[1:])
+    assert len(answers[-1].read()) == DOCUMENT
+
+
+@pytest.mark.slow
+def test_stopping_lets_a_request_end_that_is_under_way(serve):
+    served = serve()
+    client = served.send(head("GET", "/slow"))
+    served.app.asked.wait(30)
+    threading.Timer(1, served.app.may_answer.set).start()
+    served.serving.close()
+    assert read_answer(client) == (200, b"0")
+    with pytest.raises(ConnectionRefusedError):
+        connect(served.port)
