@@ -69,11 +69,10 @@ def create_app(settings: Settings | None = None, *, features: Sequence[Package] 
 def _flask_config(settings: Settings) -> dict[str, object]:
     # An error's text goes to the log, and the values of a refused statement may be a ballot or a token.
     engine_options: dict[str, object] = {"hide_parameters": True}
+    # Beyond the size of the pool, each request would open a connection of its own and close it again.
+    engine_options["pool_size"] = config.THREADS
     if settings.database_url.startswith("sqlite"):
         engine_options["poolclass"] = database.PoolByMode
-    else:
-        # Beyond the size of the pool, each request would open a connection of its own and close it again.
-        engine_options["pool_size"] = config.THREADS
     return {
         "GOVERN": settings,
         "SECRET_KEY": settings.secret_key,

@@ -145,8 +145,8 @@ def _no_pdf(error: Exception) -> Response:
     return response
 
 
-def _came_from() -> str:
-    """Return the path of our own page that held the form, or ""."""
+def came_from() -> str:
+    """Return the path of our own page that sent this request, or ""."""
     parts = urlsplit(request.referrer or "")
     if parts.netloc != request.host:
         return ""
@@ -158,7 +158,7 @@ def _session_over(status: int) -> Response:
         status,
         _("Your session has ended"),
         _("Sign in again and resubmit the form. What you typed is still in this tab."),
-        sign_in=url_for(current_app.config["SIGN_IN_ENDPOINT"], next=_came_from()),
+        sign_in=url_for(current_app.config["SIGN_IN_ENDPOINT"], next=came_from()),
     )
 
 

@@ -124,7 +124,6 @@ def elect(petra, miguel, house, meeting, ballots):
     card.get_by_role("button", name="On phones").click()
     card.get_by_role("button", name="Close and count").wait_for()
     miguel.page.goto(f"{house.address}/meetings/{meeting}")
-    miguel.page.get_by_role("link", name="Vote now on item 4").click()
     miguel.page.get_by_role("checkbox", name=ballots[0][0]).check()
     miguel.check()
     for press in ("Check your ballot", re.compile("^Cast the ballot")):

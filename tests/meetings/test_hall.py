@@ -49,10 +49,9 @@ def test_a_phone_hears_of_the_vote_alone_and_gets_ballot_and_receipt_in_place(ha
     hall.mark(*NAMES[:5])
     assert hall.get("~/now?seen=0", hana, headers=SWAP).status_code == 204
     counting = hall.press(hall.block(3), "Put to the vote", "On phones")
-    assert f'hx-get="/votes/{vote}"' in hall.get("~/now?seen=0", hana, headers=SWAP).text
     hall.mark("fay")
     assert hall.get(f"~/now?seen={vote}", hana, headers=SWAP).status_code == 204
-    ballot, away = (hall.get(f"/votes/{vote}", one, headers=SWAP).text for one in (hana, hall.client("jon")))
+    ballot, away = (hall.get("~/now?seen=0", one, headers=SWAP).text for one in (hana, hall.client("jon")))
     assert [("It opens at nine." in each, "<form" in each, "<nav" in each) for each in (ballot, away)] == [
         (True, True, False),
         (True, False, False),
@@ -65,7 +64,8 @@ def test_a_phone_hears_of_the_vote_alone_and_gets_ballot_and_receipt_in_place(ha
     late = send(hall, hana, ballot, choice="yes", reason="Second thoughts")
     assert (late.status_code, "Second thoughts" in late.text, "<nav" in late.text) == (409, True, False)
     assert hall.get(f"/votes/{vote}", hana, headers=SWAP).status_code == 409
-    assert "seen=0" in hall.get(f"~/now?seen={vote}", hana, headers=SWAP).text
+    ended = hall.get(f"~/now?seen={vote}", hana, headers=SWAP).text
+    assert ("seen=0" in ended, 'id="vote-ended"' in ended) == (True, True)
 
 
 def asking_part(answer, key):
@@ -95,6 +95,7 @@ def test_a_latecomer_gets_the_ballot_in_place_once_recorded_as_present(hall):
     hall.press(hall.block(3), "Put to the vote", "On phones")
     again = asking_part(hall.get(f"/votes/{vote}", jon, headers=SWAP), "ballot")
     assert again.get("hx-target") == f"#ballots-{vote}"
+    assert hall.get(again.get("hx-get"), jon, headers=SWAP).status_code == 204
     hall.mark("jon")
     send(hall, jon, hall.get(again.get("hx-get"), jon, headers=SWAP).text, choice="no")
     assert db.session.scalars(db.select(Ballot)).one().choice == "no"

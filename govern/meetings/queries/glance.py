@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from sqlalchemy import bindparam, select, true
 
+from govern.database import at_this_instant
 from govern.database.compiled import Compiled
 from govern.kernel import clock
 from govern.kernel.errors import NotFoundError
@@ -58,7 +59,8 @@ class Glance(NamedTuple):
 
 
 _VOTING = OPEN_VOTE.with_only_columns(Vote.id.label("vote_id"), AgendaItem.position, Vote.confidential)
-_ON_PHONES = _VOTING.where(Vote.room == Room.PHONES).subquery()
+# A secret vote that has closed stays with its item until the ballots are opened, but takes no more of them.
+_ON_PHONES = _VOTING.where(Vote.room == Room.PHONES, Vote.closes_at > at_this_instant()).subquery()
 _GLANCE = Compiled(
     # The last four fields of Glance come from the body and the vote, the others are columns of the meeting.
     select(*(Meeting.__table__.c[name] for name in Glance._fields[:-4]), Body.kind, *_ON_PHONES.c)

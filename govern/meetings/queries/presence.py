@@ -26,7 +26,7 @@ from govern.voting.bylaws.queries.roll import draw_up_roll
 from govern.voting.bylaws.rules.roll import BY_HEADS, RollLine
 from govern.voting.bylaws.rules.terms import Terms, rule_of_call
 from govern.voting.votes.models import Vote
-from govern.voting.votes.queries.room import Voice, groups_in_room, list_voices
+from govern.voting.votes.queries.headcount import RoomCount, count_room
 from govern.voting.votes.rules.lifecycle import Room
 from govern.voting.votes.rules.room import is_second_call
 from govern.voting.votes.signals import meeting_proxies
@@ -85,8 +85,13 @@ class Headcount:
     @property
     def mark(self) -> str:
         """A short hash of what pages show of the count. A polling page sends it back to learn whether it is stale."""
-        rows = [list(row) for row in (*self.quorums, *self.proxies)]
-        return digest([rows, sorted(self.without_vote), self.voting_on])[:12]
+        quorums = [list(quorum) for quorum in self.quorums]
+        if self.voting_on is not None:
+            # The roll of an open vote is frozen, so what follows from today's roll can wait until it has closed.
+            given = [[proxy.proxy_id, proxy.accepted] for proxy in self.proxies]
+            return digest([quorums, given, self.voting_on])[:12]
+        proxies = [list(proxy) for proxy in self.proxies]
+        return digest([quorums, proxies, sorted(self.without_vote)])[:12]
 
 
 def is_here(line: Attendance) -> bool:
@@ -122,15 +127,22 @@ def count_register(meeting: Meeting, lines: Iterable[Attendance] | None = None) 
     return replace(count, quorums=open_vote.quorums, voting_on=open_vote.voting_on, voted=open_vote.voted)
 
 
+def count_for_mark(meeting: Meeting) -> Headcount:
+    """Return a count with the mark of ``count_register``, without drawing up a roll while the hall is voting."""
+    count = count_here(meeting)
+    if count.voting_on is None:
+        return count
+    return replace(count, proxies=list_proxies(meeting, _counting_day(meeting)))
+
+
 def _count_open_vote(meeting: Meeting) -> Headcount | None:
     """Return quorum and turnout of the vote that is open in the room, or None if there is none."""
     running = find_open_vote(meeting.id)
     if running is None:
         return None
     vote, item = running
-    voices = list_voices(vote, with_people=False)
-    ballots = sum(1 for voice in voices if voice.voted)
-    return Headcount(quorum_of_vote(vote, voices), voting_on=item.position, voted=(ballots, len(voices)))
+    room = count_room(vote)
+    return Headcount(quorum_of_vote(vote, room), voting_on=item.position, voted=(room.voted, room.present))
 
 
 def _counting_day(meeting: Meeting) -> date:
@@ -140,9 +152,9 @@ def _counting_day(meeting: Meeting) -> date:
     return day_of_meeting(meeting)
 
 
-def quorum_of_vote(vote: Vote, voices: Sequence[Voice]) -> list[Quorum]:
+def quorum_of_vote(vote: Vote, room: RoomCount) -> list[Quorum]:
     """Return the quorums of an open vote, by the rule and roll that were frozen when it opened."""
-    return count_quorums(read_rule(vote.rule), groups_in_room(vote, voices))
+    return count_quorums(read_rule(vote.rule), room.groups)
 
 
 def count_came(meeting: Meeting, lines: Iterable[Attendance]) -> Headcount:

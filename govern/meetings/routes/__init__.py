@@ -11,6 +11,7 @@ from govern.meetings.routes import (
     floor,
     meetings,
     minutes,
+    now,
     old_minutes,
     papers,
     planning,

@@ -26,7 +26,7 @@ from govern.meetings.queries.attendance import (
 from govern.meetings.queries.bylaws import second_call_after
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.minutes import has_attendance_correction
-from govern.meetings.queries.presence import Headcount, count_register
+from govern.meetings.queries.presence import Headcount, count_for_mark, count_register
 from govern.meetings.queries.roll_calls import find_opening, is_counted
 from govern.meetings.routes import labels
 from govern.meetings.routes.blueprint import bp
@@ -102,7 +102,7 @@ def see_register(meeting: Meeting) -> Response:
         return _back_to_register(meeting.id)
     seen = request.args.get("seen", "")
     # The mark begins with the meeting's change counter. That cheap test comes before counting the room.
-    if seen.startswith(f"{meeting.changes}-") and seen == _describe_quorum(meeting, count_register(meeting))["mark"]:
+    if seen.startswith(f"{meeting.changes}-") and seen == _describe_quorum(meeting, count_for_mark(meeting))["mark"]:
         return Response(status=204)
     return _show_register(meeting)
 

@@ -21,6 +21,7 @@ from govern.voting.secret_ballots.forms import CeremonyForm
 from govern.voting.secret_ballots.queries.boxes import key_ring_of
 from govern.voting.secret_ballots.routes.keys import give_passphrase
 from govern.voting.votes.models import Vote
+from govern.voting.votes.queries.headcount import count_room
 from govern.voting.votes.queries.room import Voice, list_voices, list_without_ballot, waits_for_key
 from govern.voting.votes.rules.lifecycle import Room, VoteKind
 from govern.voting.votes.rules.room import counts_heads
@@ -59,6 +60,7 @@ def show_counting(line: ItemLine, chosen: VoteLine, tried: FlaskForm | None = No
         counting=True,
         vote=chosen.detail,
         item=line.item,
+        voices=voices,
         hands=hands,
         numbers=numbers,
         missing=_count_warned_of(vote, voices, tried),
@@ -77,9 +79,13 @@ def _count_warned_of(vote: Vote, voices: list[Voice], tried: FlaskForm | None) -
 
 
 def describe_turnout(vote: Vote, voices: list[Voice]) -> dict[str, Any]:
+    """Return the values of turnout.html. Of ``voices`` it needs only those that have some trouble."""
+    room = count_room(vote)
+    troubled = sum(1 for voice in voices if voice.trouble and not voice.voted)
     return {
-        "voices": voices,
-        "quorums": quorum_of_vote(vote, voices),
+        "voted": room.voted,
+        "to_vote": room.present - room.voted - troubled,
+        "quorums": quorum_of_vote(vote, room),
         "on_paper": vote.room is Room.PAPER,
         "without_ballot": list_without_ballot(vote, voices),
     }
@@ -92,7 +98,7 @@ def read_hands_form(vote: Vote, voices: list[Voice]) -> FlaskForm:
     if "others" in request.form:
         return hands_form(voices, phones=on_phones)
     # Without a quorum nothing is decided, so nobody has to mark every hand first.
-    if not _has_quorum(vote, voices):
+    if not _has_quorum(vote):
         return PlainForm()
     has_hands = any(name.startswith(HAND) for name in request.form)
     # On phones the page has the list only if the secretary asked for it.
@@ -101,8 +107,8 @@ def read_hands_form(vote: Vote, voices: list[Voice]) -> FlaskForm:
     return hands_form(voices, phones=on_phones)
 
 
-def _has_quorum(vote: Vote, voices: list[Voice]) -> bool:
-    return all(needed.holds for needed in quorum_of_vote(vote, voices))
+def _has_quorum(vote: Vote) -> bool:
+    return all(needed.holds for needed in quorum_of_vote(vote, count_room(vote)))
 
 
 def _count_silent(voices: list[Voice], form: FlaskForm) -> int:
@@ -119,7 +125,7 @@ def ask_about_missing_ballots(vote: Vote, voices: list[Voice], form: FlaskForm) 
     The page sends back as ``missing`` how many it has warned of, so a second press closes unless more are missing.
     """
     # No warning is needed where the rest were entered as numbers, or where nothing is decided for lack of a quorum.
-    if vote.room is not Room.PHONES or isinstance(form, NumbersForm | CountForm) or not _has_quorum(vote, voices):
+    if vote.room is not Room.PHONES or isinstance(form, NumbersForm | CountForm) or not _has_quorum(vote):
         return False
     silent = _count_silent(voices, form)
     if silent <= request.form.get("missing", 0, type=int):
@@ -173,7 +179,7 @@ def _submit_count(item: AgendaItem, vote: Vote) -> FlaskForm:
     # On phones, numbers are sent only for people who have no phone. Without a quorum none are needed.
     has_numbers = vote.room is not Room.PHONES or f"{form_prefix(item)}blank" in request.form
     form = PlainForm()
-    if has_numbers and _has_quorum(vote, voices):
+    if has_numbers and _has_quorum(vote):
         form = _count_form(item, vote)
     if form.validate_on_submit() and not ask_about_missing_ballots(vote, voices, form):
         counted = form.count if isinstance(form, CountForm) else None

@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
-from typing import Any
 
 from flask import redirect, request, url_for
 from werkzeug.wrappers import Response
@@ -14,17 +13,17 @@ from govern.meetings.forms.lists import meeting_filter
 from govern.meetings.models import AgendaItem, Attendance, Meeting
 from govern.meetings.queries.attendance import list_attendance, list_own_lines, vote_of
 from govern.meetings.queries.floor import voter_key_of
-from govern.meetings.queries.glance import Glance, get_glance
+from govern.meetings.queries.glance import get_glance
 from govern.meetings.queries.item_lines import ItemLine, list_item_lines
 from govern.meetings.queries.lists import count_views, list_meetings
 from govern.meetings.queries.meetings import get_item, get_meeting
 from govern.meetings.queries.objections import objections_of
 from govern.meetings.queries.old_minutes import count_old_minutes
-from govern.meetings.queries.presence import count_here
 from govern.meetings.queries.proposals import count_proposals
 from govern.meetings.routes import labels
 from govern.meetings.routes.ballots import steps_of
 from govern.meetings.routes.blueprint import bp
+from govern.meetings.routes.now import describe_now
 from govern.meetings.routes.proxies import takes_proxies
 from govern.meetings.routes.replies import reply_choices
 from govern.meetings.rules import lifecycle
@@ -42,16 +41,10 @@ from govern.meetings.rules.lifecycle import MeetingState
 from govern.meetings.rules.planning import may_be_cancelled, took_place
 from govern.meetings.rules.register import is_arrival_time
 from govern.tasks import rules as task_rules
-from govern.voting.votes.rules.access import may_see_vote
 from govern.web.access import actor, allow
 from govern.web.pages import page
 from govern.web.paging import PAGE_SIZE, cut
-from govern.web.shell import skip_menu_counts, wants_fragment
-
-WATCHED_BEFORE = timedelta(days=1)
-"""A page opened this long before the meeting may still be open in the hall, so it watches for the start."""
-NOT_BEGUN = "early"
-"""The mark of such a page."""
+from govern.web.shell import skip_menu_counts
 
 
 @bp.get("/")
@@ -99,7 +92,7 @@ def show(meeting: Meeting) -> Response:
         lines=lines,
         followed_up=labels.followed_up(meeting, lines),
         steps=steps_of(meeting, lines, in_room=False),
-        **_describe_now(get_glance(meeting.id)) | {"meeting": meeting},
+        **describe_now(get_glance(meeting.id)) | {"meeting": meeting},
         second_call=meeting.second_call_after and meeting.starts_at + timedelta(minutes=meeting.second_call_after),
         gives_proxy=may_give_proxy(actor(), meeting) and takes_proxies(meeting),
         arrives=is_arrival_time(meeting, clock.now()),
@@ -165,54 +158,6 @@ def _plan_times(meeting: Meeting, lines: Sequence[ItemLine]) -> dict[int, dateti
         begins[line.item.id] = at
         at += timedelta(minutes=line.item.minutes_planned)
     return begins
-
-
-@bp.get("/<int:meeting_id>/now")
-@allow(may_read_meeting, meeting=get_glance)
-def now(meeting: Glance) -> Response:
-    """Answer the polling of the meeting's page with the vote that is open on phones.
-
-    The page sends the mark of what it shows as ``seen``, and gets 204 while nothing has changed.
-    """
-    if not wants_fragment():
-        return redirect(url_for(".show", meeting_id=meeting.id), code=303)
-    seen = request.args.get("seen")
-    if seen == NOT_BEGUN:
-        if _begins_soon(meeting):
-            return Response(status=204)
-        # The whole page changes at the start: the reply goes, objections and the choice of role come.
-        return Response(status=204, headers={"HX-Refresh": "true"})
-    shown = _describe_now(meeting, seen)
-    if not shown:
-        return Response(status=204)
-    return page("meetings/now.html", fragment="now", labels=labels, **shown)
-
-
-def _begins_soon(glance: Glance) -> bool:
-    return glance.state is MeetingState.CALLED and glance.starts_at - clock.now() <= WATCHED_BEFORE
-
-
-def _describe_now(glance: Glance, seen: str | None = None) -> dict[str, Any]:
-    """Return what is happening in the meeting at this moment, or nothing if its mark is still the one ``seen``."""
-    if _begins_soon(glance):
-        return {"runs": False, "begins_soon": True, "glance": glance, "mark": NOT_BEGUN}
-    if not lifecycle.is_running(glance, clock.now()):
-        return {"runs": False}
-    context: dict[str, Any] = {"runs": True, "glance": glance}
-    # The mark changes whenever what the page shows does. 0 stands for no open vote.
-    mark = str(glance.vote_id or 0)
-    # Only chair and secretariat get the quorum: a thousand polling phones would each count the room.
-    if may_oversee_meeting(actor(), glance):
-        meeting = get_meeting(glance.id)
-        count = count_here(meeting)
-        context["meeting"] = meeting
-        context["count"] = count
-        mark = f"{mark}-{meeting.changes}-{count.mark}"
-    if mark == seen:
-        return {}
-    context["mark"] = mark
-    context["on_phones"] = glance.vote is not None and may_see_vote(actor(), glance.vote)
-    return context
 
 
 @bp.get("/items/<int:agenda_item_id>")

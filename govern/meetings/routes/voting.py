@@ -25,6 +25,7 @@ from govern.meetings.routes.opening import ask_before_opening, make_opening_form
 from govern.meetings.routes.vote_block import find_chosen_vote, finish_step, form_prefix, list_candidates, show_block
 from govern.meetings.routes.writing import back_to_item
 from govern.meetings.rules.access import may_manage_meetings
+from govern.voting.votes.queries.headcount import list_troubled
 from govern.voting.votes.queries.room import list_voices
 from govern.voting.votes.queries.votes import get_vote
 from govern.web.access import actor, allow
@@ -153,7 +154,7 @@ def count_ballots(agenda_item: AgendaItem) -> Response:
     running = find_open_vote(agenda_item.meeting_id)
     if running is None or running.AgendaItem is not agenda_item:
         return Response(status=204)
-    shown = describe_turnout(running.Vote, list_voices(running.Vote))
+    shown = describe_turnout(running.Vote, list_troubled(running.Vote))
     return page("meetings/turnout.html", fragment="turnout", item=agenda_item, labels=labels, **shown)
 
 

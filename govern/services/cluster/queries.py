@@ -6,6 +6,7 @@ from contextlib import contextmanager, suppress
 from datetime import date, datetime, tzinfo
 from typing import Any, NamedTuple, Protocol
 
+from flask import request
 from flask_babel import force_locale
 from sqlalchemy import ColumnElement, Row, Select, nulls_first, select
 from sqlalchemy.orm import make_transient_to_detached
@@ -32,6 +33,7 @@ CLUSTER_COLUMNS = (
     select(Logo.id).exists().label(f"{_PREFIX}has_logo"),
 )
 """What ``cluster_of`` needs of a joined row."""
+_PROFILE_KEY = "govern.cluster"
 _ZONE = Compiled(select(Cluster.zone))
 
 
@@ -84,6 +86,7 @@ def translated_for(reader: Reader | None = None) -> Iterator[None]:
 
 def get_cluster() -> Cluster:
     """Return the cluster's profile; NotFoundError before ``govern setup``."""
+    _adopt_known_profile()
     cluster = fetch(Cluster, 1)
     # The session's identity map holds rows only weakly. This reference spares later calls the statement.
     db.session.info["cluster"] = cluster
@@ -130,6 +133,7 @@ def written_here(given: Mapping[str, Any]) -> Written:
 
 def find_cluster() -> Cluster | None:
     """Return the cluster's profile, or None before ``govern setup``."""
+    _adopt_known_profile()
     cluster = db.session.get(Cluster, 1)
     db.session.info["cluster"] = cluster  # kept as by get_cluster
     return cluster
@@ -173,11 +177,18 @@ def find_logo() -> bytes | None:
 def cluster_of(row: Row[*tuple[Any, ...]]) -> ClusterProfile:
     """Return the profile from a row with ``CLUSTER_COLUMNS``. In a reading request ``get_cluster`` is then free."""
     profile = ClusterProfile(*(getattr(row, _PREFIX + name) for name in ClusterProfile._fields))
-    if database.is_reading():
+    if request and database.is_reading():
+        request.environ[_PROFILE_KEY] = profile
+    return profile
+
+
+def _adopt_known_profile() -> None:
+    """Put what ``cluster_of`` has read into the session. That waits until now, because a poll needs no session."""
+    profile = request.environ.pop(_PROFILE_KEY, None) if request else None
+    if profile is not None and database.is_reading():
         known = Cluster(**profile._asdict())
         make_transient_to_detached(known)
         db.session.info["cluster"] = db.session.merge(known, load=False)  # kept as by get_cluster
-    return profile
 
 
 def list_holidays(first_year: int, last_year: int) -> frozenset[date]:

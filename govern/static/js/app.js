@@ -233,12 +233,16 @@
       root.tabIndex = -1;
       root.focus({ preventScroll: true });
     }
+    if (!typing(document.activeElement)) find("[data-arrives]", root)?.scrollIntoView({ block: "start" });
     announce(all("[data-announce]", root).map((node) => node.textContent).join(" "));
   });
   ["htmx:sendError", "htmx:timeout"].forEach((name) => document.addEventListener(name, (event) => {
     if (event.detail.requestConfig.verb !== "get") formLost = true;
     const lost = find("#lost");
-    if (lost) { lost.hidden = false; lost.scrollIntoView({ block: "center" }); }
+    if (!lost) return;
+    lost.hidden = false;
+    // A poll tries again by itself, and must not move a ballot from under a finger.
+    if (!event.target.matches("[hx-trigger*='every']")) lost.scrollIntoView({ block: "center" });
   }));
   // A refusal says itself what to do: the session has ended, somebody was faster.
   document.addEventListener("htmx:responseError", (event) => {

@@ -1,12 +1,15 @@
 """The ballots that a person casts for other members in an open vote."""
 
+from datetime import date
 from itertools import groupby
 from typing import Any, NamedTuple
 
-from sqlalchemy import ColumnElement, and_, bindparam, exists, or_, select
+from sqlalchemy import ColumnElement, Integer, Select, and_, bindparam, exists, or_, select
 
+from govern.database.statements import build_once
 from govern.extensions import db
 from govern.kernel.actor import Actor
+from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.queries.profiles import terms_of
 from govern.voting.bylaws.rules.roll import ElectorKind
 from govern.voting.proxies import rules
@@ -14,7 +17,7 @@ from govern.voting.proxies.queries.proxies import covers_vote, is_in_force
 from govern.voting.votes import signals
 from govern.voting.votes.models import BallotMandate, Elector, Proxy, Vote
 from govern.voting.votes.queries.ballots import ballots_of
-from govern.voting.votes.queries.electors import is_bound, is_in_room
+from govern.voting.votes.queries.electors import Cast, is_bound, is_in_room
 from govern.voting.votes.queries.room import Carrier
 from govern.voting.votes.rules.casting import PROXY
 
@@ -24,8 +27,7 @@ def list_carriers(vote: Vote) -> dict[int, Carrier]:
     limit = terms_of(vote).proxies
     if not limit:
         return {}
-    # A holder with a conflict of interest carries nothing.
-    ballots = _list_carried_ballots(vote, ~is_bound(Proxy.holder_id, vote.id))
+    ballots = _list_carried_ballots(vote)
     carriers = {}
     for _holder_id, group in groupby(ballots, key=lambda ballot: ballot.proxy.holder_id):
         of_holder = list(group)
@@ -89,10 +91,10 @@ def list_ballots_carried(actor: Actor, vote: Vote) -> list[CarriedBallot]:
 
     A ballot whose proxy was revoked after it was cast is included, because it still counts towards the limit.
     """
-    # Most people in a hall carry no proxy, and building the full query would cost more than their own ballot.
+    # Most people in a hall carry no proxy, and this query is much the cheaper one.
     if vote.room and db.session.scalar(_ANY_PROXY_OF_HOLDER, {"holder": actor.user_id}) is None:
         return []
-    return _list_carried_ballots(vote, Proxy.holder_id == actor.user_id)
+    return _list_carried_ballots(vote, actor.user_id or 0)
 
 
 def is_needed_in_room() -> ColumnElement[bool]:
@@ -102,16 +104,29 @@ def is_needed_in_room() -> ColumnElement[bool]:
     return and_(came, ~is_in_room())
 
 
-def _list_carried_ballots(vote: Vote, whose: ColumnElement[bool]) -> list[CarriedBallot]:
-    """Return the carried ballots of the holders that match ``whose``, by holder and then in the order of acceptance."""
-    ballot = ballots_of(vote)
-    holds = and_(is_in_force(), covers_vote(vote.id))
-    if vote.room:
+def _list_carried_ballots(vote: Vote, holder_id: int | None = None) -> list[CarriedBallot]:
+    """Return the ballots of one holder, or of all who may carry any, by holder and then in the order of acceptance."""
+    statement = _select_carried(ballots_of(vote), today_here(), in_room=bool(vote.room), of_all=holder_id is None)
+    values = {"vote_id": vote.id, "holder": holder_id}
+    rows = db.session.execute(statement, values, execution_options={"populate_existing": True})
+    return [CarriedBallot(*row) for row in rows]
+
+
+@build_once
+def _select_carried(ballot: Cast, day: date, *, in_room: bool, of_all: bool) -> Select[*tuple[Any, ...]]:
+    vote_id = bindparam("vote_id", type_=Integer)
+    if of_all:
+        # A holder with a conflict of interest carries nothing.
+        whose = ~is_bound(Proxy.holder_id, vote_id)
+    else:
+        whose = Proxy.holder_id == bindparam("holder")
+    holds = and_(is_in_force(day), covers_vote(vote_id))
+    if in_room:
         holds = and_(holds, is_needed_in_room())
     is_principal = and_(
-        Elector.vote_id == vote.id, Elector.member_id == Proxy.member_id, Elector.kind == ElectorKind.MEMBER
+        Elector.vote_id == vote_id, Elector.member_id == Proxy.member_id, Elector.kind == ElectorKind.MEMBER
     )
-    statement = (
+    return (
         select(Proxy, Elector, ballot, BallotMandate, holds)
         .join(Elector, is_principal)
         .outerjoin(ballot, ballot.elector_id == Elector.id)
@@ -121,5 +136,3 @@ def _list_carried_ballots(vote: Vote, whose: ColumnElement[bool]) -> list[Carrie
         .where(or_(holds, ballot.proxy_id == Proxy.id))
         .order_by(Proxy.holder_id, Proxy.accepted_at, Proxy.id)
     )
-    rows = db.session.execute(statement, execution_options={"populate_existing": True})
-    return [CarriedBallot(*row) for row in rows]

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Any
 
-from sqlalchemy import ColumnElement, Integer, Row, Select, and_, bindparam, func, or_, select
+from sqlalchemy import ColumnElement, Integer, Row, Select, and_, bindparam, exists, func, or_, select
 from sqlalchemy.orm import aliased
 
 from govern.database.compiled import Compiled, Work
@@ -24,7 +24,7 @@ from govern.voting.votes.models import (
     Vote,
 )
 from govern.voting.votes.queries.access import find_ground
-from govern.voting.votes.queries.electors import Cast, behind_gates, gate_columns
+from govern.voting.votes.queries.electors import Cast, behind_gates, gate_columns, has_frozen_conflicts
 from govern.voting.votes.rules.lifecycle import Choice, VoteKind, check_closed, state_of
 
 MOST_SHOWN = 100
@@ -169,6 +169,32 @@ def find_voter(actor: Actor, vote_id: int, work: Work | None = None, cast: Cast 
     found = _compile_voter_query(cast, by_member=actor.capacity is Capacity.MEMBER).all(
         _voter_parameters(actor, vote_id), work
     )
+    return found[0] if found else None
+
+
+@cache
+def _compile_plain_voter_query(*, by_member: bool) -> Compiled:
+    has_conflicts = has_frozen_conflicts(_VOTE).label("vote_has_conflicts")
+    statement = (
+        select(Elector.label, Elector.weight, has_conflicts, *gate_columns(Ballot, _USER))
+        .join(Vote, Vote.id == Elector.vote_id)
+        .outerjoin(Ballot, Ballot.elector_id == Elector.id)
+        .where(Vote.id == _VOTE, Vote.kind == VoteKind.MOTION, Vote.secret.is_(False))
+        .where(_is_voters_line(by_member=by_member), Elector.entitled.is_(True), Elector.recused.is_(False))
+        .where(Ballot.elector_id.is_(None))
+        .where(~exists().where(BallotMandate.elector_id == Elector.id))
+        .where(~exists().where(Proxy.holder_id == _USER))
+    )
+    return Compiled(behind_gates(statement, _USER))
+
+
+def find_plain_voter(actor: Actor, vote_id: int) -> Any:
+    """Read label, weight and gates of the actor's line on the roll of a named motion.
+
+    None unless the line has a vote that is not cast yet and needs no resolution, and the person holds no proxy.
+    """
+    query = _compile_plain_voter_query(by_member=actor.capacity is Capacity.MEMBER)
+    found = query.all_at_once(_voter_parameters(actor, vote_id))
     return found[0] if found else None
 
 

@@ -41,6 +41,12 @@ def is_bound(user_id: Any, vote_id: Any) -> ColumnElement[bool]:
     )
 
 
+def has_frozen_conflicts(vote_id: Any) -> ColumnElement[bool]:
+    """Return the condition that a vote opened with any conflict. Most did not, and then nobody need be looked at."""
+    recused = exists().where(_RECUSED.c.vote_id == vote_id, _RECUSED.c.recused.is_(True))
+    return or_(recused, exists().where(_OFF_ROLL.c.vote_id == vote_id))
+
+
 # These are made once, because a new alias costs more than the database's answer.
 _POST = Appointment.__table__.alias("post")
 

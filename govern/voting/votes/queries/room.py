@@ -1,14 +1,12 @@
 """Votes held in a meeting: who of the roll is in the room, and who can raise a hand."""
 
-from collections import Counter
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, NamedTuple
 
-from sqlalchemy import Row, and_, exists, func, or_, select, true
+from sqlalchemy import ColumnElement, Row, and_, exists, func, or_, select, true
 
-from govern.counting.electors import Group
 from govern.database import Folded
 from govern.extensions import db
 from govern.kernel import clock
@@ -21,9 +19,7 @@ from govern.people.interests.rules import is_due
 from govern.voting.bylaws.rules.roll import ElectorKind, explain_no_vote
 from govern.voting.votes import signals
 from govern.voting.votes.models import BallotMandate, Conflict, Elector, InRoom, Vote
-from govern.voting.votes.queries.counting import group_of
-from govern.voting.votes.queries.electors import TOOK_PART, is_bound
-from govern.voting.votes.queries.exports import list_blocks
+from govern.voting.votes.queries.electors import TOOK_PART, has_frozen_conflicts, is_bound
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
 
 
@@ -86,37 +82,56 @@ class _Person(NamedTuple):
     trouble: str = ""
 
 
-def list_voices(vote: Vote, *, with_people: bool = True) -> list[Voice]:
-    """Return by name the electors that count in the room now: present, represented by proxy, or having voted.
-
-    The recused and those without a vote are left out. Without ``with_people`` no names are read: enough for a quorum.
-    """
-    here = signals.people_here.get().c
-    attendance = select(here.member_id, here.seat_id, here.user_id).where(here.vote_id == vote.id)
-    attendees = db.session.execute(attendance.order_by(here.line_id)).all()
+def find_carriers(vote: Vote) -> dict[int, Carrier]:
+    """Return, by member, who in the room holds its proxy. Another package knows that."""
     carriers: dict[int, Carrier] = {}
-    # Another package says, by member, who in the room holds its proxy.
     for answer in signals.carriers.send(vote):
         carriers.update(answer)
+    return carriers
+
+
+def has_attendee(vote: Vote, *conditions: ColumnElement[bool]) -> ColumnElement[bool]:
+    """Return the condition on Elector that somebody who meets ``conditions`` is in the room for it.
+
+    It reads the register once for the whole roll. For a single elector ``is_in_room`` is quicker.
+    """
+    here = signals.people_here.get().c
+    members = select(here.member_id).where(here.vote_id == vote.id, *conditions)
+    seats = select(here.seat_id).where(here.vote_id == vote.id, *conditions)
+    for_member = and_(Elector.kind == ElectorKind.MEMBER, Elector.member_id.in_(members))
+    for_seat = and_(Elector.kind == ElectorKind.SEAT, Elector.seat_id.in_(seats))
+    return or_(for_member, for_seat)
+
+
+def counts_in_room(vote: Vote, carriers: Collection[int]) -> ColumnElement[bool]:
+    """Return the condition on Elector that it has a vote, and is present, represented by proxy, or has voted."""
+    has_vote = and_(Elector.vote_id == vote.id, Elector.entitled.is_(True), Elector.recused.is_(False))
+    return and_(has_vote, or_(has_attendee(vote), Elector.member_id.in_(list(carriers)), TOOK_PART))
+
+
+def list_voices(vote: Vote, *, among: ColumnElement[bool] | None = None) -> list[Voice]:
+    """Return by name the electors that count in the room now, or those of them that meet ``among``."""
+    carriers = find_carriers(vote)
     statement = (
         select(Elector, TOOK_PART.label("voted"), BallotMandate.number.label("mandate"))
         .outerjoin(BallotMandate, BallotMandate.elector_id == Elector.id)
-        .where(Elector.vote_id == vote.id, Elector.entitled.is_(True), Elector.recused.is_(False))
         .order_by(Folded(Elector.label), Elector.id)
     )
-    roll = db.session.execute(statement).all()
+    if among is not None:
+        statement = statement.where(among)
+    counted = db.session.execute(statement.where(counts_in_room(vote, carriers))).all()
+    if not counted:
+        return []
 
-    people = {}
-    if with_people:
-        people = _read_people(vote, [line.user_id for line in attendees if line.user_id is not None])
-    by_seats = any(row.Elector.kind is ElectorKind.SEAT for row in roll)
+    here = signals.people_here.get().c
+    by_seats = counted[0].Elector.kind is ElectorKind.SEAT
+    keys = [_seat_or_member_id(row.Elector) for row in counted]
+    is_for_them = (here.seat_id if by_seats else here.member_id).in_(keys)
+    attendance = select(here.member_id, here.seat_id, here.user_id).where(here.vote_id == vote.id, is_for_them)
+    attendees = db.session.execute(attendance.order_by(here.line_id)).all()
+    people = _read_people(vote, [line.user_id for line in attendees if line.user_id is not None])
     user_for = _choose_people(attendees, people, by_seats=by_seats)
 
-    counted = []
-    for row in roll:
-        key = _seat_or_member_id(row.Elector)
-        if row.voted or key in user_for or key in carriers:
-            counted.append(row)
     # One person votes for one elector only: the one already voted for, or else the first by name.
     votes_for: dict[int | None, Elector] = {}
     for row in sorted(counted, key=lambda row: not row.voted):
@@ -128,7 +143,7 @@ def list_voices(vote: Vote, *, with_people: bool = True) -> list[Voice]:
         key = _seat_or_member_id(elector)
         user_id = user_for.get(key)
         # ``trouble`` says why no hand may be recorded for the elector. Nobody has the key 0, which stands for a person
-        # without an account.
+        # without an account. A new kind of trouble also belongs in ``headcount._may_have_trouble``.
         name, trouble = people.get(user_id or 0, _Person())
         if row.mandate is not None:
             trouble = _("Votes by a resolution of its governing body, on its own page.")
@@ -144,11 +159,8 @@ def list_voices(vote: Vote, *, with_people: bool = True) -> list[Voice]:
 
 def list_without_ballot(vote: Vote, voices: Sequence[Voice]) -> list[tuple[str, str]]:
     """Return the name and the reason of everybody on the roll who is in the room, but gets no paper and has no hand."""
-    here = signals.people_here.get().c
-    is_own = or_(Elector.seat_id == here.seat_id, and_(Elector.seat_id.is_(None), Elector.member_id == here.member_id))
-    is_in_room = exists().where(here.vote_id == vote.id, is_own)
     cannot_vote = or_(Elector.entitled.is_(False), Elector.recused.is_(True))
-    statement = select(Elector).where(Elector.vote_id == vote.id, cannot_vote, is_in_room)
+    statement = select(Elector).where(Elector.vote_id == vote.id, cannot_vote, has_attendee(vote))
     without: list[tuple[str, str]] = []
     for elector in db.session.scalars(statement.order_by(Folded(Elector.label), Elector.id)):
         if elector.recused:
@@ -160,23 +172,6 @@ def list_without_ballot(vote: Vote, voices: Sequence[Voice]) -> list[tuple[str, 
             name = f"{voice.elector.label} ({voice.person})" if voice.person else voice.elector.label
             without.append((name, voice.trouble))
     return without
-
-
-def groups_in_room(vote: Vote, voices: Sequence[Voice]) -> list[Group]:
-    """Add up the frozen roll into present and absent, for a quorum. Nothing here says how anybody voted.
-
-    ``voices`` are the electors in the room. The roll is stored in blocks of like electors.
-    """
-    present_by_block = Counter(voice.elector.block for voice in voices)
-    groups = []
-    for block in list_blocks(vote.id):
-        present = present_by_block[block.number]
-        absent = block.electors - present
-        if present:
-            groups.append(group_of(block, vote=None, number=present)._replace(present=True))
-        if absent:
-            groups.append(group_of(block, vote=None, number=absent)._replace(present=False))
-    return groups
 
 
 def waits_for_key(vote: Vote) -> bool:
@@ -202,6 +197,8 @@ def check_not_left_open(vote: Vote) -> None:
 
 def has_conflicted_listener(vote: Vote) -> bool:
     """Return whether anybody in the room has a conflict of interest, and so may not see the text of the vote."""
+    if not db.session.scalar(select(has_frozen_conflicts(vote.id))):
+        return False
     here = signals.people_here.get().c
     own = or_(Elector.member_id == here.member_id, Elector.seat_id == here.seat_id)
     recused = exists().where(Elector.vote_id == vote.id, Elector.recused.is_(True), own)

@@ -48,6 +48,7 @@ from govern.voting.votes.routes.results import own_vote
 from govern.voting.votes.rules.access import may_cast_ballot, may_see_ballots, may_see_roll, may_see_vote
 from govern.voting.votes.rules.lifecycle import VoteKind, VoteState, check_open
 from govern.web.access import actor, allow
+from govern.web.errors import came_from
 from govern.web.pages import page
 from govern.web.shell import wants_fragment
 
@@ -60,14 +61,23 @@ def show(vote: VoteDetail) -> Response:
     """Show a vote's page: its ballot, its result, or what a prepared vote still lacks."""
     if vote.vote.recorded and vote.decision:
         return redirect(url_for("overview.decision", decision_id=vote.decision.number))
+    # A latecomer's phone asks with "waiting" until they are recorded as present.
+    if wants_fragment() and "waiting" in request.args and not _has_arrived(vote):
+        return Response(status=204)
     # A meeting's page fetches only the ballot, and must be told when there is none any more.
     if wants_fragment() and vote.state is not VoteState.OPEN:
         raise RuleBrokenError(describe_end(vote))
     if is_left_open(vote.vote):
         return page("votes/left_open.html", **vote_page_values(vote))
-    if vote.vote.secret:
-        return signals.secret_pages.get().show(vote, NOTHING_SENT)
-    return show_named(vote)
+    return show_any(vote)
+
+
+def _has_arrived(vote: VoteDetail) -> bool:
+    """Return whether the reader is recorded as present, and the vote still open."""
+    if vote.state is not VoteState.OPEN:
+        return False
+    own = find_own_elector(actor(), vote.vote)
+    return own.elector is not None and not own.gates.away
 
 
 @bp.post("/<int:vote_id>/ballots")
@@ -143,6 +153,13 @@ def show_again(vote: VoteDetail, sent: SentBallots) -> Response:
     return show_vote(vote, sent=sent)
 
 
+def show_any(vote: VoteDetail) -> Response:
+    """The page of a vote of any kind, or for htmx only its ballots. The caller has asked ``may_see_vote``."""
+    if vote.vote.secret:
+        return signals.secret_pages.get().show(vote, NOTHING_SENT)
+    return show_named(vote)
+
+
 def show_named(vote: VoteDetail) -> Response:
     """The page of a vote whose ballots can be read, of any kind."""
     other = signals.kind_pages.find(vote.vote.kind)
@@ -200,7 +217,6 @@ def _show_ballot(vote: VoteDetail, own: OwnElector, form: BallotForm | None, sen
 def ballot_page(template: str, vote: VoteDetail, own: OwnElector, /, **extra: Any) -> Response:
     """Render an open vote of any kind: its whole page, or only its ballots for a phone on a meeting's page."""
     # The id of the block that htmx replaces, or "" for the whole page.
-    # Why this reader cannot vote, if so; it is shown in the place of the ballot.
     swapped_block = in_place(vote)
     if swapped_block:
         # A whole hall asks for its ballots at once, so nothing is read that the page would show beside them.
@@ -217,12 +233,18 @@ def ballot_page(template: str, vote: VoteDetail, own: OwnElector, /, **extra: An
     values |= {
         "locked": lock,
         "gate_shut": must_confirm_interests,
-        "gate_next": url_for("votes.show", vote_id=vote.vote.id),
+        "gate_next": _page_of_ballot(vote) if must_confirm_interests else "",
         "votes_itself": own.elector is not None and lock is None and not must_confirm_interests,
         "own": own,
         "in_place": swapped_block,
     }
     return scroll_into_view(page(template, fragment="ballots", **(values | extra)))
+
+
+def _page_of_ballot(vote: VoteDetail) -> str:
+    """Return the address of the page that shows this ballot: a meeting's, or the vote's own."""
+    meeting_page = came_from() if wants_fragment() else ""
+    return meeting_page or url_for("votes.show", vote_id=vote.vote.id)
 
 
 def scroll_into_view(step: Response) -> Response:

@@ -400,14 +400,23 @@ def closing(instant: datetime) -> Markup:
     return formats.current().closing(instant)
 
 
-def voting_as(line: OwnElector, *, by_weight: bool) -> Markup:
+def change_words(vote: Vote) -> str:
+    """Say beside the button of a named ballot whether it can be changed afterwards."""
+    if vote.may_change:
+        return str(_("You can change your vote until voting closes."))
+    return str(
+        _("Under the rule for this vote, your ballot cannot be changed once cast. The page will show your receipt.")
+    )
+
+
+def voting_as(elector: Elector | None, *, by_weight: bool) -> Markup:
     """Whose vote it is and how many votes it has."""
-    if line.elector is None:
+    if elector is None:
         return Markup("")
-    name = Markup("<b><bdi>{}</bdi></b>").format(line.elector.label)
+    name = Markup("<b><bdi>{}</bdi></b>").format(elector.label)
     if not by_weight:
         return escape(_("Voting on behalf of %(name)s")) % {"name": name}
-    votes = Markup("<b>{}</b>").format(votes_words(line.elector.weight))
+    votes = Markup("<b>{}</b>").format(votes_words(elector.weight))
     return escape(_("Voting on behalf of %(name)s with %(votes)s")) % {"name": name, "votes": votes}
 
 
