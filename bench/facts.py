@@ -26,7 +26,7 @@ def machine_facts() -> dict[str, str]:
         "Python": platform.python_version(),
         "SQLite": f"{sqlite3.sqlite_version}, WAL, synchronous FULL",
         "PostgreSQL": f"{_postgresql()}, default settings for durability",
-        "Server": f"gunicorn {version('gunicorn')}, as govern serve starts it, with 2 workers",
+        "Server": f"govern serve: waitress {version('waitress')} in 2 workers of gunicorn {version('gunicorn')}",
         "Flask, SQLAlchemy": f"{version('flask')}, {version('sqlalchemy')}",
     }
 

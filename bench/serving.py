@@ -65,10 +65,21 @@ class Server:
 
 @contextmanager
 def serving(environment: Mapping[str, str], folder: Path) -> Iterator[Server]:
-    """Start gunicorn with these settings, yield it when it answers, stop it afterwards; RuntimeError with its log."""
+    """Start the server with these settings, yield it when it answers, stop it afterwards; RuntimeError with its log."""
     address = ("127.0.0.1", free_port())
-    log = folder / "gunicorn.log"
+    log = folder / "server.log"
     with _running(["bench.server", str(address[1])], environment, log) as process:
+        yield Server(address, wait_for_workers(process, address, log))
+
+
+@contextmanager
+def serving_by_gthread(environment: Mapping[str, str], folder: Path) -> Iterator[Server]:
+    """The same through gunicorn's own threads, by which the unit and the targets in units are defined."""
+    port = free_port()
+    address = ("127.0.0.1", port)
+    log = folder / "gthread.log"
+    options = f"--preload --no-control-socket --workers {WORKERS} --threads 8 --bind 127.0.0.1:{port}"
+    with _running(["gunicorn", *options.split(), "bench.server:make_app()"], environment, log) as process:
         yield Server(address, wait_for_workers(process, address, log))
 
 

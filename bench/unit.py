@@ -1,4 +1,4 @@
-"""The unit in which times can be compared between machines: one bare durable insert through the same server."""
+"""The unit in which times can be compared between machines: one bare durable insert through gunicorn's threads."""
 
 from functools import cache
 from http import HTTPStatus
@@ -7,7 +7,7 @@ from statistics import median
 from bench import load
 from bench.figures import Figure
 from bench.installation import SQLITE, installed
-from bench.serving import Server, serving
+from bench.serving import Server, serving_by_gthread
 
 INSERTS = 1000
 REPETITIONS = 5
@@ -16,7 +16,7 @@ REPETITIONS = 5
 @cache
 def unit_milliseconds() -> float:
     """Return the server's processor time for one insert on SQLite, with a connection for each request."""
-    with installed(SQLITE) as inst, serving(inst.environment, inst.folder) as server:
+    with installed(SQLITE) as inst, serving_by_gthread(inst.environment, inst.folder) as server:
         return median(_time_inserts(server) for _repetition in range(REPETITIONS))
 
 
