@@ -1,5 +1,6 @@
 """Whose votes are heard in the room: of those who are there, one for each person."""
 
+import re
 from datetime import timedelta
 from json import loads
 
@@ -15,7 +16,7 @@ from govern.voting.bylaws.actions.versions import adopt_ordinary
 from govern.voting.votes.queries.reminders import list_closings
 from tests.support import factories as make
 from tests.support.meetings import found
-from tests.support.room import Room
+from tests.support.room import SWAP, Room
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
 
@@ -47,6 +48,9 @@ def test_one_person_raises_one_hand(app, house):
         db.session.commit()
     hands = room.opened()
     assert "Hana is already voting on behalf of Clinic M01. Somebody else must vote here" in hands
+    [poll] = re.findall(r'hx-get="([^"]+/count)"', hands)
+    with room.at():
+        assert "Hana is already" in app.test_client().as_user(house.people["petra"]).get(poll, headers=SWAP).text
     room.post("/close", hands)
     result = loads(room.decision().result)
     assert (result["criteria"][0]["yes"], result["quorum"][0]["took_part"]) == ("2", "3")

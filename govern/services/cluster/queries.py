@@ -6,7 +6,6 @@ from contextlib import contextmanager, suppress
 from datetime import date, datetime, tzinfo
 from typing import Any, NamedTuple, Protocol
 
-from flask import request
 from flask_babel import force_locale
 from sqlalchemy import ColumnElement, Row, Select, nulls_first, select
 from sqlalchemy.orm import make_transient_to_detached
@@ -33,7 +32,7 @@ CLUSTER_COLUMNS = (
     select(Logo.id).exists().label(f"{_PREFIX}has_logo"),
 )
 """What ``cluster_of`` needs of a joined row."""
-_PROFILE_KEY = "govern.cluster"
+_PROFILE_KEY = "cluster profile"
 _ZONE = Compiled(select(Cluster.zone))
 
 
@@ -177,14 +176,14 @@ def find_logo() -> bytes | None:
 def cluster_of(row: Row[*tuple[Any, ...]]) -> ClusterProfile:
     """Return the profile from a row with ``CLUSTER_COLUMNS``. In a reading request ``get_cluster`` is then free."""
     profile = ClusterProfile(*(getattr(row, _PREFIX + name) for name in ClusterProfile._fields))
-    if request and database.is_reading():
-        request.environ[_PROFILE_KEY] = profile
+    if database.is_reading():
+        db.session.info[_PROFILE_KEY] = profile
     return profile
 
 
 def _adopt_known_profile() -> None:
-    """Put what ``cluster_of`` has read into the session. That waits until now, because a poll needs no session."""
-    profile = request.environ.pop(_PROFILE_KEY, None) if request else None
+    """Put what ``cluster_of`` has read into the session. That begins a transaction, which a poll can do without."""
+    profile = db.session.info.pop(_PROFILE_KEY, None)
     if profile is not None and database.is_reading():
         known = Cluster(**profile._asdict())
         make_transient_to_detached(known)

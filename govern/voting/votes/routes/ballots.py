@@ -236,6 +236,7 @@ def ballot_page(template: str, vote: VoteDetail, own: OwnElector, /, **extra: An
         "gate_next": _page_of_ballot(vote) if must_confirm_interests else "",
         "votes_itself": own.elector is not None and lock is None and not must_confirm_interests,
         "own": own,
+        "has_waited": bool(swapped_block) and "waiting" in request.args,
         "in_place": swapped_block,
     }
     return scroll_into_view(page(template, fragment="ballots", **(values | extra)))

@@ -1,0 +1,93 @@
+"""A phone that lies open on the meeting's page, on a line that sometimes fails."""
+
+import re
+from datetime import time, timedelta
+
+from playwright.sync_api import expect
+
+from govern.kernel import clock
+from tests.journeys import assembly
+from tests.journeys.test_meetings import DELEGATE, ZONE, call, go_to, item, open_on_second_call, register
+from tests.support.secrecy import quick
+
+POLL = re.compile(r"/now\?")
+LISTEN = """() => {
+  const live = document.querySelector("#live");
+  window.heard = [];
+  new MutationObserver(() => live.textContent && heard.push(live.textContent)).observe(live, {childList: true});
+}"""
+
+
+def poll(phone):
+    with phone.expect_response(POLL):
+        phone.clock.fast_forward(20_000)
+
+
+def open_on_phones(card, press):
+    card.get_by_role("link", name=press).click()
+    card.get_by_role("button", name="On phones").click()
+    card.get_by_role("button", name="Close and count").wait_for()
+
+
+def begin(house, visitor):
+    day = clock.today(ZONE) + timedelta(days=22)
+    petra = visitor().sign_in("Petra Lund")
+    meeting = call(petra, house, day)
+    assembly.enter_proxies(house, meeting)
+    go_to(house, day, time(10, 31))
+    petra.sign_in("Petra Lund").goto(f"/meetings/{meeting}/minutes/edit")
+    open_on_second_call(petra)
+    return petra, meeting
+
+
+def test_the_ballot_arrives_by_itself_and_is_then_left_alone(house, visitor, monkeypatch):
+    quick(monkeypatch)
+    petra, meeting = begin(house, visitor)
+    miguel = visitor(width=390).sign_in(DELEGATE)
+    miguel.page.clock.install()
+    phone = miguel.goto(f"/meetings/{meeting}")
+    phone.evaluate(LISTEN)
+    phone.mouse.wheel(0, 5000)
+    against = phone.locator("#choice input[value=no]")
+    reason = phone.locator("#reason")
+
+    open_on_phones(item(petra, 1), "Put to the vote")
+    poll(phone)
+    expect(phone.locator("#proposal")).to_be_in_viewport()
+    phone.evaluate("window.scrollTo(0, 0)")  # axe takes a button that is half under the header for too small
+    miguel.check()
+    against.press("Space")
+    reason.fill("The reserve is too small.")
+    poll(phone)
+    phone.route(POLL, lambda route: route.abort(), times=1)
+    phone.clock.fast_forward(20_000)
+    expect(phone.locator("#lost")).to_be_visible()
+    expect(reason).to_be_in_viewport()
+    poll(phone)
+    expect(against).to_be_checked()
+    expect(reason).to_be_focused()
+    assert len(phone.evaluate("heard")) == 1
+
+    withdraw = petra.page.get_by_text("Withdraw the vote", exact=True)
+    item(petra, 1).locator("details").filter(has=withdraw).last.locator("summary").click()
+    withdraw.click()
+    item(petra, 1).get_by_role("link", name="Vote again").wait_for()
+    poll(phone)
+    expect(phone.locator("#vote-ended")).to_be_in_viewport()
+
+    register(petra, DELEGATE, "Leaves")
+    open_on_phones(item(petra, 1), "Vote again")
+    poll(phone)
+    expect(phone.locator("#ballot.locked")).to_be_visible()
+    with petra.page.expect_response(re.compile("/attendance$")):
+        register(petra, DELEGATE, "Returns")
+    poll(phone)
+    against.press("Space")
+    phone.clock.run_for(100)  # kept text comes back once the swap has settled
+    assert reason.input_value() == "", "it was typed for another vote"
+    expect(phone.locator("#live")).to_contain_text("recorded as present")
+    with phone.expect_response(re.compile("/ballots$")) as cast:
+        phone.locator("#ballot").get_by_role("button").press("Enter")
+    assert cast.value.status == 200
+    poll(phone)
+    expect(phone.locator("#now .note.ok")).to_be_visible()
