@@ -43,6 +43,7 @@ WHEN_NEEDED = {
     "/public/": "to visitors, by the cluster's own site",
     "/sign-in/link-sent": "after a link was asked for",
     "/styleguide": "to developers",
+    "/votes/unreached": "when somebody has missed several calls to vote",
     "/undelivered": "when a mail has come back",
 }
 """Pages that are not always offered, and to whom they are."""

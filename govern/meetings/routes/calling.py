@@ -19,6 +19,7 @@ from govern.meetings.routes.blueprint import bp
 from govern.meetings.rules.access import may_manage_meetings
 from govern.meetings.rules.competition import blocking_sentences, blocking_words
 from govern.meetings.rules.planning import check_prepared
+from govern.voting.votes.queries.unreached import list_unreached
 from govern.web.access import actor, allow
 from govern.web.forms import submitted
 from govern.web.pages import page
@@ -49,6 +50,7 @@ def call(meeting: Meeting) -> Response:
         meeting=meeting,
         notice=notice,
         items=items,
+        unreached=list_unreached(meeting.body_id),
         unanswered=list_unanswered_nominees(meeting.id),
         second_call=meeting.starts_at + timedelta(minutes=wait) if wait else None,
         faults=list(_faults(meeting, items, notice)),

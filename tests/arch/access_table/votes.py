@@ -41,6 +41,8 @@ TABLE = {
     "votes.withdraw": ("may_withdraw_vote", STAFF, PREPARED),
     "votes.notice": ("may_manage_prepared_vote", STAFF, PREPARED),
     "votes.remind_invited": ("may_remind_invited", STAFF, {"vote_id": "@open_contest"}),
+    "votes.unreached": ("may_manage_unreached", STAFF),
+    "votes.confirm_address": ("may_manage_unreached", STAFF),
     "votes.extension": ("may_extend_vote", STAFF, {"vote_id": "@open_contest"}),
     "votes.check_extension": ("may_extend_vote", STAFF, {"vote_id": "@open_contest"}),
     "votes.certification": ("may_certify_result", {"secretariat", "chair"}),

@@ -298,6 +298,7 @@ ACTIONS = {
     "period.closed": _("Accounting period closed"),
     "period.reopened": _("Accounting period reopened"),
     "period.reopening_asked": _("Reopening of an accounting period requested"),
+    "person.address_confirmed": _("Email address confirmed by the secretariat"),
     "person.data_fetched": _("Personal data downloaded"),
     "person.erased": _("Person's data erased"),
     "person.erasure_asked": _("Erasure of a person's data requested"),

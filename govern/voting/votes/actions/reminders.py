@@ -15,7 +15,7 @@ from sqlalchemy import Row
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import VOTING_ROLES, Role
+from govern.kernel.actor import VOTING_ROLES, Actor, Role
 from govern.people.accounts.actions.login import make_ballot_link
 from govern.people.accounts.actions.mails import link_accepts
 from govern.people.accounts.models import Appointment, User
@@ -23,6 +23,7 @@ from govern.people.accounts.queries.invited import Invitation, list_invited_vote
 from govern.people.accounts.queries.posts import list_voting_posts
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.rules.deputies import is_deputy
+from govern.services.audit.actions import record
 from govern.services.cluster.queries import find_cluster, today_here, translated_for
 from govern.services.jobs.actions.periodic import do_each
 from govern.services.notifications.actions.formats import closing_text, link
@@ -103,6 +104,11 @@ def remind(vote: Vote, stage: ReminderStage) -> None:
             if not in_summary:
                 with translated_for(user):
                     _queue_reminder(reminder, elector, post, user)
+
+
+def confirm_address(actor: Actor, user: User) -> None:
+    """Record that somebody who does not respond gets their emails, so that their missed calls are counted afresh."""
+    record(actor, "person.address_confirmed", "user", user.id)
 
 
 def list_invited_to(vote: Vote) -> Sequence[Invitation]:

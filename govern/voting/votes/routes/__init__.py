@@ -11,4 +11,5 @@ from govern.voting.votes.routes import (
     opening,
     recusals,
     results,
+    unreached,
 )

@@ -17,6 +17,7 @@ from govern.voting.votes.forms.lifecycle import ExtensionForm, NoticeForm, Reaso
 from govern.voting.votes.queries.certificates import hash_verdict
 from govern.voting.votes.queries.counting import verdict_of
 from govern.voting.votes.queries.room import check_not_left_open
+from govern.voting.votes.queries.unreached import list_unreached
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail, list_appeal_bodies, terms_of_vote
 from govern.voting.votes.queries.wording import faults_of
 from govern.voting.votes.routes import labels
@@ -48,7 +49,14 @@ def notice(vote: VoteDetail) -> Response:
         _("Notice has been given. All voters will be told by email."),
     ):
         return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
-    return page("votes/notice.html", vote=vote, form=form, terms=terms_of(vote.profile), faults=faults_of(vote.motion))
+    return page(
+        "votes/notice.html",
+        vote=vote,
+        form=form,
+        terms=terms_of(vote.profile),
+        faults=faults_of(vote.motion),
+        unreached=list_unreached(vote.vote.body_id),
+    )
 
 
 @bp.route("/<int:vote_id>/extension", methods=["GET", "POST"])

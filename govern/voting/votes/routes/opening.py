@@ -31,6 +31,7 @@ from govern.voting.votes.queries.proposals import find_proposed, has_brought_int
 from govern.voting.votes.queries.recusals import get_recusals, list_entered_recusals
 from govern.voting.votes.queries.roll import Opening, days_proposed, list_without_voter, plan_opening
 from govern.voting.votes.queries.subjects import subjects_of
+from govern.voting.votes.queries.unreached import list_unreached
 from govern.voting.votes.queries.votes import VoteDetail, get_motion, get_vote, get_vote_detail
 from govern.voting.votes.routes import labels
 from govern.voting.votes.routes.blueprint import bp
@@ -238,6 +239,7 @@ def _check_page_values(planned: Opening, vote: VoteDetail) -> dict[str, Any]:
         "quorum": [labels.quorum_words(each) for each in count_motion(planned.rule, electors).quorum],
         "reviewing": reviewing,
         "vote_labels": labels,
+        "unreached": list_unreached(vote.vote.body_id),
         "remarks": [
             *_remark_on_no_effect(planned),
             *_remark_on_arrears(planned),

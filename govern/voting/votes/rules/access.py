@@ -78,6 +78,11 @@ def may_remind_invited(actor: Actor, vote: VoteHead) -> bool:
     return may_manage_votes(actor) and vote.state is VoteState.OPEN
 
 
+def may_manage_unreached(actor: Actor, *_objects: object) -> bool:
+    """The secretariat may see who does not respond to calls to vote, and confirm their email addresses."""
+    return actor.is_staff
+
+
 def may_answer_nomination(actor: Actor, option: Nominated) -> bool:
     """The person nominated, and the secretariat for them, may accept or decline."""
     return actor.is_staff or (option.user_id is not None and option.user_id == actor.user_id)

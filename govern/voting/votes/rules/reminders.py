@@ -8,6 +8,8 @@ from govern.voting.votes.rules.lifecycle import last_day
 
 MORNING = time(9)
 FRESH = timedelta(days=1)
+MISSED_CALLS = 3
+"""After so many calls to vote without a response, an address is in doubt. The votes of one day are one call."""
 
 
 class ReminderStage(StrEnum):
