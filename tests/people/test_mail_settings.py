@@ -4,6 +4,7 @@ import socket
 import warnings
 from dataclasses import replace
 from datetime import timedelta
+from unittest.mock import Mock
 
 import pytest
 from aiosmtpd.controller import Controller
@@ -21,7 +22,7 @@ from govern.services.audit.models import AuditEntry
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.models import Mail
 from tests.support import edits, factories
-from tests.support.pages import flashed
+from tests.support.pages import flashed, refusal
 
 PASSWORD = "a/long#secret?"
 
@@ -203,3 +204,18 @@ def test_a_second_writer_does_not_replace_the_sender_unseen(administrator, inbox
     assert edits.save(administrator, first, sender="board@example.org").status_code == 303
     refused = edits.save(administrator, second)
     assert (refused.status_code, edits.meanwhile(refused)) == (422, ["board@example.org"])
+
+
+def test_a_plain_relay_on_the_host_of_a_container_takes_mail(administrator, inbox, monkeypatch):
+    monkeypatch.setattr(socket, "gethostbyname", lambda _name: "127.0.0.1")
+    assert save(administrator, typed(inbox, host="host.docker.internal")).status_code == 303
+    assert len(inbox.got) == 1
+
+
+@pytest.mark.parametrize(
+    ("host", "reason"), [("localhost", "is called host.docker.internal"), ("host.docker.internal", "public address")]
+)
+def test_a_name_that_does_not_lead_to_the_host_of_the_container_is_explained(administrator, monkeypatch, host, reason):
+    monkeypatch.setattr(socket, "gethostbyname", lambda _name: "1.2.3.4")
+    monkeypatch.setattr("smtplib.SMTP", Mock(side_effect=ConnectionRefusedError))
+    assert reason in refusal(save(administrator, {"host": host, "port": 25, "sender": "office@example.org"}))

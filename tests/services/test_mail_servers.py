@@ -47,7 +47,8 @@ class Inbox:
         envelope.rcpt_tos.append(address)
         return "250 OK"
 
-    async def handle_DATA(self, _server, _session, envelope):
+    async def handle_DATA(self, _server, session, envelope):
+        self.greeted_as = session.host_name
         self.got.append((envelope.rcpt_tos[0], envelope.content))
         self.taken.set()
         await asyncio.to_thread(self.may_answer.wait, 120)
@@ -251,3 +252,14 @@ def test_a_mail_server_that_takes_nothing_for_hours_is_shown(app, post, inbox):
         db.session.rollback()
         assert send_due(post) == 1
         assert mail_signs(app) == []
+
+
+@pytest.mark.parametrize(
+    ("origin", "name"),
+    [("https://saúde.example.org:8443", "xn--sade-rra.example.org"), ("http://127.0.0.1:8000", "machine.example")],
+)
+def test_the_server_is_greeted_with_the_domain_of_govern_if_it_has_one(inbox, post, monkeypatch, origin, name):
+    monkeypatch.setattr(socket, "getfqdn", lambda: "machine.example")
+    queue("rep@example.org")
+    assert send_due(replace(post, origin=origin)) == 1
+    assert inbox.greeted_as == name

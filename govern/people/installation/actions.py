@@ -129,7 +129,8 @@ def try_server(settings: Settings, to: str, *, language: str, upgrade: bool = Fa
         if upgrade and was_plain and asks_for_tls(error, answer):
             encrypted = replace(settings, mail_url=STARTTLS + settings.mail_url.removeprefix(PLAIN))
             return try_server(encrypted, to, language=language)
-        raise InputError(explain(error, answer)) from None
+        has_account = "@" in settings.mail_url
+        raise InputError(explain(error, answer, may_be_relay=was_plain or not has_account)) from None
     end_pause()
     return settings
 

@@ -29,9 +29,17 @@ def asks_for_tls(error: Exception, answer: str) -> bool:
     return isinstance(error, smtplib.SMTPNotSupportedError) or "STARTTLS" in answer.upper()
 
 
-def explain(error: Exception, answer: str) -> str:
+def explain(error: Exception, answer: str, *, may_be_relay: bool = False) -> str:
     """Say what a mail server's refusal means and what to do. ``answer``: its own words, or those of the error."""
-    return _("%(advice)s The message was: %(answer)s", advice=_advice(error, answer), answer=answer)
+    advice = _advice(error, answer)
+    # In a container nothing answers at localhost, and under the machine's own name Govern insists on encryption.
+    if may_be_relay and isinstance(error, ConnectionRefusedError | smtplib.SMTPNotSupportedError):
+        advice = _(
+            "%(advice)s With Docker, a relay on the same machine is called host.docker.internal and must accept "
+            "connections from the container.",
+            advice=advice,
+        )
+    return _("%(advice)s The message was: %(answer)s", advice=advice, answer=answer)
 
 
 def _advice(error: Exception, answer: str) -> str:

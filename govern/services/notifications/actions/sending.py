@@ -2,6 +2,7 @@
 
 import os
 import smtplib
+import socket
 import ssl
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
@@ -9,8 +10,10 @@ from datetime import timedelta
 from email.errors import MessageError
 from email.message import EmailMessage
 from functools import partial
+from ipaddress import ip_address
 from pathlib import Path
 from secrets import token_hex
+from urllib.parse import urlsplit
 
 import structlog
 from flask_babel import force_locale
@@ -34,7 +37,7 @@ from govern.services.notifications.actions.claiming import (
     postpone,
 )
 from govern.services.notifications.actions.composing import SenderError, compose, read_letterhead, read_sender
-from govern.services.notifications.actions.server_url import STARTTLS, TLS, read_server
+from govern.services.notifications.actions.server_url import DOCKER_HOST, PLAIN, STARTTLS, TLS, read_server
 from govern.services.notifications.actions.smtp_login import sign_in
 from govern.services.notifications.rules.delivery import (
     BATCH,
@@ -335,10 +338,16 @@ def _connect(settings: Settings) -> smtplib.SMTP:
     """Return a connection that is signed in. The server's certificate and name are checked before the password goes."""
     server = read_server(settings.mail_url)
     context = ssl.create_default_context(cafile=settings.mail_ca_file or None)
+    own_name = _find_own_name(settings.origin)
+    host = server.host
+    if server.scheme == PLAIN and host == DOCKER_HOST:
+        host = _resolve_docker_host()
     if server.scheme == TLS:
-        connection: smtplib.SMTP = smtplib.SMTP_SSL(server.host, server.port, timeout=CONNECT_SECONDS, context=context)
+        connection: smtplib.SMTP = smtplib.SMTP_SSL(
+            host, server.port, local_hostname=own_name, timeout=CONNECT_SECONDS, context=context
+        )
     else:
-        connection = smtplib.SMTP(server.host, server.port, timeout=CONNECT_SECONDS)
+        connection = smtplib.SMTP(host, server.port, local_hostname=own_name, timeout=CONNECT_SECONDS)
     try:
         if server.scheme == STARTTLS:
             connection.starttls(context=context)
@@ -348,6 +357,28 @@ def _connect(settings: Settings) -> smtplib.SMTP:
         connection.close()
         raise
     return connection
+
+
+def _find_own_name(origin: str) -> str | None:
+    """Return the domain to greet a mail server with; None where Govern's address has none.
+
+    Left to itself, smtplib says [127.0.0.1] on a machine without a full name, which strict relays refuse.
+    """
+    try:
+        host = (urlsplit(origin).hostname or "").encode("idna").decode()
+    except ValueError:
+        return None
+    _before, dot, ending = host.rpartition(".")
+    is_domain = dot and not ending.isdigit()
+    return host if is_domain else None
+
+
+def _resolve_docker_host() -> str:
+    """Return the address of the container's host. Where Docker has not set the name, any name server may answer."""
+    address = socket.gethostbyname(DOCKER_HOST)
+    if not ip_address(address).is_private:
+        raise SettingsError(f"{DOCKER_HOST} leads to the public address {address}, so nothing is sent unencrypted.")
+    return address
 
 
 def _to_files(folder: Path) -> Deliver:

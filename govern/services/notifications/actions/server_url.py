@@ -10,7 +10,9 @@ STARTTLS = "smtp+starttls"
 TLS = "smtps"
 PLAIN = "smtp"
 PORTS = {STARTTLS: 587, TLS: 465, PLAIN: 25}
-LOCAL = frozenset({"localhost", "127.0.0.1", "::1"})
+DOCKER_HOST = "host.docker.internal"
+"""What a container calls the machine that it runs on."""
+LOCAL = frozenset({"localhost", "127.0.0.1", "::1", DOCKER_HOST})
 
 
 def read_server(url: str) -> Server:
@@ -26,7 +28,10 @@ def read_server(url: str) -> Server:
     if parts.scheme not in PORTS or not parts.hostname:
         raise SettingsError("GOVERN_MAIL_URL must be smtp+starttls://HOST:PORT or smtps://HOST:PORT.")
     if parts.scheme == PLAIN and parts.hostname not in LOCAL:
-        raise SettingsError("GOVERN_MAIL_URL: smtp:// sends unencrypted; use smtp+starttls:// or smtps://.")
+        raise SettingsError(
+            "GOVERN_MAIL_URL: smtp:// sends unencrypted; use smtp+starttls:// or smtps://. "
+            f"A relay on this machine is smtp://localhost, or with Docker smtp://{DOCKER_HOST}."
+        )
     try:
         port = parts.port or PORTS[parts.scheme]
     except ValueError:  # its own message would repeat the beginning of a password with a "/" in it
