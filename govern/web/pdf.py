@@ -26,17 +26,14 @@ from flask import current_app
 from flask_babel import force_locale
 
 from govern.config import ROOT
+from govern.kernel import pango
 from govern.kernel.errors import GovernError
-from govern.kernel.messages import gettext as _
 from govern.web import pdf_child
 from govern.web.assets import asset
 
 STYLESHEET = ROOT / "static" / "css" / "document.css"
 LONGEST_SECONDS = 60
 IDLE_SECONDS = 20
-MISSING = _(
-    "PDF files cannot be created. On Debian, run: apt install libpango-1.0-0 libpangoft2-1.0-0 libharfbuzz-subset0"
-)
 
 
 class PdfMissingError(GovernError):
@@ -97,7 +94,7 @@ class Printer:
         if kind == b"P":
             return body
         if kind == b"M":
-            raise PdfMissingError(MISSING)
+            raise PdfMissingError(pango.installation_advice())
         raise PdfFailedError(body.decode(errors="replace"))
 
     def _ask(self, document: Document) -> bytes:

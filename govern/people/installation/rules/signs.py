@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from urllib.parse import urlsplit
 
+from govern.kernel import pango
 from govern.kernel.messages import gettext as _
 from govern.people.installation.rules.addresses import HERE
 
@@ -67,11 +68,7 @@ def zone_sign(here: str, packaged: str, today: date) -> Sign:
 
 def paper_sign(*, able: bool) -> Sign:
     if not able:
-        text = _(
-            "PDF files cannot be created. On Debian, run: apt install libpango-1.0-0 "
-            "libpangoft2-1.0-0 libharfbuzz-subset0"
-        )
-        return Sign(WARN, "PDF", text)
+        return Sign(WARN, "PDF", pango.installation_advice())
     return Sign(OK, "PDF", _("PDF files can be created."))
 
 
