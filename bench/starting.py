@@ -57,7 +57,11 @@ def _start(folder: Path) -> float:
 def _answers(port: int) -> bool:
     with suppress(ConnectionError), closing(HTTPConnection("127.0.0.1", port, timeout=PATIENCE_SECONDS)) as connection:
         connection.request("GET", "/sign-in")
-        if (status := connection.getresponse().status) != HTTPStatus.OK:
-            raise RuntimeError(f"answered {status}: /sign-in")
+        answer = connection.getresponse()
+        answer.read()
+        if answer.status == HTTPStatus.SERVICE_UNAVAILABLE:  # the page that shows the progress
+            return False
+        if answer.status != HTTPStatus.OK:
+            raise RuntimeError(f"answered {answer.status}: /sign-in")
         return True
     return False

@@ -5,14 +5,13 @@ from datetime import tzinfo
 
 from flask import Flask, current_app, has_app_context, request
 from flask_login import current_user
-from werkzeug.datastructures import LanguageAccept
 from werkzeug.middleware.proxy_fix import ProxyFix
 
 from govern import areas, config, database
 from govern.config import Settings
 from govern.extensions import Migrations, babel, csrf, db, htmx, login_manager
 from govern.features import FEATURES, Package
-from govern.kernel.catalogues import SOURCE, languages
+from govern.kernel.catalogues import SOURCE
 from govern.kernel.clock import zone_of
 from govern.kernel.local_time import zone_found_by, zone_here
 from govern.kernel.writing import MEGABYTE
@@ -33,6 +32,7 @@ from govern.web import (
     shell,
     transaction,
 )
+from govern.web.language import language_asked_for
 
 SIZE_LIMIT = 8 * MEGABYTE + transaction.BESIDE_FILES
 _ZONE_KEY = "govern.zone"
@@ -100,15 +100,7 @@ def choose_locale() -> str:
         return str(current_user.locale)
     if not request:
         return SOURCE
-    if request.args.get("lang") in languages():
-        return request.args["lang"]
-    # Each wish is tried by itself: a Brazilian prefers the Portuguese of Portugal to an exact match for English.
-    for wish, quality in request.accept_languages:
-        main_language = wish.partition("-")[0]
-        accepted = LanguageAccept([(wish, quality), (main_language, quality)])
-        if found := accepted.best_match(languages()):
-            return found
-    return SOURCE
+    return language_asked_for(request)
 
 
 def _find_zone() -> tzinfo | None:

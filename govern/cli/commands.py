@@ -17,7 +17,7 @@ COMMANDS = {
     "compare": ("comparing", "compare"),
     "confirm-restore": ("confirming", "confirm_restore"),
     "count": ("recount", "count"),
-    "demo": ("serving", "demo"),
+    "demo": ("demo", "demo"),
     "department": ("founding", "department"),
     "doctor": ("doctor", "doctor"),
     "dues": ("dues", "dues_group"),

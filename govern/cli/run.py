@@ -14,8 +14,8 @@ from govern.cli.first_start.gate import Gate
 from govern.cli.first_start.installation import Installation
 from govern.cli.locks import running
 from govern.cli.nightly import NightlyBackup
+from govern.cli.ports import check_port
 from govern.cli.services import KEEP, PORT, make_backup_folder
-from govern.cli.serving import check_port
 from govern.cli.web_server import listen, serving_beside, workers_option
 from govern.cli.work import lock_as_only_worker, start_worker_thread
 from govern.kernel import memory

@@ -1,5 +1,7 @@
 """Tell the story once, into an empty database."""
 
+from collections.abc import Callable
+
 from govern import database
 from govern.demo import (
     books,
@@ -25,8 +27,11 @@ from govern.kernel import clock
 from govern.services.cluster.queries import find_cluster
 
 
-def seed_demo() -> bool:
-    """Seed the demo when the database holds no cluster yet; True when it did. D is today."""
+def seed_demo(report: Callable[[float], None] = lambda _share: None) -> bool:
+    """Seed the demo when the database holds no cluster yet; True when it did. D is today.
+
+    ``report`` hears which share of the story is written, from 0 to 1.
+    """
     database.set_mode(database.WRITE)
     if find_cluster() is not None:
         db.session.rollback()
@@ -52,5 +57,5 @@ def seed_demo() -> bool:
     patients.plan(world)
     gatherings.plan_running(world)
     timeline.add_on(0, 1, count_figures)
-    timeline.run()
+    timeline.run(report)
     return True

@@ -55,11 +55,13 @@ class Timeline:
         """Have ``event`` happen on D + ``offset`` at a local hour."""
         self.add(self.at(self.on(offset), hour), event)
 
-    def run(self) -> None:
+    def run(self, report: Callable[[float], None]) -> None:
         """Let everything happen that lies before now, in one transaction: a start cut off leaves no half story."""
         now = clock.now()
-        for instant, event in sorted(self.events, key=lambda item: item[0]):
+        events = sorted(self.events, key=lambda item: item[0])
+        for done, (instant, event) in enumerate(events, 1):
             with frozen_at(min(instant, now)):
                 event()
                 db.session.flush()
+            report(done / len(events))
         db.session.commit()

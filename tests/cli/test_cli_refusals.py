@@ -3,6 +3,7 @@
 import pytest
 
 from govern import cli
+from tests.support.peers import free_port
 
 
 @pytest.fixture
@@ -47,7 +48,7 @@ def test_with_a_folder_that_cannot_be_made(told, monkeypatch, tmp_path):
 
 def test_the_demo_with_a_file_for_a_folder_names_its_own_flag(told, tmp_path):
     (tmp_path / "file").touch()
-    status, said = told("demo", "--instance", str(tmp_path / "file"))
+    status, said = told("demo", "--port", free_port(), "--instance", str(tmp_path / "file"))
     assert status == 1
     assert said.endswith("name a folder for the data with --instance.")
 

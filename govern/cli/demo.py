@@ -1,0 +1,91 @@
+"""``govern demo``: one process with the worker in it.
+
+Its address answers before Govern is loaded, which takes seconds. So whatever loads it is imported inside the functions.
+"""
+
+import socket
+import threading
+from contextlib import ExitStack, suppress
+
+import click
+from flask import Flask
+
+from govern import config
+from govern.cli.demo_start import DemoStart, Step
+from govern.cli.http_server import HttpServer, serving_in_thread
+from govern.cli.ports import check_port
+from govern.kernel import memory
+
+HOST = "127.0.0.1"
+
+
+@click.command()
+@click.option("--port", default=8000, show_default=True, type=click.IntRange(1, 65535))
+@click.option("--instance", default=None, help="Folder for the database and keys (default: ./instance).")
+def demo(port: int, instance: str | None) -> None:
+    """Seed the story of the Aurel Coast Health Cluster when empty, and serve it on this machine."""
+    check_port(HOST, port)
+    origin = f"http://{HOST}:{port}"
+    start = DemoStart()
+    server = HttpServer(start, socket.create_server((HOST, port)))
+    # The server stops first, so that requests under way still have their database.
+    with ExitStack() as after_server, serving_in_thread(server):
+        click.echo(f"Govern is starting. Open {origin}")
+        app = _prepare(start, instance, origin)
+        people = _describe_people(app)
+        _start_working(app, after_server)
+        memory.give_back()
+        start.app = app
+        with suppress(KeyboardInterrupt, SystemExit):
+            # Scripts wait for this line, so it comes only when the demo answers.
+            click.echo(f"Govern is at {origin}")
+            click.echo("Sign in there with one press as:")
+            for person in people:
+                click.echo(f"  {person}")
+            click.echo("Stop with Ctrl+C.")
+            threading.Event().wait()
+
+
+def _prepare(start: DemoStart, instance: str | None, origin: str) -> Flask:
+    """Load Govern, bring its database up to date, and write the story if there is none."""
+    from govern.cli.application import make_app
+    from govern.cli.upgrading import upgrade_database
+    from govern.services.cluster.queries import find_cluster
+
+    # Links in the demo's mails lead to where it is served.
+    app = make_app(mode=config.DEMO, instance=instance, origin=origin)
+    click.echo(f"The demo keeps its files in {app.config['GOVERN'].instance}; the first start writes its story there.")
+    click.echo("Preparing the database.")
+    start.step = Step.DATABASE
+    upgrade_database(app, copy_first=False)
+    with app.app_context():
+        if find_cluster() is None:
+            from govern.demo.seed import seed_demo
+
+            click.echo("Writing the story: a year of members, dues, votes and meetings.")
+            start.step = Step.STORY
+            seed_demo(start.note_story)
+    return app
+
+
+def _describe_people(app: Flask) -> list[str]:
+    from govern import database
+    from govern.people.accounts.queries.demo import list_demo_people
+    from govern.services.cluster.queries import today_here
+
+    lines = []
+    with app.app_context():
+        database.set_mode(database.READ)
+        for person in list_demo_people(today_here()):
+            role = person.role.value.replace("_", " ")
+            lines.append(f"{person.name:22} {role:14} {person.label}")
+    return lines
+
+
+def _start_working(app: Flask, until: ExitStack) -> None:
+    from govern.cli.locks import running
+    from govern.cli.work import start_worker_thread
+
+    until.enter_context(running(app))
+    worker = start_worker_thread(app)
+    until.callback(worker.stop)
