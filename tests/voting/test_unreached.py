@@ -120,7 +120,7 @@ def test_those_who_took_part_in_a_secret_vote_look_like_those_who_did_not(app, h
     beside = call(house, 22)
     assert named(house, 60) == expected
     with on_day(23):
-        cast_ballot(house.delegate("M03"), beside.id, story.YES)
+        cast_ballot(house.delegate("M03"), beside, story.YES)
     assert named(house, 60) == expected - {"M03"}
 
 

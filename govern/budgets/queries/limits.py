@@ -21,7 +21,6 @@ from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, list_payers, today_here
 from govern.voting.votes.models import Motion, Vote
 from govern.voting.votes.queries.roll import Opening
-from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.rules.figures import BUDGET_LINE
 from govern.voting.votes.rules.subjects import SubjectDraft
 
@@ -139,4 +138,4 @@ def check_subjects(motion: Motion, subjects: Sequence[SubjectDraft], before: Seq
 
 def check_opening(_vote: Vote, planned: Opening) -> None:
     """Refuse to open a vote on lines that break a limit: two amendments may do what neither does alone."""
-    check_subjects(planned.motion, subjects_of(planned.motion.id), ())
+    check_subjects(planned.motion, planned.subjects, ())

@@ -1,6 +1,6 @@
 """Motions that bring something into force by themselves: a version of a rule, a tariff, a membership."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from datetime import date
 
 from sqlalchemy import or_, select, union
@@ -26,6 +26,7 @@ from govern.voting.bylaws.rules.choices import ProfileStatus
 from govern.voting.votes.models import Decision, Motion, Subject, Vote
 from govern.voting.votes.queries.motions import count_versions
 from govern.voting.votes.queries.subjects import subjects_of
+from govern.voting.votes.rules.subjects import SubjectDraft
 
 Proposed = RuleProfile | TariffDraft | Application
 FIXED_WORDING = _(
@@ -34,14 +35,19 @@ FIXED_WORDING = _(
 )
 
 
-def find_proposed(motion: Motion) -> Proposed | None:
-    """Return the rule, tariff or application that waits for this motion to be adopted, or None."""
+def find_proposed(motion: Motion, subjects: Sequence[SubjectDraft] | None = None) -> Proposed | None:
+    """Return the rule, tariff or application that waits for this motion to be adopted, or None.
+
+    ``subjects``: the motion's own, where they have been read already.
+    """
     rule_draft = find_draft(motion.id)
     if rule_draft is not None:
         if rule_draft.profile.status is ProfileStatus.ADOPTED:
             return None
         return rule_draft.profile
-    for subject in subjects_of(motion.id):
+    if subjects is None:
+        subjects = subjects_of(motion.id)
+    for subject in subjects:
         if subject.kind == TARIFF and subject.code.isdecimal():
             tariff_draft = db.session.get(TariffDraft, int(subject.code))
             # A draft gets its ``tariff_id`` when it is adopted, and then waits no longer.
@@ -85,9 +91,9 @@ def rule_for_bylaws(code: str, day: date) -> RuleProfile:
     return found
 
 
-def check_proposal(motion: Motion, rule: RuleProfile, day: date) -> None:
+def check_proposal(motion: Motion, subjects: Sequence[SubjectDraft], rule: RuleProfile, day: date) -> None:
     """Raise RuleBrokenError unless the motion says what it would bring into force, under the rule that is meant."""
-    proposed = find_proposed(motion)
+    proposed = find_proposed(motion, subjects)
     if proposed is None:
         return
     # The first version was written from what is proposed, so any later one says something else.

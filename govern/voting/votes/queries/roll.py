@@ -33,11 +33,13 @@ from govern.voting.votes.models import Motion, Vote
 from govern.voting.votes.queries.calls import find_earlier_call
 from govern.voting.votes.queries.proposals import check_proposal
 from govern.voting.votes.queries.recusals import list_proposals
+from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import VoteDetail, get_motion, terms_for_opening, votes_of
 from govern.voting.votes.queries.wording import check_wording
 from govern.voting.votes.rules.lifecycle import Room, VoteKind, VoteState, check_opening, last_day, state_of
 from govern.voting.votes.rules.recusals import resolve_elector_codes, settle_recusals
 from govern.voting.votes.rules.room import UNLESS_ALL_AGREE, WAY_OUT, InMeeting, is_second_call, minutes_to_second_call
+from govern.voting.votes.rules.subjects import SubjectDraft
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,6 +51,7 @@ class Opening:
     """
 
     motion: Motion
+    subjects: Sequence[SubjectDraft]
     profile: RuleProfile
     day: date
     closes_at: datetime
@@ -128,6 +131,7 @@ def plan_opening(
         earlier = None
     planned = Opening(
         motion=motion,
+        subjects=subjects_of(motion.id),
         profile=profile,
         day=day,
         closes_at=closes_at,
@@ -170,7 +174,7 @@ def _check_plan(vote: Vote, planned: Opening, zone: str) -> None:
     # A further call is on words that were put to the vote already, so they are not checked again.
     if planned.call == 1:
         check_wording(planned.motion)
-        check_proposal(planned.motion, profile, planned.day)
+        check_proposal(planned.motion, planned.subjects, profile, planned.day)
 
 
 def _seated_members(roll: Sequence[RollLine]) -> dict[int, str]:

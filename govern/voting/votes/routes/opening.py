@@ -30,7 +30,6 @@ from govern.voting.votes.forms.lifecycle import ConfirmedOpeningForm, OpeningFor
 from govern.voting.votes.queries.proposals import find_proposed, has_brought_into_force
 from govern.voting.votes.queries.recusals import get_recusals, list_entered_recusals
 from govern.voting.votes.queries.roll import Opening, days_proposed, list_without_voter, plan_opening
-from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.unreached import list_unreached
 from govern.voting.votes.queries.votes import VoteDetail, get_motion, get_vote, get_vote_detail
 from govern.voting.votes.routes import labels
@@ -260,7 +259,7 @@ def _remark_on_no_effect(planned: Opening) -> list[Remark]:
                 _("To change a rule or tariff, start from its own page."),
             )
         ]
-    named = any(subject.kind == ADMISSION for subject in subjects_of(planned.motion.id))
+    named = any(subject.kind == ADMISSION for subject in planned.subjects)
     if not named or find_proposed(planned.motion) is not None:
         return []
     return [
@@ -314,7 +313,7 @@ def _list_reviewing_departments(planned: Opening) -> list[str]:
     """Names of the departments whose clocks start when the motion is adopted."""
     if not planned.profile.review_days:
         return []
-    sharing = {key for subject in subjects_of(planned.motion.id) for key in subject.shares}
+    sharing = {key for subject in planned.subjects for key in subject.shares}
     if not sharing:
         return []
     return [each.name for each in list_departments(ended=True) if each.id in sharing]
