@@ -104,7 +104,8 @@ def _select_last_signs() -> Subquery:
     is_confirmation = AuditEntry.action == ADDRESS_CONFIRMED
     person = case((is_confirmation, cast(AuditEntry.object_id, Integer)), else_=AuditEntry.user_id)
     signs = (
-        select(person.label("user_id"), AuditEntry.at)
+        # Without a declared type SQLite makes no index for the join, which then takes seconds.
+        select(cast(person, Integer).label("user_id"), AuditEntry.at)
         .where(AuditEntry.action.in_(SIGNS), or_(AuditEntry.action != SIGNED_IN, ~in_secret_vote))
         .subquery()
     )
