@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from govern.kernel import clock
 from tests.journeys import assembly
-from tests.journeys.test_meetings import DELEGATE, ZONE, call, go_to, item, open_on_second_call, register
+from tests.journeys.secretary import DELEGATE, ZONE, call, go_to, item, open_on_second_call, register
 from tests.support.secrecy import quick
 
 POLL = re.compile(r"/now\?")
