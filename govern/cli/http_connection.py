@@ -29,7 +29,11 @@ class Connection(HTTPChannel):  # type: ignore[misc]  # waitress has no type ann
     @property
     def awaits_client(self) -> bool:
         """Whether any silence is the client's. It is ours while the application works on an answer."""
-        return not self.requests or self.total_outbufs_len > self.adj.outbuf_high_watermark
+        return not self.requests or self.total_outbufs_len >= self.adj.outbuf_high_watermark
+
+    def writable(self) -> bool:
+        """Leave the sending to the thread that is answering. The server's loop would spin on that thread's lock."""
+        return self.awaits_client and bool(super().writable())
 
     def buffered(self, *, on_disk: bool) -> int:
         """Return the bytes that it holds in temporary files, or in memory. Under 8 KB, as in a ballot, count as 0."""
