@@ -91,3 +91,19 @@ def test_the_ballot_arrives_by_itself_and_is_then_left_alone(house, visitor, mon
     assert cast.value.status == 200
     poll(phone)
     expect(phone.locator("#now .note.ok")).to_be_visible()
+
+
+def test_the_holder_of_a_proxy_casts_both_ballots_without_leaving_the_meeting(house, visitor, monkeypatch):
+    quick(monkeypatch)
+    petra, meeting = begin(house, visitor)
+    open_on_phones(item(petra, 1), "Put to the vote")
+    holder = assembly.DELEGATES[assembly.REPRESENTED["M10"]]
+    phone = visitor(width=390).sign_in(holder).page
+    phone.goto(f"{house.address}/meetings/{meeting}")
+    own, carried = phone.locator("#ballot"), phone.locator(".ballot[id^=proxy-]").first
+    for ballot, choice in ((own, "For"), (carried, "Against")):
+        ballot.locator("label").get_by_text(choice, exact=True).click()
+        ballot.get_by_role("button", name="Cast").click()
+        expect(ballot.locator(".note.ok")).to_contain_text(choice)
+    expect(own.locator(".note.ok")).to_contain_text("For")
+    assert phone.url.endswith(f"/meetings/{meeting}")

@@ -35,6 +35,7 @@ from govern.voting.votes.rules.ballots import Content
 from govern.voting.votes.rules.lifecycle import Choice, VoteKind, check_open
 from govern.web.access import actor, allow
 from govern.web.forms import flash_message
+from govern.web.shell import wants_fragment
 
 
 def _read_carried_form(proxy_id: int) -> CarriedForm:
@@ -149,5 +150,6 @@ def cast(ballot_id: int, proxy: Proxy) -> Response:
     cast_by_proxy(actor(), ballot_id, proxy, Choice(form.choice.data), mandate=form.mandate.data or "")
     if marked := find_marked(ballot_id, place):
         return show_again(marked, SentBallots(cast=place))
-    flash_message(_("The vote on behalf of %(name)s has been recorded.", name=name))
+    if not wants_fragment():  # on a meeting's page the ballot itself says so
+        flash_message(_("The vote on behalf of %(name)s has been recorded.", name=name))
     return redirect(url_for("votes.show", vote_id=ballot_id), code=303)

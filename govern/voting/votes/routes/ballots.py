@@ -99,7 +99,8 @@ def cast(vote_id: int) -> Response:
     # Ballots for other members were marked on the same page but not cast yet. A redirect would lose those marks.
     if marked := find_marked(vote_id, OWN_BALLOT):
         return show_again(marked, SentBallots(cast=OWN_BALLOT))
-    if wants_fragment():
+    # The receipt alone would take away the other ballots of somebody who has several.
+    if wants_fragment() and "several" not in request.form:
         values: dict[str, Any] = {"vote_id": vote_id, "choice": choice, "receipt": receipt, "vote_labels": labels}
         return scroll_into_view(page("votes/cast.html", fragment="cast", **values))
     return redirect(url_for("votes.show", vote_id=vote_id, receipt=receipt, _anchor="ballot"), code=303)
