@@ -2,8 +2,12 @@
 
 from flask import Flask
 
+from govern.pending import pending_items
+from govern.people.installation.signals import unwatched_signs
 from govern.services.files.signals import content_erased
 from govern.system.actions.tasks import discard_download
+from govern.system.pending import list_pending_items
+from govern.system.queries.copies import get_copy_sign
 from govern.system.routes.blueprint import bp
 from govern.web.signals import nav_parents
 
@@ -12,3 +16,5 @@ def register(app: Flask) -> None:
     app.register_blueprint(bp)
     nav_parents.fill(app, {"system": "cluster"})
     content_erased.connect(app, discard_download)
+    pending_items.connect(app, list_pending_items)
+    unwatched_signs.connect(app, get_copy_sign)

@@ -89,6 +89,7 @@ WHY_OBJECTLESS = {
         *("installation.alarms", "installation.confirm_restore"),
     },
     "nobody in the story is administrator; test_accepting opens it": {"system.propose"},
+    "nobody in the story is administrator; test_copies opens these": {"system.state_other_way", "system.end_other_way"},
     "nobody in the story is administrator; test_mail_providers opens it": {"installation.microsoft"},
     "nobody in the story is administrator; test_witnesses and test_providers open these": {
         *("witnesses.add", "witnesses.remove", "providers.index", "providers.edit", "providers.remove"),

@@ -51,6 +51,7 @@ def list_signs(settings: Settings) -> list[Sign]:
     return [
         address_sign(settings.origin, https=settings.https, proxies=settings.proxies),
         *list_watched_signs(settings),
+        *signals.unwatched_signs.send(),
         paper_sign(able=all(map(find_library, LIBRARIES))),
         *_unsealed(),
         zone_sign(clock.ZONES_HERE, clock.ZONES_PACKAGED, clock.now().date()),

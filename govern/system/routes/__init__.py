@@ -1,3 +1,3 @@
 """The page System, and those of the recovery key and of findings."""
 
-from govern.system.routes import findings, keys, overview
+from govern.system.routes import copies, findings, keys, overview

@@ -9,21 +9,22 @@ from govern.kernel.actor import Role
 from govern.people.accounts.queries.people import list_holders
 from govern.people.installation.queries import find_outage, list_signs
 from govern.people.installation.rules.signs import OK, Sign
-from govern.services.audit.queries.entries import find_last_entry
 from govern.services.audit.rules.access import may_see_system
 from govern.services.cluster.queries import today_here
 from govern.system.actions.tasks import ask_for, hand_out_download
+from govern.system.queries.copies import get_copies
 from govern.system.queries.findings import find_last_check, list_proposals
 from govern.system.queries.keys import explain_no_download, find_recovery_key, list_overseers
 from govern.system.queries.tasks import find_download_file, list_tasks
 from govern.system.routes.blueprint import bp
 from govern.system.rules import access
+from govern.system.rules.keys import needs_key
 from govern.system.rules.tasks import STEP_NAMES, TaskKind
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, accepted, attempt
 from govern.web.pages import page
 
-_OF_BACKUPS = ("backup", "flawed-backup")
+_OF_BACKUPS = ("backup", "flawed-backup", "copy")
 _OF_CHECKS = ("check", "witness")
 _ENGINES = {"sqlite": "SQLite", "postgresql": "PostgreSQL"}
 
@@ -62,17 +63,18 @@ def show_system(form: PlainForm) -> Response:
         step_names=STEP_NAMES,
         key=key,
         keeper_has_left=keeper_has_left,
-        needs_key=key is None or key.user_id not in overseer_ids,
+        needs_key=needs_key(key, overseer_ids),
         has_overseers=bool(overseer_ids),
         no_download=explain_no_download(key),
         has_file=find_download_file(tasks.get(TaskKind.DOWNLOAD), key) is not None,
-        last_download=find_last_entry("backup.downloaded"),
+        copies=get_copies(),
         check=find_last_check(),
         proposal=proposal,
         acceptances=acceptances,
         # A chair may be a competitor, and an error may name another member's ballot or debt.
         reads_errors=reader.is_staff or reader.has(Role.AUDITOR),
         backs_up=access.may_back_up(reader),
+        says_how_copies_leave=access.may_say_how_copies_leave(reader),
         makes_key=access.may_make_recovery_key(reader),
         proposes=access.may_propose_acceptance(reader),
         answers=access.may_answer_proposal(reader),

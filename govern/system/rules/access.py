@@ -11,6 +11,11 @@ def may_back_up(actor: Actor) -> bool:
     return actor.is_staff
 
 
+def may_say_how_copies_leave(actor: Actor) -> bool:
+    """The secretariat's administrator may say that backups leave the server another way, and take that back."""
+    return actor.has(Role.ADMIN)
+
+
 def may_make_recovery_key(actor: Actor) -> bool:
     """Auditors and chairs may make the key that opens downloaded backups."""
     return actor.has(*OVERSEERS)

@@ -25,6 +25,11 @@ class RecoveryKey:
     at: datetime
 
 
+def needs_key(key: RecoveryKey | None, overseer_ids: Collection[int]) -> bool:
+    """Tell whether no auditor or chair of today, outside the secretariat, holds a key."""
+    return key is None or key.user_id not in overseer_ids
+
+
 def check_maker(
     user_id: int,
     *,

@@ -10,6 +10,8 @@ TABLE = {
     "system.ask_for_key": ("may_back_up", {"secretariat"}),
     "system.recovery_key": ("may_make_recovery_key", OVERSEERS),
     "system.key_file": ("may_make_recovery_key", OVERSEERS),
+    "system.state_other_way": ("may_say_how_copies_leave", set()),
+    "system.end_other_way": ("may_say_how_copies_leave", set()),
     "system.propose": ("may_propose_acceptance", set()),
     "system.accept": ("may_answer_proposal", OVERSEERS),
     "system.refuse": ("may_answer_proposal", OVERSEERS),

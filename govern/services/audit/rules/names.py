@@ -59,6 +59,8 @@ ACTIONS = {
     "backup.confirmed": _("Restored copy confirmed"),
     "backup.downloaded": _("Backup downloaded"),
     "backup.made": _("Backup created"),
+    "backup.other_way_ended": _("Copies no longer leave another way"),
+    "backup.other_way_stated": _("Copies leave another way"),
     "backup.restored": _("Backup restored"),
     "database.moved": _("Database moved to PostgreSQL"),
     "ballot.cast": _("Vote cast"),
