@@ -22,7 +22,9 @@ from govern.cli.refusing import refuse
 from govern.database import WRITE, set_mode
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.errors import RuleBrokenError
 from govern.kernel.findings import Finding
+from govern.kernel.messages import gettext as _
 from govern.people.installation.rules.alarms import Event
 from govern.services.audit.keys import VARIABLES
 from govern.system.rules.tasks import Step
@@ -48,6 +50,8 @@ def backup(file: Path, keep: int | None) -> None:
         check_place(file, app.config["GOVERN"].instance, counted=bool(keep))
         with opened(app):
             written, verdict = write_copy(lambda found: name_copy(file, found))
+            # Before older copies are deleted: they may be the last that this server can restore.
+            check_restorable(written)
         if keep:
             _rotate(written, keep)
     except Exception as error:
@@ -68,6 +72,18 @@ def backup(file: Path, keep: int | None) -> None:
         click.echo(f"The copy passes every check, but for accepted findings: {verdict.accepted}.")
     else:
         click.echo("The copy passes every check.")
+
+
+def check_restorable(file: Path) -> None:
+    """Refuse to count a copy that this server could not restore. It stays, because a newer server can."""
+    misfit = databases.of_application().find_misfit()
+    if misfit is None:
+        return
+    if misfit.is_certain:
+        raise RuleBrokenError(
+            _("%(reason)s %(file)s has been kept, and so have all older backups.", reason=misfit.text, file=file.name)
+        )
+    click.echo(misfit.text, err=True)
 
 
 def alarms_after(verdict: Verdict) -> tuple[Event | None, list[Event]]:
@@ -95,6 +111,9 @@ def name_copy(file: Path, verdict: Verdict | None) -> Path:
     if file.is_dir():
         return file / f"govern-{Manifest.stamp()}{mark}.zip"
     if file.exists():
+        misfit = databases.of_application().find_misfit()
+        if misfit and misfit.is_certain:
+            mark = FLAWED
         return file.with_stem(file.stem + mark)
     return file
 

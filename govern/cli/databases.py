@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 from sqlalchemy import URL, make_url
 
 from govern.config import database_url
+from govern.database.client_programs import SERVER_VERSION, Misfit, find_misfit, find_tool
 from govern.kernel import clock
 from govern.kernel.errors import InputError, RuleBrokenError
 
@@ -38,6 +39,9 @@ class Database(Protocol):
 
     def copied(self, target: Path) -> AbstractContextManager[View]:
         """Context: write a consistent copy, whatever is written meanwhile, and yield how to read it."""
+
+    def find_misfit(self) -> Misfit | None:
+        """Say why a copy made here might not come back."""
 
     def contents(self) -> Sequence[str]:
         """Words for what it holds already; empty when nothing would be overwritten."""
@@ -70,6 +74,10 @@ class SQLiteDatabase:
         except sqlite3.Error as error:
             raise RuleBrokenError(f"{self.path} could not be copied: {error}.") from error
         yield View(f"sqlite:///{target}")
+
+    def find_misfit(self) -> Misfit | None:
+        """SQLite needs no other program."""
+        return None
 
     def contents(self) -> Sequence[str]:
         """The path, when there is anything in the file."""
@@ -116,6 +124,9 @@ class PostgresDatabase:
                 self.url.render_as_string(hide_password=False),
                 f"SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; SET TRANSACTION SNAPSHOT '{snapshot}'",
             )
+
+    def find_misfit(self, tool: str = "pg_dump") -> Misfit | None:
+        return find_misfit(int(self._ask(SERVER_VERSION)), tool)
 
     def contents(self) -> Sequence[str]:
         count = self._ask("SELECT count(*) FROM pg_tables WHERE schemaname = 'public'")
@@ -169,25 +180,21 @@ class PostgresDatabase:
             env["PGPASSWORD"] = str(password)
         done = subprocess.run(command, env=env, capture_output=True, text=True, check=False)  # noqa: S603 - our own words
         if done.returncode:
-            raise RuleBrokenError(f"{tool} failed: {done.stderr.strip()}")
+            raise RuleBrokenError(self._explain_failure(tool, done.stderr.strip()))
+
+    def _explain_failure(self, tool: str, answer: str) -> str:
+        failure = f"{tool} failed: {answer}"
+        if "unsupported version" in answer:
+            advice = "Newer client programs made this backup. Restore it with those, into a server of their version."
+            return f"{advice} {failure}"
+        if misfit := self.find_misfit(tool):
+            return f"{misfit.text} {failure}"
+        return failure
 
 
 def without_password(url: URL | str) -> str:
     """The address of a database as anybody may read it."""
     return make_url(url)._replace(password=None).difference_update_query(["password"]).render_as_string()
-
-
-def find_tool(tool: str) -> Path:
-    """Where a PostgreSQL program is: on the path, or the newest that Debian installs; RuleBrokenError when nowhere."""
-    if found := shutil.which(tool):
-        return Path(found)
-    places = sorted(Path("/usr/lib/postgresql").glob(f"*/bin/{tool}"), key=lambda path: int(path.parts[-3]))
-    if not places:
-        raise RuleBrokenError(
-            f"{tool} is not installed here. Install PostgreSQL's client programs (Debian: apt-get install "
-            "postgresql-client), in the version of your server or newer."
-        )
-    return places[-1]
 
 
 def of_url(url: str) -> Database:

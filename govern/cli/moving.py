@@ -92,7 +92,10 @@ def _check_target(target: databases.PostgresDatabase) -> None:
         raise RuleBrokenError(f"That database stores text as {encoding}. Make one with: createdb -E UTF8 -T template0")
     if (tables or functions) and UNFINISHED not in tables:
         raise RuleBrokenError(f"The database {target.url.database} is not empty. Make a new one for Govern alone.")
-    databases.find_tool("pg_dump")
+    if misfit := target.find_misfit():
+        if misfit.is_certain:
+            raise RuleBrokenError(f"{misfit.text} {AS_BEFORE}")
+        click.echo(misfit.text, err=True)
 
 
 def _fill_and_prove(app: Flask, target: databases.PostgresDatabase) -> int:

@@ -33,6 +33,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import InputError, RuleBrokenError, WrongKeyError
 from govern.kernel.local_time import zone_here
+from govern.kernel.messages import gettext as _
 from govern.people.installation.rules.alarms import Event
 from govern.services.audit.keys import VARIABLES
 
@@ -84,7 +85,7 @@ def restore_backup(file: Path, recovery_key: str, *, force: bool, accept_flaws: 
             decrypt_backup(file, archive, recovery_key)
         manifest = read_archive(archive, work)
         copy = work / "instance"
-        _check_fit(file, manifest, target)
+        _check_fit(manifest, target)
         copy.mkdir(exist_ok=True, mode=0o700)
         changes = _adopt_local_settings(copy, here)
         plan = services.find_plan(folder) or services.find_plan(copy)
@@ -107,15 +108,26 @@ def restore_backup(file: Path, recovery_key: str, *, force: bool, accept_flaws: 
     return plan
 
 
-def _check_fit(file: Path, manifest: Manifest, target: databases.Database) -> None:
+def _check_fit(manifest: Manifest, target: databases.Database) -> None:
     missing = [name for name in manifest.keys_elsewhere if name in VARIABLES.values() and not os.environ.get(name)]
     if missing:
         raise InputError(f"The copy was made with {' and '.join(missing)} in the environment: set it before restoring.")
-    if manifest.engine != target.engine:
+    if manifest.engine == target.engine:
+        return
+    if isinstance(target, databases.SQLiteDatabase):
         raise InputError(
-            f"{file} holds a copy from {manifest.engine}, but {DATABASE_VARIABLE} names a database of "
-            f"{target.engine}. Restore into the same kind of database."
+            _(
+                "This is a backup from PostgreSQL, but this installation uses SQLite. Set GOVERN_DATABASE_URL to "
+                "an empty PostgreSQL database, then start again. With Docker, add the manual's three lines for "
+                "PostgreSQL to the file .env.",
+            )
         )
+    raise InputError(
+        _(
+            "This is a backup from SQLite, but this installation uses PostgreSQL. Restore it in a new "
+            "installation without GOVERN_DATABASE_URL. You can move to PostgreSQL afterwards.",
+        )
+    )
 
 
 def _adopt_local_settings(copy: Path, local: Mapping[str, str]) -> list[str]:

@@ -16,7 +16,7 @@ from sqlalchemy import update
 from govern import config, database
 from govern.cli import services
 from govern.cli.archives import Verdict, file_digest, find_verdict
-from govern.cli.backup import NAMED_BY_GOVERN, alarms_after, check_place, name_copy, write_copy
+from govern.cli.backup import NAMED_BY_GOVERN, alarms_after, check_place, check_restorable, name_copy, write_copy
 from govern.cli.checking import run_checks, store_outcome
 from govern.cli.copies import work_folder
 from govern.cli.locks import locked_folder
@@ -150,6 +150,7 @@ class _Run:
         services.make_backup_folder(folder)
         check_place(folder, instance)
         file, verdict = write_copy(lambda found: name_copy(folder, found), progress=self._note)
+        check_restorable(file)
         if verdict is not None:
             failed, mended = alarms_after(verdict)
             store_outcome(failed=failed, mended=mended)

@@ -60,6 +60,8 @@ def _copy_before_upgrade(app: Flask) -> None:
                 f"No copy could be made, so nothing was upgraded. {error}\n"
                 "With a backup of your own, run: govern upgrade --no-backup"
             ) from error
+        if misfit := databases.of_application().find_misfit():
+            click.echo(misfit.text, err=True)
     click.echo("That is the installation before the upgrade. Delete the file when the new version works.")
 
 

@@ -232,7 +232,8 @@ def test_a_backup_is_judged_as_it_was_copied_and_shows_no_password(live, machine
     after = f"import psycopg; c = psycopg.connect({plain!r}); c.execute({harm!r}); c.commit()"
     (machine / "after.py").write_text(after)
     (watching / "pg_dump").write_text(
-        f'#!/bin/sh\necho "$@" > {machine}/words; echo "$PGPASSWORD" > {machine}/password\n'
+        f'#!/bin/sh\n[ "$1" != --version ] || exec {databases.find_tool("pg_dump")} --version\n'
+        f'echo "$@" > {machine}/words; echo "$PGPASSWORD" > {machine}/password\n'
         f'{databases.find_tool("pg_dump")} "$@" && {sys.executable} {machine}/after.py\n'
     )
     (watching / "pg_dump").chmod(0o700)

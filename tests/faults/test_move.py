@@ -17,8 +17,10 @@ from sqlalchemy import text
 from govern import config
 from govern.cli import table_copy
 from govern.cli.locks import running
+from govern.database import client_programs
 from govern.database.old_database import find_old_database
 from govern.extensions import db
+from govern.people.installation.queries import list_signs
 from govern.services.audit.queries.heads import find_latest_head
 from tests.conftest import _postgres_database, make_app, running_app
 from tests.faults.room import environment
@@ -82,6 +84,9 @@ def test_a_released_installation_moves_with_the_same_head_and_goes_on(version, t
     assert head.size > 0
     assert searchable > 0
     assert find_old_database(folder) == folder / "govern.db"
+    with running_app(folder, database_of(folder)):
+        signs = {sign.about: sign.text for sign in list_signs(config.current())}
+    assert str(folder / "govern.db") in signs["old database"]
     # New rows get new ids, the guards of the log are awake again, and the old file is in no backup.
     run(folder, "work", "--once")
     with pytest.raises(psycopg.Error):
@@ -167,3 +172,10 @@ def test_a_table_of_somebody_else_is_not_left_behind_in_silence(target, tmp_path
     db.session.commit()
     db.engine.dispose()
     assert "did not make own_notes" in run(tmp_path, "move", "--to", target, status=1)
+
+
+def test_nothing_moves_to_a_server_that_could_not_be_backed_up(target, tmp_path, monkeypatch):
+    run(tmp_path, "upgrade")
+    monkeypatch.setattr(client_programs, "find_client_version", lambda _tool: 9)
+    assert "too old" in run(tmp_path, "move", "--to", target, status=1)
+    assert database_of(tmp_path).startswith("sqlite")

@@ -212,7 +212,7 @@ def test_a_copy_of_the_other_engine_is_refused(tmp_path_factory, monkeypatch, tm
     monkeypatch.setenv("GOVERN_INSTANCE", str(tmp_path / "new"))
     monkeypatch.setattr(databases.PostgresDatabase, "contents", lambda _self: [])
     monkeypatch.setenv("GOVERN_DATABASE_URL", "postgresql://nobody@127.0.0.1:1/none")
-    assert "same kind of database" in said(run(restore, file))
+    assert "GOVERN_DATABASE_URL" in said(run(restore, file))
 
 
 @pytest.mark.parametrize("engine_name", ["sqlite"])

@@ -12,6 +12,8 @@ from sqlalchemy import Executable, ScalarSelect, exists, func, select
 from govern import config
 from govern.config import Settings, SettingsError
 from govern.database import short_read
+from govern.database.client_programs import find_own_misfit
+from govern.database.old_database import find_old_database
 from govern.database.statements import build_once, fetch_rows
 from govern.extensions import db
 from govern.kernel import clock
@@ -20,12 +22,15 @@ from govern.people.installation.models import ServerEvent
 from govern.people.installation.rules.alarms import ALARMS, Event, alarm_sign
 from govern.people.installation.rules.outages import Outage
 from govern.people.installation.rules.signs import (
+    BAD,
     OK,
+    WARN,
     Sign,
     address_sign,
     backup_sign,
     disk_sign,
     mail_sign,
+    old_database_sign,
     paper_sign,
     paused_sign,
     refused_sign,
@@ -52,6 +57,7 @@ def list_signs(settings: Settings) -> list[Sign]:
         address_sign(settings.origin, https=settings.https, proxies=settings.proxies),
         *list_watched_signs(settings),
         *signals.unwatched_signs.send(),
+        *_database_signs(settings),
         paper_sign(able=all(map(find_library, LIBRARIES))),
         *_unsealed(),
         zone_sign(clock.ZONES_HERE, clock.ZONES_PACKAGED, clock.now().date()),
@@ -171,6 +177,14 @@ def _undelivered() -> Iterator[Sign]:
     refused = [address.to for address in addresses if address.refused]
     if refused:
         yield refused_sign(refused)
+
+
+def _database_signs(settings: Settings) -> Iterator[Sign]:
+    """Yield a sign each for client programs that do not fit the server, and for the file that a move left behind."""
+    if misfit := find_own_misfit():
+        yield Sign(BAD if misfit.is_certain else WARN, "pg_dump", misfit.text)
+    if old_file := find_old_database(settings.instance):
+        yield old_database_sign(str(old_file))
 
 
 def _unsealed() -> Iterator[Sign]:

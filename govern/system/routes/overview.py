@@ -24,7 +24,7 @@ from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, accepted, attempt
 from govern.web.pages import page
 
-_OF_BACKUPS = ("backup", "flawed-backup", "copy")
+_OF_BACKUPS = ("backup", "flawed-backup", "copy", "pg_dump")
 _OF_CHECKS = ("check", "witness")
 _ENGINES = {"sqlite": "SQLite", "postgresql": "PostgreSQL"}
 

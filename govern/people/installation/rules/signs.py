@@ -76,6 +76,15 @@ def unsealed_sign(reason: str) -> Sign:
     return Sign(WARN, "seal", _("Documents are waiting to be sealed. %(reason)s", reason=reason))
 
 
+def old_database_sign(file: str) -> Sign:
+    text = _(
+        "%(file)s is left from the move to PostgreSQL. Delete it when all works: "
+        "erasing personal data does not reach it.",
+        file=file,
+    )
+    return Sign(WARN, "old database", text)
+
+
 def backup_sign(last: datetime | None, now: datetime) -> Sign:
     if last is None:
         return Sign(WARN, "backup", _("There is no backup. Create one under Settings > System."))
