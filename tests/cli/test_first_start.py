@@ -216,3 +216,12 @@ def test_the_demonstration_is_not_run(start, machine):
 def test_installations_side_by_side_do_not_share_their_backups(machine):
     folders = [config.backup_folder(Path("/srv") / name) for name in ("instance", "trial")]
     assert folders == [Path("/srv/backups"), Path("/srv/trial-backups")]
+
+
+def test_founding_stores_the_address_for_commands_and_later_starts(start, machine, monkeypatch):
+    monkeypatch.setenv("GOVERN_ORIGIN", "http://govern.example.org")
+    monkeypatch.setenv("GOVERN_PROXIES", "1")
+    browser, link = start()
+    browser.submit(link, **LAKE)
+    stored = config.load({"GOVERN_INSTANCE": str(machine / "instance")})
+    assert (stored.origin, stored.proxies) == ("http://govern.example.org", 1)

@@ -152,3 +152,13 @@ def test_from_an_empty_folder_to_a_restore_in_another(tmp_path, inbox, browser):
     assert is_encrypted(backup)
     assert "1 of 3" in turnout
     run(second / "instance", "check")
+
+
+def test_the_first_page_offers_the_browsers_time_zone(tmp_path, browser):
+    with Running(tmp_path) as govern, browser.new_context(timezone_id="America/Chicago") as context:
+        link = govern.wait_for(r"/start/\S+")
+        wait_until_up(f"{govern.address}/health", govern.process)
+        page = context.new_page()
+        page.goto(govern.address + link)
+        assert page.get_by_label("Time zone").input_value() == "America/Chicago"
+        govern.stop()

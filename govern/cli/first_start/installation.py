@@ -82,7 +82,18 @@ class Installation:
         if db.engine.dialect.name == "postgresql" and inspect(db.engine).get_table_names():
             raise RuleBrokenError(f"{place} holds tables that are not Govern's. Use an empty database.")
 
+    def _store_address(self) -> None:
+        """Keep the first address that the environment gives, for commands, backups and a start without it."""
+        instance = self.settings.instance
+        given = os.environ.get("GOVERN_ORIGIN")
+        is_stored = "GOVERN_ORIGIN" in config.read_file(instance / config.FILE)
+        # Govern's own address is not kept, so that it goes on following --port.
+        if is_stored or not given or given == self.own_origin:
+            return
+        config.store(instance, {"GOVERN_ORIGIN": given, "GOVERN_PROXIES": str(self.settings.proxies)})
+
     def _start(self) -> None:
+        self._store_address()
         app = self._make_app()
         upgrade_database(app)
         self._use(app)
