@@ -27,6 +27,7 @@ RUN useradd --uid 10001 --user-group --create-home govern \
 COPY --from=build /opt/govern /opt/govern
 ENV PATH=/opt/govern/bin:/usr/local/bin:/usr/bin:/bin \
     GOVERN_INSTANCE=/data/instance \
+    GOVERN_CONTAINER=1 \
     PYTHONUNBUFFERED=1
 USER 10001:10001
 WORKDIR /data

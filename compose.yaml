@@ -15,8 +15,21 @@ services:
       GOVERN_PROXIES: "1"
       GOVERN_DATABASE_URL: ${GOVERN_DATABASE_URL:-}
       GOVERN_SECOND_STEP: ${GOVERN_SECOND_STEP:-}
+      GOVERN_MAIL_URL: ${GOVERN_MAIL_URL:-}
+      GOVERN_MAIL_FROM: ${GOVERN_MAIL_FROM:-}
+      GOVERN_SECRET_KEY: ${GOVERN_SECRET_KEY:-}
+      GOVERN_AUDIT_KEY: ${GOVERN_AUDIT_KEY:-}
+      GOVERN_SIGNING_KEY: ${GOVERN_SIGNING_KEY:-}
+      # In .env these two are paths on the server. Govern gets the places where they are mounted.
+      GOVERN_BACKUPS: ${GOVERN_BACKUPS:+/backups}
+      GOVERN_MAIL_CA_FILE: ${GOVERN_MAIL_CA_FILE:+/mail-ca.pem}
     volumes:
       - data:/data
+      # Compose has no optional mount, so /dev/null stands in.
+      - ${GOVERN_BACKUPS:-/dev/null}:/backups
+      - ${GOVERN_MAIL_CA_FILE:-/dev/null}:/mail-ca.pem:ro
+    # For a mail relay on the server. Docker on Linux does not know this name by itself.
+    extra_hosts: ["host.docker.internal:host-gateway"]
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
     depends_on:

@@ -115,6 +115,11 @@ def backup_folder(instance: Path) -> Path:
     return instance.with_name(f"{instance.name}-backups")
 
 
+def is_in_container() -> bool:
+    """Tell whether this is Govern's own image, where advice must name Docker's commands."""
+    return bool(os.environ.get("GOVERN_CONTAINER"))
+
+
 def with_file(env: Mapping[str, str]) -> dict[str, str]:
     """``env``, and for what it leaves out the file of its instance folder; SettingsError when others can read that."""
     path = Path(env.get("GOVERN_INSTANCE", "instance")).absolute() / FILE

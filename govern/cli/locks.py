@@ -13,6 +13,7 @@ from typing import IO, Any
 from flask import Flask
 from sqlalchemy import event
 
+from govern import config
 from govern.cli import databases
 from govern.cli.application import opened
 from govern.cli.migrating import require_database
@@ -22,10 +23,7 @@ RUNNING = "running.lock"
 WORKING = "worker.round"
 # Any number will do; it only has to be the same in every process.
 _RUNNING_KEY = 622_006_965  # no other lock may have this number: a server holds it as long as it runs
-_STOP_FIRST = (
-    "A server or a worker of this installation is running, so nothing was changed. "
-    "Stop them first, on every machine: systemctl stop govern govern-worker"
-)
+INSTALLED_SERVICE = Path("/etc/systemd/system/govern.service")
 
 
 @contextmanager
@@ -74,14 +72,27 @@ def nothing_running(database: databases.Database, folder: Path) -> Iterator[None
         try:
             fcntl.flock(held.enter_context(_lock_file(database, folder)), fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
-            raise RuleBrokenError(_STOP_FIRST) from None
+            raise RuleBrokenError(_ask_to_stop()) from None
         if isinstance(database, databases.PostgresDatabase):
             connection = held.enter_context(database.connect())
             if connection.execute("SELECT pg_try_advisory_lock(%s)", [_RUNNING_KEY]).fetchone() != (True,):
-                raise RuleBrokenError(_STOP_FIRST)
+                raise RuleBrokenError(_ask_to_stop())
             connection.execute("SELECT set_config('application_name', %s, false)", [databases.LOCK_HOLDER])
             connection.commit()
         yield
+
+
+def _ask_to_stop() -> str:
+    if config.is_in_container():
+        how = "docker compose stop govern\nThen give your command as: docker compose run --rm govern COMMAND"
+    elif INSTALLED_SERVICE.exists():
+        how = "systemctl stop govern govern-worker"
+    else:
+        how = "end govern run (or serve and work) with Ctrl+C, or through the supervisor that started it."
+    return (
+        "A server or a worker of this installation is running, so nothing was changed. "
+        f"Stop them first, on every machine: {how}"
+    )
 
 
 def _lock_file(database: databases.Database, folder: Path) -> IO[bytes]:

@@ -58,12 +58,16 @@ def restore(file: Path, key_file: IO[str] | None, *, force: bool, accept_flaws: 
     It sends no mail until you confirm that it replaces the original.
     """
     plan = restore_backup(file, ask_for_key(file, key_file), force=force, accept_flaws=accept_flaws)
-    if plan:
+    if config.is_in_container():
+        # The copy may come from a machine with systemd, whose services are of no use here.
+        click.echo("Start Govern again: docker compose up -d")
+    elif plan:
         _write_services(plan)
     # Said here too, because after the confirmation its email is already written.
     if assumed := describe_assumed_origin():
         click.echo(assumed, err=True)
-    click.echo("It sends no mail yet. If it replaces the original, run: govern confirm-restore")
+    prefix = "docker compose exec govern " if config.is_in_container() else ""
+    click.echo(f"It sends no mail yet. If it replaces the original, run: {prefix}govern confirm-restore")
 
 
 def restore_backup(file: Path, recovery_key: str, *, force: bool, accept_flaws: bool) -> services.Plan | None:
