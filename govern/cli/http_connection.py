@@ -33,7 +33,7 @@ class Connection(HTTPChannel):  # type: ignore[misc]  # waitress has no type ann
 
     def writable(self) -> bool:
         """Leave the sending to the thread that is answering. The server's loop would spin on that thread's lock."""
-        return self.awaits_client and bool(super().writable())
+        return bool(super().writable()) and self.awaits_client
 
     def buffered(self, *, on_disk: bool) -> int:
         """Return the bytes that it holds in temporary files, or in memory. Under 8 KB, as in a ballot, count as 0."""

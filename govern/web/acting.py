@@ -15,6 +15,8 @@ from govern.kernel.actor import AS as NAME
 
 def requested_role() -> str:
     """The role that the form was shown for, else the one that the address names; "" for the one chosen last."""
+    if request.method == "GET":  # it has no form, and looking for one would cost every poll its time
+        return request.args.get(NAME, "")
     said = ""
     # Such a form cannot be read, and whoever sent it is to be told so.
     with suppress(ClientDisconnected, RequestEntityTooLarge):
