@@ -55,6 +55,8 @@ def elect(petra, miguel, house, meeting, ballots):
     card.get_by_role("button", name="Close and count").wait_for()
     miguel.page.goto(f"{house.address}/meetings/{meeting}")
     miguel.page.get_by_role("checkbox", name=ballots[0][0]).check()
+    miguel.page.locator("#live").filter(has_text="item 4").wait_for(state="attached")
+    miguel.page.evaluate("window.scrollTo(0, 0)")  # axe takes a button that is half under the header for too small
     miguel.check()
     for press in ("Check your ballot", re.compile("^Cast the ballot")):
         miguel.page.get_by_role("button", name=press).click()

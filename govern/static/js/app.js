@@ -233,7 +233,8 @@
       root.tabIndex = -1;
       root.focus({ preventScroll: true });
     }
-    if (!typing(document.activeElement)) find("[data-arrives]", root)?.scrollIntoView({ block: "start" });
+    // A ballot comes into view with what stands above it, such as the offer to change to a role that can vote.
+    if (find("[data-arrives]", root) && !typing(document.activeElement)) root.parentElement.scrollIntoView({ block: "start" });
     announce(all("[data-announce]", root).map((node) => node.textContent).join(" "));
   });
   ["htmx:sendError", "htmx:timeout"].forEach((name) => document.addEventListener(name, (event) => {
