@@ -73,7 +73,7 @@ def test_the_ballot_arrives_by_itself_and_is_then_left_alone(house, visitor, mon
     withdraw.click()
     item(petra, 1).get_by_role("link", name="Vote again").wait_for()
     poll(phone)
-    expect(phone.locator("#vote-ended")).to_be_in_viewport()
+    expect(phone.locator("#vote-withdrawn")).to_be_in_viewport()
 
     register(petra, DELEGATE, "Leaves")
     open_on_phones(item(petra, 1), "Vote again")
@@ -86,6 +86,10 @@ def test_the_ballot_arrives_by_itself_and_is_then_left_alone(house, visitor, mon
     phone.clock.run_for(100)  # kept text comes back once the swap has settled
     assert reason.input_value() == "", "it was typed for another vote"
     expect(phone.locator("#live")).to_contain_text("recorded as present")
+    # What Caddy answers while Govern restarts.
+    phone.route("**/ballots", lambda route: route.fulfill(status=502, body=""), times=1)
+    phone.locator("#ballot").get_by_role("button").press("Enter")
+    expect(phone.locator("#lost")).to_be_in_viewport()
     with phone.expect_response(re.compile("/ballots$")) as cast:
         phone.locator("#ballot").get_by_role("button").press("Enter")
     assert cast.value.status == 200

@@ -66,6 +66,8 @@ def test_a_phone_hears_of_the_vote_alone_and_gets_ballot_and_receipt_in_place(ha
     assert hall.get(f"/votes/{vote}", hana, headers=SWAP).status_code == 409
     ended = hall.get(f"~/now?seen={vote}", hana, headers=SWAP).text
     assert ("seen=0" in ended, 'id="vote-ended"' in ended) == (True, True)
+    silent = hall.get(f"~/now?seen={vote}", hall.client("owen"), headers=SWAP).text
+    assert ['id="no-ballot"' in text for text in (ended, silent)] == [False, True]
 
 
 def asking_part(answer, key):

@@ -12,6 +12,7 @@ from markupsafe import Markup
 from werkzeug.wrappers import Response
 
 from govern.kernel import clock
+from govern.kernel.errors import NotFoundError
 from govern.meetings.queries.glance import Glance, get_glance
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.presence import count_here
@@ -19,12 +20,13 @@ from govern.meetings.routes import labels
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.rules.access import may_oversee_meeting, may_read_meeting
 from govern.meetings.rules.lifecycle import MeetingState, is_running
+from govern.voting.votes.queries.ballots import find_own_elector
 from govern.voting.votes.queries.votes import get_vote_detail
 from govern.voting.votes.routes.ballots import show_any
 from govern.voting.votes.routes.blank_ballot import describe_blank_ballot
 from govern.voting.votes.rules.access import may_see_vote
 from govern.voting.votes.rules.lifecycle import VoteState
-from govern.web.access import actor, allow
+from govern.web.access import LARGEST_KEY, actor, allow
 from govern.web.pages import page
 from govern.web.shell import wants_fragment
 
@@ -59,7 +61,7 @@ def now(meeting: Glance) -> Response:
         return count_alone
     if shown["vote_id"]:
         return _show_ballot(shown)
-    return _show("now", shown | {"ended_vote_id": seen_vote})
+    return _show("now", shown | _describe_ended(seen_vote))
 
 
 def describe_now(glance: Glance) -> dict[str, Any]:
@@ -88,6 +90,24 @@ def _show_ballot(shown: dict[str, Any]) -> Response:
         return Response(status=204)
     ballot = Markup(show_any(vote).get_data(as_text=True))  # noqa: S704 - its template has escaped it
     return _show("now", shown | {"ballot_html": ballot})
+
+
+def _describe_ended(vote_id: int | None) -> dict[str, Any]:
+    """Say what became of the vote that the page showed, because a ballot may have been lost on a poor line."""
+    if vote_id is None or not 0 < vote_id <= LARGEST_KEY:
+        return {}
+    try:
+        vote = get_vote_detail(vote_id)
+    except NotFoundError:  # the mark comes from the browser
+        return {}
+    if not may_see_vote(actor(), vote):
+        return {}
+    own = find_own_elector(actor(), vote.vote)
+    return {
+        "ended_vote_id": vote_id,
+        "is_withdrawn": vote.state is VoteState.WITHDRAWN,
+        "lacks_own_vote": own.has_vote and own.ballot is None,
+    }
 
 
 def _show(block: str, shown: dict[str, Any]) -> Response:

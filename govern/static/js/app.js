@@ -237,19 +237,22 @@
     if (find("[data-arrives]", root) && !typing(document.activeElement)) root.parentElement.scrollIntoView({ block: "start" });
     announce(all("[data-announce]", root).map((node) => node.textContent).join(" "));
   });
-  ["htmx:sendError", "htmx:timeout"].forEach((name) => document.addEventListener(name, (event) => {
+  const showLost = (event) => {
     if (event.detail.requestConfig.verb !== "get") formLost = true;
     const lost = find("#lost");
     if (!lost) return;
     lost.hidden = false;
     // A poll tries again by itself, and must not move a ballot from under a finger.
     if (!event.target.matches("[hx-trigger*='every']")) lost.scrollIntoView({ block: "center" });
-  }));
+  };
+  ["htmx:sendError", "htmx:timeout"].forEach((name) => document.addEventListener(name, showLost));
   // A refusal says itself what to do: the session has ended, somebody was faster.
   document.addEventListener("htmx:responseError", (event) => {
+    const { status, responseText } = event.detail.xhr;
+    if ([502, 504].includes(status) || !responseText) { showLost(event); return; } // the proxy got no answer
     const refused = find("#no-answer");
     if (!refused || refused.firstChild) return; // what is being read stays
-    refused.replaceChildren(...new DOMParser().parseFromString(event.detail.xhr.responseText, "text/html").body.childNodes);
+    refused.replaceChildren(...new DOMParser().parseFromString(responseText, "text/html").body.childNodes);
     refused.scrollIntoView({ block: "center" });
   });
 
