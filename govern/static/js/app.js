@@ -107,9 +107,9 @@
     leave();
   };
   const forgetSent = () => {
-    // A form that never arrived must find its text again: history steps clear nothing, a failure ends only the waiting.
-    if (performance.getEntriesByType("navigation")[0]?.type === "back_forward") return;
-    const taken = !find("[data-failed]");
+    // A form that never arrived must find its text again: a failure, or a step back from one, ends only the waiting.
+    const wentBack = performance.getEntriesByType("navigation")[0]?.type === "back_forward";
+    const taken = !wentBack && !find("[data-failed]");
     Object.keys(store || {}).filter((name) => name.startsWith(SENT)).forEach((name) => {
       if (taken) store.removeItem(DRAFT + name.slice(SENT.length));
       store.removeItem(name);
