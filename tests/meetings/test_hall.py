@@ -27,6 +27,7 @@ from govern.voting.votes.queries.votes import get_vote, get_vote_detail, list_re
 from tests.support import factories as make
 from tests.support import secrecy
 from tests.support.assembly import NAMES, Assembly
+from tests.support.pages import has
 from tests.support.room import SWAP
 
 
@@ -68,6 +69,21 @@ def test_a_phone_hears_of_the_vote_alone_and_gets_ballot_and_receipt_in_place(ha
     assert ("seen=0" in ended, 'id="vote-ended"' in ended) == (True, True)
     silent = hall.get(f"~/now?seen={vote}", hall.client("owen"), headers=SWAP).text
     assert ['id="no-ballot"' in text for text in (ended, silent)] == [False, True]
+
+
+@pytest.mark.slow
+def test_a_phone_is_told_of_a_vote_that_was_withdrawn_and_put_again_between_two_polls(hall):
+    vote = hall.prepare(3, "Hours", "It opens at nine.")
+    hana = hall.client("hana")
+    hall.call()
+    hall.mark(*NAMES[:6])
+    counting = hall.press(hall.block(3), "Put to the vote", "On phones")
+    hall.press(counting, "Withdraw the vote", "Vote again", "On phones")
+    after_the_first = hall.get(f"~/now?seen={vote}", hana, headers=SWAP)
+    just_arrived = hall.get("~/now?seen=0", hana, headers=SWAP)
+    assert has(after_the_first, "ballot")
+    assert has(after_the_first, "previous-withdrawn")
+    assert not has(just_arrived, "previous-withdrawn")
 
 
 def asking_part(answer, key):

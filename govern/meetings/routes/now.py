@@ -21,7 +21,7 @@ from govern.meetings.routes.blueprint import bp
 from govern.meetings.rules.access import may_oversee_meeting, may_read_meeting
 from govern.meetings.rules.lifecycle import MeetingState, is_running
 from govern.voting.votes.queries.ballots import find_own_elector
-from govern.voting.votes.queries.votes import get_vote_detail
+from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
 from govern.voting.votes.routes.ballots import show_any
 from govern.voting.votes.routes.blank_ballot import describe_blank_ballot
 from govern.voting.votes.rules.access import may_see_vote
@@ -59,9 +59,14 @@ def now(meeting: Glance) -> Response:
         count_alone = _show("watch", shown)
         count_alone.headers["HX-Retarget"] = "#now-watch"
         return count_alone
+    previous = _find_vote(seen_vote)
+    # A vote can be withdrawn and put again between two polls. Whoever has voted must learn to vote again.
+    shown["is_withdrawn"] = previous is not None and previous.state is VoteState.WITHDRAWN
     if shown["vote_id"]:
         return _show_ballot(shown)
-    return _show("now", shown | _describe_ended(seen_vote))
+    if previous is not None:
+        shown |= _describe_ended(previous)
+    return _show("now", shown)
 
 
 def describe_now(glance: Glance) -> dict[str, Any]:
@@ -92,22 +97,21 @@ def _show_ballot(shown: dict[str, Any]) -> Response:
     return _show("now", shown | {"ballot_html": ballot})
 
 
-def _describe_ended(vote_id: int | None) -> dict[str, Any]:
-    """Say what became of the vote that the page showed, because a ballot may have been lost on a poor line."""
+def _find_vote(vote_id: int | None) -> VoteDetail | None:
+    """Return the vote that a browser says it showed, if there is one that the reader may see."""
     if vote_id is None or not 0 < vote_id <= LARGEST_KEY:
-        return {}
+        return None
     try:
         vote = get_vote_detail(vote_id)
-    except NotFoundError:  # the mark comes from the browser
-        return {}
-    if not may_see_vote(actor(), vote):
-        return {}
+    except NotFoundError:
+        return None
+    return vote if may_see_vote(actor(), vote) else None
+
+
+def _describe_ended(vote: VoteDetail) -> dict[str, Any]:
+    """Say whether the reader's ballot arrived, because it may have been lost on a poor line."""
     own = find_own_elector(actor(), vote.vote)
-    return {
-        "ended_vote_id": vote_id,
-        "is_withdrawn": vote.state is VoteState.WITHDRAWN,
-        "lacks_own_vote": own.has_vote and own.ballot is None,
-    }
+    return {"ended_vote_id": vote.vote.id, "lacks_own_vote": own.has_vote and own.ballot is None}
 
 
 def _show(block: str, shown: dict[str, Any]) -> Response:
