@@ -29,6 +29,13 @@ def open_on_phones(card, press):
     card.get_by_role("button", name="Close and count").wait_for()
 
 
+def withdraw_vote(petra):
+    withdraw = petra.page.get_by_text("Withdraw the vote", exact=True)
+    item(petra, 1).locator("details").filter(has=withdraw).last.locator("summary").click()
+    withdraw.click()
+    item(petra, 1).get_by_role("link", name="Vote again").wait_for()
+
+
 def begin(house, visitor):
     day = clock.today(ZONE) + timedelta(days=22)
     petra = visitor().sign_in("Petra Lund")
@@ -68,10 +75,7 @@ def test_the_ballot_arrives_by_itself_and_is_then_left_alone(house, visitor, mon
     expect(reason).to_be_focused()
     assert len(phone.evaluate("heard")) == 1
 
-    withdraw = petra.page.get_by_text("Withdraw the vote", exact=True)
-    item(petra, 1).locator("details").filter(has=withdraw).last.locator("summary").click()
-    withdraw.click()
-    item(petra, 1).get_by_role("link", name="Vote again").wait_for()
+    withdraw_vote(petra)
     poll(phone)
     expect(phone.locator("#vote-withdrawn")).to_be_in_viewport()
 
@@ -95,6 +99,22 @@ def test_the_ballot_arrives_by_itself_and_is_then_left_alone(house, visitor, mon
     assert cast.value.status == 200
     poll(phone)
     expect(phone.locator("#now .note.ok")).to_be_visible()
+
+
+def test_somebody_who_is_typing_is_taken_to_the_top_of_the_next_ballot(house, visitor, monkeypatch):
+    quick(monkeypatch)
+    petra, meeting = begin(house, visitor)
+    open_on_phones(item(petra, 1), "Put to the vote")
+    miguel = visitor(width=390).sign_in(DELEGATE)
+    miguel.page.clock.install()
+    phone = miguel.goto(f"/meetings/{meeting}")
+    phone.locator("#reason").fill("The reserve is")
+
+    withdraw_vote(petra)
+    open_on_phones(item(petra, 1), "Vote again")
+    poll(phone)
+    expect(phone.locator("#now")).to_be_focused()
+    expect(phone.locator("#previous-withdrawn")).to_be_in_viewport(ratio=1)
 
 
 def test_the_holder_of_a_proxy_casts_both_ballots_without_leaving_the_meeting(house, visitor, monkeypatch):

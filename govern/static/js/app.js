@@ -229,12 +229,15 @@
     }
     prepare(root);
     if (sent && showErrors(root)) return;
-    if (sent && document.activeElement === document.body) {
+    const arrives = find("[data-arrives]", root);
+    // htmx hands the focus to the same field of the next ballot, where nobody would see that the question has changed.
+    const focusCarriedOver = arrives && root.contains(document.activeElement);
+    if (focusCarriedOver || (sent && document.activeElement === document.body)) {
       root.tabIndex = -1;
       root.focus({ preventScroll: true });
     }
     // A ballot comes into view with what stands above it, such as the offer to change to a role that can vote.
-    if (find("[data-arrives]", root) && !typing(document.activeElement)) root.parentElement.scrollIntoView({ block: "start" });
+    if (arrives && !typing(document.activeElement)) root.parentElement.scrollIntoView({ block: "start" });
     announce(all("[data-announce]", root).map((node) => node.textContent).join(" "));
   });
   const showLost = (event) => {
