@@ -116,7 +116,7 @@ def _print_members_report(report: dict[str, Any], *, dry_run: bool, written: boo
         click.echo(f"Columns left out: {', '.join(report['ignored_columns'])}. Name them with --map if they matter.")
     if people := report.get("people"):
         click.echo(f"People named: {people}. The import invites nobody; do it in the browser, under Members.")
-    warned = report.get("warnings", [])
+    warned = [*report.get("warnings", []), *report.get("likely_duplicates", [])]
     for told in warned[:MOST_WARNINGS_PRINTED]:
         click.echo(f"row {told['row']}, {told['field']}: {told['why']}")
     if len(warned) > MOST_WARNINGS_PRINTED:

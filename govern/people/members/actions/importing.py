@@ -83,27 +83,33 @@ def read_import(run: ImportRun) -> Sheet:
     return read_sheet(_waiting(run), understood, written_here(json.loads(run.mapping)))
 
 
-def apply_import(actor: Actor, run: ImportRun, *, today: date, skip_refused: bool = False) -> Plan:
+def apply_import(
+    actor: Actor, run: ImportRun, *, today: date, skip_refused: bool = False, leave_out: Sequence[int] = ()
+) -> Plan:
     """Write what the uploaded file says, all of it or nothing; returns what was done.
 
     InputError with one fault per refused row unless ``skip_refused``; RuleBrokenError when it was applied already.
+    ``leave_out``: the rows that are duplicates.
     """
-    return _apply(actor, run, read_import(run), today=today, skip_refused=skip_refused)
+    return _apply(actor, run, read_import(run), today=today, skip_refused=skip_refused, leave_out=leave_out)
 
 
-def _apply(actor: Actor, run: ImportRun, sheet: Sheet, *, today: date, skip_refused: bool) -> Plan:
+def _apply(  # noqa: PLR0913 - the file, and the answers to its preview
+    actor: Actor, run: ImportRun, sheet: Sheet, *, today: date, skip_refused: bool, leave_out: Sequence[int]
+) -> Plan:
     """Compare the file's table with the register under the write lock, and write the differences."""
     start_writing()
     # The file was read without the lock, so somebody else may have applied or discarded it meanwhile.
     db.session.refresh(run, with_for_update=True)
     _waiting(run)
-    plan = plan_for(sheet, json.loads(run.mapping), today=today)
+    plan = plan_for(sheet, json.loads(run.mapping), today=today, leave_out=leave_out)
     if plan.refused and not skip_refused:
         faults = [
             _("row %(row)s, %(field)s: %(why)s", row=fault.row, field=fault.field, why=fault.why)
             for fault in plan.refused
         ]
         raise InputError(faults)
+    plan.refused += plan.left_out
 
     category_ids = _add_categories(run, plan)
     _create_members(run, plan.created, category_ids, today)
@@ -149,13 +155,16 @@ def keep_mapping(kind: str, name: str, given: Mapping[str, Any]) -> None:
     db.session.flush()
 
 
-def hand_to_worker(actor: Actor, run: ImportRun, *, rows: int, skip_refused: bool) -> None:
+def hand_to_worker(
+    actor: Actor, run: ImportRun, *, rows: int, skip_refused: bool, leave_out: Sequence[int] = ()
+) -> None:
     """Let the worker apply a large file; the page shows when it is done."""
     start_writing()
     if run.content is None or db.session.get(ImportProgress, run.id) is not None:
         raise RuleBrokenError(_("This import is in progress or has already been completed."))
     db.session.add(ImportProgress(run_id=run.id, skip_refused=skip_refused, total=rows))
-    enqueue(f"import:{run.id}", JOB, {"run": run.id, "user": actor.user_id, "name": actor.name, "label": actor.label})
+    asked_by = {"user": actor.user_id, "name": actor.name, "label": actor.label}
+    enqueue(f"import:{run.id}", JOB, {"run": run.id, "leave_out": list(leave_out), **asked_by})
     db.session.flush()
 
 
@@ -164,18 +173,18 @@ def apply_in_worker(arguments: Mapping[str, Any]) -> Callable[[], None]:
     run = db.session.get_one(ImportRun, arguments["run"])
     actor = Actor(user_id=arguments["user"], name=arguments["name"], label=arguments["label"])
     try:
-        return partial(_apply_read, actor, run, read_import(run))
+        return partial(_apply_read, actor, run, read_import(run), arguments.get("leave_out", ()))
     except (InputError, RuleBrokenError) as refused:
         return partial(_end_progress, run, in_cluster_language(refused))
 
 
-def _apply_read(actor: Actor, run: ImportRun, sheet: Sheet) -> None:
+def _apply_read(actor: Actor, run: ImportRun, sheet: Sheet, leave_out: Sequence[int]) -> None:
     """Apply a file that the worker has read. A refusal writes nothing but its reason, for the page to show."""
     skip_refused = db.session.get_one(ImportProgress, run.id).skip_refused
     fault = ""
     try:
         with db.session.begin_nested():
-            _apply(actor, run, sheet, today=today_here(), skip_refused=skip_refused)
+            _apply(actor, run, sheet, today=today_here(), skip_refused=skip_refused, leave_out=leave_out)
     except (InputError, RuleBrokenError) as refusal:
         fault = in_cluster_language(refusal)
     _end_progress(run, fault)

@@ -1,9 +1,13 @@
 """Forms of the import of members."""
 
+from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
 from flask_wtf.file import FileField, FileRequired
 from wtforms import BooleanField
+
+from govern.people.members.rules.import_plan import Plan
+from govern.web.forms import CheckboxList
 
 FIELD_NAMES = {
     "name": _l("Name"),
@@ -43,3 +47,12 @@ class UploadForm(FlaskForm):
 
 class ApplyForm(FlaskForm):
     skip_refused = BooleanField(_l("Continue without the refused rows"))
+    leave_out = CheckboxList(_l("Which of these are duplicates?"), coerce=int, choices=[], validate_choice=False)
+
+    def ask_about_duplicates(self, plan: Plan, most: int) -> None:
+        """Offer the ``most`` likely duplicates. Those that leave little doubt are ticked beforehand."""
+        names = {creation.row: creation.values["name"] for creation in plan.created}
+        rows = sorted(plan.duplicates, key=lambda row: not plan.duplicates[row].is_strong)[:most]
+        self.leave_out.offer({str(row): _("Row %(row)s: %(name)s", row=row, name=names[row]) for row in rows})
+        if not self.is_submitted():
+            self.leave_out.data = [row for row in rows if plan.duplicates[row].is_strong]

@@ -6,11 +6,21 @@ from typing import Any
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
-from wtforms import BooleanField, DateField, IntegerField, SelectField, StringField, TextAreaField
+from wtforms import (
+    BooleanField,
+    DateField,
+    HiddenField,
+    IntegerField,
+    SelectField,
+    StringField,
+    TextAreaField,
+    ValidationError,
+)
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, Optional
 
 from govern.people.members.forms.fields import LONG, SHORT, a_reason, category_choices, only_emails, texts_of
+from govern.people.members.queries.duplicates import find_likeness
 from govern.web.forms import EditForm, Required, countries
 
 LICENCE_KINDS = {"licence": _l("Licence"), "accreditation": _l("Accreditation"), "insurance": _l("Insurance policy")}
@@ -55,6 +65,15 @@ class MemberForm(EditForm):
 
 class NewMemberForm(MemberForm):
     status = SelectField(_l("Status"))
+    asks_about_duplicates = HiddenField()
+    is_different = BooleanField(_l("This is a different organisation"))
+
+    def validate_is_different(self, field: BooleanField) -> None:
+        # The form of earlier releases has no box with which to answer.
+        if field.data or not self.asks_about_duplicates.data:
+            return
+        if likeness := find_likeness(self.values()):
+            raise ValidationError(_("%(likeness)s Is this a different organisation?", likeness=likeness.text))
 
 
 class UnitsForm(FlaskForm):

@@ -1,7 +1,7 @@
 """Read the runs of imports, and work out what a file would do to the register as it is now."""
 
 import json
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from datetime import date
 from typing import Any
@@ -31,7 +31,7 @@ def plan_of(content: bytes, given: Mapping[str, str], *, today: date) -> Plan:
     return plan_for(read_sheet(content, understood, written_here(given)), given, today=today)
 
 
-def plan_for(sheet: Sheet, given: Mapping[str, str], *, today: date) -> Plan:
+def plan_for(sheet: Sheet, given: Mapping[str, str], *, today: date, leave_out: Collection[int] = ()) -> Plan:
     """Load the register as it is now, and work out what importing the table would do to it."""
     units_by_member: dict[int, dict[int, int]] = {}
     for member_id, year, units in db.session.execute(select(UnitReport.member_id, UnitReport.year, UnitReport.units)):
@@ -50,7 +50,7 @@ def plan_for(sheet: Sheet, given: Mapping[str, str], *, today: date) -> Plan:
         )
         members.append(known)
     categories = {category.code: category.name for category in db.session.scalars(select(Category))}
-    return plan_import(sheet, given, members=members, categories=categories, today=today)
+    return plan_import(sheet, given, members=members, categories=categories, today=today, leave_out=leave_out)
 
 
 def get_run(run_id: int) -> ImportRun:

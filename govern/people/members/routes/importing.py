@@ -79,7 +79,10 @@ def _import_page(run: ImportRun, form: ApplyForm) -> Response:
             plan = plan_of(run.content, json.loads(run.mapping), today=today_here())
         except InputError as unclear:  # the columns cannot be told apart: somebody has to say which is which
             return _columns_page(run, unclear.faults)
+    likenesses = {}
     if plan is not None:
+        form.ask_about_duplicates(plan, ROWS_SHOWN)
+        likenesses = {str(row): likeness.text for row, likeness in plan.duplicates.items()}
         refused = plan.refused
     else:
         refused = [RowFault(row, field, why) for row, field, why in unpacked(json.loads(run.refused_rows))]
@@ -89,6 +92,7 @@ def _import_page(run: ImportRun, form: ApplyForm) -> Response:
         run=run,
         plan=plan,
         refused=refused,
+        likenesses=likenesses,
         most=ROWS_SHOWN,
         progress=progress,
         names=FIELD_NAMES,
@@ -147,7 +151,10 @@ def apply(run: ImportRun) -> Response:
     rows = len(read_import(run).rows) if run.content else 0
     if rows > MOST_AT_ONCE:
         skip_refused = bool(form.skip_refused.data)
-        if accepted(form, lambda: hand_to_worker(actor(), run, rows=rows, skip_refused=skip_refused)):
+        leave_out = form.leave_out.data or ()
+        if accepted(
+            form, lambda: hand_to_worker(actor(), run, rows=rows, skip_refused=skip_refused, leave_out=leave_out)
+        ):
             return _at(run)
         return _import_page(run, form)
 
@@ -170,8 +177,9 @@ def apply(run: ImportRun) -> Response:
 def _apply(run: ImportRun, form: ApplyForm) -> Plan:
     """Apply the file; where rows are refused, raise one InputError with their number."""
     today = today_here()
+    leave_out = form.leave_out.data or ()
     try:
-        return apply_import(actor(), run, today=today, skip_refused=bool(form.skip_refused.data))
+        return apply_import(actor(), run, today=today, skip_refused=bool(form.skip_refused.data), leave_out=leave_out)
     except InputError as refused:  # the page names every row below; above it the number is enough
         count = len(refused.faults)
         message = ngettext(

@@ -1,7 +1,7 @@
 """Compare the rows of a member file with the register: what is created, changed, left alone or refused."""
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
@@ -9,6 +9,7 @@ from typing import Any
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import fold
 from govern.people.members.rules.addresses import PostalAddress
+from govern.people.members.rules.duplicates import Likeness, Lookalikes
 from govern.people.members.rules.import_cells import COUNTS, DAYS, FLAGS, JOINED, LEFT, is_unknown, understand
 from govern.people.members.rules.import_columns import (
     Columns,
@@ -109,6 +110,10 @@ class Plan:
     counting: dict[str, str] = field(default_factory=dict)
     """Code of a category with figures in the file -> what they count."""
     ignored_columns: tuple[str, ...] = ()
+    duplicates: dict[int, Likeness] = field(default_factory=dict)
+    """Row of a member to be created -> the member, or the earlier row, that it is likely to repeat."""
+    left_out: list[RowFault] = field(default_factory=list)
+    """The rows that somebody has confirmed to be duplicates."""
 
     def report(self) -> dict[str, Any]:
         """Return what ``govern import members --json`` prints. Programs read it, so its keys must stay."""
@@ -124,6 +129,9 @@ class Plan:
             report["people"] = self.people
         if self.warned:
             report["warnings"] = [fault.as_json() for fault in self.warned]
+        if self.duplicates:
+            likely = [RowFault(row, "name", likeness.text) for row, likeness in self.duplicates.items()]
+            report["likely_duplicates"] = [fault.as_json() for fault in likely]
         return report
 
     @property
@@ -135,23 +143,26 @@ class Plan:
         return count
 
 
-def plan_import(
+def plan_import(  # noqa: PLR0913 - the file, the register, and what was said about them
     sheet: Sheet,
     given: Mapping[str, Any],
     *,
     members: Sequence[KnownMember],
     categories: Mapping[str, str],
     today: date,
+    leave_out: Collection[int] = (),
 ) -> Plan:
     """Work out what importing ``sheet`` would do to the register. Units without a year are for that of ``today``.
 
     ``given``: what a person has said about the columns and formats. ``categories``: their names by code.
+    ``leave_out``: the rows that are duplicates, and so create no member.
     """
     columns = recognise(sheet.headers, given)
     if not names_code_column(given):
         columns = without_running_numbers(columns, sheet)
     plan = Plan(ignored_columns=columns.ignored)
     planner = _Planner(plan, members, categories, today)
+    planner.leave_out = frozenset(leave_out)
     if "category" not in columns.index:
         planner.default_category = NO_CATEGORY
     if "units" in columns.index:
@@ -277,7 +288,10 @@ class _Planner:
         self.today = today
         self.by_code = {key_of(member.code): member for member in members}
         self.by_name: dict[str, list[KnownMember]] = {}
+        self.lookalikes = Lookalikes()
+        self.leave_out: frozenset[int] = frozenset()
         for member in members:
+            self.lookalikes.add(member.code, member.values, member.people)
             self.by_name.setdefault(key_of(member.values["name"]), []).append(member)
         self.category_by_word: dict[str, str] = {}
         """The code of each category, under its name and under its code."""
@@ -471,6 +485,10 @@ class _Planner:
             self.plan.refused.append(RowFault(change.row, "code", why))
 
     def _plan_creation(self, row: int, values: Mapping[str, Any], people: tuple[Person, ...]) -> None:
+        if row in self.leave_out:
+            why = _("'%(name)s' was left out as a duplicate", name=values["name"])
+            self.plan.left_out.append(RowFault(row, "name", why))
+            return
         code = values.get("code")
         if code is None:
             self.last_number += 1
@@ -489,6 +507,9 @@ class _Planner:
             people=people,
         )
         self.plan.created.append(creation)
+        if likeness := self.lookalikes.find(values, people):
+            self.plan.duplicates[row] = likeness
+        self.lookalikes.add(code, values, people)
         self._warn_of_unused_address(row, creation.values, before={})
         if key_of(values.get("status", "")) in LIMITED and LEFT not in values:
             why = _("'%(said)s': it will be imported as active. Change the status on its page", said=values["status"])
