@@ -12,6 +12,8 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.rules.competition import sensitive_words
+from govern.people.accounts.actions.login import accepting_button
+from govern.people.accounts.actions.mails import link_accepts
 from govern.people.bodies.models import Body
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import translated_for
@@ -32,7 +34,8 @@ def send_circular(actor: Actor, body: Body, *, subject: str, text: str, release_
     if db.session.scalar(select(Circular.id).filter_by(**message).where(Circular.sent_at > clock.now() - TWICE_WITHIN)):
         raise RuleBrokenError(_("This message was sent a moment ago. It will not be sent again."))
     recipients = list_recipients(actor, body)
-    if not recipients.people and not any(member.addresses for member in recipients.others):
+    has_readers = recipients.people.accepted or recipients.people.invited
+    if not has_readers and not any(member.addresses for member in recipients.others):
         raise RuleBrokenError(_("Nobody would get this message. Appoint people first."))
     reason = release_reason.strip() if sensitive else ""
     circular = Circular(**message, release_reason=reason, sent_at=clock.now(), sent_by=actor.signature)
@@ -46,7 +49,7 @@ def send_circular(actor: Actor, body: Body, *, subject: str, text: str, release_
 def _mail(circular: Circular, recipients: Recipients) -> None:
     """Everybody gets it once, alone: competitors do not see each other's addresses."""
     sender = _("From %(name)s, to: %(body)s", name=circular.sent_by, body=name_audience(circular.body))
-    for person in recipients.people:
+    for person in recipients.people.accepted:
         with translated_for(person):
             queue_mail(
                 key=f"circular:{circular.id}:{person.user_id}",
@@ -57,7 +60,22 @@ def _mail(circular: Circular, recipients: Recipients) -> None:
                 small=sender,
                 user_id=person.user_id,
             )
-    others = (address for member in recipients.others for address in member.addresses)
+    others = [address for member in recipients.others for address in member.addresses]
+    for person, invitation in recipients.people.invited:
+        if person.email in others:  # the chair may be an invited delegate too
+            continue
+        with translated_for(person):
+            # Only the body may read it, and nobody has confirmed this address yet.
+            subject = _("There is a new message for: %(body)s", body=name_audience(circular.body))
+            queue_mail(
+                key=f"circular:{circular.id}:{person.user_id}",
+                to=person.email,
+                subject=subject,
+                text=[subject, link_accepts(invitation)],
+                button=accepting_button(invitation, f"/messages/{circular.id}"),
+                user_id=person.user_id,
+                secret=True,
+            )
     with translated_for():
         for at, address in enumerate(dict.fromkeys(others)):
             key = f"circular:{circular.id}:other:{at}"

@@ -8,8 +8,13 @@ from govern.circulars.models import Circular
 from govern.database import fetch, holds_text
 from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
-from govern.meetings.queries.participants import Addressee, list_participants, list_without_delegate
-from govern.meetings.rules.lifecycle import Participant
+from govern.meetings.queries.participants import (
+    Addressee,
+    Audience,
+    list_participants,
+    list_without_delegate,
+    split_audience,
+)
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import today_here
@@ -19,7 +24,7 @@ from govern.voting.votes.queries.lists import is_outside_body
 class Recipients(NamedTuple):
     """``others``: members without a delegate, at the addresses that are known of them."""
 
-    people: list[Participant]
+    people: Audience
     others: list[Addressee]
 
     @property
@@ -44,4 +49,6 @@ def name_audience(body: Body) -> str:
 def list_recipients(actor: Actor, body: Body) -> Recipients:
     today = today_here()
     people = list(list_participants(actor, body, today))
-    return Recipients(people, list_without_delegate(body, today, {person.member_id for person in people}))
+    return Recipients(
+        split_audience(people), list_without_delegate(body, today, {person.member_id for person in people})
+    )

@@ -56,7 +56,10 @@ def new() -> Response:
         sent = attempt(form, lambda: send_circular(actor(), bodies[form.body.data], **message))
     if sent:
         flash_message(_("The message is being sent."))
-        if unreached := queries.list_recipients(actor(), sent.body).unreached:
+        recipients = queries.list_recipients(actor(), sent.body)
+        if uninvited := ", ".join(person.name for person in recipients.people.uninvited):
+            flash_message(_("Not invited yet, so they get no email: %(names)s.", names=uninvited), kind="warn")
+        if unreached := recipients.unreached:
             flash_message(_("There is no email address for: %(names)s.", names=", ".join(unreached)), kind="warn")
         return redirect(url_for(".show", circular_id=sent.id), code=303)
     return page("circulars/new.html", form=form, held=sensitive_words(message["subject"], message["text"]))

@@ -130,7 +130,7 @@ def add_cluster(answers: Mapping[str, str], *, email: str, person: str) -> User:
 
 
 def _link(app: Flask, user_id: int) -> str:
-    from govern.people.accounts.actions.people import renew_invitation
+    from govern.people.accounts.actions.inviting import renew_invitation
     from govern.people.accounts.queries.people import get_user
     from govern.services.audit.actions import record
 

@@ -7,6 +7,8 @@ from json import loads
 from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
+from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.signed_in import capacity_of
 from govern.reviews.actions.clocks import ADOPTED
 from govern.reviews.queries.objections import list_taken_up
 from govern.reviews.queries.reviews import ReviewLine
@@ -14,6 +16,9 @@ from govern.reviews.rules.answers import PROPOSAL_DAYS
 from govern.reviews.rules.clock import Answer
 from govern.services.cluster.queries import today_here
 from govern.tasks.actions.tasks import assign_task, drop_task
+from govern.tasks.mails.letters import mail_missed
+from govern.tasks.mails.readers import readers_of
+from govern.tasks.queries.owners import list_open_tasks_of
 from govern.tasks.queries.tasks import tasks_of
 from govern.tasks.rules import TaskAction
 from govern.voting.bylaws.models import RuleProfile
@@ -80,3 +85,15 @@ def task_of_vacancy(decision: Decision, vote: Vote, _profile: RuleProfile, _subj
             source_id=vote.id,
             source_label=_("Decision %(number)s", number=decision.number),
         )
+
+
+def send_missed_tasks(user: User, posts: Sequence[Appointment]) -> None:
+    """Email the open tasks of these posts to somebody whom they have not reached."""
+    roles = {capacity_of(post) for post in posts}
+    missed = []
+    for task in list_open_tasks_of(posts):
+        reader = readers_of(task).get(user.id)
+        if reader is not None and reader.role in roles:
+            missed.append((task, reader))
+    if missed:
+        mail_missed(missed)

@@ -4,10 +4,11 @@ from flask import Flask
 
 from govern.holdings import member_holdings
 from govern.pending import pending_items
+from govern.people.accounts.signals import became_reachable
 from govern.reviews.signals import objected
 from govern.services.jobs.signals import daily_jobs
 from govern.tasks.actions.reminders import remind_of_tasks, repeat_tasks
-from govern.tasks.handlers import meet_objections, task_of_objection, task_of_vacancy
+from govern.tasks.handlers import meet_objections, send_missed_tasks, task_of_objection, task_of_vacancy
 from govern.tasks.holdings import list_holdings
 from govern.tasks.pending import list_pending_items
 from govern.tasks.routes.blueprint import bp
@@ -18,6 +19,7 @@ def register(app: Flask) -> None:
     app.register_blueprint(bp)
     daily_jobs.fill(app, {"tasks.repeat": repeat_tasks, "tasks.remind": remind_of_tasks})
     declared.connect(app, task_of_vacancy, meet_objections)
+    became_reachable.connect(app, send_missed_tasks)
     objected.connect(app, task_of_objection)
     pending_items.connect(app, list_pending_items)
     member_holdings.connect(app, list_holdings)

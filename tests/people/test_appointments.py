@@ -276,27 +276,6 @@ def test_a_name_is_the_same_with_title_accents_and_fewer_words():
         assert not same_name("Dr. Irene Sol", typed)
 
 
-def test_ending_an_appointment_stops_its_invitation_and_no_other_link(app, house):
-    """Renata is invited by two members by mistake; the one that takes it back leaves the other's invitation alone."""
-    staff, paths = browse(app, house["petra"]), []
-    for member in ("member", "other"):
-        given = {"role": "dues_contact", "document": ""}
-        assert invite(staff, "renata@example.org", "Renata Voss", house[member], **given).status_code == 303
-        newest = select(Mail.text).where(Mail.to == "renata@example.org").order_by(Mail.id.desc())
-        paths.append(re.search(r"(/invitations/\S+)", db.session.scalars(newest).first())[1])
-    renata = db.session.scalar(select(User.id).filter_by(email="renata@example.org"))
-    ended = held(renata, Role.DUES_CONTACT, house["member"])
-    assert staff.post(f"/appointments/{ended}/end", data=LETTER).status_code == 303
-    visitor = app.test_client()
-    assert [visitor.get(path).status_code for path in paths] == [410, 200]
-    assert "Lumen Eye Clinic (dues contact)" in visitor.get(paths[1]).text
-    assert visitor.post(paths[0], data={"name": "Somebody"}).status_code == 410
-    assert visitor.post(paths[1], data={"name": "Renata Voss"}).status_code == 303
-    account = visitor.get("/account").text
-    assert "Lumen Eye Clinic" in account
-    assert "St. Brannoc" not in account
-
-
 @pytest.fixture
 def clerk(app, house):
     """Ines, an administrator of Lumen Eye Clinic who does not vote; its delegate Owen has left."""

@@ -13,7 +13,7 @@ from govern.insights.rules.figures import Item
 from govern.kernel.actor import STAFF_ROLES
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.validity import valid_on
+from govern.people.accounts.queries.validity import in_office_on, valid_on
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Category, Member
@@ -74,7 +74,7 @@ def list_public_side(day: date) -> Sequence[Item]:
 
 def list_board_seats(day: date) -> Sequence[Item]:
     """Return the seats of the board. Those that somebody holds count."""
-    is_filled = exists().where(Appointment.seat_id == Seat.id, valid_on(day))
+    is_filled = exists().where(Appointment.seat_id == Seat.id, in_office_on(day))
     statement = (
         select(Seat.label, Body.id, is_filled)
         .join(Seat.body)

@@ -28,6 +28,7 @@ from govern.meetings.rules.approval import (
 from govern.meetings.rules.lifecycle import Duty, MinutesState
 from govern.meetings.rules.seal import EXTRACT_DOCUMENT, MINUTES_DOCUMENT
 from govern.people.accounts.queries.people import get_user
+from govern.people.accounts.queries.questions import has_accepted_nothing
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.documents.actions.fixing import fix_documents
@@ -82,7 +83,7 @@ def approve(actor: Actor, meeting: Meeting, *, decided_in: Meeting | None = None
         mails.send_request_to_sign(meeting, get_user(case.signatory))
     if may_sign_as_writer(actor, case):
         sign_as_writer(actor, meeting)
-    elif case.writer_id is not None and case.writer_id != case.signatory:
+    elif case.writer_id is not None and case.writer_id != case.signatory and not has_accepted_nothing(case.writer_id):
         mails.send_request_to_sign(meeting, get_user(case.writer_id), as_writer=True)
 
 

@@ -22,6 +22,7 @@ from govern.meetings.queries.votes import list_prepared, words_to_vote
 from govern.meetings.rules.competition import check_released
 from govern.meetings.rules.lifecycle import CAME, MeetingState, Mode, Presence
 from govern.meetings.rules.planning import check_call, check_cancelling, check_moving, check_period, took_place
+from govern.people.bodies.rules import BodyKind
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.voting.votes.actions.preparing import announce_vote
@@ -45,7 +46,7 @@ def call_meeting(
         given=notice.given,
         asked=notice.asked,
         items=len(items),
-        participants=notice.recipients,
+        participants=notice.recipients + len(notice.uninvited),
         short_notice=short_notice,
     )
     # Words about competitors' prices or customers, in an item or its votes, must have been released.
@@ -62,7 +63,10 @@ def call_meeting(
     # What the notice says is stored now, so that the minutes stay true when the by-laws change.
     meeting.notice_days = notice.asked
     meeting.short_notice = short_notice.strip() if notice.given < notice.asked else ""
-    meeting.unreached = "\n".join(member.name for member in notice.unreached)
+    if meeting.body_kind is BodyKind.ASSEMBLY:
+        meeting.unreached = "\n".join(member.name for member in notice.unreached)
+    else:
+        meeting.unreached = "\n".join(person.name for person in notice.uninvited)
     meeting.second_call_after = second_call_after(meeting)
     meeting.statement = competition_statement()
     # A person with two accounts gets one line.

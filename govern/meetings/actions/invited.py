@@ -1,6 +1,6 @@
 """Keeping the list of a called meeting in step with appointments until it begins."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from govern.extensions import db
@@ -8,11 +8,14 @@ from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.meetings.actions import invitations
 from govern.meetings.actions.attendance import strike_lines
 from govern.meetings.models import Attendance, Meeting
-from govern.meetings.queries.attendance import lines_of, list_invited, list_lines
+from govern.meetings.queries.attendance import lines_of, list_invited, list_lines, participant_of
 from govern.meetings.queries.lists import list_coming_meetings
 from govern.meetings.queries.meetings import day_of_meeting
-from govern.meetings.queries.participants import list_participants
+from govern.meetings.queries.participants import Addressee, list_participants
 from govern.meetings.rules.lifecycle import Participant
+from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.signed_in import capacity_of
+from govern.people.bodies.rules import BodyKind
 from govern.services.audit.actions import record
 
 CLERK = replace(SYSTEM, capacity=Capacity.STAFF, roles=frozenset({Role.SECRETARIAT}))
@@ -61,6 +64,22 @@ def _update_list(meeting: Meeting) -> None:
     before = {"off": [person.name for person in left]}
     after = {"on": [person.name for person in new]}
     record(SYSTEM, "meeting.list_followed", "meeting", meeting.id, before=before, after=after)
+
+
+def send_missed_notices(user: User, posts: Sequence[Appointment]) -> None:
+    """Send the notices of coming meetings to somebody whom they have not reached in these posts."""
+    roles = {capacity_of(post) for post in posts}
+    invited_for = [post.member_id for post in posts if post.member_id and post.role is Role.DELEGATE and post.awaits]
+    for meeting in list_coming_meetings():
+        listed = [participant_of(line, user) for line in lines_of(meeting.id, user.id)]
+        people = [person for person in listed if person.role in roles]
+        others = []
+        if meeting.body_kind is BodyKind.ASSEMBLY:
+            # A delegate is on the list only after accepting.
+            others = [Addressee(member_id, user.name, [user.email]) for member_id in invited_for]
+        if people or others:
+            meeting.late_notices += 1
+            invitations.send_notice(meeting, people, others)
 
 
 def put_on_list(meeting: Meeting, person: Participant) -> None:

@@ -13,7 +13,7 @@ from govern.meetings.models import AgendaItem, Meeting, MinuteVersion
 from govern.meetings.queries.attendance import list_attendance, list_attending_voters
 from govern.meetings.queries.item_lines import list_item_lines
 from govern.meetings.queries.meetings import list_items
-from govern.meetings.queries.participants import list_participants
+from govern.meetings.queries.participants import list_participants, split_audience
 from govern.meetings.queries.votes import list_meeting_votes
 from govern.meetings.rules.corrections import last_day_for_corrections
 from govern.meetings.rules.lifecycle import MinutesState
@@ -97,7 +97,8 @@ def circulate(actor: Actor, meeting: Meeting) -> None:
     db.session.flush()
     lines = list_item_lines(actor, meeting.id, with_tasks=True)
     # A deputy who came can tell whether the minutes are right, which the delegate who stayed away cannot.
-    readers = [*list_attending_voters(meeting, today), *list_participants(actor, meeting.body, today)]
+    audience = split_audience(list_participants(actor, meeting.body, today))
+    readers = [*list_attending_voters(meeting, today), *audience.accepted]
     mails.send_circulated(meeting, readers, lines)
     after = {"corrections_until": meeting.corrections_until, "minutes": {str(i.position): i.minute for i in items}}
     record(actor, "minutes.circulated", "meeting", meeting.id, after=after)

@@ -10,7 +10,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.meetings.models import Meeting
 from govern.meetings.queries.meetings import day_of_meeting
-from govern.meetings.queries.participants import Addressee, list_participants, list_without_delegate
+from govern.meetings.queries.participants import Addressee, list_participants, list_without_delegate, split_audience
 from govern.meetings.queries.votes import list_prepared
 from govern.meetings.rules.lifecycle import Participant
 from govern.meetings.rules.planning import days_for_vote
@@ -46,6 +46,8 @@ class Notice:
     without_dues: Sequence[Wait]
     participants: Sequence[Participant]
     others: Sequence[Addressee]
+    uninvited: Sequence[Participant]
+    """Those of the participants who get no email, because nobody has invited them to Govern yet."""
 
     @property
     def unreached(self) -> list[Addressee]:
@@ -55,7 +57,7 @@ class Notice:
     @property
     def recipients(self) -> int:
         """The number of mails that the notice makes."""
-        people = {person.user_id for person in self.participants}
+        people = {person.user_id for person in self.participants if person not in self.uninvited}
         addresses: set[str] = set()
         for member in self.others:
             addresses.update(member.addresses)
@@ -84,6 +86,7 @@ def plan_notice(actor: Actor, meeting: Meeting) -> Notice:
         without_dues=without_dues,
         participants=participants,
         others=others,
+        uninvited=split_audience(participants).uninvited,
     )
 
 

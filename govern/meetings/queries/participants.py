@@ -1,6 +1,6 @@
 """Who is invited to the meetings of a body, and which members have nobody to invite."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from datetime import date
 from typing import NamedTuple
 
@@ -12,8 +12,8 @@ from govern.finance.invoices.queries.payers import addresses_in, contacts_of
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings.rules.lifecycle import Participant
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.invited import list_invited_to_act
-from govern.people.accounts.queries.people import people_statement
+from govern.people.accounts.queries.invited import find_unaccepted_seats
+from govern.people.accounts.queries.people import get_appointment_label, list_seat_holders, people_statement
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.queries.validity import stands_on
 from govern.people.accounts.rules.appointments import Awaits, capacity_key
@@ -22,6 +22,7 @@ from govern.people.bodies.queries import list_chair_seats, list_seat_lines
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Member
 from govern.people.members.queries.register import list_roll
+from govern.services.cluster.queries import today_here
 
 
 def list_participants(actor: Actor, body: Body, day: date) -> Sequence[Participant]:
@@ -42,12 +43,13 @@ def list_participants(actor: Actor, body: Body, day: date) -> Sequence[Participa
 def _delegates(actor: Actor, day: date) -> list[Participant]:
     """Return the chair of the assembly, followed by the delegates in the order of the roll."""
     rows = db.session.execute(people_statement(actor, day)).all()
-    chair_seats = list_chair_seats()
-    chairs = []
+    chairs = [
+        _participant(user, get_appointment_label(post), capacity_of(post), seat_id=post.seat_id)
+        for post, user in list_seat_holders(list_chair_seats(), day)
+        if post.role is Role.CHAIR
+    ]
     delegates_of: dict[int, list[Participant]] = {}
     for _id, appointment, user, label in rows:
-        if appointment.role is Role.CHAIR and appointment.seat_id in chair_seats:
-            chairs.append(_participant(user, label, capacity_of(appointment), seat_id=appointment.seat_id))
         if appointment.kind is Capacity.MEMBER and appointment.role is Role.DELEGATE:
             delegate = _participant(user, label, capacity_of(appointment), member_id=appointment.member_id)
             delegates_of.setdefault(appointment.member_id, []).append(delegate)
@@ -86,6 +88,29 @@ def _participant(
         role=role,
         seat_id=seat_id,
     )
+
+
+class Audience(NamedTuple):
+    """Participants by what an email may tell them: all, nothing that is closed, or nothing at all."""
+
+    accepted: list[Participant]
+    invited: list[tuple[Participant, Appointment]]
+    uninvited: list[Participant]
+
+
+def split_audience(people: Iterable[Participant]) -> Audience:
+    """Tell apart those who have accepted their post, those who are invited to it, and those who are not yet."""
+    unaccepted = find_unaccepted_seats(today_here())
+    audience = Audience(accepted=[], invited=[], uninvited=[])
+    for person in people:
+        post = unaccepted.get((person.user_id, person.seat_id))
+        if post is None:
+            audience.accepted.append(person)
+        elif post.awaits is Awaits.PERSON:
+            audience.invited.append((person, post))
+        else:
+            audience.uninvited.append(person)
+    return audience
 
 
 class Addressee(NamedTuple):
@@ -134,9 +159,9 @@ def list_left_out(actor: Actor, body: Body, day: date) -> list[str]:
     if body.kind is BodyKind.ASSEMBLY:
         reached = {person.member_id for person in list_participants(actor, body, day)}
         return [member.name for member in list_roll(day) if member.id not in reached]
-    empty = {line.seat.id: line.label for line in list_seat_lines(body.id, day) if not line.people}
-    invited = {post.seat_id for post, _user in list_invited_to_act(Appointment.seat_id.in_(empty), day)}
-    return [label for key, label in empty.items() if key in invited]
+    holders = list_participants(actor, body, day)
+    accepted = split_audience(holders).accepted
+    return [holder.organisation for holder in holders if holder not in accepted]
 
 
 def _awaits_acceptance(day: date) -> ColumnElement[bool]:

@@ -6,7 +6,7 @@ from govern.meetings.actions.agenda import add_item
 from govern.meetings.queries.lists import find_prepared_meeting
 from govern.meetings.rules.lifecycle import ItemKind
 from govern.overview.handlers.deadline import WEEKS_TO_ACT
-from govern.people.accounts.queries.people import list_seat_holders
+from govern.people.accounts.queries.people import list_acting_holders
 from govern.people.bodies.queries import list_bodies, list_seats
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.rules.composition import ShortfallAlert, describe_shortfall
@@ -44,7 +44,7 @@ def answer_shortfall(actor: Actor, alert: ShortfallAlert) -> None:
 def _mail_board(board_id: int, alert: ShortfallAlert, sentence: str) -> None:
     today = today_here()
     seat_ids = [seat.id for seat in list_seats(board_id)]
-    for _appointment, user in list_seat_holders(seat_ids, today):
+    for _appointment, user in list_acting_holders(seat_ids, today):
         with translated_for(user):
             queue_mail(
                 key=f"composition:{alert.id}:{today.isoformat()}:{user.id}",

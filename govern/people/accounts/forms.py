@@ -98,6 +98,8 @@ class AddressForm(FlaskForm):
 class AcceptForm(FlaskForm):
     name = StringField(_l("Your name"), [Required(), Length(max=LONGEST_NAME)])
     password = PasswordField(_l("Password"))
+    # The action takes only the person's own appointments from it.
+    also = CheckboxList(_l("Also accept"), coerce=int, validate_choice=False)
 
 
 class WhoseForm(FlaskForm):

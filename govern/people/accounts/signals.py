@@ -19,6 +19,8 @@ duties: Signal[[int], Sequence[Duty]] = Signal()
 """Asks what a person (by key) would leave undone."""
 roles_changed: Signal[[int], None] = Signal()
 """An appointment of a person (by key) was made, agreed to or ended."""
+became_reachable: Signal[[User, Sequence[Appointment]], None] = Signal()
+"""Emails about these appointments have not reached the person until now: send what is still waiting for them."""
 closed: Signal[[int], None] = Signal()
 """The account of a person (by key) is closed or erased: no way in may remain."""
 readable_votes: Slot[Callable[[], Select[int]]] = Slot()

@@ -79,9 +79,17 @@ def renew_terms(actor: Actor, body: Body, *, document: str) -> list[str]:
     for old, user, last_day_of_term in ending:
         first_day = last_day_of_term + timedelta(days=1)
         renewed = appoint(
-            actor, user, old.kind, old.role, valid_from=first_day, seat_id=old.seat_id, document=document.strip()
+            actor,
+            user,
+            old.kind,
+            old.role,
+            valid_from=first_day,
+            seat_id=old.seat_id,
+            document=document.strip(),
+            awaits=old.awaits,  # another term is no way round accepting
         )
-        tell_appointed(user, renewed, queries.get_seat(old.seat_id or 0).label)
+        if renewed.awaits is None:
+            tell_appointed(user, renewed, queries.get_seat(old.seat_id or 0).label)
         if user.name not in names:
             names.append(user.name)
     return names

@@ -10,7 +10,7 @@ from govern.holdings import Holding
 from govern.kernel.links import link_to
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.posts import sitting
-from govern.people.accounts.queries.validity import stands_on, valid_on
+from govern.people.accounts.queries.validity import in_office_on, stands_on
 from govern.people.bodies.models import Body, Seat
 
 
@@ -41,7 +41,7 @@ def _held_seats(member_id: int, day: date) -> Iterator[Holding]:
     for_this_member = select(sitters.c.seat_id).where(sitters.c.member_id == member_id)
     # Somebody who also acts for another member keeps the seat.
     for_another_member = select(sitters.c.seat_id).where(sitters.c.member_id != member_id)
-    is_taken = exists().where(Appointment.seat_id == Seat.id, valid_on(day))
+    is_taken = exists().where(Appointment.seat_id == Seat.id, in_office_on(day))
     statement = (
         select(Seat.id, Seat.label, Body.name.label("body_name"))
         .join(Seat.body)

@@ -13,7 +13,7 @@ from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.pending import PendingItem, PendingKind
 from govern.people.accounts.models import Appointment
-from govern.people.accounts.queries.validity import agreed_on, has_left, stands_on, valid_on
+from govern.people.accounts.queries.validity import agreed_on, has_left, in_office_on, stands_on
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.queries import LAST_DAY_OF_TERM, term_is_ending
 
@@ -87,7 +87,7 @@ def _vacancies(today: date) -> Iterator[PendingItem]:
 def _select_vacancies(today: date) -> Select[*tuple[Any, ...]]:
     """Select the seats that fell vacant when a member left or a term ended, until a successor is named."""
     of_this_seat = Appointment.seat_id == Seat.id
-    is_taken = exists().where(of_this_seat, valid_on(today))
+    is_taken = exists().where(of_this_seat, in_office_on(today))
     has_successor = exists().where(of_this_seat, stands_on(today), ~agreed_on(today))
     # The appointment would still run, but it no longer counts: the holder's member has left.
     holder_dropped_out = exists().where(of_this_seat, agreed_on(today))

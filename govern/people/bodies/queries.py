@@ -12,7 +12,7 @@ from govern.extensions import db
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.people import list_seat_holders
 from govern.people.accounts.queries.posts import sitting
-from govern.people.accounts.queries.validity import stands_on, valid_on
+from govern.people.accounts.queries.validity import in_office_on, stands_on
 from govern.people.accounts.rules.names import seat_label
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.rules import SOON, BodyKind
@@ -130,7 +130,7 @@ def term_is_ending(day: date) -> ColumnElement[bool]:
     follows = exists().where(
         later.seat_id == Appointment.seat_id, later.valid_from > Appointment.valid_from, stands_on(day, later)
     )
-    return and_(valid_on(day), day + SOON >= LAST_DAY_OF_TERM, ~follows.correlate(Appointment))
+    return and_(in_office_on(day), day + SOON >= LAST_DAY_OF_TERM, ~follows.correlate(Appointment))
 
 
 def list_ending(body_id: int, day: date) -> Sequence[Row[Appointment, User, date]]:

@@ -7,6 +7,7 @@ from flask import Blueprint, redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
+from govern.people.accounts.actions.consent import AWAITED
 from govern.people.accounts.queries.former_members import warn_of_former_members
 from govern.people.accounts.queries.terms import list_terms
 from govern.people.accounts.routes.terms import day_asked
@@ -143,7 +144,7 @@ def _show(body: Body, form: RulesForm | RenewalForm) -> Response:
         terms=[term for term in terms if term.first <= today and not term.holds_on(today)],
         to_come=[term for term in terms if term.first > today and term.holds_on(term.first)],
         may_change_notice=rules.may_change_bodies(actor()),
-        awaited=[term for term in list_terms(body_id=body.id, awaited=True) if term.post.awaits],
+        awaited=AWAITED,
         links=may_read_person(actor()),
         colleges={college.id: college for college in list_colleges()},
         kinds=KINDS,

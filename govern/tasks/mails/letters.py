@@ -173,6 +173,27 @@ def mail_reminder(tasks: Sequence[tuple[Task, Reader]], today: date) -> None:
         )
 
 
+def mail_missed(tasks: Sequence[tuple[Task, Reader]]) -> None:
+    """Email one person the open tasks that were assigned before email could reach them."""
+    first_task, first_reader = tasks[0]
+    user = first_reader.user
+    with translated_for(user):
+        subject = ngettext("%(num)s task is waiting for you", "%(num)s tasks are waiting for you", len(tasks))
+        items = []
+        for task, reader in tasks:
+            due = _("Due at the end of %(day)s.", day=shown(task.due_on))
+            items.append(Item(_title_for(task, reader), note=due, link=_link_to_task(task, reader)))
+        invitation_notes = dict.fromkeys(_link_accepts(reader) for _task, reader in tasks)
+        queue_mail(
+            key=f"task-reminder:{clock.now().isoformat()}:{first_task.id}:{user.id}",
+            to=user.email,
+            subject=subject,
+            text=[f"{subject}.", Listing(items), *invitation_notes],
+            user_id=user.id,
+            secret=True,
+        )
+
+
 def _reminder_subject(tasks: Sequence[Task], today: date) -> str:
     late = len([task for task in tasks if task.due_on < today])
     soon = len(tasks) - late

@@ -8,7 +8,7 @@ from sqlalchemy import ColumnElement, and_, false
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.invited import list_invited_to_act
-from govern.people.accounts.queries.people import get_user, list_holders, list_representatives, list_seat_holders
+from govern.people.accounts.queries.people import get_user, list_acting_holders, list_holders, list_representatives
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.rules.appointments import capacity_key
 from govern.people.bodies.queries import list_seats
@@ -43,8 +43,8 @@ Readers = dict[int, Reader]
 def giver_as_reader(task: Task) -> Readers:
     """Return who gave a task. For a task of a chair that is whoever chairs the body today."""
     if task.chair_body_id is not None:
-        holders = list_seat_holders([seat.id for seat in list_seats(task.chair_body_id)], today_here())
-        chairs = [(post, user) for post, user in holders if post.role is Role.CHAIR and user.active]
+        holders = list_acting_holders([seat.id for seat in list_seats(task.chair_body_id)], today_here())
+        chairs = [(post, user) for post, user in holders if post.role is Role.CHAIR]
         return {
             user.id: Reader(user, capacity_key(Capacity.SEAT, post.seat_id), is_giver=True) for post, user in chairs
         }
@@ -78,7 +78,7 @@ def readers_of(task: Task) -> Readers:
             if list_barred_task_ids(seat_holder(user_id, task.body_id), [task.id]):
                 del readers[user_id]
     if is_personal(task):
-        return readers
+        return _only_named(task, _list_invited(task)) | readers
     return _only_named(task, readers) or _list_invited(task) | readers
 
 
@@ -89,6 +89,8 @@ def _only_named(task: Task, readers: Readers) -> Readers:
 def reaches_nobody(task: Task) -> bool:
     """Return whether the owner of a task has nobody who acts for it, or is invited to."""
     owner = owner_of(task)
+    if is_personal(task):
+        return task.person_id not in _list_acting(owner) | _list_invited_for(owner)
     return owner != SECRETARIAT and not _list_acting(owner) and not _list_invited(task)
 
 
@@ -118,9 +120,8 @@ def _list_acting(owner: Owner) -> Readers:
                 readers[user.id] = Reader(user, role)
     elif owner.body_id is not None:
         seat_ids = [seat.id for seat in list_seats(owner.body_id)]
-        for post, user in list_seat_holders(seat_ids, today):
-            if user.active:
-                readers[user.id] = Reader(user, capacity_key(Capacity.SEAT, post.seat_id))
+        for post, user in list_acting_holders(seat_ids, today):
+            readers[user.id] = Reader(user, capacity_key(Capacity.SEAT, post.seat_id))
     elif owner.department_id is not None:
         role = capacity_key(Capacity.LIAISON, owner.department_id)
         for user in list_holders({Role.LIAISON}, today, department_id=owner.department_id):

@@ -1,21 +1,23 @@
 """The members, bodies and departments that can be given a task."""
 
 from collections import defaultdict
+from collections.abc import Sequence
 from datetime import date
 from typing import NamedTuple
 
-from sqlalchemy import func, literal, select
+from sqlalchemy import func, literal, or_, select
 
 from govern.extensions import db
 from govern.kernel.actor import Role
 from govern.kernel.texts import fold
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.validity import valid_on
+from govern.people.accounts.queries.validity import in_office_on
 from govern.people.bodies.models import Body, Seat
 from govern.people.members.models import Member
 from govern.people.members.queries.register import list_roll
 from govern.services.cluster.models import Department
-from govern.tasks.rules import ANSWERING_ROLES, Owner
+from govern.tasks.models import Task
+from govern.tasks.rules import ANSWERING_ROLES, TO_DO, Owner
 
 ACTING_ROLES = (*ANSWERING_ROLES, Role.SEAT, Role.CHAIR, Role.LIAISON, Role.SECRETARIAT)
 
@@ -66,7 +68,9 @@ def list_people(day: date) -> list[Person]:
         .outerjoin(Seat, Seat.id == Appointment.seat_id)
         .outerjoin(Body, Body.id == Seat.body_id)
         .outerjoin(Department, Department.id == Appointment.department_id)
-        .where(Appointment.role.in_(ACTING_ROLES), valid_on(day), User.active)
+        .where(Appointment.role.in_(ACTING_ROLES), in_office_on(day))
+        # The account of an imported holder is closed until they are invited.
+        .where(User.active | Appointment.awaits.is_not(None))
         .order_by(Appointment.id)
     )
     owners: defaultdict[tuple[int, str], dict[Owner, str | None]] = defaultdict(dict)
@@ -78,3 +82,14 @@ def list_people(day: date) -> list[Person]:
 
 def list_people_of(owner: Owner, day: date) -> list[Person]:
     return [person for person in list_people(day) if owner in person.owners]
+
+
+def list_open_tasks_of(posts: Sequence[Appointment]) -> Sequence[Task]:
+    """Return the open tasks of the members, bodies and departments that these appointments are for."""
+    bodies = select(Seat.body_id).where(Seat.id.in_([post.seat_id for post in posts if post.seat_id]))
+    is_theirs = or_(
+        Task.member_id.in_([post.member_id for post in posts if post.member_id]),
+        Task.body_id.in_(bodies),
+        Task.department_id.in_([post.department_id for post in posts if post.department_id]),
+    )
+    return db.session.scalars(select(Task).where(is_theirs, Task.state.in_(TO_DO)).order_by(Task.due_on, Task.id)).all()

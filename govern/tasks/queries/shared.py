@@ -49,7 +49,7 @@ def list_shares(circle: str, day: date) -> list[Share]:
     kind, _colon, key = circle.partition(":")
     if kind == "seats":
         holders = list_seat_holders([seat.id for seat in list_seats(int(key))], day)
-        user_ids = dict.fromkeys(user.id for _post, user in holders if user.active)
+        user_ids = dict.fromkeys(user.id for post, user in holders if user.active or post.awaits)
         return [Share(Owner(body_id=int(key)), user_id) for user_id in user_ids]
     members = select(Member.id).where(on_the_roll(day)).order_by(Member.id)
     if kind == "category":

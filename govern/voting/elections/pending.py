@@ -14,7 +14,7 @@ from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.pending import PendingItem, PendingKind
 from govern.people.accounts.models import Appointment
-from govern.people.accounts.queries.validity import valid_on
+from govern.people.accounts.queries.validity import in_office_on
 from govern.people.bodies.models import Seat
 from govern.people.bodies.rules import SOON
 from govern.services.audit.models import AuditEntry
@@ -102,7 +102,7 @@ def _select_unseated(today: date) -> Select[*tuple[Any, ...]]:
         AuditEntry.object_id == cast(Decision.id, String),
         AuditEntry.action.in_(("elected.seated", "elected.declined")),
     )
-    is_taken = exists().where(Appointment.seat_id == Seat.id, valid_on(today))
+    is_taken = exists().where(Appointment.seat_id == Seat.id, in_office_on(today))
     has_vacant_seat = exists().where(Seat.body_id == Contest.body_id, Seat.votes, ~is_taken)
     return (
         select(Vote.id, Decision.title, is_declined.label("is_declined"))

@@ -17,7 +17,7 @@ from govern.finance.dues.actions.payments import take_back_by_hand
 from govern.finance.dues.models import AccountMovement
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.kernel.actor import SYSTEM, Capacity, Role
-from govern.people.accounts.actions.people import renew_invitation
+from govern.people.accounts.actions.inviting import renew_invitation
 from govern.people.accounts.models import Appointment, Awaits, User
 from govern.people.members.actions.mergers import merge_member
 from govern.people.members.actions.status import move_member

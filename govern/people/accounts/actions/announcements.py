@@ -10,6 +10,7 @@ from govern.people.accounts.actions.mails import post_text, span, written_for
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.leaving import list_duties
 from govern.people.accounts.queries.people import get_appointment_label, list_holders, list_representatives
+from govern.people.accounts.rules.appointments import Awaits
 from govern.services.cluster.queries import today_here
 from govern.services.notifications.actions.formats import link
 from govern.services.notifications.actions.queue import queue_mail
@@ -21,6 +22,8 @@ def tell_ended(actor: Actor, ended: Sequence[Appointment], *, successor: str = "
     first, *others = ended
     user = first.user
     if user.id == actor.user_id:  # people who end their own appointment know of it
+        return
+    if all(appointment.awaits is Awaits.INVITATION for appointment in ended):  # they have never been written to
         return
     with written_for(user):
         label = post_text(first)

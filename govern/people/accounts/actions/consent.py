@@ -9,6 +9,7 @@ from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts.actions.mails import ROLE_NAMES, written_for
 from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.invited import find_open_invitation
 from govern.people.accounts.queries.people import acts_for, get_appointment_label, list_holders, list_staff
 from govern.people.accounts.queries.questions import list_confirmers
 from govern.people.accounts.rules.appointments import CASTS_VOTES, Awaits, must_be_seen, must_confirm
@@ -126,6 +127,9 @@ def describe_outcome(appointment: Appointment, done: str) -> str:
     if appointment.awaits is None:
         return done
     if appointment.awaits is Awaits.PERSON:
+        earlier = find_open_invitation(appointment.user_id)
+        if earlier is not None and earlier.appointment_id != appointment.id:
+            return str(_("This person already has an invitation, which now covers this role too."))
         return str(_("The person will get an email and can act after accepting."))
     if appointment.awaits is Awaits.SECRETARIAT:
         return str(_("The secretariat will check the document first. Send it to them if you have not already done so."))

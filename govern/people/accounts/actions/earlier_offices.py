@@ -10,12 +10,12 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.accounts import signals
 from govern.people.accounts.actions.announcements import tell_others
-from govern.people.accounts.actions.people import ask_or_tell, check_invitation, check_seat_owner
+from govern.people.accounts.actions.appointment_days import note_change
+from govern.people.accounts.actions.people import ask_or_tell, check_imported_office
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.invited import list_uninvited
-from govern.people.accounts.rules.appointments import Awaits, check_other
+from govern.people.accounts.rules.appointments import Awaits
 from govern.people.accounts.rules.names import NO_ADDRESS
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
@@ -31,9 +31,9 @@ def add_without_account(actor: Actor, *, name: str, email: str) -> User:
 
 
 def enter_office(actor: Actor, user: User, appointment: Appointment) -> None:
-    """Store a term of office. One that is not over gives no right until its holder is invited and has accepted."""
+    """Store a term of office. One that is not over counts at once, but gives no right until it is accepted."""
     if appointment.valid_to is None or appointment.valid_to >= today_here():
-        _check_as_invitation(actor, user, appointment)
+        check_imported_office(actor, user, appointment)
         appointment.awaits = Awaits.INVITATION
     appointment.user_id = user.id
     appointment.recorded_at = clock.now()
@@ -48,15 +48,7 @@ def enter_office(actor: Actor, user: User, appointment: Appointment) -> None:
         "document": appointment.document,
     }
     record(actor, "appointment.imported", "appointment", appointment.id, after=after)
-
-
-def _check_as_invitation(actor: Actor, user: User, appointment: Appointment) -> None:
-    check_invitation(actor, appointment.role, appointment.kind, appointment.seat_id, appointment.document)
-    check_other(appointment.role, actor, user.id)
-    if appointment.seat_id is not None:
-        day = max(today_here(), appointment.valid_from)
-        check_seat_owner(user, appointment.seat_id, day)
-        signals.seat_term.get()(user.id, appointment.seat_id, day)
+    note_change()
 
 
 def send_invitations(actor: Actor, appointment_ids: Collection[int]) -> None:
@@ -64,9 +56,10 @@ def send_invitations(actor: Actor, appointment_ids: Collection[int]) -> None:
     db.session.execute(select(Appointment.id).where(Appointment.id.in_(appointment_ids)).with_for_update())
     invited = []
     for appointment, user, _label in list_uninvited():
-        if appointment.id in appointment_ids:
+        # An invitation covers all of a person's offices, so an earlier round may have released this one.
+        if appointment.id in appointment_ids and appointment.awaits is Awaits.INVITATION:
             # Since the import, the person may have become a member's delegate.
-            _check_as_invitation(actor, user, appointment)
+            check_imported_office(actor, user, appointment)
             ask_or_tell(actor, user, appointment)
             invited.append(appointment)
     if not invited:
@@ -87,6 +80,7 @@ def remove_offices(actor: Actor, *, past_ids: Collection[int], running_ids: Coll
         record(actor, "appointment.removed", "appointment", appointment.id)
         db.session.delete(appointment)
     db.session.flush()
+    note_change()
 
 
 def remove_unused_people(user_ids: Collection[int]) -> None:

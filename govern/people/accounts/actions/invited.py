@@ -6,12 +6,14 @@ from typing import Any
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.people.accounts.actions import mails
-from govern.people.accounts.actions.login import INVITATION, end_invitations, make_link
+from govern.people.accounts.actions.inviting import end_open_invitations
+from govern.people.accounts.actions.login import make_link
 from govern.people.accounts.actions.mailboxes import send_password_link
 from govern.people.accounts.actions.people import agree, has_signed_in
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.invited import Invitation, list_invitations, list_invited_to_act
+from govern.people.accounts.queries.invited import Invitation, list_invitations
 from govern.people.accounts.queries.mailboxes import has_own_proof, shares_mailbox
+from govern.people.accounts.rules.sign_in import INVITATION
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
 from govern.services.jobs.actions.queue import enqueue
@@ -38,15 +40,16 @@ def mail_reminders(arguments: Mapping[str, Any]) -> None:
     for post, user in _not_reminded(invitations):
         token = ""
         if not has_signed_in(user):
-            # The links to ballots and tasks in earlier mails go on working.
-            end_invitations(user.id, post.id, purposes=[INVITATION])
+            end_open_invitations(user.id)
             _link, token = make_link(user, INVITATION, appointment_id=post.id)
         mails.invitation_reminder(user, post, token)
         record(actor, "invitation.sent", "user", user.id, after={"appointment": post.id})
 
 
 def _not_reminded(invitations: Sequence[Invitation]) -> list[Invitation]:
-    by_key = {mails.reminder_key(invitation[0]): invitation for invitation in invitations}
+    by_key: dict[str, Invitation] = {}
+    for invitation in invitations:
+        by_key.setdefault(mails.reminder_key(invitation[0]), invitation)
     queued = list_queued(by_key)
     return [invitation for key, invitation in by_key.items() if key not in queued]
 
@@ -55,7 +58,7 @@ def accept_by_link(user: User, appointment_id: int | None) -> None:
     """Accept the appointment that the person's link was made for; nothing where it waits no longer."""
     if appointment_id is None:
         return
-    for post, _user in list_invited_to_act(Appointment.id == appointment_id, today_here()):
+    for post, _user in list_invitations(Appointment.id == appointment_id, today_here()):
         me = Actor(user_id=user.id, name=user.name)
         agree(me, post)
         if shares_mailbox(user) and not has_own_proof(user):

@@ -22,6 +22,7 @@ from govern.people.accounts.rules.browsers import local_path
 from govern.people.accounts.rules.limits import LONGEST_WINDOW
 from govern.people.accounts.rules.sign_in import (
     BALLOT_LINK_LIFETIME,
+    INVITATION,
     INVITATION_LIFETIME,
     LINK_LIFETIME,
     LINKS_AT_ONCE,
@@ -32,7 +33,6 @@ from govern.services.audit.actions import record
 from govern.services.jobs.actions.queue import enqueue
 
 SIGN_IN = "sign_in"
-INVITATION = "invitation"
 BALLOT = "ballot"
 ACCEPTING = (INVITATION, BALLOT)
 """What a link can be for that accepts an appointment."""

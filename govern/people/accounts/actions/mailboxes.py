@@ -4,10 +4,11 @@ from flask_babel import gettext as _
 
 from govern import config
 from govern.kernel.actor import Actor
-from govern.people.accounts.actions.login import INVITATION, end_invitations, make_link
+from govern.people.accounts.actions.login import end_invitations, make_link
 from govern.people.accounts.actions.mails import written_for
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.mailboxes import has_own_proof, list_sharing
+from govern.people.accounts.rules.sign_in import INVITATION
 from govern.services.audit.actions import record
 from govern.services.notifications.actions.queue import queue_mail
 

@@ -14,6 +14,7 @@ from govern.kernel.messages import shown
 from govern.people.accounts import signals
 from govern.people.accounts.keys import token_hash
 from govern.people.accounts.models import Appointment, SignInLink, User
+from govern.people.accounts.queries.invited import list_invitations_of
 from govern.people.accounts.queries.people import get_appointment_label
 from govern.people.bodies.models import Seat
 from govern.services.cluster.models import Cluster
@@ -57,6 +58,15 @@ def post_text(held: Appointment) -> str:
         # The seat is often just called "Chair", which does not say of what.
         label = db.session.get_one(Seat, held.seat_id).body.name
     return f"{label} ({ROLE_NAMES[held.role]})"
+
+
+def full_label(held: Appointment) -> str:
+    """Say for whom somebody acts, and for a seat in which body: "Vice Chair, Governing Board"."""
+    label = get_appointment_label(held)
+    if held.seat_id is None:
+        return label
+    body_name = db.session.get_one(Seat, held.seat_id).body.name
+    return ", ".join(dict.fromkeys([label, body_name]))
 
 
 def span(held: Appointment) -> str:
@@ -109,8 +119,9 @@ def sign_in_link(people: Sequence[User], link: SignInLink, address: str) -> None
         )
 
 
-def invitation(actor: Actor, user: User, held: Appointment, label: str, token: str) -> None:
-    """Mail the link that accepts an invitation to somebody who never signed in. ``label``: for whom they will act."""
+def invitation(actor: Actor, user: User, held: Appointment, token: str) -> None:
+    """Mail the link that accepts an invitation to somebody who never signed in."""
+    label = full_label(held)
     with written_for(user) as cluster:
         queue_mail(
             key=f"invitation:{token_hash(token)}",
@@ -124,7 +135,7 @@ def invitation(actor: Actor, user: User, held: Appointment, label: str, token: s
                 target=", ".join(filter(None, [label, span(held)])),
             ),
             button=(_("Accept the invitation"), config.address(f"/invitations/{token}")),
-            more=[str(WORK.get(held.role, "")), *list_ballots(user, held)],
+            more=[str(WORK.get(held.role, "")), *list_ballots(user, held), *_list_also_covered(user, held)],
             small=_(
                 "The link works once and expires after 14 days. If this is not meant for you, you do not need"
                 " to do anything."
@@ -135,6 +146,33 @@ def invitation(actor: Actor, user: User, held: Appointment, label: str, token: s
         )
 
 
+def _list_also_covered(user: User, held: Appointment) -> list[Part]:
+    """Name the person's other appointments that wait for them, each with its open votes."""
+    parts: list[Part] = []
+    for other in list_invitations_of(user.id):
+        if other.id != held.id:
+            target = ", ".join(filter(None, [full_label(other), span(other)]))
+            parts.append(
+                _("You are also invited as %(role)s (%(target)s).", role=ROLE_NAMES[other.role], target=target)
+            )
+            parts.extend(list_ballots(user, other))
+    return parts
+
+
+def open_votes(user: User, held: Appointment) -> None:
+    """Mail the votes that wait in a further appointment, if any do, to somebody who has their invitation already."""
+    with written_for(user):
+        if ballots := list_ballots(user, held):
+            queue_mail(
+                key=f"accept:{held.id}",
+                to=user.email,
+                subject=_("Open votes for %(label)s", label=full_label(held)),
+                text=[link_accepts(held), *ballots],
+                user_id=user.id,
+                secret=True,
+            )
+
+
 def new_capacity(actor: Actor, user: User, held: Appointment, label: str) -> None:
     with written_for(user):
         ballots = list_ballots(user, held)
@@ -143,7 +181,7 @@ def new_capacity(actor: Actor, user: User, held: Appointment, label: str) -> Non
             to=user.email,
             subject=_("Do you accept the role of %(role)s (%(target)s)?", role=ROLE_NAMES[held.role], target=label),
             text=_(
-                "%(inviter)s has appointed you as %(role)s (%(target)s). This will take effect once you have accepted.",
+                "%(inviter)s has appointed you as %(role)s (%(target)s). You can act once you have accepted.",
                 inviter=actor.name,
                 role=ROLE_NAMES[held.role],
                 target=", ".join(filter(None, [label, span(held)])),
@@ -157,7 +195,7 @@ def new_capacity(actor: Actor, user: User, held: Appointment, label: str) -> Non
 
 def reminder_key(held: Appointment) -> str:
     """Return the key of today's reminder, so that nobody gets two a day."""
-    return f"invitation-reminder:{held.id}:{today_here()}"
+    return f"invitation-reminder:{held.user_id}:{today_here()}"
 
 
 def invitation_reminder(user: User, held: Appointment, token: str) -> None:
@@ -184,7 +222,7 @@ def invitation_reminder(user: User, held: Appointment, token: str) -> None:
             subject=_("Reminder: you are invited to %(cluster)s", cluster=cluster.name),
             text=[_("You have not accepted your invitation to %(cluster)s yet.", cluster=cluster.name), Facts(facts)],
             button=button,
-            more=list_ballots(user, held),
+            more=[*list_ballots(user, held), *_list_also_covered(user, held)],
             small=small,
             user_id=user.id,
             secret=True,

@@ -1,5 +1,6 @@
 """People, what they may act as, and inviting them."""
 
+from collections.abc import Collection
 from datetime import date
 
 from sqlalchemy import or_, select
@@ -16,22 +17,25 @@ from govern.people.accounts.actions.appointment_days import note_change, plan_da
 from govern.people.accounts.actions.appointments import relieve
 from govern.people.accounts.actions.consent import ask_member, ask_secretariat, awaited, awaited_then, tell_refused
 from govern.people.accounts.actions.identity import rename
+from govern.people.accounts.actions.inviting import pass_on_invitation, release_office, send_invitation
 from govern.people.accounts.actions.liaison_mails import (
     ask_to_confirm_deputy,
     tell_deputy_confirmed,
     tell_deputy_refused,
 )
-from govern.people.accounts.actions.login import INVITATION, end_invitations, make_link, use_link
+from govern.people.accounts.actions.login import use_link
 from govern.people.accounts.actions.mailboxes import tell_apart
-from govern.people.accounts.models import Appointment, SignInLink, SignInSession, User
+from govern.people.accounts.models import Appointment, SignInSession, User
+from govern.people.accounts.queries.invited import list_invitations_of
 from govern.people.accounts.queries.mailboxes import find_person
-from govern.people.accounts.queries.people import get_appointment, get_appointment_label, list_holders, list_mandates
+from govern.people.accounts.queries.people import get_appointment, list_held, list_holders, list_mandates
 from govern.people.accounts.queries.posts import list_deputies, list_members_of
 from govern.people.accounts.queries.sessions import find_link
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.queries.validity import stands_on
 from govern.people.accounts.rules import appointments
 from govern.people.accounts.rules.appointments import AGREED_FIRST, CASTS_VOTES, KIND_OF, Awaits
+from govern.people.accounts.rules.sign_in import INVITATION
 from govern.people.bodies.models import Seat
 from govern.people.members.models import Member
 from govern.services.audit.actions import record
@@ -94,7 +98,7 @@ def appoint(  # noqa: PLR0913 - the fields of an appointment
         recorded_at=clock.now(),
     )
     db.session.add(appointment)
-    if not user.active:  # whoever had left comes back
+    if not user.active and awaits is not Awaits.INVITATION:  # whoever had left comes back
         user.active = True
         record(actor, "account.opened", "user", user.id)
     db.session.flush()
@@ -128,7 +132,7 @@ def end_appointment(actor: Actor, appointment: Appointment, *, document: str = "
             raise RuleBrokenError(refusal)
     appointment.ended_at = clock.now()
     db.session.flush()
-    end_invitations(appointment.user_id, appointment.id)
+    pass_on_invitation(appointment)
     note_change()
     record(actor, "appointment.ended", "appointment", appointment.id, after={"document": document})
     signals.roles_changed.send(appointment.user_id)
@@ -183,6 +187,7 @@ def invite(  # noqa: PLR0913 - what an invitation says
         raise RuleBrokenError(
             _("%(name)s has already been entered for this seat from %(day)s.", name=user.name, day=held.valid_from)
         )
+    is_repeated = held is not None and held.awaits is Awaits.PERSON
     if held is None:
         appointments.check_other(role, actor, user.id)
         member_id = target if kind is Capacity.MEMBER else None
@@ -215,17 +220,18 @@ def invite(  # noqa: PLR0913 - what an invitation says
         )
         if alone and held.awaits not in AGREED_FIRST:
             tell_others(actor, began=[held])
-    ask_or_tell(actor, user, held)
+    ask_or_tell(actor, user, held, again=is_repeated)
     return held
 
 
-def ask_or_tell(actor: Actor, user: User, held: Appointment) -> None:
-    """Ask whoever has to agree to a new appointment, or tell the person where nobody has."""
+def ask_or_tell(actor: Actor, user: User, held: Appointment, *, again: bool = False) -> None:
+    """Ask whoever has to agree to a new appointment, or tell the person where nobody has.
+
+    ``again``: send an invitation even if the person has one that still works.
+    """
     if held.awaits is Awaits.INVITATION:
-        _release_invitation(actor, user, held)
-    label = get_appointment_label(held)
-    if held.seat_id is not None:
-        label = ", ".join(dict.fromkeys([label, db.session.get_one(Seat, held.seat_id).body.name]))
+        release_office(actor, user, held)
+    label = mails.full_label(held)
     if held.awaits is Awaits.MEMBER:
         ask_member(actor, held)
     elif held.awaits is Awaits.SECRETARIAT and held.department_id:
@@ -237,30 +243,33 @@ def ask_or_tell(actor: Actor, user: User, held: Appointment) -> None:
     elif has_signed_in(user):
         mails.new_capacity(actor, user, held, label)
     else:
-        _link, token = renew_invitation(user, held.id)
-        mails.invitation(actor, user, held, label, token)
-        record(actor, "invitation.sent", "user", user.id, after={"appointment": held.id})
+        if actor.is_staff:
+            _release_other_offices(actor, user)
+        send_invitation(actor, user, held, again=again)
 
 
-def _release_invitation(actor: Actor, user: User, held: Appointment) -> None:
-    """Let an imported office wait for its holder, whose account is opened for that."""
-    held.awaits = Awaits.PERSON
-    if not user.active:
-        user.active = True
-        record(actor, "account.opened", "user", user.id)
-        tell_apart(actor, user)
-    db.session.flush()
-    plan_days(held)
-    note_change()
+def _release_other_offices(actor: Actor, user: User) -> None:
+    """Let the invitation that is about to go out cover the person's imported offices too."""
+    for office, _label in list_held(user.id, today_here()):
+        if office.awaits is not Awaits.INVITATION:
+            continue
+        try:
+            check_imported_office(actor, user, office)
+        except RuleBrokenError:
+            # It stays among those to invite, and that page gives the reason.
+            continue
+        release_office(actor, user, office)
+        tell_others(actor, began=[office])
 
 
-def renew_invitation(user: User, appointment_id: int | None = None) -> tuple[SignInLink, str]:
-    """Return a new link that accepts an appointment, and its token. Earlier links to it stop working.
-
-    None: an invitation to sign in, for whoever holds its appointments already.
-    """
-    end_invitations(user.id, appointment_id)
-    return make_link(user, INVITATION, appointment_id=appointment_id)
+def check_imported_office(actor: Actor, user: User, appointment: Appointment) -> None:
+    """Refuse a running office from a list wherever an invitation to it would be refused."""
+    check_invitation(actor, appointment.role, appointment.kind, appointment.seat_id, appointment.document)
+    appointments.check_other(appointment.role, actor, user.id)
+    if appointment.seat_id is not None:
+        day = max(today_here(), appointment.valid_from)
+        check_seat_owner(user, appointment.seat_id, day)
+        signals.seat_term.get()(user.id, appointment.seat_id, day)
 
 
 def check_invitation(actor: Actor, role: Role, kind: Capacity, target: int | None, document: str) -> None:
@@ -333,7 +342,7 @@ def _check_running_term(user: User, seat_id: int, *, since: date, day: date, las
     held_since = select(Appointment.id).where(
         Appointment.seat_id == seat_id,
         Appointment.user_id != user.id,
-        Appointment.awaits.is_(None),
+        or_(Appointment.awaits.is_(None), Appointment.ended_at.is_(None)),
         or_(Appointment.valid_to.is_(None), Appointment.valid_to >= since),
     )
     if db.session.scalar(held_since.limit(1)) is not None:
@@ -428,11 +437,13 @@ def _check_asked(appointment: Appointment) -> None:
         raise RuleBrokenError(_("This question has already been answered."))
 
 
-def accept_invitation(token: str, *, name: str, hashed: str | None) -> tuple[User, str] | None:
+def accept_invitation(
+    token: str, *, name: str, hashed: str | None, also: Collection[int] = ()
+) -> tuple[User, str] | None:
     """Use the link up, store name and password hash (None: signs in by links), and accept what it invites to.
 
     Returns the person and the key of the capacity it accepted ("" for none), or None when the link was used before or
-    is too old.
+    is too old. ``also``: the person's other appointments that they accept with it.
     """
     found = find_link(token, INVITATION)
     used = use_link(token, INVITATION)
@@ -450,4 +461,7 @@ def accept_invitation(token: str, *, name: str, hashed: str | None) -> tuple[Use
     appointment = get_appointment(found.appointment_id)
     if appointment.awaits is Awaits.PERSON:
         agree(self_actor, appointment)
+    for other in list_invitations_of(user.id):
+        if other.id in also:
+            agree(self_actor, other)
     return user, capacity_of(appointment)

@@ -3,15 +3,18 @@
 from collections.abc import Collection, Sequence
 from datetime import date
 
-from sqlalchemy import ColumnElement, Row, and_, or_, select, true
+from sqlalchemy import ColumnElement, Row, and_, exists, or_, select, true
+from sqlalchemy.orm import aliased
 
 from govern.extensions import db
+from govern.kernel import clock
 from govern.kernel.actor import VOTING_ROLES, Actor, Role
 from govern.people.accounts.models import Appointment, SignInLink, User
 from govern.people.accounts.queries.people import join_targets, target_label
 from govern.people.accounts.queries.sessions import find_link
 from govern.people.accounts.queries.validity import lost_by, stands_on
-from govern.people.accounts.rules.appointments import Awaits
+from govern.people.accounts.rules.appointments import UNACCEPTED, Awaits
+from govern.people.accounts.rules.sign_in import INVITATION
 from govern.services.cluster.queries import today_here
 
 Invitation = Row[Appointment, User]
@@ -26,6 +29,23 @@ def list_invitations(which: ColumnElement[bool], day: date) -> Sequence[Invitati
         .order_by((Appointment.role != Role.DELEGATE), Appointment.rank, Appointment.id)
     )
     return db.session.execute(statement).all()
+
+
+def list_invitations_of(user_id: int) -> list[Appointment]:
+    """Return everything that this person is invited to and has yet to accept."""
+    return [post for post, _user in list_invitations(Appointment.user_id == user_id, today_here())]
+
+
+def find_open_invitation(user_id: int) -> SignInLink | None:
+    """Return the link of the invitation that this person can still accept, or None."""
+    statement = select(SignInLink).where(
+        SignInLink.user_id == user_id,
+        SignInLink.purpose == INVITATION,
+        SignInLink.appointment_id.is_not(None),
+        SignInLink.used_at.is_(None),
+        SignInLink.expires_at > clock.now(),
+    )
+    return db.session.scalar(statement.order_by(SignInLink.id.desc()).limit(1))
 
 
 def list_uninvited() -> Sequence[Row[Appointment, User, str]]:
@@ -44,6 +64,24 @@ def list_invited_voters(members: Collection[int], seats: Collection[int], day: d
     """Return the invitations whose acceptance would give a vote for one of these members or seats."""
     for_them = or_(Appointment.member_id.in_(members), Appointment.seat_id.in_(seats))
     return list_invited_to_act(and_(Appointment.role.in_(VOTING_ROLES), for_them), day)
+
+
+def find_unaccepted_seats(day: date) -> dict[tuple[int, int | None], Appointment]:
+    """Return, by (person, seat), the appointments to seats that their holders have not accepted, invited or not."""
+    accepted = aliased(Appointment)
+    has_accepted = exists().where(
+        accepted.user_id == Appointment.user_id,
+        accepted.seat_id == Appointment.seat_id,
+        accepted.awaits.is_(None),
+        stands_on(day, accepted),
+    )
+    # Ended ones are included, as a person stays on the list of a meeting a little longer. A running one comes last.
+    statement = (
+        select(Appointment)
+        .where(Appointment.seat_id.is_not(None), Appointment.awaits.in_(UNACCEPTED), ~has_accepted)
+        .order_by(stands_on(day), Appointment.id.desc())
+    )
+    return {(post.user_id, post.seat_id): post for post in db.session.scalars(statement)}
 
 
 def list_invited_by(actor: Actor) -> Sequence[Invitation]:

@@ -11,7 +11,7 @@ from govern.extensions import db
 from govern.kernel.actor import STAFF_ROLES, Actor, Capacity, Role
 from govern.kernel.texts import fold
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.validity import has_left, stands_on, valid_on
+from govern.people.accounts.queries.validity import has_left, in_office_on, stands_on, valid_on
 from govern.people.accounts.rules.appointments import Awaits
 from govern.people.bodies.models import Seat
 from govern.people.members.models import Member
@@ -42,16 +42,21 @@ def list_seat_holders(
 ) -> Sequence[Row[Appointment, User]]:
     """Appointments to these seats that hold on ``day`` with their people, by seat and then by who came first.
 
-    ``coming``: also those that begin later.
+    Some may not have accepted yet: ask ``awaits`` before writing to them. ``coming``: also those that begin later.
     """
     later = and_(Appointment.valid_from > day, Appointment.ended_at.is_(None))
     statement = (
         select(Appointment, User)
         .join(Appointment.user)
-        .where(Appointment.seat_id.in_(seat_ids), or_(valid_on(day), later) if coming else valid_on(day))
+        .where(Appointment.seat_id.in_(seat_ids), or_(in_office_on(day), later) if coming else in_office_on(day))
         .order_by(Appointment.seat_id, Appointment.id)
     )
     return db.session.execute(statement).all()
+
+
+def list_acting_holders(seat_ids: Collection[int], day: date) -> list[tuple[Appointment, User]]:
+    """Return those holders of these seats who have accepted, and so may read and act."""
+    return [(post, user) for post, user in list_seat_holders(seat_ids, day) if post.awaits is None and user.active]
 
 
 def list_holders(roles: Collection[Role], day: date, *, department_id: int | None = None) -> Sequence[User]:

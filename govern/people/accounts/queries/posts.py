@@ -10,7 +10,7 @@ from govern.database import Folded
 from govern.extensions import db
 from govern.kernel.actor import VOTING_ROLES, Capacity, Role
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.validity import stands_on, valid_on
+from govern.people.accounts.queries.validity import in_office_on, stands_on, ties_to_member, valid_on
 from govern.people.accounts.rules.deputies import is_deputy
 from govern.people.bodies.models import Seat
 
@@ -43,7 +43,7 @@ def list_members_of(people: Collection[int], day: date) -> Sequence[Row[int, int
     """Return (person, member) for each appointment by which one of ``people`` acts for a member on ``day``."""
     statement = (
         select(Appointment.user_id, Appointment.member_id)
-        .where(Appointment.user_id.in_(people), Appointment.member_id.is_not(None), valid_on(day))
+        .where(Appointment.user_id.in_(people), ties_to_member(), in_office_on(day))
         .order_by(Appointment.id)
     )
     return db.session.execute(statement).all()
@@ -59,8 +59,8 @@ def sitting(day: date) -> Select[int, int | None]:
     statement = (
         select(Seat.id.label("seat_id"), func.coalesce(post.member_id, Seat.member_id).label("member_id"))
         .select_from(Seat)
-        .outerjoin(Appointment, and_(Appointment.seat_id == Seat.id, valid_on(day)))
-        .outerjoin(post, and_(post.user_id == Appointment.user_id, post.member_id.is_not(None), valid_on(day, post)))
+        .outerjoin(Appointment, and_(Appointment.seat_id == Seat.id, in_office_on(day)))
+        .outerjoin(post, and_(post.user_id == Appointment.user_id, ties_to_member(post), in_office_on(day, post)))
     )
     return statement.distinct()
 
@@ -84,6 +84,14 @@ def list_posts_of(user_id: int, day: date, roles: Collection[Role] = VOTING_ROLE
         .order_by(Appointment.id)
     )
     return db.session.scalars(statement).all()
+
+
+def list_ties_of(user_id: int, day: date) -> Sequence[Appointment]:
+    """Return the appointments through which a conflict of interest reaches a person, who may not have accepted yet."""
+    is_tie = or_(Appointment.seat_id.is_not(None), ties_to_member())
+    return db.session.scalars(
+        select(Appointment).where(Appointment.user_id == user_id, is_tie, in_office_on(day))
+    ).all()
 
 
 def list_liaison_posts(day: date) -> Sequence[Appointment]:

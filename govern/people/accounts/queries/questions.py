@@ -54,6 +54,12 @@ def list_asked(user_id: int) -> list[tuple[Appointment, str]]:
     return [(appointment, label) for appointment, label in held if appointment.awaits is Awaits.PERSON]
 
 
+def has_accepted_nothing(user_id: int) -> bool:
+    """Tell whether all of a person's appointments still wait, so that nothing has confirmed their address."""
+    held = list_held(user_id, today_here())
+    return bool(held) and all(appointment.awaits for appointment, _label in held)
+
+
 def list_confirmers(member_id: int) -> list[User]:
     """Return who can confirm an appointment for the member: its delegate and administrators, unless they are staff."""
     staff = list_staff()

@@ -13,7 +13,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.validity import GONE, has_left, stands_on
+from govern.people.accounts.queries.validity import GONE, has_left, is_registered, stands_on
 from govern.people.accounts.rules.names import seat_label
 from govern.people.bodies.models import Body, Seat
 from govern.people.members.models import Member, StatusChange
@@ -60,7 +60,8 @@ def list_terms(  # noqa: PLR0913 - its filters
 
     Who presides over a body has its seat in two roles: that is one term. ``awaited`` adds those that wait to be agreed.
     """
-    counts: ColumnElement[bool] = Appointment.awaits.is_(None)
+    # An appointment that was declined or withdrawn before its holder accepted is no term.
+    counts = or_(Appointment.awaits.is_(None), and_(is_registered(), Appointment.ended_at.is_(None)))
     if awaited:
         counts = or_(counts, stands_on(today_here()))
     wanted: dict[Any, Any] = {Appointment.member_id: member_id, Appointment.user_id: user_id, Seat.body_id: body_id}

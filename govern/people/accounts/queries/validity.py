@@ -1,4 +1,4 @@
-"""When an appointment gives its rights, as SQL conditions. They end when its member leaves the cluster."""
+"""When an appointment counts and when it gives its rights, as SQL conditions. Both end when its member leaves."""
 
 from datetime import date
 from functools import lru_cache
@@ -7,7 +7,9 @@ from typing import Any
 from sqlalchemy import ColumnElement, Select, String, and_, case, exists, func, literal_column, or_, select
 from sqlalchemy.orm import aliased
 
+from govern.kernel.actor import Role
 from govern.people.accounts.models import Appointment
+from govern.people.accounts.rules.appointments import Awaits
 from govern.people.bodies.models import Seat
 from govern.people.members.models import Member, StatusChange
 
@@ -76,6 +78,26 @@ def valid_on(day: date, post: Any = Appointment) -> ColumnElement[bool]:
     return and_(agreed_on(day, post), ~lost_by(day, post))
 
 
+def is_registered(post: Any = Appointment) -> ColumnElement[bool]:
+    """Condition: the appointment waits for nobody, or only for its holder."""
+    return or_(post.awaits.is_(None), post.awaits == Awaits.PERSON, post.awaits == Awaits.INVITATION)
+
+
+def in_office_on(day: date, post: Any = Appointment) -> ColumnElement[bool]:
+    """Condition: the office counts on ``day``, accepted or not. Reading and acting go by ``valid_on`` instead."""
+    return and_(stands_on(day, post), post.valid_from <= day, is_registered(post), ~lost_by(day, post))
+
+
+def ties_to_member(post: Any = Appointment) -> ColumnElement[bool]:
+    """Condition: the appointment makes its holder one of the member's people, for seats and conflicts of interest.
+
+    Before it is accepted only a delegate's does. A member gives the other roles by itself, and could otherwise pass its
+    conflicts to anybody on the board by inviting them.
+    """
+    is_invited_delegate = and_(post.role == Role.DELEGATE, post.awaits == Awaits.PERSON)
+    return and_(post.member_id.is_not(None), or_(post.awaits.is_(None), is_invited_delegate))
+
+
 _VACATING = Member.__table__.alias(), aliased(Appointment), aliased(Appointment), Member.__table__.alias()
 
 
@@ -90,7 +112,7 @@ def seat_fell_vacant(day: Any, post: Any) -> ColumnElement[bool]:
         acted.user_id == post.user_id,
         acted.member_id == gone.c.id,
         acted.valid_from < gone.c.left_on,
-        acted.awaits.is_(None),
+        ties_to_member(acted),
         stands_on(gone.c.left_on, acted),
     )
     acts_still = exists().where(

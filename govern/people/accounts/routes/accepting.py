@@ -8,11 +8,12 @@ from werkzeug.wrappers import Response
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import shown
 from govern.people.accounts import keys
-from govern.people.accounts.actions.login import INVITATION, switch_capacity
+from govern.people.accounts.actions.login import switch_capacity
 from govern.people.accounts.actions.mails import ROLE_NAMES, post_text
 from govern.people.accounts.actions.people import accept_invitation, agree, refuse
 from govern.people.accounts.forms import AcceptForm, RefusalForm, secret
-from govern.people.accounts.models import Appointment
+from govern.people.accounts.models import Appointment, SignInLink
+from govern.people.accounts.queries.invited import list_invitations_of
 from govern.people.accounts.queries.mailboxes import shares_mailbox
 from govern.people.accounts.queries.people import get_appointment
 from govern.people.accounts.queries.questions import Question, get_question
@@ -22,7 +23,7 @@ from govern.people.accounts.routes.blueprint import bp, people_bp
 from govern.people.accounts.routes.session import candidate_of, first_step_done, home
 from govern.people.accounts.rules.access import may_answer_appointment
 from govern.people.accounts.rules.appointments import Awaits
-from govern.people.accounts.rules.sign_in import SHORTEST_PASSWORD, check_password
+from govern.people.accounts.rules.sign_in import INVITATION, SHORTEST_PASSWORD, check_password
 from govern.services.cluster.queries import today_here
 from govern.web import acting
 from govern.web.access import actor, allow, public
@@ -38,15 +39,27 @@ def _invitation_page(token: str, form: AcceptForm | None) -> Response:
     post = ""
     if found.appointment_id:
         post = post_text(get_appointment(found.appointment_id))
+    others = _name_other_appointments(found)
+    form = form or AcceptForm(formdata=None, obj=found.user, also=list(others))
+    form.also.offer(others)
     return page(
         "accounts/invitation.html",
-        form=form or AcceptForm(formdata=None, obj=found.user),
+        form=form,
         token=token,
         person=found.user,
         post=post,
         shortest=SHORTEST_PASSWORD,
         shared=shares_mailbox(found.user),
     )
+
+
+def _name_other_appointments(link: SignInLink) -> dict[str, str]:
+    """Return, by id, what the invitation covers besides the appointment that it was sent for."""
+    if link.appointment_id is None:
+        return {}
+    return {
+        str(post.id): post_text(post) for post in list_invitations_of(link.user_id) if post.id != link.appointment_id
+    }
 
 
 @bp.get("/invitations/", defaults={"token": ""})
@@ -62,7 +75,7 @@ def invitation(token: str) -> Response:
         hashed = _chosen_hash(form, token)
     if form.errors:
         return _invitation_page(token, form)
-    used = accept_invitation(token, name=text_value(form.name), hashed=hashed)
+    used = accept_invitation(token, name=text_value(form.name), hashed=hashed, also=form.also.data or ())
     if used is None:
         return _invitation_page(token, None)
     user, capacity_key = used

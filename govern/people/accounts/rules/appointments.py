@@ -22,6 +22,8 @@ class Awaits(StrEnum):
 
 AGREED_FIRST = frozenset({Awaits.MEMBER, Awaits.SECRETARIAT})
 """Whoever else is concerned is told once these have agreed."""
+UNACCEPTED = (Awaits.PERSON, Awaits.INVITATION)
+"""Only the holder has yet to accept, so the office already counts for rolls, notices and tasks."""
 KIND_OF = {
     Role.DELEGATE: Capacity.MEMBER,
     Role.ALTERNATE: Capacity.MEMBER,

@@ -10,6 +10,8 @@ LINK_LIFETIME = timedelta(minutes=15)
 # Whoever has this many unused links that are younger than this is sent no more: each of them still works for a while.
 LINKS_AT_ONCE = 3
 LINKS_WINDOW = timedelta(minutes=10)
+INVITATION = "invitation"
+"""The purpose of a link that opens an account."""
 INVITATION_LIFETIME = timedelta(days=14)
 BALLOT_LINK_LIFETIME = timedelta(days=7)
 SESSION_LIFETIME = timedelta(days=14)

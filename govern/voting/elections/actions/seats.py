@@ -12,6 +12,7 @@ from govern.people.accounts.actions.announcements import tell_ended
 from govern.people.accounts.actions.people import add_user, appoint, ask_or_tell, end_appointment
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.mailboxes import find_person
+from govern.people.accounts.queries.questions import has_accepted_nothing
 from govern.people.accounts.rules.appointments import Awaits
 from govern.people.accounts.rules.names import looks_like_email
 from govern.people.bodies.models import Seat
@@ -185,6 +186,8 @@ def _appoint(actor: Actor, decision: Decision, place: Place, seat: Seat) -> tupl
     if person is None:
         person = _open_account(actor, place.option)
         # Accepting proves that the address is right.
+        awaits = Awaits.PERSON
+    elif has_accepted_nothing(person.id):
         awaits = Awaits.PERSON
     bench = get_bench(seat.body_id, today_here())
     check_owner(bench, person, seat)

@@ -37,10 +37,10 @@ from sqlalchemy import (
 )
 
 from govern.extensions import db
-from govern.kernel.actor import Actor, Capacity, Role
+from govern.kernel.actor import Actor, Capacity
 from govern.people.accounts.models import Appointment
-from govern.people.accounts.queries.posts import list_posts_of, sitting
-from govern.people.accounts.queries.validity import valid_on
+from govern.people.accounts.queries.posts import list_ties_of, sitting
+from govern.people.accounts.queries.validity import in_office_on
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.rules import BodyKind
 from govern.people.interests.models import Interest
@@ -171,7 +171,7 @@ def _repeated_with_conflicts() -> Select[int]:
 
 def seat_holder(user_id: int, body_id: int) -> Actor:
     """Build the actor that the recipient of a mail would be in a seat of this body, to ask what the mail may quote."""
-    posts = list_posts_of(user_id, today_here(), tuple(Role))
+    posts = list_ties_of(user_id, today_here())
     seats = frozenset(post.seat_id for post in posts if post.seat_id)
     members = frozenset(post.member_id for post in posts if post.member_id)
     if not members:
@@ -305,7 +305,7 @@ def _select_ties_and_subjects(day: date) -> Select[*tuple[Any, ...]]:
     tie = ties.alias("tie")
     rival = ties.alias("rival")
     people_in_seat = (
-        select(Appointment.user_id).where(Appointment.seat_id == line.c.seat_id, valid_on(day)).correlate(line)
+        select(Appointment.user_id).where(Appointment.seat_id == line.c.seat_id, in_office_on(day)).correlate(line)
     )
     is_partner = and_(tie.c.kind == InterestKind.PARTNER, rival.c.member_id == tie.c.with_member_id)
     shares = select(func.coalesce(func.sum(SubjectShare.minor), 0)).where(SubjectShare.subject_id == Subject.id)

@@ -7,6 +7,7 @@ from sqlalchemy import ColumnElement, FromClause, Select, and_, exists, false, o
 from govern.database import start_of_day_here
 from govern.kernel.actor import Actor, Capacity
 from govern.people.accounts.models import Appointment
+from govern.people.accounts.queries.validity import is_registered, ties_to_member
 from govern.people.bodies.models import Seat
 from govern.people.interests.models import InterestConfirmation, InterestDuty
 from govern.voting.bylaws.rules.roll import ElectorKind
@@ -60,10 +61,11 @@ _OFF_ROLL = Conflict.__table__.alias("off_roll")
 
 
 def _holds_during_vote(post: FromClause) -> ColumnElement[bool]:
-    """Return the condition that an appointment is accepted and holds on some day between opening and closing."""
+    """Return the condition that an appointment counts on some day between opening and closing."""
     return and_(
         post.c.ended_at.is_(None),
-        post.c.awaits.is_(None),
+        # The hand of somebody who has not accepted can be recorded too.
+        or_(ties_to_member(post.c), and_(post.c.member_id.is_(None), is_registered(post.c))),
         start_of_day_here(post.c.valid_from) < _VOTE.c.closes_at,
         or_(post.c.valid_to.is_(None), post.c.valid_to >= _VOTE.c.record_date),
     )

@@ -18,6 +18,7 @@ from govern.kernel import clock
 from govern.kernel.actor import VOTING_ROLES
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.validity import lost_by, stands_on
+from govern.people.accounts.rules.appointments import Awaits
 from govern.people.accounts.rules.sign_in import SESSION_LIFETIME
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.rules import BodyKind
@@ -36,14 +37,22 @@ SIGNS = (SIGNED_IN, ADDRESS_CONFIRMED, "meeting.answered", "ballot.cast", "marks
 
 @dataclass(frozen=True, slots=True)
 class Unreached:
-    """Somebody who has not responded. ``since``: the day of the first call that they missed."""
+    """Somebody who has not responded. ``since``: the day of the first call that they missed; None if uninvited."""
 
     user: User
-    since: date
+    since: date | None
 
 
 def list_unreached(body_id: int | None = None) -> list[Unreached]:
-    """Return, by name, the voters of a body, or of any, who have missed several calls to vote in a row."""
+    """Return the voters of a body, or of any, whom nobody has invited yet, and then those who stay silent."""
+    never_invited = _select_voters(body_id).where(Appointment.awaits == Awaits.INVITATION)
+    uninvited = db.session.scalars(select(User).where(User.id.in_(never_invited)).order_by(Folded(User.name))).all()
+    silent = [person for person in _list_silent(body_id) if person.user not in uninvited]
+    return [Unreached(user, since=None) for user in uninvited] + silent
+
+
+def _list_silent(body_id: int | None) -> list[Unreached]:
+    """Return, by name, those who have missed several calls to vote in a row."""
     opened = select(Vote.id, Vote.secret, Vote.opens_at, Vote.closes_at, Vote.withdrawn_at)
     votes = db.session.execute(opened.where(Vote.opens_at.is_not(None), Vote.closes_at.is_not(None))).all()
     now = clock.now()

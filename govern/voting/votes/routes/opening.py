@@ -15,7 +15,7 @@ from govern.counting.electors import Elector
 from govern.counting.motion import count_motion
 from govern.finance.dues.queries.accounts import list_late
 from govern.finance.dunning.queries import bank_known_until
-from govern.people.accounts.queries.people import list_invited
+from govern.people.accounts.queries.people import list_invited, list_seat_holders
 from govern.people.members.rules.admission import SUBJECT as ADMISSION
 from govern.services.cluster.queries import list_departments, today_here
 from govern.voting.bylaws.queries.profiles import as_shown, bylaw_of
@@ -285,10 +285,20 @@ def _remark_on_arrears(planned: Opening) -> list[Remark]:
 
 
 def _remark_on_missing_delegates(planned: Opening) -> list[Remark]:
-    """Warn of members that have a vote but no person to cast it."""
+    """Warn of members and seats that have a vote but no person who can cast it yet."""
     without = list_without_voter(_list_voting_lines(planned), planned.day)
     if not without:
         return []
+    if without[0].seat_id:
+        title = ngettext(
+            "%(num)s seat holder has not accepted yet", "%(num)s seat holders have not accepted yet", len(without)
+        )
+        holders = list_seat_holders([line.seat_id or 0 for line in without], planned.day)
+        advice = _(
+            "Their seats count, and they can vote once they have accepted: %(names)s.",
+            names=formats.current().value([user.name for _post, user in holders]),
+        )
+        return [Remark(title, advice)]
     invited = list_invited({line.member_id for line in without if line.member_id}, planned.day)
     found = []
     if names := [line.label for line in without if line.member_id in invited]:
