@@ -46,7 +46,9 @@ NAVIGATION = (
     NavEntry(lambda: _("Dues"), "wallet", "dues.index", may_read_ledger, "money", count_key="dues"),
     NavEntry(lambda: _("Dues"), "wallet", "dues.totals", may_read_only_totals, "money"),
     NavEntry(lambda: _("Bank"), "banknote", "banking.index", may_read_bank, "money", count_key="bank"),
-    NavEntry(lambda: _("Books"), "scale", "ledger.index", may_read_books, "money", extra=Extra.BOOKS),
+    NavEntry(
+        lambda: _("Books"), "scale", "ledger.index", may_read_books, "money", count_key="books", extra=Extra.BOOKS
+    ),
     NavEntry(
         lambda: _("Promises"),
         "coins",

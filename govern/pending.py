@@ -3,12 +3,15 @@
 Home lists them, the weekly summary mails them, and the menu counts them.
 """
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from datetime import date, datetime
 from enum import Enum, auto
 
-from govern.hooks import Signal
+from sqlalchemy import ColumnElement, Executable, select
+
+from govern.database.statements import build_once, fetch_rows
+from govern.hooks import KeyedSlot, Signal
 from govern.kernel.actor import Actor
 from govern.kernel.links import Link
 
@@ -60,3 +63,31 @@ class PendingItem:
 
 pending_items: Signal[[Actor, date], Iterable[PendingItem]] = Signal()
 """Asks each package what waits for an actor today."""
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class RareItems:
+    """To-do items of which there are usually none. One statement asks for all such kinds whether there are any."""
+
+    concerns: Callable[[Actor], bool]
+    any_waits: ColumnElement[bool]
+    """The same for everybody on every day. ``list_items`` is called only while it holds."""
+    list_items: Callable[[Actor, date], Iterable[PendingItem]]
+
+
+rare_items: KeyedSlot[str, RareItems] = KeyedSlot()
+
+
+def list_rare_items(actor: Actor, today: date) -> Iterator[PendingItem]:
+    sources = tuple(source for source in rare_items.all().values() if source.concerns(actor))
+    if not sources:
+        return
+    [answers] = fetch_rows(_select_which_wait(sources))
+    for source, any_waits in zip(sources, answers, strict=True):
+        if any_waits:
+            yield from source.list_items(actor, today)
+
+
+@build_once
+def _select_which_wait(sources: tuple[RareItems, ...]) -> Executable:
+    return select(*(source.any_waits for source in sources))

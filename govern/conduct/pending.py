@@ -14,7 +14,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.pending import PendingItem, PendingKind
+from govern.pending import PendingItem, PendingKind, RareItems
 
 CASE = PendingKind(
     name="case",
@@ -30,15 +30,11 @@ CASE = PendingKind(
 CASE_WITHOUT_HANDLER = PendingKind(name="case_unkept", menu_entry="cases", icon="scale", action=_("See why"))
 
 
-def list_pending_items(actor: Actor, today: date) -> Iterator[PendingItem]:
+def _list_cases(actor: Actor, today: date) -> Iterator[PendingItem]:
     """Yield a to-do item for each case that waits for the actor.
 
     It names only the number, as cases are confidential.
     """
-    [(any_case_waits,)] = fetch_rows(_select_any_waiting())
-    if not any_case_waits:
-        # This is the usual answer, and it spares the long query of who may read which case.
-        return
     for own_case in fetch_rows(_select_own_turn(actor, today)):
         yield PendingItem(
             CASE,
@@ -51,9 +47,7 @@ def list_pending_items(actor: Actor, today: date) -> Iterator[PendingItem]:
         yield PendingItem(CASE_WITHOUT_HANDLER, _("A case needs somebody else to handle it"), link_to("conduct.index"))
 
 
-@build_once
-def _select_any_waiting() -> Select[bool]:
-    return select(exists().where(Case.waits_for > ""))
+WAITING_CASES = RareItems(lambda _actor: True, exists().where(Case.waits_for > ""), _list_cases)
 
 
 @build_once

@@ -14,14 +14,14 @@ from govern.conduct.handlers import (
     tie_accused,
 )
 from govern.conduct.holdings import list_holdings
-from govern.conduct.pending import list_pending_items
+from govern.conduct.pending import WAITING_CASES
 from govern.conduct.queries.cases import has_cases
 from govern.conduct.queries.editions import is_cited
 from govern.conduct.queries.verification import check_cases
 from govern.conduct.routes.blueprint import bp
 from govern.conduct.routes.search import find_cases
 from govern.overview.signals import confidential_holdings, searches
-from govern.pending import pending_items
+from govern.pending import rare_items
 from govern.people.accounts.signals import roles_changed
 from govern.people.interests.signals import interest_declared
 from govern.people.members.signals import merger_changed, sanctioned, standing_changed
@@ -48,4 +48,4 @@ def register(app: Flask) -> None:
     edition_cited.connect(app, is_cited)
     declared.connect(app, follow_decision)
     annulled.connect(app, follow_annulment)
-    pending_items.connect(app, list_pending_items)
+    rare_items.fill(app, {"case": WAITING_CASES})

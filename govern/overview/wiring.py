@@ -24,6 +24,7 @@ from govern.overview.routes.packs import PACK_MAKERS
 from govern.overview.routes.setup import find_next_page
 from govern.overview.routes.shelf import SHELF
 from govern.overview.routes.summaries import send_summaries
+from govern.pending import list_rare_items, pending_items
 from govern.people.members.handlers import decide_application
 from govern.people.members.signals import admission_proposer, shortfall
 from govern.services.attachments.signals import holders
@@ -39,6 +40,7 @@ from govern.voting.votes.signals import annulled, declared
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
+    pending_items.connect(app, list_rare_items)
     next_setup_page.fill(app, find_next_page)
     makers.fill(app, ACCOUNTS_MAKERS | PACK_MAKERS)
     holders.fill(app, HOLDERS | {"body": SHELF})

@@ -17,13 +17,24 @@ from govern.paper_decisions.signals import DraftKind, draft_kinds
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.reviews.models import Review
+from govern.services.attachments.models import Attachment
 from govern.services.cluster.queries import day_here
 from govern.tasks.models import Task
+from govern.voting.bylaws.actions.paper_votes import MINUTES
 from govern.voting.bylaws.models import PaperVote
 from govern.voting.votes.models import Decision, Motion, PaperDecision, RegisterAct, Vote
 from govern.voting.votes.queries.lists import is_outside_body
 
 _WAITS = PaperVote.settled_at.is_(None)
+_later = Attachment.__table__.alias()
+_HAS_MINUTES = exists().where(
+    Attachment.on_kind == MINUTES,
+    Attachment.on_id == PaperVote.id,
+    Attachment.taken_at.is_(None),
+    ~exists().where(_later.c.earlier_id == Attachment.id),
+)
+LACKS_MINUTES = _WAITS & ~PaperVote.earlier & ~_HAS_MINUTES
+READY_TO_CONFIRM = _WAITS & (PaperVote.earlier | _HAS_MINUTES)
 
 
 def get_draft_kind(name: str) -> DraftKind:

@@ -4,9 +4,13 @@ from flask import Flask
 
 from govern.paper_decisions.handlers.tariffs import TARIFF_DRAFT
 from govern.paper_decisions.handlers.voting_rules import VOTING_RULE
+from govern.paper_decisions.pending import MINUTES_TO_ADD
 from govern.paper_decisions.routes.blueprint import bp
 from govern.paper_decisions.routes.confirming import MINUTES
+from govern.paper_decisions.second_person import PAPER_UNDO, PAPER_VOTE
 from govern.paper_decisions.signals import draft_kinds
+from govern.pending import rare_items
+from govern.second_person import add_request_kinds
 from govern.services.attachments.signals import holders
 
 
@@ -14,3 +18,5 @@ def register(app: Flask) -> None:
     app.register_blueprint(bp)
     holders.fill(app, {"paper_vote": MINUTES})
     draft_kinds.fill(app, {"rule": VOTING_RULE, "tariff": TARIFF_DRAFT})
+    rare_items.fill(app, {"paper_minutes": MINUTES_TO_ADD})
+    add_request_kinds(app, PAPER_VOTE, PAPER_UNDO)

@@ -48,12 +48,6 @@ def tell_new_key(actor: Actor, earlier: RecoveryKey | None) -> None:
     _tell(readers, f"key-made:{clock.now().isoformat()}", _("There is a new recovery key"), text)
 
 
-def ask_to_accept(actor: Actor, faults: Collection[str], reason: str, readers: Iterable[User]) -> None:
-    text = _("%(name)s proposes accepting these errors in the record as they are.", name=actor.signature)
-    subject = _("Will you accept errors in the record?")
-    _tell(readers, f"findings-proposed:{clock.now().isoformat()}", subject, [text, *_describe(faults, reason)])
-
-
 def tell_answer(actor: Actor, faults: Collection[str], reason: str, *, accepted: bool) -> None:
     if accepted:
         subject = _("Errors in the record have been accepted")
@@ -62,14 +56,19 @@ def tell_answer(actor: Actor, faults: Collection[str], reason: str, *, accepted:
         subject = _("Errors in the record have not been accepted")
         text = _("%(name)s has refused to accept these errors in the record.", name=actor.signature)
     readers = _holders((*OVERSEERS, Role.ADMIN))
-    _tell(readers, f"findings-answered:{clock.now().isoformat()}", subject, [text, *_describe(faults, reason)])
+    _tell(
+        readers,
+        f"findings-answered:{clock.now().isoformat()}",
+        subject,
+        [text, list_faults(faults), Quote(reason, _("Reason"))],
+    )
 
 
-def _describe(faults: Collection[str], reason: str) -> list[Part]:
+def list_faults(faults: Collection[str]) -> Listing:
     lines = [str(fault) for fault in faults][:MOST_LISTED]
     if len(faults) > MOST_LISTED:
         lines.append(_("%(number)s more", number=len(faults) - MOST_LISTED))
-    return [Listing([Item(line) for line in lines]), Quote(reason, _("Reason"))]
+    return Listing([Item(line) for line in lines])
 
 
 def _holders(roles: Collection[Role]) -> list[User]:

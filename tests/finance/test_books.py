@@ -29,7 +29,7 @@ from govern.finance.ledger.queries.periods import closed_through, points_of_book
 from govern.finance.ledger.rules.chart import BANK, OPENING_BALANCES, RECEIVABLES, AccountKind, FundKind
 from govern.finance.ledger.rules.entries import LegDraft
 from govern.kernel.actor import SYSTEM, Capacity, Role
-from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
+from govern.kernel.errors import InputError, RuleBrokenError
 from tests.support import factories
 from tests.support.client import refused_by_database
 
@@ -239,12 +239,12 @@ def test_a_closing_changes_only_by_two_persons(two):
     )
     refused(f"UPDATE closing SET last_on = '2024-12-31' WHERE id = {closing.id}", "only by being reopened")
     refused(f"UPDATE closing SET reopened_at = '2026-01-01' WHERE id = {closing.id}", "two_persons")
-    with pytest.raises(RuleBrokenError, match="Nobody has asked"):
+    with pytest.raises(RuleBrokenError, match="No request"):
         reopen_period(treasurer, closing)
     with pytest.raises(InputError, match="Say why"):
         ask_reopening(staff, closing, reason=" ")
     ask_reopening(staff, closing, reason="An invoice was forgotten")
-    with pytest.raises(NotAllowedError, match="Another person"):
+    with pytest.raises(RuleBrokenError, match="second person"):
         reopen_period(staff, closing)
     reopen_period(treasurer, closing)
     db.session.commit()

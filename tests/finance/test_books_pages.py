@@ -20,7 +20,7 @@ from govern.kernel.clock import at_local, frozen_at
 from govern.people.accounts.models import User
 from tests.support import factories
 from tests.support.factories import ZONE
-from tests.support.pages import is_empty
+from tests.support.pages import flashed, is_empty
 
 DAY = date(2025, 5, 2)
 HEAD = {"booked_on": "2026-11-19", "text": "Paper", "document": "Receipt 12"}
@@ -202,7 +202,7 @@ def test_a_period_is_closed_by_one_and_reopened_by_two(app, keys):
     assert "person will decide" in treasurer.get(f"/ledger/closings/{key}/reopen").text
     assert treasurer.post(f"/ledger/closings/{key}/ask", data={}).status_code == 422
     assert treasurer.post(f"/ledger/closings/{key}/ask", data={"reason": "Forgot one"}).status_code == 303
-    assert treasurer.post(f"/ledger/closings/{key}/reopen").status_code == 403
+    assert flashed(treasurer.post(f"/ledger/closings/{key}/reopen", follow_redirects=True), "warn")
     assert "Reopen the period" in staff.get("/ledger/closings").text
     assert staff.post(f"/ledger/closings/{key}/reopen").status_code == 303
     assert "Reopened" in treasurer.get("/ledger/closings").text

@@ -19,7 +19,7 @@ from govern.finance.dues.queries.invoices import list_instalments
 from govern.finance.dues.rules.declarations import ReliefKind, RequestState
 from govern.finance.invoices.queries.invoices import find_live_invoice
 from govern.kernel.actor import Actor, Capacity, Role
-from govern.kernel.errors import NotAllowedError, RuleBrokenError
+from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts.queries.people import get_user
 from govern.people.members.actions.status import move_member
 from govern.people.members.rules.status import MemberStatus
@@ -65,7 +65,7 @@ def test_a_plan_restores_the_vote_once_two_persons_agreed(late):
         3999_99,
         date(2027, 2, 1),
     )
-    with pytest.raises(NotAllowedError):
+    with pytest.raises(RuleBrokenError):
         approve_relief(STAFF, relief)
     assert not standing_of(member.id, ON).good
     approve_relief(OTHER, relief)

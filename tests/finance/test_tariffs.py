@@ -40,7 +40,7 @@ from govern.finance.dues.rules.declarations import DeclarationState, ReliefKind
 from govern.finance.dues.rules.standing import HELD
 from govern.finance.invoices.queries.invoices import find_live_invoice
 from govern.kernel.actor import SYSTEM
-from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
+from govern.kernel.errors import InputError, RuleBrokenError
 from govern.people.members.actions.mergers import merge_member
 from tests.support import factories
 from tests.support.dues import OTHER, STAFF, on_day
@@ -219,7 +219,7 @@ def test_a_relief_needs_a_second_person_and_lowers_the_assessment(at_d, cluster)
     member = cluster[0]["M12"]
     days = {"valid_from": date(2027, 1, 1), "valid_to": date(2027, 12, 31)}
     relief = propose_relief(STAFF, member, kind=ReliefKind.REDUCTION, percent=25, reason="Lost its ward", **days)
-    with pytest.raises(NotAllowedError, match="second person"):
+    with pytest.raises(RuleBrokenError, match="second person"):
         approve_relief(STAFF, relief)
     approve_relief(OTHER, relief)
     kind = propose_relief(STAFF, cluster[0]["M23"], kind=ReliefKind.IN_KIND, reason="Hosts the assembly", **days)

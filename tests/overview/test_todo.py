@@ -19,6 +19,7 @@ from govern.people.accounts.models import Appointment, User
 from govern.people.installation.models import ServerEvent
 from govern.people.installation.rules.alarms import Event
 from govern.people.members.models import Licence, Member
+from govern.second_person import request_kinds
 from govern.services.notifications.models import Mail, SummaryReader
 from govern.tasks.actions.tasks import assign_task
 from tests.arch.conftest import PERSONAS, appointment_of
@@ -294,7 +295,7 @@ def test_the_number_of_statements_is_bounded(at_d):
 
 
 def test_every_kind_has_a_name_of_its_own_and_an_entry_in_the_menu(lite_app):
-    kinds = set()
+    kinds = {kind.todo for kind in request_kinds.all().values()}
     for name, module in list(sys.modules.items()):
         if name.startswith("govern.") and name.endswith(".pending"):
             kinds |= {value for value in vars(module).values() if isinstance(value, PendingKind)}

@@ -31,7 +31,7 @@ def numbers():
 @pytest.mark.slow
 def test_an_earlier_decision_counts_once_another_person_confirms_it(clerk, second, member):
     page = enter(clerk, text="The lighthouse is rented.", minutes=b"Item 7.").location
-    assert "Another person" in press(clerk, page, "confirm")
+    assert "second person" in press(clerk, page, "confirm")
     assert (numbers(), member.get(page).status_code) == ([], 403)
     assert press(second, page, "confirm") == ""
     for address in ("/", "/decisions", PAGE, f"{PAGE}/dossier", "/search?q=lighthouse", "/decisions/export?file=csv"):
@@ -64,9 +64,9 @@ def test_a_later_vote_replaces_it_and_then_it_cannot_be_undone(clerk, second, vo
 @pytest.mark.slow
 def test_undoing_takes_two_people_and_frees_the_number(clerk, second):
     page = record(clerk, second)
-    assert "another agrees" in press(second, page, "undo")
+    assert "No request" in press(second, page, "undo")
     press(clerk, page, "undo-request")
-    assert "another agrees" in press(clerk, page, "undo")
+    assert "second person" in press(clerk, page, "undo")
     assert leads_to(second.get("/"), page)
     assert "seat moves" in clerk.get("/search?q=Porto").text
     assert press(second, page, "undo") == ""

@@ -154,7 +154,7 @@ def test_an_account(lite_app, house):
         assert browser.post(urlsplit(mail.button).path).status_code == 303
 
 
-@pytest.mark.reads_back("mail:lost", "mail:rescue", "mail:rescue-asked", "mail:rescue-due")
+@pytest.mark.reads_back("mail:lost", "mail:rescue-asked", "mail:rescue-due")
 def test_a_lost_authenticator(house):
     box = Mailbox()
     samir = factories.staff("Samir Okoye")
@@ -164,7 +164,7 @@ def test_a_lost_authenticator(house):
     mail.says("Delegate M01")
     assert mail.button.endswith(f"/people/{house.marta.id}/second-step")
     request = ask_rescue(house.staff, house.marta, reason="I called her")
-    box.one("rescue", to=samir.email).says("Petra Lund", "Delegate M01", "I called her")
+    box.one("second-person-asked", to=samir.email).says("Petra Lund", "Delegate M01", "I called her")
     box.one("rescue-asked", to=house.marta.email).says("Petra Lund")
     confirm_rescue(factories.actor_of(samir, Capacity.STAFF, Role.SECRETARIAT), request)
     assert request.due_at == D + timedelta(days=1)

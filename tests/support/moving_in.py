@@ -59,11 +59,11 @@ def stored(model):
 
 
 def mails_after_work():
-    """The keys of all mails, once the worker has done what is due."""
+    """The keys of all mails but those between the two people who record, once the worker has done what is due."""
     db.session.commit()
     for _round in range(2):
         assert run_round(current_app._get_current_object()) == []
-    return [mail.key for mail in stored(Mail)]
+    return [mail.key for mail in stored(Mail) if not mail.key.startswith("second-person-")]
 
 
 def faults_of_check():

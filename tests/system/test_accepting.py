@@ -66,7 +66,7 @@ def accept_all(house):
     work()
 
 
-@pytest.mark.reads_back("mail:system-findings-proposed", "mail:system-findings-answered")
+@pytest.mark.reads_back("mail:system-findings-answered")
 def test_it_takes_both_and_stays_visible(house):
     box = Mailbox()
     past_govern(RENAMED)
@@ -75,7 +75,7 @@ def test_it_takes_both_and_stays_visible(house):
     assert fault not in house.chair.get(SYSTEM).text
     assert propose(house).status_code == 303
     assert faults() == [fault]
-    box.one("system-findings-proposed", to=house.users["chair"].email).says("Ada Keller", fault, REASON)
+    box.one("second-person-asked", to=house.users["chair"].email).says("Ada Keller", fault, REASON)
 
     assert answer(house.chair).status_code == 303
     box.one("system-findings-answered", to=house.users["auditor"].email).says("Clara Stein", "has agreed", fault)

@@ -213,7 +213,7 @@ def test_the_second_person_confirms_the_minutes_that_it_has_seen(clerk, second):
     page = send_rule(clerk, "3/4", "paper").location
     add_minutes(clerk, newest(PaperVote).id)
     for changed, expected in ((True, "2/3"), (False, "3/4")):
-        (seen,) = lxml.html.fromstring(second.get(page).text).xpath("//input[@name='seen']/@value")
+        seen = lxml.html.fromstring(second.get(page).text).xpath("//input[@name='seen']/@value")[0]
         if changed:
             clerk.post(
                 f"/papers/{newest(Attachment).id}/edit", data={"file": (BytesIO(b"Other words."), "minutes.txt")}

@@ -12,7 +12,7 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 
 
-def ask_second_person(move: StepInProgress, step: Step, given: Mapping[str, Any]) -> None:
+def store_request(move: StepInProgress, step: Step, given: Mapping[str, Any]) -> None:
     """Store a step with the fields of its form, to be taken when somebody else approves it."""
     case = move.case
     if case.asked_step is not None:

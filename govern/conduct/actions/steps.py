@@ -21,7 +21,7 @@ from govern.conduct.actions.personal_data import (
 )
 from govern.conduct.actions.register import follow_register, link_cases
 from govern.conduct.actions.reports import keep_back, note_seen, publish, write_report
-from govern.conduct.actions.requests import answer_request, ask_second_person
+from govern.conduct.actions.requests import answer_request, store_request
 from govern.conduct.actions.rulings import confirm, draft
 from govern.conduct.actions.screening import check_withheld, cover, hold, pass_on
 from govern.conduct.actions.undertakings import confirm_kept, prove, return_proof, send_back
@@ -32,16 +32,15 @@ from govern.conduct.rules.procedure import check_step, needs_second_person
 from govern.conduct.rules.terms import READERS, Outcome, Side, Step
 from govern.conduct.rules.withholding import DoubtError
 from govern.extensions import db
-from govern.kernel.errors import NotAllowedError, RuleBrokenError
-from govern.kernel.messages import gettext as _
+from govern.kernel.errors import NotAllowedError
+from govern.second_person import check_second_person
 from govern.services.files.rules.uploads import CheckedUpload
 
 
 def approve(move: StepInProgress, *, seen: int) -> None:
     """Take the step that somebody else of the secretariat has asked for."""
     case = move.case
-    if move.author.user_id == case.asked_by:
-        raise RuleBrokenError(_("You requested this yourself. Another person must confirm it."))
+    check_second_person(move.author.user_id, case.asked_by)
     step, given = answer_request(move, seen=seen)
     check_step(position_of(case), step, Side.OFFICE)
     entry = add_entry(case, Author(Side.OFFICE), step)
@@ -126,7 +125,7 @@ def take(
         move = StepInProgress(author, case, add_entry(case, author, step, text, files))
         if needs_second_person(at, step, author.side):
             move.entry.step = Step.REQUEST
-            ask_second_person(move, step, given)
+            store_request(move, step, given)
         else:
             EFFECTS[step](move, **given)
         _protect_complainant(move)

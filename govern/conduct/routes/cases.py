@@ -43,6 +43,7 @@ from govern.conduct.rules.withholding import DoubtError
 from govern.config import address
 from govern.extensions import csrf
 from govern.kernel.errors import NotAllowedError, NotFoundError
+from govern.second_person import ANOTHER_IN_SECRETARIAT
 from govern.services.cluster.queries import today_here
 from govern.services.files.routes import send
 from govern.web.access import actor, allow, public
@@ -114,14 +115,15 @@ def _page(reading: CaseReading, author: Author, where: dict[str, Any], **options
     case, side = reading
     step = _asked_step(side)
     position = position_of(case)
+    offers = labels.OFFERS_TO_ASKER if author.user_id == case.asked_by else labels.OFFERS
     form = None
     notes: list[str] = []
     # A form that was sent too late is shown again with the refusal, so that nothing typed is lost.
     if step is not None and (request.method == "POST" or may_take_step(position, step, side)):
         form, notes = form_of(reading, position, step, **options)
         in_time = form.is_submitted() and accepted(form, lambda: check_step(position, step, side))
-        done = Step.REQUEST if needs_second_person(position, step, side) else step
-        if in_time and submitted(form, lambda: _take(form, author, case, step), labels.DONE[done]):
+        done = labels.DONE[Step.REQUEST] if needs_second_person(position, step, side) else offers[step].done
+        if in_time and submitted(form, lambda: _take(form, author, case, step), done):
             return _back(case, where)
         form.ask_for_files_again()
         # The form answers to what the page shows now, when it is sent again.
@@ -150,9 +152,18 @@ def _page(reading: CaseReading, author: Author, where: dict[str, Any], **options
         previews=previews,
         warnings=list_warnings(case, previews),
         asked=read_request(case) if side is Side.OFFICE else {},
+        answerers=_name_answerers(case, position.approver) if side is Side.OFFICE else [],
+        whom_to_appoint=ANOTHER_IN_SECRETARIAT,
+        offers=offers,
         labels=labels,
         **_papers(reading),
     )
+
+
+def _name_answerers(case: Case, approver: Side | None) -> list[str]:
+    if approver is None:
+        return []
+    return [user.name for user in list_readers(case, approver) if user.id != case.asked_by]
 
 
 def _take(form: StepForm, author: Author, case: Case, step: Step) -> None:

@@ -129,7 +129,7 @@ OFFERS = {
         ),
     ),
     Step.APPROVE: Offer(_("Confirm the request"), _("Request confirmed"), forms.SeenForm, usual=True),
-    Step.DECLINE: Offer(_("Turn down the request"), _("Request turned down"), forms.SeenForm),
+    Step.DECLINE: Offer(_("Refuse the request"), _("Request refused"), forms.SeenForm, usual=True),
     Step.GO_ON: Offer(
         _("Continue without waiting"),
         _("The deadline has passed: the case continues"),
@@ -298,6 +298,7 @@ SAYS_WHO_READS = frozenset(
     {Step.REFUSE, Step.ANSWER, Step.CONFIRM, Step.PROVE, Step.NOT_KEPT, Step.PLEAD, Step.WRITE, *ABOUT_DATA}
 )
 """Steps whose text has readers of its own, which their form names. Every other form says that all sides read it."""
+OFFERS_TO_ASKER = OFFERS | {Step.DECLINE: Offer(_("Withdraw the request"), _("Request withdrawn"), forms.SeenForm)}
 DONE = {step: offer.done for step, offer in OFFERS.items()} | {
     Step.COMPLAIN: _("Complaint"),
     Step.SANCTION: _("Decision against the member"),
@@ -306,6 +307,7 @@ DONE = {step: offer.done for step, offer in OFFERS.items()} | {
     Step.ASK: _("Time given to respond"),
     Step.SUCCEED: _("The party is now"),
     Step.UNSEAT: _("Can no longer sit"),
+    Step.DECLINE: _("Request refused or withdrawn"),
     Step.REQUEST: _("A second person has been asked to confirm"),
     Step.NOTICE: _("Result published"),
     Step.FINAL: _("The ruling is final"),

@@ -4,14 +4,14 @@ from collections.abc import Iterator
 from datetime import date, datetime
 from typing import Any
 
-from sqlalchemy import Executable, Select, bindparam, exists, false, select, true, union_all
+from sqlalchemy import Select, exists, select
 
 from govern.database.statements import build_once, fetch_rows
-from govern.finance.dues.models import DuesRequest, Relief
+from govern.finance.dues.models import DuesRequest
 from govern.finance.dues.queries.asking import ask_account
 from govern.finance.dues.queries.unbilled import DECEMBER, is_unbilled
 from govern.finance.dues.rules.access import may_manage_dues
-from govern.finance.dues.rules.declarations import may_approve_relief
+from govern.finance.dues.second_person import RELIEF
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.invoices import live_on
 from govern.kernel.actor import Actor, Role
@@ -19,7 +19,7 @@ from govern.kernel.currency import Money
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.pending import PendingItem, PendingKind, Timing
+from govern.pending import PendingItem, PendingKind, RareItems, Timing
 from govern.people.accounts.queries.validity import has_left
 from govern.people.members.models import Member
 from govern.people.members.rules.status import MemberStatus
@@ -37,25 +37,13 @@ FIRST_INVOICE = PendingKind(
         "%(num)s new member needs a first invoice", "%(num)s new members need a first invoice", num
     ),
 )
-RELIEF = PendingKind(
-    name="relief",
-    menu_entry="dues",
-    icon="handshake",
-    action=_("Answer"),
-    headline_for_many=lambda num: ngettext(
-        "%(num)s relief or write-off to decide on", "%(num)s reliefs or write-offs to decide on", num
-    ),
-)
 
 
 def list_pending_items(actor: Actor, today: date) -> Iterator[PendingItem]:
-    """Yield the to-do items about dues: for the office what it must answer or bill, for a member what it must pay."""
+    """Yield the to-do items about dues: for the office what it must bill, for a member what it must pay."""
     if may_manage_dues(actor):
-        yield from _reliefs(actor, today)
         yield from _first_invoices(today)
         yield from _unbilled_years(today)
-    elif may_approve_relief(actor):
-        yield from _reliefs(actor, today)
     elif actor.left_id is not None:
         # A member that has left still owes what it owed.
         yield from _next_payment(actor.left_id, today)
@@ -83,45 +71,27 @@ def _next_payment(member_id: int, today: date) -> Iterator[PendingItem]:
     yield PendingItem(PAYMENT, headline, link, detail, due_on=pay_by, timing=Timing.PAY_BY)
 
 
-def _reliefs(actor: Actor, today: date) -> Iterator[PendingItem]:
-    """Yield a to-do item for each relief or write-off that waits for the actor's answer."""
-    for relief in fetch_rows(_select_to_answer(today, is_staff=actor.is_staff), user_id=actor.user_id):
-        yield PendingItem(
-            RELIEF,
-            headline=_("Relief or write-off for %(name)s", name=relief.name),
-            link=link_to("dues.reliefs"),
-            detail=relief.reason,
-        )
+def _list_requests(_actor: Actor, today: date) -> Iterator[PendingItem]:
+    """Yield the members' requests for relief, which the secretariat turns into proposals or declines."""
+    for request in fetch_rows(_select_open_requests(today)):
+        headline = _("Relief or write-off for %(name)s", name=request.name)
+        yield PendingItem(RELIEF.todo, headline, link_to("dues.reliefs"), detail=request.reason)
+
+
+_IS_OPEN = DuesRequest.closed_at.is_(None) & DuesRequest.relief_id.is_(None)
+MEMBERS_REQUESTS = RareItems(lambda actor: actor.is_staff, exists().where(_IS_OPEN), _list_requests)
 
 
 @build_once
-def _select_to_answer(today: date, *, is_staff: bool) -> Executable:
-    """Select the proposed reliefs and, for the secretariat, the members' requests after them."""
-    if not is_staff:
-        return _select_proposed_reliefs().order_by(Relief.id)
-    # A member's request first goes to the secretariat, which turns it into a proposal or declines it.
-    return union_all(_select_proposed_reliefs(), _select_open_requests(today)).order_by("is_request", "id")
-
-
-def _select_proposed_reliefs() -> Select[*tuple[Any, ...]]:
-    """Select the reliefs that wait for a second person's approval, and that the user (``user_id``) could give."""
-    # It takes two people, so whoever proposed a relief is not asked to approve it.
-    proposed_by_another = Relief.proposed_by_id != bindparam("user_id")
-    return (
-        select(Member.name, Relief.reason, Relief.id.label("id"), false().label("is_request"))
-        .join_from(Relief, Relief.member)
-        .where(Relief.approved_at.is_(None), Relief.refused_at.is_(None), proposed_by_another)
-    )
-
-
 def _select_open_requests(today: date) -> Select[*tuple[Any, ...]]:
     """Select the members' requests for relief that the secretariat has neither taken up nor declined."""
     return (
-        select(Member.name, DuesRequest.reason, DuesRequest.id, true())
+        select(Member.name, DuesRequest.reason)
         .join_from(DuesRequest, DuesRequest.member)
-        .where(DuesRequest.closed_at.is_(None), DuesRequest.relief_id.is_(None))
+        .where(_IS_OPEN)
         # A member asks in order to get its vote back. Once it has left, its request is only on the page of reliefs.
         .where(~has_left(DuesRequest.member_id, today))
+        .order_by(DuesRequest.id)
     )
 
 

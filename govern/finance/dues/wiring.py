@@ -7,16 +7,18 @@ from govern.finance.dues.actions.notices import INVITED, NOTICE, rewrite_invited
 from govern.finance.dues.actions.sending import SENDING, rewrite_invoice_mail
 from govern.finance.dues.actions.votes import tell_changed_votes
 from govern.finance.dues.handlers.runs import MAKERS
-from govern.finance.dues.pending import list_pending_items
+from govern.finance.dues.pending import MEMBERS_REQUESTS, list_pending_items
 from govern.finance.dues.queries.accounts import list_late, standing_of
 from govern.finance.dues.queries.entries import years_of_entries
 from govern.finance.dues.queries.invariants import CHECKS
 from govern.finance.dues.queries.invoices import list_invoices_of, list_payments
 from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.routes.payments import proof_href
+from govern.finance.dues.second_person import RELIEF
 from govern.finance.ledger.signals import entry_proof, income_years
-from govern.pending import pending_items
+from govern.pending import pending_items, rare_items
 from govern.people.members.signals import DuesReader, dues_reader, merger_changed
+from govern.second_person import add_request_kinds
 from govern.services.audit.signals import checks
 from govern.services.files.signals import makers
 from govern.services.jobs.signals import daily_jobs
@@ -35,3 +37,5 @@ def register(app: Flask) -> None:
     income_years.fill(app, years_of_entries)
     checks.connect(app, *CHECKS)
     pending_items.connect(app, list_pending_items)
+    rare_items.fill(app, {"dues_request": MEMBERS_REQUESTS})
+    add_request_kinds(app, RELIEF)

@@ -8,6 +8,8 @@ from govern.finance.ledger.models import Account, Closing, Entry, Leg, Promise
 from govern.finance.ledger.queries.invariants import CHECKS
 from govern.finance.ledger.routes.blueprint import bp
 from govern.finance.ledger.rules.chart import BANK_CHARGES, WRITTEN_OFF, AccountKind
+from govern.finance.ledger.second_person import REOPENING
+from govern.second_person import add_request_kinds
 from govern.services.audit.signals import checks
 from govern.services.cluster.rules.settings import Extra
 from govern.services.cluster.signals import extra_data
@@ -16,6 +18,7 @@ from govern.services.cluster.signals import extra_data
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
     checks.connect(app, *CHECKS)
+    add_request_kinds(app, REOPENING)
     extra_data.fill(app, {Extra.BOOKS: _holds_more_than_dues()})
 
 

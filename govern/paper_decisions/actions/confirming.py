@@ -8,7 +8,9 @@ from govern.kernel.messages import gettext as _
 from govern.paper_decisions.actions.entering import lock_numbers, pass_numbers
 from govern.paper_decisions.actions.register import add_to_register
 from govern.paper_decisions.queries import find_keeping_body, get_draft_kind, list_closed_entries, list_entries
+from govern.paper_decisions.second_person import describe_paper_request
 from govern.paper_decisions.signals import taken_back
+from govern.people.accounts.actions.requests import tell_asker_of_refusal
 from govern.reviews.actions.clocks import start_reviews
 from govern.services.attachments.actions import copy_papers
 from govern.services.attachments.queries import find_place, papers_of
@@ -48,6 +50,7 @@ def drop(actor: Actor, paper_vote: PaperVote) -> None:
     """Turn down what was entered, or take it back. Its drafts stay drafts."""
     check_reads_all(actor, paper_vote)
     paper_votes.refuse(actor, paper_vote)
+    tell_asker_of_refusal(actor, describe_paper_request(paper_vote))
     taken_back.send(actor, paper_vote)
 
 

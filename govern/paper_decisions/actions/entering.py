@@ -10,6 +10,8 @@ from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.paper_decisions.queries import find_waiting_for, get_draft_kind, load_numbers
 from govern.paper_decisions.rules import NewDecision, check_decision
+from govern.paper_decisions.second_person import describe_paper_request
+from govern.people.accounts.actions.requests import ask_second_person
 from govern.people.bodies.queries import get_body_by_id
 from govern.services.cluster.queries import get_cluster, get_set_up_day, in_cluster_language, last_number, today_here
 from govern.voting.bylaws.actions import paper_votes
@@ -53,7 +55,15 @@ def enter_decision(actor: Actor, decision: NewDecision) -> PaperVote:
     [entry] = _store_entries(actor, paper_vote, [numbered])
     if entry.draft_kind:
         get_draft_kind(entry.draft_kind).check(entry)
+    if paper_vote.earlier:
+        ask_second_person(describe_paper_request(paper_vote))
     return paper_vote
+
+
+def ask_with_minutes(paper_vote: PaperVote) -> None:
+    """Ask the second person, who now has minutes to compare. An earlier decision needs none, and has asked already."""
+    if not paper_vote.earlier:
+        ask_second_person(describe_paper_request(paper_vote))
 
 
 def _with_words_of_draft(decision: NewDecision) -> NewDecision:
@@ -75,6 +85,7 @@ def enter_table(actor: Actor, decisions: Sequence[NewDecision], *, source: str) 
     paper_vote = PaperVote(title=in_cluster_language(title), text="", earlier=True)
     paper_votes.enter(actor, paper_vote, source)
     _store_entries(actor, paper_vote, decisions)
+    ask_second_person(describe_paper_request(paper_vote))
     return paper_vote
 
 

@@ -9,7 +9,10 @@ from govern.paper_decisions.actions.confirming import check_reads_all
 from govern.paper_decisions.actions.entering import lock_numbers
 from govern.paper_decisions.actions.register import remove_from_register
 from govern.paper_decisions.queries import find_keeping_body, find_relied_on, get_draft_kind, list_entries
+from govern.paper_decisions.second_person import describe_paper_request
 from govern.paper_decisions.signals import taken_back
+from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_refusal
+from govern.second_person import check_asked, check_second_person
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, translated_for
 from govern.services.notifications.actions.queue import queue_mail
@@ -29,6 +32,7 @@ def ask_to_undo(actor: Actor, paper_vote: PaperVote) -> None:
     paper_vote.undo_asked_by_id = actor.user_id
     paper_vote.undo_asked_by = actor.signature
     record(actor, "paper_vote.undo_asked", "paper_vote", paper_vote.id, after={"title": paper_vote.title})
+    ask_second_person(describe_paper_request(paper_vote))
 
 
 def ask_to_undo_row(actor: Actor, entry: PaperDecision) -> None:
@@ -51,6 +55,8 @@ def ask_to_undo_row(actor: Actor, entry: PaperDecision) -> None:
 def keep(actor: Actor, paper_vote: PaperVote) -> None:
     """Turn down, or take back, the request to undo a record."""
     paper_vote = _lock_standing(actor, paper_vote)
+    check_asked(paper_vote.undo_asked_by_id)
+    tell_asker_of_refusal(actor, describe_paper_request(paper_vote))
     paper_vote.undo_asked_by_id = None
     paper_vote.undo_asked_by = None
     record(actor, "paper_vote.kept", "paper_vote", paper_vote.id, after={"title": paper_vote.title})
@@ -59,8 +65,7 @@ def keep(actor: Actor, paper_vote: PaperVote) -> None:
 def undo(actor: Actor, paper_vote: PaperVote) -> None:
     """Undo a record as the second person. Its entries stay, so that an auditor can see what was there."""
     paper_vote = _lock_standing(actor, paper_vote)
-    if paper_vote.undo_asked_by_id in {None, actor.user_id}:
-        raise RuleBrokenError(_("One person asks to undo a record, and another agrees."))
+    check_second_person(actor.user_id, paper_vote.undo_asked_by_id)
     _check_nothing_rests_on(paper_vote)
     entries = list_entries(paper_vote)
     for entry in entries:

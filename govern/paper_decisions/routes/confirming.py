@@ -7,8 +7,11 @@ from werkzeug.wrappers import Response
 from govern.kernel import messages
 from govern.kernel.actor import Actor
 from govern.paper_decisions.actions import confirming, undoing
+from govern.paper_decisions.actions.entering import ask_with_minutes
 from govern.paper_decisions.queries import find_keeping_body, get_entry, list_closed_entries, list_entries, list_waiting
 from govern.paper_decisions.routes.blueprint import bp
+from govern.paper_decisions.second_person import describe_paper_request
+from govern.second_person import describe_ending
 from govern.services.attachments.queries import papers_of
 from govern.services.attachments.rules.places import Holder
 from govern.services.cluster.queries import today_here
@@ -42,6 +45,7 @@ MINUTES = Holder(
     why_fixed=lambda vote: messages.gettext("This request has already been decided.") if vote.settled_at else "",
     name=lambda vote: str(vote.title),
     href=lambda vote: url_for("paper_votes.show", paper_vote_id=vote.id),
+    on_first_paper=ask_with_minutes,
 )
 
 
@@ -54,17 +58,18 @@ def show(paper_vote: PaperVote) -> Response:
     next_to_confirm = []
     if not waits and may_confirm_paper_vote(actor()):
         next_to_confirm = [other for other in list_waiting() if other.entered_by_id != actor().user_id]
+    entries = list_entries(paper_vote)
     return page(
         "paper_decisions/show.html",
         vote=paper_vote,
-        entries=list_entries(paper_vote),
+        entries=entries,
         closed=list_closed_entries(actor(), paper_vote),
         waiting=next_to_confirm,
         unreached=list_unreached_members(today_here()) if tells_members else [],
         kept_by=kept_by,
         outcomes=OUTCOMES,
         undoes=paper_vote.stands and may_confirm_paper_vote(actor()),
-        asked_to_undo=paper_vote.undo_asked_by_id == actor().user_id,
+        asked=describe_paper_request(paper_vote, open_to_all=not any(entry.confidential for entry in entries)),
         reads_minutes=MINUTES.may_read(actor(), paper_vote),
         has_minutes=bool(papers_of(paper_votes.MINUTES, paper_vote.id)),
         seen=minutes_mark(paper_vote),
@@ -90,7 +95,7 @@ def confirm(paper_vote: PaperVote) -> Response:
 @bp.post("/<int:paper_vote_id>/refuse")
 @allow(may_confirm_paper_vote, paper_vote=get_paper_vote)
 def refuse(paper_vote: PaperVote) -> Response:
-    run_and_flash(lambda: confirming.drop(actor(), paper_vote), _("It was not recorded. Nothing has changed."))
+    run_and_flash(lambda: confirming.drop(actor(), paper_vote), describe_ending(actor(), paper_vote.entered_by_id))
     return redirect(url_for(".show", paper_vote_id=paper_vote.id), code=303)
 
 
@@ -113,7 +118,7 @@ def undo(paper_vote: PaperVote) -> Response:
 @bp.post("/<int:paper_vote_id>/keep")
 @allow(may_confirm_paper_vote, paper_vote=get_paper_vote)
 def keep(paper_vote: PaperVote) -> Response:
-    done = _("The record will stay in the register.")
+    done = describe_ending(actor(), paper_vote.undo_asked_by_id)
     run_and_flash(lambda: undoing.keep(actor(), paper_vote), done)
     return redirect(url_for(".show", paper_vote_id=paper_vote.id), code=303)
 

@@ -3,7 +3,7 @@
 from datetime import date, datetime
 
 from sqlalchemy import CheckConstraint, ForeignKey, Index
-from sqlalchemy.orm import Mapped, mapped_column, relationship
+from sqlalchemy.orm import Mapped, declared_attr, mapped_column, relationship
 
 from govern.database import Instant, choice_type
 from govern.extensions import Model
@@ -163,6 +163,19 @@ class ByTwo:
     confirmed_by: Mapped[int | None]
     done_at: Mapped[datetime | None] = mapped_column(Instant)
     refused_at: Mapped[datetime | None] = mapped_column(Instant)
+
+    @declared_attr
+    def user(self) -> Mapped[User]:
+        return relationship(User, viewonly=True)
+
+    @declared_attr
+    @classmethod
+    def asker(cls) -> Mapped[User | None]:
+        return relationship(User, primaryjoin=f"foreign({cls.__name__}.asked_by) == User.id", viewonly=True)
+
+    @property
+    def asker_name(self) -> str:
+        return self.asker.name if self.asker else ""
 
 
 @certified(without=("reason",))

@@ -60,6 +60,7 @@ def add_papers(actor: Actor, place: Place, files: Sequence[Upload], *, title: st
     if len(files) != 1:
         title = ""
     present = _papers_by_hash(place)
+    had_none = not present
     result = UploadResult(papers=[], refused=[])
     for file in files:
         try:
@@ -72,6 +73,8 @@ def add_papers(actor: Actor, place: Place, files: Sequence[Upload], *, title: st
         result.papers.append(paper)
     if not result.papers:
         raise InputError(result.refused or _("Choose a file."))
+    if had_none:
+        place.holder.on_first_paper(place.thing)
     return result
 
 

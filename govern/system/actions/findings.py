@@ -10,7 +10,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.findings import Finding, RowFault
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.queries.people import list_staff
+from govern.people.accounts.actions.requests import ask_second_person
 from govern.services.audit.actions import record
 from govern.services.audit.handlers import enter_accepted
 from govern.services.audit.queries.self_checks import log_holds
@@ -20,6 +20,7 @@ from govern.system.models import LastCheck
 from govern.system.queries.findings import Proposal, find_last_check, list_proposals, write_fault
 from govern.system.queries.keys import get_overseers
 from govern.system.rules.tasks import TaskKind
+from govern.system.second_person import ACCEPTANCE, describe_acceptance
 
 
 def store_check(findings: Sequence[Finding], began_at: datetime) -> None:
@@ -33,14 +34,15 @@ def store_check(findings: Sequence[Finding], began_at: datetime) -> None:
 
 def propose(actor: Actor, fault_ids: Collection[str], reason: str) -> None:
     faults = _get_found(fault_ids)
-    readers = get_overseers()
+    get_overseers()  # refuses if nobody could answer
     record(actor, "findings.proposed", "check", 1, after=_logged(faults, reason, actor.name))
-    mails.ask_to_accept(actor, faults, reason, readers)
+    [request] = ACCEPTANCE.list_waiting()
+    ask_second_person(request, mails.list_faults(faults))
 
 
 def accept(actor: Actor, key: str) -> None:
     """Agree to the proposal with this key, and have the record checked again."""
-    proposal = _get_waiting(actor, key)
+    proposal = _get_to_answer(actor, key)
     faults = _get_found([fault.id for fault in proposal.faults])
     enter_accepted(faults)
     record(actor, "findings.accepted", "check", 1, after=_logged(faults, proposal.reason, proposal.proposed_by))
@@ -49,17 +51,28 @@ def accept(actor: Actor, key: str) -> None:
 
 
 def refuse(actor: Actor, key: str) -> None:
-    proposal = _get_waiting(actor, key)
+    proposal = _get_to_answer(actor, key)
     record(actor, "findings.refused", "check", 1, after=_logged(proposal.faults, proposal.reason, proposal.proposed_by))
     mails.tell_answer(actor, proposal.faults, proposal.reason, accepted=False)
 
 
-def _get_waiting(actor: Actor, key: str) -> Proposal:
+def withdraw(actor: Actor, key: str) -> None:
+    proposal = _get_waiting(key)
+    after = _logged(proposal.faults, proposal.reason, proposal.proposed_by)
+    record(actor, "findings.withdrawn", "check", 1, after=after)
+
+
+def _get_waiting(key: str) -> Proposal:
     db.session.get(LastCheck, 1, with_for_update=True)  # two answers at once wait for each other
     proposal, _accepted = list_proposals()
     if proposal is None or proposal.key != key:
         raise RuleBrokenError(_("That proposal has been answered or replaced."))
-    if actor.user_id == proposal.proposer_id or actor.user_id in list_staff():
+    return proposal
+
+
+def _get_to_answer(actor: Actor, key: str) -> Proposal:
+    proposal = _get_waiting(key)
+    if not describe_acceptance(proposal).may_agree(actor):
         raise RuleBrokenError(_("An auditor or a chair from outside the secretariat must respond to this."))
     return proposal
 

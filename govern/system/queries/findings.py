@@ -15,6 +15,7 @@ from govern.services.audit.queries.payloads import read_payloads
 from govern.services.audit.queries.self_checks import log_holds
 from govern.system.models import LastCheck
 
+PROPOSAL_STEPS = ("findings.proposed", "findings.accepted", "findings.refused", "findings.withdrawn")
 ACCEPTED = "accepted findings"
 
 
@@ -71,7 +72,7 @@ def list_proposals() -> tuple[Proposal | None, list[Proposal]]:
     """Return the proposal that waits for an answer, which is the newest, and those that were accepted."""
     waiting = None
     accepted = []
-    for entry in read_payloads(("findings.proposed", "findings.accepted", "findings.refused")):
+    for entry in read_payloads(PROPOSAL_STEPS):
         try:
             proposal = _read_proposal(entry)
         except UNREADABLE:  # the check of the log names such an entry

@@ -49,3 +49,13 @@ def refuse() -> Response:
     if submitted(form, lambda: actions.refuse(actor(), key), _("Refused. The errors remain unresolved.")):
         return redirect(url_for(".index"), code=303)
     return show_system(form)
+
+
+@bp.post("/findings/withdrawal")
+@allow(may_propose_acceptance)
+def withdraw() -> Response:
+    form = PlainForm()
+    key = request.form.get("proposal", "")
+    if submitted(form, lambda: actions.withdraw(actor(), key), _("Request withdrawn")):
+        return redirect(url_for(".index"), code=303)
+    return show_system(form)

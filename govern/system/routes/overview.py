@@ -20,6 +20,7 @@ from govern.system.routes.blueprint import bp
 from govern.system.rules import access
 from govern.system.rules.keys import needs_key
 from govern.system.rules.tasks import STEP_NAMES, TaskKind
+from govern.system.second_person import describe_acceptance
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, accepted, attempt
 from govern.web.pages import page
@@ -70,6 +71,7 @@ def show_system(form: PlainForm) -> Response:
         copies=get_copies(),
         check=find_last_check(),
         proposal=proposal,
+        asked=describe_acceptance(proposal) if proposal else None,
         acceptances=acceptances,
         # A chair may be a competitor, and an error may name another member's ballot or debt.
         reads_errors=reader.is_staff or reader.has(Role.AUDITOR),

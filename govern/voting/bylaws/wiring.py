@@ -3,13 +3,11 @@
 from flask import Flask
 from sqlalchemy import exists
 
-from govern.pending import pending_items
 from govern.people.bodies.signals import body_added
 from govern.services.cluster.rules.settings import Extra
 from govern.services.cluster.signals import extra_data
 from govern.voting.bylaws.actions.versions import adopt_ordinary
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.bylaws.pending import list_pending_items
 from govern.voting.bylaws.routes.versions import bp
 
 
@@ -17,4 +15,3 @@ def register(app: Flask) -> None:
     app.register_blueprint(bp)
     body_added.connect(app, adopt_ordinary)
     extra_data.fill(app, {Extra.WEIGHTS: exists().where(RuleProfile.counting == "weight")})
-    pending_items.connect(app, list_pending_items)

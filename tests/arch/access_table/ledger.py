@@ -31,5 +31,6 @@ TABLE = {
     "ledger.close": ("may_manage_books", KEEPERS),
     "ledger.ask_reopen": ("may_manage_books", KEEPERS, CLOSED),
     "ledger.ask_reopen_create": ("may_manage_books", KEEPERS, CLOSED),
+    "ledger.refuse_reopening": ("may_manage_books", KEEPERS, CLOSED),
     "ledger.reopen": ("may_manage_books", KEEPERS, CLOSED),
 }

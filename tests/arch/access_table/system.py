@@ -13,6 +13,7 @@ TABLE = {
     "system.state_other_way": ("may_say_how_copies_leave", set()),
     "system.end_other_way": ("may_say_how_copies_leave", set()),
     "system.propose": ("may_propose_acceptance", set()),
+    "system.withdraw": ("may_propose_acceptance", set()),
     "system.accept": ("may_answer_proposal", OVERSEERS),
     "system.refuse": ("may_answer_proposal", OVERSEERS),
 }

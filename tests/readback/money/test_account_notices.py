@@ -72,7 +72,7 @@ def test_a_write_off_and_a_deferral_and_taking_each_back(hotels):
     part = aurora.is_proposed(ReliefKind.WRITE_OFF, amount_minor=400_00).id
     whole = aurora.is_proposed(ReliefKind.WRITE_OFF, amount_minor=1000_00).id
     deferral = aurora.is_proposed(ReliefKind.WAIVER, date(2026, 9, 30), percent=100).id
-    assert Mailbox().take() == []
+    assert {mail.kind for mail in Mailbox().take()} == {"second-person-asked"}
     page = staff.get("/dues/reliefs")
     assert "The member's vote will remain suspended." in text_in(page, f"effect-{part}")
     assert "The member's vote will be restored." in text_in(page, f"effect-{whole}")

@@ -17,13 +17,8 @@ from govern.finance.dues.queries.accounts import has_waiting_plan, standing_of
 from govern.finance.dues.queries.declarations import first_day_of
 from govern.finance.dues.queries.tariffs import engine_of, find_tariff, found_day
 from govern.finance.dues.queries.years import Missing
-from govern.finance.dues.rules.declarations import (
-    AT_ASSESSMENT,
-    DeclarationState,
-    ReliefKind,
-    check_relief,
-    check_second_person,
-)
+from govern.finance.dues.rules.declarations import AT_ASSESSMENT, DeclarationState, ReliefKind, check_relief
+from govern.finance.dues.second_person import describe_relief
 from govern.finance.invoices.actions.issuing import agree_plan, check_plan
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.invoices import get_invoice
@@ -33,10 +28,12 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_refusal
 from govern.people.members.actions.register import report_units
 from govern.people.members.models import Member
 from govern.people.members.queries.register import get_card, get_member
 from govern.people.members.rules.units import LAST_YEAR
+from govern.second_person import check_second_person
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.tariffs.payers import FOUNDED, NUMBER, Facts, ungrouped
@@ -235,6 +232,7 @@ def propose_relief(  # noqa: PLR0913 - the fields of a relief
     size = {"kind": kind.value, "percent": percent, "amount_minor": amount_minor, "parts": parts}
     after = {"member": member.code, **size, "from": valid_from, "to": valid_to, "reason": relief.reason}
     record(actor, "relief.proposed", "relief", relief.id, after=after)
+    ask_second_person(describe_relief(relief))
     return relief
 
 
@@ -328,6 +326,7 @@ def refuse_relief(actor: Actor, relief: Relief) -> None:
     db.session.flush()
     record(actor, "relief.refused", "relief", relief.id)
     tell_refused(relief)
+    tell_asker_of_refusal(actor, describe_relief(relief))
 
 
 def _lock_unanswered(relief: Relief) -> None:

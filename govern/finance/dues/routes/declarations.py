@@ -32,9 +32,11 @@ from govern.finance.dues.rules.declarations import (
     may_ask_relief,
     may_declare_units,
 )
+from govern.finance.dues.second_person import describe_relief
 from govern.finance.invoices.queries.payers import get_payer
 from govern.people.members.models import Member
 from govern.people.members.queries.register import get_member, list_names
+from govern.second_person import describe_ending
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.web.access import actor, allow
 from govern.web.amounts import read_amount
@@ -182,7 +184,7 @@ def _reliefs_page(form: ReliefForm) -> Response:
         currency=cluster.currency,
         manages=may_manage_dues(who),
         approves=may_approve_relief(who),
-        user_id=who.user_id,
+        describe_relief=describe_relief,
     )
 
 
@@ -248,9 +250,7 @@ def approve_relief(relief: Relief) -> Response:
 @allow(may_approve_relief, relief=queries.get_relief)
 def refuse_relief(relief: Relief) -> Response:
     """Refuse a proposed relief. If the member had asked for it, it is told by mail."""
-    if PlainForm().validate_on_submit():
-        actions.refuse_relief(actor(), relief)
-        flash_message(_("Relief refused"))
+    run_and_flash(lambda: actions.refuse_relief(actor(), relief), describe_ending(actor(), relief.proposed_by_id))
     return redirect(url_for("dues.reliefs"), code=303)
 
 

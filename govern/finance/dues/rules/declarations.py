@@ -9,7 +9,7 @@ from fractions import Fraction
 from govern.finance.invoices.rules.claims import Line
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.currency import Money, round_half_up
-from govern.kernel.errors import NotAllowedError, RuleBrokenError
+from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.tariffs.rounding import split
 from govern.tariffs.years import add_months
@@ -95,12 +95,6 @@ def sum_to_defer(asked_minor: int, percent: int, amount_minor: int) -> int:
     """Return the sum that a deferral fixes: its amount or its percentage, and never more than is asked."""
     granted_minor = amount_minor or asked_minor * percent // 100
     return min(asked_minor, granted_minor)
-
-
-def check_second_person(actor_id: int, proposer_id: int) -> None:
-    """Refuse an approval by the person who proposed the relief: giving up money takes two people."""
-    if actor_id == proposer_id:
-        raise NotAllowedError(_("You proposed this relief. A second person has to approve it."))
 
 
 def apply_reliefs(amount_minor: int, granted: Sequence[GrantedRelief], currency: str) -> tuple[int, list[Line]]:

@@ -9,11 +9,14 @@ from govern.extensions import db
 from govern.finance.ledger.models import Closing
 from govern.finance.ledger.queries.periods import begin_of_open, closed_through, digest_of, newest_closing
 from govern.finance.ledger.rules.chart import check_name
-from govern.finance.ledger.rules.periods import ClosingPoint, check_closing, check_second_person
+from govern.finance.ledger.rules.periods import ClosingPoint, check_closing
+from govern.finance.ledger.second_person import describe_reopening
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_refusal
+from govern.second_person import check_asked, check_second_person
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language
 
@@ -42,6 +45,12 @@ def close_period(  # noqa: PLR0913 - a period, its checklist and what is remarke
     _lock_books()
     named = check_name(name)
     check_closing(points, last_on, today, closed_through())
+    previous = newest_closing()
+    if previous is not None and previous.asked_by_id is not None:
+        # Only the last period can be reopened, so nobody could answer that request any more.
+        raise RuleBrokenError(
+            _("A request to reopen %(name)s is waiting. Answer or withdraw it first.", name=previous.name)
+        )
     first_on = begin_of_open()
     if first_on is None or first_on > last_on:  # nothing was booked in the period
         first_on = date(last_on.year, 1, 1)
@@ -69,6 +78,8 @@ def close_period(  # noqa: PLR0913 - a period, its checklist and what is remarke
 def ask_reopening(actor: Actor, closing: Closing, *, reason: str) -> None:
     """Ask for the newest closed period to be reopened; it stays closed until another person does it."""
     _check_newest(closing)
+    if closing.asked_by_id is not None:
+        raise RuleBrokenError(_("This has already been requested."))
     if not reason.strip():
         raise InputError(_("Say why the period must be reopened. The auditors will see this."))
     closing.asked_at = clock.now()
@@ -77,10 +88,25 @@ def ask_reopening(actor: Actor, closing: Closing, *, reason: str) -> None:
     closing.reason = reason.strip()
     db.session.flush()
     record(actor, "period.reopening_asked", "closing", closing.id, after={"reason": closing.reason})
+    ask_second_person(describe_reopening(closing))
+
+
+def keep_closed(actor: Actor, closing: Closing) -> None:
+    """Refuse or withdraw the request to reopen a period."""
+    _check_newest(closing)
+    check_asked(closing.asked_by_id)
+    tell_asker_of_refusal(actor, describe_reopening(closing))
+    before = {"asked_by": closing.asked_by, "reason": closing.reason}
+    closing.asked_at = None
+    closing.asked_by_id = None
+    closing.asked_by = ""
+    closing.reason = ""
+    db.session.flush()
+    record(actor, "period.kept_closed", "closing", closing.id, before=before)
 
 
 def reopen_period(actor: Actor, closing: Closing) -> None:
-    """Reopen the newest closed period that somebody else asked for. NotAllowedError for the person who asked."""
+    """Reopen the newest closed period that somebody else asked for."""
     _check_newest(closing)
     check_second_person(actor.user_id or 0, closing.asked_by_id)
     closing.reopened_at = clock.now()
@@ -93,7 +119,7 @@ def reopen_period(actor: Actor, closing: Closing) -> None:
 
 def _check_newest(closing: Closing) -> None:
     """Refuse any but the newest closed period: a closing covers every day up to its last one."""
-    db.session.refresh(closing)
+    db.session.refresh(closing, with_for_update=True)
     newest = newest_closing()
     if newest is None or newest.id != closing.id:
         raise RuleBrokenError(_("Only the last closed period can be reopened."))

@@ -6,7 +6,7 @@ from flask import redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.finance.ledger.actions.periods import ask_reopening, close_period, reopen_period
+from govern.finance.ledger.actions.periods import ask_reopening, close_period, keep_closed, reopen_period
 from govern.finance.ledger.forms import AskForm, CloseForm
 from govern.finance.ledger.models import Closing
 from govern.finance.ledger.queries.periods import (
@@ -20,6 +20,8 @@ from govern.finance.ledger.routes.blueprint import bp
 from govern.finance.ledger.routes.spans import day_of, name_of_period
 from govern.finance.ledger.rules.access import may_manage_books, may_read_books
 from govern.finance.ledger.rules.periods import check_closing, last_end
+from govern.finance.ledger.second_person import describe_reopening
+from govern.second_person import describe_ending
 from govern.services.cluster.queries import today_here, translated_for
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, attempt, date_value, flash_message, run_and_flash, text_value
@@ -40,7 +42,7 @@ def _closings_page(form: CloseForm) -> Response:
         closings=closings,
         through=through,
         manages=may_manage_books(actor()),
-        me=actor().user_id,
+        reopenings={closing.id: describe_reopening(closing) for closing in closings if closing.asked_at},
     )
 
 
@@ -109,4 +111,11 @@ def reopen(closing: Closing) -> Response:
     run_and_flash(
         lambda: reopen_period(actor(), closing), _("%(name)s has been reopened.", name=closing.name), kind="warn"
     )
+    return redirect(url_for("ledger.closings"), code=303)
+
+
+@bp.post("/closings/<int:closing_id>/keep")
+@allow(may_manage_books, closing=get_closing)
+def refuse_reopening(closing: Closing) -> Response:
+    run_and_flash(lambda: keep_closed(actor(), closing), describe_ending(actor(), closing.asked_by_id))
     return redirect(url_for("ledger.closings"), code=303)

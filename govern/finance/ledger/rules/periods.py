@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from govern.kernel.errors import NotAllowedError, RuleBrokenError
+from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 
 
@@ -57,11 +57,3 @@ def check_closing(points: Sequence[ClosingPoint], last_on: date, today: date, cl
     failed = [str(point.text) for point in points if point.blocking and not point.holds]
     if failed:
         raise RuleBrokenError(_("The period cannot be closed: %(blocked)s", blocked=" ".join(failed)))
-
-
-def check_second_person(user_id: int, asked_by_id: int | None) -> None:
-    """Refuse to reopen a period unless another person has asked for it: its accounts were reported as final."""
-    if asked_by_id is None:
-        raise RuleBrokenError(_("Nobody has asked for this period to be reopened."))
-    if user_id == asked_by_id:
-        raise NotAllowedError(_("You made the request yourself. Another person has to reopen the period."))

@@ -12,11 +12,14 @@ from govern.kernel.messages import gettext as _
 from govern.people.accounts import signals
 from govern.people.accounts.actions import mails
 from govern.people.accounts.actions.forgetting import forget_name
+from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_refusal
 from govern.people.accounts.models import Appointment, Erasure, RecoveryCode, Rescue, SignInLink, SignInSession, User
 from govern.people.accounts.queries.leaving import list_duties
 from govern.people.accounts.queries.mailboxes import shares_mailbox
 from govern.people.accounts.queries.privacy import SENT_TO, collect, exchanged, still_acts, went_to
 from govern.people.accounts.rules.erasure import check_erasure, pseudonym
+from govern.people.accounts.second_person import describe_erasure
+from govern.second_person import check_second_person
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.services.files.signals import content_erased
@@ -43,6 +46,7 @@ def request_erasure(actor: Actor, user: User, *, reason: str) -> Erasure:
     db.session.add(made)
     db.session.flush()
     record(actor, "person.erasure_asked", "user", user.id, after={"request": made.id})
+    ask_second_person(describe_erasure(made))
     return made
 
 
@@ -51,6 +55,7 @@ def refuse_erasure(actor: Actor, request: Erasure) -> None:
     request.refused_at = clock.now()
     db.session.flush()
     record(actor, "person.erasure_refused", "user", request.user_id, after={"request": request.id})
+    tell_asker_of_refusal(actor, describe_erasure(request))
 
 
 def confirm_erasure(actor: Actor, request: Erasure) -> None:
@@ -60,7 +65,8 @@ def confirm_erasure(actor: Actor, request: Erasure) -> None:
     """
     _check_open(request)
     today = today_here()
-    check_erasure(request.asked_by, actor.user_id, acts=still_acts(request.user_id, today))
+    check_second_person(actor.user_id, request.asked_by)
+    check_erasure(acts=still_acts(request.user_id, today))
     if bound := [duty.text for duty in list_duties(request.user_id) if duty.binds]:
         raise RuleBrokenError(*bound)
     user = db.session.get_one(User, request.user_id)
@@ -93,5 +99,6 @@ def confirm_erasure(actor: Actor, request: Erasure) -> None:
 
 
 def _check_open(request: Erasure) -> None:
+    db.session.refresh(request, with_for_update=True)
     if request.done_at is not None or request.refused_at is not None:
         raise RuleBrokenError(_("This request has already been decided."))

@@ -10,11 +10,13 @@ from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.actions import mails
 from govern.people.accounts.actions.auth_methods import stop_second_step
+from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_refusal
 from govern.people.accounts.models import Rescue, User
 from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.queries.rescues import find_rescue, get_rescue, list_rescuers
-from govern.people.accounts.rules.erasure import check_second
 from govern.people.accounts.rules.sign_in import RESCUE_WAIT, check_not_own
+from govern.people.accounts.second_person import describe_rescue
+from govern.second_person import check_second_person
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
 from govern.services.notifications.actions.formats import closing_text, zone_text
@@ -53,17 +55,7 @@ def ask_rescue(actor: Actor, user: User, *, reason: str) -> Rescue:
     db.session.add(made)
     db.session.flush()
     record(actor, "second_step.rescue_asked", "user", user.id, after={"request": made.id})
-    said = _(
-        "%(actor)s has asked for two-step verification to be removed for %(name)s, who has lost "
-        "their phone and recovery codes.\nHow we know: %(reason)s\n\nA second person in the "
-        "secretariat has to confirm this.",
-        actor=actor.signature,
-        name=user.name,
-        reason=made.reason,
-    )
-    for reader in list_rescuers(user.id):
-        if reader.id != actor.user_id:
-            _ask(reader, user, key=f"rescue:{made.id}", said=said)
+    ask_second_person(describe_rescue(made), urgent=True)
     told = _(
         "%(actor)s has been told that you have lost your authenticator and your recovery codes. "
         "You will be able to sign in without them one day after a colleague confirms this.",
@@ -80,7 +72,7 @@ def confirm_rescue(actor: Actor, request: Rescue) -> None:
     """
     _check_open(request)
     check_not_own(request.user_id, actor)
-    check_second(request.asked_by, actor.user_id)
+    check_second_person(actor.user_id, request.asked_by)
     if request.due_at is not None:
         raise RuleBrokenError(_("This has already been confirmed."))
     request.confirmed_by = actor.user_id
@@ -104,6 +96,7 @@ def stop_rescue(actor: Actor, request: Rescue) -> None:
     request.refused_at = clock.now()
     db.session.flush()
     record(actor, "second_step.rescue_stopped", "user", request.user_id, after={"request": request.id})
+    tell_asker_of_refusal(actor, describe_rescue(request))
 
 
 def rescue(user: User) -> bool:

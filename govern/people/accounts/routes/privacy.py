@@ -18,6 +18,8 @@ from govern.people.accounts.queries.privacy import collect, get_erasure, list_er
 from govern.people.accounts.routes.blueprint import bp, people_bp
 from govern.people.accounts.rules.access import is_signed_in, may_manage_personal_data
 from govern.people.accounts.rules.erasure import pseudonym
+from govern.people.accounts.second_person import describe_erasure
+from govern.second_person import describe_ending
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, submitted, text_value
 from govern.web.pages import page
@@ -70,8 +72,7 @@ def _erasure_page(user: User, form: ErasureForm) -> Response:
         "accounts/privacy.html",
         form=form,
         user=user,
-        waiting=list_erasures(user.id),
-        me=actor().user_id,
+        waiting=[(erasure, describe_erasure(erasure)) for erasure in list_erasures(user.id)],
         shared=shared,
         erased=user.email == pseudonym(user.id)[1],
     )
@@ -86,7 +87,7 @@ def confirm_erasure(erasure: Erasure) -> Response:
 @people_bp.post("/people/erasures/<int:erasure_id>/refuse")
 @allow(may_manage_personal_data, erasure=get_erasure)
 def refuse_erasure(erasure: Erasure) -> Response:
-    return _decide(erasure, erasure_actions.refuse_erasure, _("Nothing was erased."))
+    return _decide(erasure, erasure_actions.refuse_erasure, describe_ending(actor(), erasure.asked_by))
 
 
 def _decide(erasure: Erasure, action: Callable[[Actor, Erasure], None], done: str) -> Response:

@@ -16,6 +16,8 @@ from govern.people.accounts.queries.rescues import find_rescue, get_rescue, has_
 from govern.people.accounts.routes.blueprint import bp, people_bp
 from govern.people.accounts.routes.session import HALF_WAY, half_way
 from govern.people.accounts.rules.access import may_manage_personal_data
+from govern.people.accounts.second_person import describe_rescue
+from govern.second_person import describe_ending
 from govern.web.access import actor, allow, public
 from govern.web.forms import PlainForm, flash_message, submitted, text_value
 from govern.web.pages import page
@@ -54,13 +56,12 @@ def second_step(user: User) -> Response:
 
 def _rescue_page(user: User, form: RescueForm) -> Response:
     request = find_rescue(user.id)
-    asker = get_user(request.asked_by).name if request else ""
     return page(
         "accounts/rescue.html",
         form=form,
         user=user,
         request=request,
-        asker=asker,
+        asked=describe_rescue(request) if request else None,
         enough=has_two_rescuers(user.id),
         me=actor().user_id,
     )
@@ -79,7 +80,7 @@ def confirm_rescue(rescue: Rescue) -> Response:
 @people_bp.post("/people/second-step/<int:rescue_id>/stop")
 @allow(may_manage_personal_data, rescue=get_rescue)
 def refuse_rescue(rescue: Rescue) -> Response:
-    return _decide(rescue, rescue_actions.stop_rescue, _("Two-step verification has not been removed."))
+    return _decide(rescue, rescue_actions.stop_rescue, describe_ending(actor(), rescue.asked_by))
 
 
 def _decide(rescue: Rescue, action: Callable[[Actor, Rescue], None], done: str) -> Response:

@@ -4,15 +4,8 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 
 
-def check_second(asked_by: int, confirmed_by: int) -> None:
-    """Refuse a confirmation by the same person who asked: this takes two people."""
-    if asked_by == confirmed_by:
-        raise RuleBrokenError(_("You made this request, so a second person in the secretariat must confirm it."))
-
-
-def check_erasure(asked_by: int, confirmed_by: int, *, acts: bool) -> None:
-    """Refuse an erasure that one person both asked for and confirms, or of somebody who still ``acts`` in a role."""
-    check_second(asked_by, confirmed_by)
+def check_erasure(*, acts: bool) -> None:
+    """Refuse to erase somebody who still ``acts`` in a role."""
     if acts:
         raise RuleBrokenError(_("This person still acts for somebody. End or replace the appointments first."))
 

@@ -20,7 +20,7 @@ class Holder:
     that thing. ``may_read`` and ``may_add`` judge an actor. ``why_fixed``: why its papers can no longer change, ""
     while they can. ``name`` and ``href``: its title and its page. ``readers``: who reads them, as a circle of the macro
     ``ui.read_by``; "" where the page does not say. ``booked_on``: the day of the entry in the books that they
-    prove, if they prove one.
+    prove, if they prove one. ``on_first_paper`` is called when a thing that had none gets papers.
     """
 
     find: Callable[[int], Any]
@@ -32,6 +32,7 @@ class Holder:
     href: Callable[[Any], str]
     readers: Callable[[Any], str] = lambda _thing: ""
     booked_on: Callable[[Any], date] | None = None
+    on_first_paper: Callable[[Any], None] = lambda _thing: None
 
 
 @dataclass(frozen=True, slots=True)

@@ -21,6 +21,7 @@ from govern.people.accounts.queries.posts import list_voting_posts
 from govern.people.bodies.models import Body, Seat
 from govern.people.members.models import Member
 from govern.people.members.queries.register import on_the_roll
+from govern.second_person import check_second_person
 from govern.services.attachments.queries import describe_papers
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here, translated_for
@@ -92,8 +93,7 @@ def confirm(actor: Actor, vote: PaperVote, *, seen: str = "", kept_by: Body | No
 
     ``seen``: a ``minutes_mark``. ``kept_by``: the body that keeps the decision to itself; only its people are told.
     """
-    if actor.user_id == vote.entered_by_id:
-        raise RuleBrokenError(_("You entered this vote. Another person must confirm it."))
+    check_second_person(actor.user_id, vote.entered_by_id)
     vote = _settle(actor, vote)
     minutes = describe_papers(MINUTES, vote.id)
     # The minutes of years gone by may be lost. Those of a vote held beside Govern are its only proof.

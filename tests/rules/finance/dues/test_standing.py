@@ -169,11 +169,6 @@ def test_what_a_plan_may_be(parts, start, words):
     assert says(refusal(reliefs.check_plan, parts, day(start), TODAY), words)
 
 
-def test_a_relief_takes_two_people():
-    assert says(refusal(reliefs.check_second_person, 1, 1), "second person")
-    assert refusal(reliefs.check_second_person, 1, 2) == ""
-
-
 @pytest.mark.parametrize(
     ("kind", "percent", "minor", "taken_off", "words"),
     [

@@ -1,0 +1,64 @@
+"""Recording a vote on paper takes two people, and so does undoing the record."""
+
+from sqlalchemy import ColumnElement, exists, select
+
+from govern.extensions import db
+from govern.kernel.actor import STAFF_ROLES, Actor, Role
+from govern.kernel.links import link_to
+from govern.kernel.messages import gettext as _
+from govern.kernel.messages import ngettext
+from govern.paper_decisions.queries import READY_TO_CONFIRM, list_closed_entries
+from govern.pending import PendingKind
+from govern.second_person import SECRETARIAT_OR_CHAIR, OpenRequest, RequestKind
+from govern.voting.bylaws.models import PaperVote
+from govern.voting.votes.models import PaperDecision
+
+_UNDO_WAITS = PaperVote.undone_at.is_(None) & PaperVote.undo_asked_by_id.is_not(None)
+
+
+def describe_paper_request(paper_vote: PaperVote, *, open_to_all: bool = False) -> OpenRequest:
+    """Describe the request to confirm a record or, once it is confirmed, to undo it.
+
+    ``open_to_all``: the caller knows that no entry is confidential, which spares a query.
+    """
+
+    def reads_all(actor: Actor) -> bool:
+        return open_to_all or actor.is_staff or not list_closed_entries(actor, paper_vote)
+
+    link = link_to("paper_votes.show", paper_vote_id=paper_vote.id)
+    if paper_vote.confirmed:
+        headline = _("Agree to undo a record: %(title)s", title=paper_vote.title)
+        asked_by = paper_vote.undo_asked_by or ""
+        return OpenRequest(PAPER_UNDO, headline, link, paper_vote.undo_asked_by_id, asked_by, is_open_to=reads_all)
+    headline = _("Confirm a vote on paper: %(title)s", title=paper_vote.title)
+    return OpenRequest(
+        PAPER_VOTE, headline, link, paper_vote.entered_by_id, paper_vote.entered_by, is_open_to=reads_all
+    )
+
+
+def _list_requests(waits: ColumnElement[bool]) -> list[OpenRequest]:
+    has_closed_entry = exists().where(PaperDecision.paper_vote_id == PaperVote.id, PaperDecision.confidential)
+    rows = db.session.execute(select(PaperVote, has_closed_entry).where(waits).order_by(PaperVote.id))
+    return [describe_paper_request(paper_vote, open_to_all=not is_closed) for paper_vote, is_closed in rows]
+
+
+PAPER_VOTE = RequestKind(
+    PendingKind(
+        name="paper_vote",
+        menu_entry="votes",
+        icon="scale",
+        action=_("Compare"),
+        headline_for_many=lambda num: ngettext("%(num)s paper vote to confirm", "%(num)s paper votes to confirm", num),
+    ),
+    roles=STAFF_ROLES | {Role.CHAIR},
+    whom_to_appoint=SECRETARIAT_OR_CHAIR,
+    any_waits=select(PaperVote.id).where(READY_TO_CONFIRM).exists(),
+    list_waiting=lambda: _list_requests(READY_TO_CONFIRM),
+)
+PAPER_UNDO = RequestKind(
+    PendingKind(name="paper_undo", menu_entry="votes", icon="undo-2", action=_("Answer")),
+    roles=PAPER_VOTE.roles,
+    whom_to_appoint=SECRETARIAT_OR_CHAIR,
+    any_waits=exists().where(_UNDO_WAITS),
+    list_waiting=lambda: _list_requests(_UNDO_WAITS),
+)

@@ -1,0 +1,56 @@
+"""The emails of a request for a second person, whatever its kind."""
+
+from secrets import token_hex
+
+from govern.kernel.actor import Actor
+from govern.kernel.messages import gettext as _
+from govern.people.accounts.queries.answerers import list_possible_answerers
+from govern.second_person import OpenRequest
+from govern.services.cluster.queries import translated_for
+from govern.services.notifications.actions.formats import link
+from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.rules.shape import Fact, Facts, Part, Quote
+
+
+def ask_second_person(request: OpenRequest, *details: Part, urgent: bool = False) -> None:
+    """Email everybody who could agree. Somebody with two such roles gets one email."""
+    # A request that was withdrawn can be made again on the same row.
+    occasion = token_hex(8)
+    for user, role in list_possible_answerers(request.kind):
+        if not request.may_agree(role):
+            continue
+        with translated_for(user):
+            opening = _("%(name)s needs a second person to agree. Nothing changes until then.", name=request.asked_by)
+            queue_mail(
+                key=f"second-person-asked:{occasion}:{user.id}",
+                to=user.email,
+                subject=request.headline,
+                text=[
+                    opening,
+                    Facts([Fact(_("Request"), request.headline)]),
+                    *details,
+                    Quote(request.reason, _("Reason")),
+                ],
+                button=(_("See the request"), link(request.path, role.capacity_key)),
+                user_id=user.id,
+                urgent=urgent,
+            )
+
+
+def tell_asker_of_refusal(actor: Actor, request: OpenRequest) -> None:
+    """Email whoever asked, unless they withdrew the request themselves or have left their office since."""
+    if actor.user_id == request.asked_by_id:
+        return
+    for user, _role in list_possible_answerers(request.kind):
+        if user.id != request.asked_by_id:
+            continue
+        with translated_for(user):
+            opening = _("%(name)s has refused your request. Nothing has changed.", name=actor.name)
+            queue_mail(
+                key=f"second-person-refused:{token_hex(8)}",
+                to=user.email,
+                subject=_("Request refused"),
+                text=[opening, Facts([Fact(_("Request"), request.headline)])],
+                user_id=user.id,
+            )
+        return

@@ -1,0 +1,28 @@
+"""Who could be the second person for a request."""
+
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.kernel.actor import Actor
+from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.signed_in import capacity_of
+from govern.people.accounts.queries.validity import valid_on
+from govern.people.bodies.models import Seat
+from govern.second_person import RequestKind
+from govern.services.cluster.queries import today_here
+
+
+def list_possible_answerers(kind: RequestKind) -> list[tuple[User, Actor]]:
+    """Return everybody who can act today in a role that answers this kind, once for each such role."""
+    statement = (
+        select(User, Appointment, Seat.body_id)
+        .join_from(Appointment, Appointment.user)
+        .outerjoin(Seat, Seat.id == Appointment.seat_id)
+        .where(Appointment.role.in_(kind.roles), valid_on(today_here()), User.active)
+        .order_by(Appointment.id)
+    )
+    found = []
+    for user, post, body_id in db.session.execute(statement):
+        role = Actor(user.id, user.name, post.kind, capacity_of(post), roles=frozenset({post.role}), body_id=body_id)
+        found.append((user, role))
+    return found

@@ -1,0 +1,65 @@
+"""What takes two people of the secretariat: erasing a person, and removing two-step verification."""
+
+from sqlalchemy import exists, select
+from sqlalchemy.orm import joinedload
+
+from govern.extensions import db
+from govern.kernel.actor import STAFF_ROLES
+from govern.kernel.links import link_to
+from govern.kernel.messages import gettext as _
+from govern.pending import PendingKind
+from govern.people.accounts.models import Erasure, Rescue
+from govern.second_person import ANOTHER_IN_SECRETARIAT, OpenRequest, RequestKind
+
+_ERASURE_WAITS = Erasure.done_at.is_(None) & Erasure.refused_at.is_(None)
+_RESCUE_WAITS = Rescue.due_at.is_(None) & Rescue.done_at.is_(None) & Rescue.refused_at.is_(None)
+
+
+def describe_erasure(erasure: Erasure) -> OpenRequest:
+    # The reason is erased with the data, so no email may hold a copy.
+    return OpenRequest(
+        ERASURE,
+        headline=_("Erase the data of %(name)s", name=erasure.user.name),
+        link=link_to("people.privacy", user_id=erasure.user_id),
+        asked_by_id=erasure.asked_by,
+        asked_by=erasure.asker_name,
+        about_user_id=erasure.user_id,
+    )
+
+
+def describe_rescue(rescue: Rescue) -> OpenRequest:
+    return OpenRequest(
+        RESCUE,
+        headline=_("Remove two-step verification for %(name)s", name=rescue.user.name),
+        link=link_to("people.second_step", user_id=rescue.user_id),
+        asked_by_id=rescue.asked_by,
+        asked_by=rescue.asker_name,
+        reason=rescue.reason,
+        about_user_id=rescue.user_id,
+    )
+
+
+def _list_erasures() -> list[OpenRequest]:
+    statement = select(Erasure).where(_ERASURE_WAITS).options(joinedload(Erasure.user), joinedload(Erasure.asker))
+    return [describe_erasure(erasure) for erasure in db.session.scalars(statement.order_by(Erasure.id))]
+
+
+def _list_rescues() -> list[OpenRequest]:
+    statement = select(Rescue).where(_RESCUE_WAITS).options(joinedload(Rescue.user), joinedload(Rescue.asker))
+    return [describe_rescue(rescue) for rescue in db.session.scalars(statement.order_by(Rescue.id))]
+
+
+ERASURE = RequestKind(
+    PendingKind(name="erasure", menu_entry="people", icon="trash-2", action=_("Answer")),
+    roles=STAFF_ROLES,
+    whom_to_appoint=ANOTHER_IN_SECRETARIAT,
+    any_waits=exists().where(_ERASURE_WAITS),
+    list_waiting=_list_erasures,
+)
+RESCUE = RequestKind(
+    PendingKind(name="rescue", menu_entry="people", icon="shield-check", action=_("Answer"), urgent=True),
+    roles=STAFF_ROLES,
+    whom_to_appoint=ANOTHER_IN_SECRETARIAT,
+    any_waits=exists().where(_RESCUE_WAITS),
+    list_waiting=_list_rescues,
+)

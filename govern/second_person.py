@@ -1,0 +1,97 @@
+"""What one person asks for and a second must agree to. Each package declares its kinds in its ``second_person.py``.
+
+A kind keeps its own table, addresses and log entries, and describes what waits as an ``OpenRequest``. From that follow
+the to-do item, the emails (``accounts/actions/requests.py``) and the buttons (``ui.second_person``).
+"""
+
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass
+from datetime import date
+
+from flask import Flask, current_app
+from sqlalchemy import ColumnElement
+
+from govern.hooks import KeyedSlot
+from govern.kernel.actor import Actor, Role
+from govern.kernel.errors import RuleBrokenError
+from govern.kernel.links import Link
+from govern.kernel.messages import gettext as _
+from govern.pending import PendingItem, PendingKind, RareItems, rare_items
+
+ANOTHER_IN_SECRETARIAT = _("Appoint another person to the secretariat under People.")
+SECRETARIAT_OR_TREASURER = _("Appoint a treasurer, or another person to the secretariat, under People.")
+SECRETARIAT_OR_CHAIR = _("Appoint a chair, or another person to the secretariat, under People.")
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class RequestKind:
+    """What all requests of one kind share."""
+
+    todo: PendingKind
+    roles: frozenset[Role]
+    """Those who answer."""
+    whom_to_appoint: str
+    """What the page says while nobody could agree."""
+    any_waits: ColumnElement[bool]
+    list_waiting: Callable[[], Iterable["OpenRequest"]]
+
+    def concerns(self, actor: Actor) -> bool:
+        return actor.has(*self.roles)
+
+    def list_items(self, actor: Actor, _today: date) -> Iterator[PendingItem]:
+        for request in self.list_waiting():
+            if request.may_agree(actor):
+                yield PendingItem(self.todo, request.headline, request.link, request.reason or request.asked_by)
+
+
+@dataclass(frozen=True, slots=True)
+class OpenRequest:
+    """One request that waits for its second person. ``headline`` and ``reason`` go out by email."""
+
+    kind: RequestKind
+    headline: str
+    link: Link
+    asked_by_id: int | None
+    asked_by: str
+    reason: str = ""
+    about_user_id: int | None = None
+    """The person whom it is about, who may refuse but cannot agree."""
+    is_open_to: Callable[[Actor], bool] = lambda _actor: True
+    """Narrows the kind's roles, for example to those who may read the matter."""
+
+    def may_refuse(self, actor: Actor) -> bool:
+        return self.kind.concerns(actor) and actor.user_id != self.asked_by_id and self.is_open_to(actor)
+
+    def may_agree(self, actor: Actor) -> bool:
+        return self.may_refuse(actor) and actor.user_id != self.about_user_id
+
+    @property
+    def path(self) -> str:
+        """The address of its page. Unlike ``url_for``, this also works in a command."""
+        return current_app.url_map.bind("").build(self.link.endpoint, self.link.values)
+
+
+request_kinds: KeyedSlot[str, RequestKind] = KeyedSlot()
+
+
+def add_request_kinds(app: Flask, *kinds: RequestKind) -> None:
+    for kind in kinds:
+        request_kinds.fill(app, {kind.todo.name: kind})
+        rare_items.fill(app, {kind.todo.name: RareItems(kind.concerns, kind.any_waits, kind.list_items)})
+
+
+def check_second_person(user_id: int, asked_by_id: int | None) -> None:
+    """Refuse to let somebody agree to their own request, or to one that is gone."""
+    check_asked(asked_by_id)
+    if user_id == asked_by_id:
+        raise RuleBrokenError(_("You made this request, so a second person must agree to it."))
+
+
+def check_asked(asked_by_id: int | None) -> None:
+    if asked_by_id is None:
+        raise RuleBrokenError(_("No request is waiting. It may have been answered or withdrawn."))
+
+
+def describe_ending(actor: Actor, asked_by_id: int | None) -> str:
+    """Word the end of a request. One address serves both: whoever asked withdraws, and anybody else refuses."""
+    return str(_("Request withdrawn") if actor.user_id == asked_by_id else _("Request refused"))

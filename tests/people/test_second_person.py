@@ -1,0 +1,225 @@
+"""Every kind of request for a second person is emailed, is on Home, and can be agreed, refused or withdrawn."""
+
+import re
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import date
+from urllib.parse import urlsplit
+
+import lxml.html
+import pytest
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.finance.dues.models import Relief
+from govern.finance.ledger.actions.periods import close_period
+from govern.finance.ledger.queries.periods import closed_through
+from govern.kernel import clock
+from govern.kernel.actor import SYSTEM, Capacity, Role
+from govern.kernel.errors import RuleBrokenError
+from govern.kernel.findings import Finding, RowFault
+from govern.people.accounts.actions.people import end_appointment
+from govern.people.accounts.keys import new_totp_secret
+from govern.people.accounts.models import Appointment, Erasure, Rescue, User
+from govern.people.bodies.rules import BodyKind
+from govern.second_person import request_kinds
+from govern.services.cluster.queries import today_here
+from govern.services.notifications.models import Mail
+from govern.system.actions.findings import store_check
+from govern.system.models import LastCheck
+from govern.system.queries.findings import list_proposals
+from govern.voting.bylaws.models import PaperVote
+from tests.support import cases, factories, paper
+from tests.support import votes as story
+from tests.support.mailbox import Mailbox
+from tests.support.pages import flashed, to_do
+
+pytestmark = pytest.mark.slow
+REASON = {"reason": "As the letter says."}
+
+
+@dataclass
+class Asked:
+    """A request that was made: its page, the button that agrees, and whether what it asks for has happened."""
+
+    page: str
+    agree: str
+    is_done: Callable[[], object]
+
+
+class Office:
+    """A cluster in which exactly one person could answer the ``asker``."""
+
+    def __init__(self, app, kind):
+        if kind == "case":
+            self.cluster = cases.Cluster(app)
+            asker = db.session.get_one(User, self.cluster.people["office"])
+        else:
+            house = story.found(members=["M01", "M02"], weights=False)
+            story.adopt(house, story.simple(), code="ordinary")
+            asker = house.staff_user
+        factories.appointment(asker, Capacity.STAFF, Role.ADMIN)
+        second = factories.officer(Role.AUDITOR, "Olga Other") if kind == "findings" else factories.staff("Olga Other")
+        self.asker_email = asker.email
+        self.second_email = second.email
+        self.second_id = second.id
+        self.asker = app.test_client().as_user(asker.id)
+        self.second = app.test_client().as_user(self.second_id)
+        self.box = Mailbox()
+
+    def send(self, address, **data):
+        assert self.asker.post(address, data=REASON | data).status_code == 303
+
+
+def ask_erasure(office):
+    page = f"/people/{factories.user('Marc Olin').id}/privacy"
+    office.send(page)
+    return Asked(page, "Erase the data", lambda: db.session.scalar(select(Erasure.done_at)))
+
+
+def ask_rescue(office):
+    user = factories.user("Marc Olin")
+    user.totp_secret = new_totp_secret()
+    page = f"/people/{user.id}/second-step"
+    office.send(page)
+    return Asked(page, "Confirm", lambda: db.session.scalar(select(Rescue.due_at)))
+
+
+def ask_reopening(office):
+    closing = close_period(SYSTEM, name="2025", last_on=date(2025, 12, 31), today=today_here())
+    office.send(f"/ledger/closings/{closing.id}/ask")
+    return Asked("/ledger/closings", "Reopen the period", lambda: closed_through() is None)
+
+
+def ask_relief(office):
+    office.send("/dues/reliefs", member="M01", kind="hold", valid_from="2026-11-20", valid_to="2026-12-31")
+    return Asked("/dues/reliefs", "Approve", lambda: db.session.scalar(select(Relief.approved_at)))
+
+
+def ask_paper_vote(office):
+    page = paper.enter(office.asker, decided_on="2026-11-20", minutes=b"It was adopted.").location
+    return Asked(page, "Confirm", lambda: db.session.scalar(select(PaperVote.confirmed)))
+
+
+def ask_paper_undo(office):
+    page = paper.record(office.asker, office.second)
+    office.box.one("second-person-asked")
+    office.send(f"{page}/undo-request")
+    return Asked(page, "Agree and undo", lambda: db.session.scalar(select(PaperVote.undone_at)))
+
+
+def ask_findings(office):
+    fault = RowFault("An invoice does not add up.", "1", None)
+    store_check([Finding("invoices", 1, [fault])], clock.now())
+    db.session.get_one(LastCheck, 1).log_holds = True
+    office.send("/settings/system/findings", findings=[fault.id])
+    return Asked("/settings/system", "Accept these errors", lambda: list_proposals()[1])
+
+
+def ask_case(office):
+    case = office.cluster.complain().admit()
+    office.box.take()
+    case.do("office", "new_link", text="She has lost it.")
+    return Asked(f"/cases/{case.id}", "Confirm", lambda: case.row.token != case.token)
+
+
+KINDS = {
+    "erasure": ask_erasure,
+    "rescue": ask_rescue,
+    "reopening": ask_reopening,
+    "relief": ask_relief,
+    "paper_vote": ask_paper_vote,
+    "paper_undo": ask_paper_undo,
+    "findings": ask_findings,
+    "case": ask_case,
+}
+
+
+def find_form(client, page, label):
+    """The address and fields behind a button, or None. In a case, a link leads to the button."""
+    tree = lxml.html.fromstring(client.get(page).text)
+    for href in tree.xpath("//main//a[normalize-space()=$label]/@href", label=f"{label} the request"):
+        return find_form(client, href, f"{label} the request")
+    for form in tree.xpath("//main//form[.//button[normalize-space()=$label]]", label=label):
+        return {"path": form.action, "data": dict(form.form_values())}
+    return None
+
+
+def is_on_home(client, page):
+    return page in {address.partition("?")[0] for address in to_do(client.get("/"))}
+
+
+def test_every_kind_is_tried(lite_app):
+    assert KINDS.keys() == {*request_kinds.all(), "case"}
+
+
+@pytest.mark.parametrize("answer", ["agree", "refuse", "withdraw"])
+@pytest.mark.parametrize("kind", KINDS)
+def test_a_request_reaches_the_second_person_and_ends(app, at_d, kind, answer):
+    office = Office(app, kind)
+    asked = KINDS[kind](office)
+    [mail] = office.box.take(to=office.second_email)
+    assert urlsplit(mail.button).path == asked.page
+    assert is_on_home(office.second, asked.page)
+
+    agreement = find_form(office.second, asked.page, asked.agree)
+    assert find_form(office.asker, asked.page, asked.agree) is None
+    office.asker.post(**agreement)
+    assert not asked.is_done()
+
+    if answer == "refuse":
+        assert office.second.post(**find_form(office.second, asked.page, "Refuse")).status_code == 303
+        assert kind == "case" or office.box.take(to=office.asker_email)
+    elif answer == "withdraw":
+        page = office.asker.post(**find_form(office.asker, asked.page, "Withdraw"), follow_redirects=True)
+        assert flashed(page) == "Request withdrawn"
+    # After the other two answers, this comes from a page that was left open.
+    office.second.post(**agreement)
+    assert bool(asked.is_done()) is (answer == "agree")
+    assert not is_on_home(office.second, asked.page)
+
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_the_page_says_who_can_agree_or_whom_to_appoint(app, at_d, kind):
+    office = Office(app, kind)
+    asked = KINDS[kind](office)
+    assert "must agree: Olga Other." in office.asker.get(asked.page).text
+    end_appointment(SYSTEM, db.session.scalars(select(Appointment).filter_by(user_id=office.second_id)).one())
+    assert re.search(r"Nobody can agree.*Appoint.*under People", office.asker.get(asked.page).text)
+
+
+@pytest.mark.reads_back("mail:second-person-asked", "mail:second-person-refused")
+def test_the_emails_name_the_request_and_a_refused_one_can_be_made_again(app, at_d):
+    office = Office(app, "reopening")
+    ask_reopening(office)
+    office.box.one("second-person-asked").says("Petra Lund", "Reopen the books for 2025", REASON["reason"])
+    with pytest.raises(RuleBrokenError, match="is waiting"):
+        close_period(SYSTEM, name="Q1", last_on=date(2026, 3, 31), today=today_here())
+    office.second.post("/ledger/closings/1/keep")
+    office.box.one("second-person-refused", to=office.asker_email).says("Olga Other", "Reopen the books for 2025")
+    office.send("/ledger/closings/1/ask", reason="The auditor insists.")
+    office.box.one("second-person-asked").says("The auditor insists.")
+
+
+def test_an_erasure_leaves_neither_name_nor_reason_in_its_email(app, at_d):
+    office = Office(app, "erasure")
+    ask_erasure(office)
+    assert "Marc Olin" in str(db.session.execute(select(Mail.__table__)).all())
+    office.second.post("/people/erasures/1/confirm")
+    stored = str(db.session.execute(select(Mail.__table__)).all())
+    assert "Marc Olin" not in stored
+    assert REASON["reason"] not in stored
+
+
+def test_a_chair_is_not_asked_about_what_another_body_keeps_to_itself(app, at_d):
+    office = Office(app, "paper_vote")
+    chairs = {}
+    for code in ("X", "Y"):
+        body = factories.body(code, code, BodyKind.BOARD)
+        chair = factories.seat_holder(factories.seat(body, 1, "Chair"), role=Role.CHAIR)
+        chairs[body.id] = (chair.id, chair.email)
+    keeper = min(chairs)
+    page = paper.enter(office.asker, body=keeper, confidential="y").location
+    for body_id, (user_id, email) in chairs.items():
+        assert bool(office.box.take(to=email)) is (body_id == keeper)
+        assert is_on_home(app.test_client().as_user(user_id), page) is (body_id == keeper)
