@@ -18,6 +18,7 @@ from govern.kernel.links import Link
 from govern.kernel.messages import gettext as _
 from govern.pending import PendingItem, PendingKind, RareItems, rare_items
 
+NOTHING_WAITS = _("No request is waiting. It may have been answered or withdrawn.")
 ANOTHER_IN_SECRETARIAT = _("Appoint another person to the secretariat under People.")
 SECRETARIAT_OR_TREASURER = _("Appoint a treasurer, or another person to the secretariat, under People.")
 SECRETARIAT_OR_CHAIR = _("Appoint a chair, or another person to the secretariat, under People.")
@@ -89,7 +90,7 @@ def check_second_person(user_id: int, asked_by_id: int | None) -> None:
 
 def check_asked(asked_by_id: int | None) -> None:
     if asked_by_id is None:
-        raise RuleBrokenError(_("No request is waiting. It may have been answered or withdrawn."))
+        raise RuleBrokenError(NOTHING_WAITS)
 
 
 def describe_ending(actor: Actor, asked_by_id: int | None) -> str:

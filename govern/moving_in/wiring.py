@@ -8,7 +8,7 @@ from govern.moving_in.actions import drop_forgotten_uploads
 from govern.moving_in.kinds.decisions import DECISIONS, follow_paper_vote
 from govern.moving_in.kinds.elections import ELECTION
 from govern.moving_in.kinds.mandates import MANDATES
-from govern.moving_in.kinds.offices import OFFICES
+from govern.moving_in.kinds.offices import OFFICES, is_any_elected_on_paper
 from govern.moving_in.kinds.open_items import OPEN_ITEMS
 from govern.moving_in.kinds.tasks import TASKS
 from govern.moving_in.routes.blueprint import bp
@@ -16,6 +16,7 @@ from govern.moving_in.routes.checklist import list_steps
 from govern.moving_in.signals import TableKind, table_kinds
 from govern.overview.signals import moving_in_checklist
 from govern.paper_decisions.signals import draft_kinds, taken_back
+from govern.people.accounts.signals import any_elected
 from govern.services.jobs.signals import daily_jobs
 
 KINDS: tuple[TableKind[Any], ...] = (
@@ -29,6 +30,7 @@ KINDS: tuple[TableKind[Any], ...] = (
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
+    any_elected.connect(app, is_any_elected_on_paper)
     daily_jobs.fill(app, {"moving_in.drop_uploads": drop_forgotten_uploads})
     draft_kinds.fill(app, {"election": ELECTION})
     moving_in_checklist.fill(app, list_steps)

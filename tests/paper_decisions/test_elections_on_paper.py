@@ -42,3 +42,14 @@ def test_a_by_election_says_how_to_end_the_term_of_the_predecessor(clerk, second
     [office] = [post.id for post in stored(Appointment) if post.seat_id]
     assert clerk.post(f"/appointments/{office}/end", data={"document": "Resigned"}).status_code == 303
     assert not has(clerk.get(upload(clerk, "offices", successor)), "faults")
+
+
+def test_a_term_from_an_election_on_paper_is_corrected_by_two_people(clerk, second):
+    upload(clerk, "offices", TABLE)
+    press(second, enter(clerk, decided_on="2025-05-20", kind="election", draft=1).location, "confirm")
+    [office] = [post.id for post in stored(Appointment) if post.seat_id]
+    clerk.post(f"/people/terms/{office}/dates", data={"first_day": "2025-06-01", "reason": "A typo"})
+    assert terms()[0][0] == "2025-05-20"
+    second.post(f"/people/terms/{office}/agree", data={"dates": "2025-06-01/"})
+    assert terms()[0][0] == "2025-06-01"
+    assert faults_of_check() == []

@@ -8,6 +8,7 @@ from urllib.parse import urlsplit
 
 import lxml.html
 import pytest
+from flask import current_app
 from sqlalchemy import select
 
 from govern.extensions import db
@@ -21,6 +22,7 @@ from govern.kernel.findings import Finding, RowFault
 from govern.people.accounts.actions.people import end_appointment
 from govern.people.accounts.keys import new_totp_secret
 from govern.people.accounts.models import Appointment, Erasure, Rescue, User
+from govern.people.accounts.signals import any_elected
 from govern.people.bodies.rules import BodyKind
 from govern.second_person import request_kinds
 from govern.services.cluster.queries import today_here
@@ -116,6 +118,14 @@ def ask_findings(office):
     return Asked("/settings/system", "Accept these errors", lambda: list_proposals()[1])
 
 
+def ask_term_dates(office):
+    holder = factories.seat_holder(factories.seat(factories.body("X", "Board", BodyKind.BOARD), 1, "Seat 1"))
+    key = db.session.scalar(select(Appointment.id).filter_by(user_id=holder.id))
+    any_elected.connect(current_app, lambda _ids: True)
+    office.send(f"/people/terms/{key}/dates", first_day="2025-01-01", last_day="2027-12-31")
+    return Asked(f"/people/terms/{key}/request", "Correct the dates", lambda: db.session.get(Appointment, key).valid_to)
+
+
 def ask_case(office):
     case = office.cluster.complain().admit()
     office.box.take()
@@ -131,6 +141,7 @@ KINDS = {
     "paper_vote": ask_paper_vote,
     "paper_undo": ask_paper_undo,
     "findings": ask_findings,
+    "term_dates": ask_term_dates,
     "case": ask_case,
 }
 

@@ -12,6 +12,7 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.people.accounts.actions.mails import post_text
 from govern.people.accounts.actions.people import agree, appoint, end_appointment
 from govern.people.accounts.queries.people import list_seat_holders
+from govern.people.accounts.queries.term_dates import is_elected_term
 from govern.people.bodies.queries import get_seat
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.actions.status import move_member
@@ -112,6 +113,7 @@ def test_officers_elected_one_by_one_get_their_own_offices(board):
     assert board.holders() == [("Chair", "Ada"), ("Treasurer", "Cy"), ("Vice chair", "Bo")]
     [(chair, _ada)] = list_seat_holders([board.seats["Chair"]], today_here())
     assert chair.role is Role.CHAIR
+    assert is_elected_term(chair)
     assert post_text(chair) == "Board (chair)"
     assert "Office to fill: Treasurer (Board)." in loads(find_certificate(decision.id).document)["sentences"]
 

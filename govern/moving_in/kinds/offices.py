@@ -2,7 +2,7 @@
 
 import json
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from datetime import date, timedelta
 from itertools import count
 
@@ -177,6 +177,14 @@ def election_address(run: TableImport) -> str | None:
     """Return the record of the election that brought these offices in. It takes two people to undo that."""
     entry = find_entry_of("election", run.id)
     return url_for("paper_votes.show", paper_vote_id=entry.paper_vote_id) if entry else None
+
+
+def is_any_elected_on_paper(appointment_ids: Collection[int]) -> bool:
+    for run in list_imported(OFFICES.key):
+        imported = {*run.ids_of("past"), *run.ids_of("running")}
+        if not imported.isdisjoint(appointment_ids) and find_entry_of("election", run.id) is not None:
+            return True
+    return False
 
 
 def list_office_rows(actor: Actor) -> Iterator[Cells]:

@@ -172,3 +172,9 @@ def _known_as(user: User) -> str:
     if not posts:
         return user.name
     return f"{user.name} ({', '.join(dict.fromkeys(posts))})"
+
+
+class TermDatesForm(EditForm):
+    first_day = DateField(_l("First day"), validators=[Required()])
+    last_day = DateField(_l("Last day"), validators=[Optional()])
+    reason = StringField(_l("Reason"), validators=[Required(), Length(max=500)])

@@ -9,6 +9,7 @@ from govern.database import Instant, choice_type
 from govern.extensions import Model
 from govern.kernel.actor import Capacity, Role
 from govern.people.accounts.rules.appointments import Awaits
+from govern.people.accounts.rules.term_dates import TermDates
 from govern.services.audit.models import certified
 
 
@@ -196,3 +197,27 @@ class Rescue(ByTwo, Model):
     __table_args__ = (Index("ix_rescue_user", "user_id"),)
 
     due_at: Mapped[datetime | None] = mapped_column(Instant)
+
+
+@certified(without=("reason",))
+class TermRequest(Model):
+    """Other dates for an elected term, while they wait for a second person. Afterwards only the log has them.
+
+    ``term_was``: the ``mark`` of the term's dates when this was asked.
+    """
+
+    __tablename__ = "term_request"
+
+    appointment_id: Mapped[int] = mapped_column(ForeignKey("appointment.id"), primary_key=True, autoincrement=False)
+    term_was: Mapped[str]
+    first_day: Mapped[date]
+    last_day: Mapped[date | None]
+    reason: Mapped[str]
+    asked_by_id: Mapped[int] = mapped_column(ForeignKey("user.id"))
+
+    appointment: Mapped[Appointment] = relationship(viewonly=True)
+    asker: Mapped[User] = relationship(viewonly=True)
+
+    @property
+    def dates(self) -> TermDates:
+        return TermDates(self.first_day, self.last_day)

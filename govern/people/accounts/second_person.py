@@ -1,15 +1,15 @@
-"""What takes two people of the secretariat: erasing a person, and removing two-step verification."""
+"""What takes two people: erasing a person, removing two-step verification, and correcting an elected term."""
 
 from sqlalchemy import exists, select
 from sqlalchemy.orm import joinedload
 
 from govern.extensions import db
-from govern.kernel.actor import STAFF_ROLES
+from govern.kernel.actor import STAFF_ROLES, Role
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.pending import PendingKind
-from govern.people.accounts.models import Erasure, Rescue
-from govern.second_person import ANOTHER_IN_SECRETARIAT, OpenRequest, RequestKind
+from govern.people.accounts.models import Appointment, Erasure, Rescue, TermRequest
+from govern.second_person import ANOTHER_IN_SECRETARIAT, SECRETARIAT_OR_CHAIR, OpenRequest, RequestKind
 
 _ERASURE_WAITS = Erasure.done_at.is_(None) & Erasure.refused_at.is_(None)
 _RESCUE_WAITS = Rescue.due_at.is_(None) & Rescue.done_at.is_(None) & Rescue.refused_at.is_(None)
@@ -39,6 +39,24 @@ def describe_rescue(rescue: Rescue) -> OpenRequest:
     )
 
 
+def describe_term_request(request: TermRequest) -> OpenRequest:
+    return OpenRequest(
+        TERM_DATES,
+        headline=_("Correct the term of %(name)s", name=request.appointment.user.name),
+        link=link_to("people.term_request", appointment_id=request.appointment_id),
+        asked_by_id=request.asked_by_id,
+        asked_by=request.asker.name,
+        reason=request.reason,
+        about_user_id=request.appointment.user_id,
+    )
+
+
+def _list_term_requests() -> list[OpenRequest]:
+    holder = joinedload(TermRequest.appointment).joinedload(Appointment.user)
+    statement = select(TermRequest).options(holder, joinedload(TermRequest.asker)).order_by(TermRequest.appointment_id)
+    return [describe_term_request(request) for request in db.session.scalars(statement)]
+
+
 def _list_erasures() -> list[OpenRequest]:
     statement = select(Erasure).where(_ERASURE_WAITS).options(joinedload(Erasure.user), joinedload(Erasure.asker))
     return [describe_erasure(erasure) for erasure in db.session.scalars(statement.order_by(Erasure.id))]
@@ -62,4 +80,11 @@ RESCUE = RequestKind(
     whom_to_appoint=ANOTHER_IN_SECRETARIAT,
     any_waits=exists().where(_RESCUE_WAITS),
     list_waiting=_list_rescues,
+)
+TERM_DATES = RequestKind(
+    PendingKind(name="term_dates", menu_entry="bodies", icon="landmark", action=_("Answer")),
+    roles=STAFF_ROLES | {Role.CHAIR},
+    whom_to_appoint=SECRETARIAT_OR_CHAIR,
+    any_waits=exists(TermRequest.appointment_id),
+    list_waiting=_list_term_requests,
 )

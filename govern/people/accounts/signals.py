@@ -25,3 +25,6 @@ closed: Signal[[int], None] = Signal()
 """The account of a person (by key) is closed or erased: no way in may remain."""
 readable_votes: Slot[Callable[[], Select[int]]] = Slot()
 """Selects the votes whose ballots others may read."""
+
+any_elected: Signal[[Sequence[int]], bool] = Signal()
+"""Asks whether one of these appointments (by key) rests on an election."""

@@ -13,7 +13,7 @@ from govern.people.accounts.queries.mailboxes import name_in_shared_mailbox
 from govern.people.accounts.queries.posts import list_liaison_posts
 from govern.people.accounts.routes.blueprint import bp, people_bp
 from govern.people.accounts.routes.requests import view_request
-from govern.people.accounts.second_person import ERASURE, RESCUE
+from govern.people.accounts.second_person import ERASURE, RESCUE, TERM_DATES
 from govern.second_person import add_request_kinds
 from govern.services.cluster.signals import liaison_posts
 from govern.services.jobs.signals import daily_jobs, jobs
@@ -30,5 +30,5 @@ def register(app: Flask) -> None:
     reader_name.fill(app, name_in_shared_mailbox)
     pending_items.connect(app, list_pending_items)
     member_holdings.connect(app, list_holdings)
-    add_request_kinds(app, ERASURE, RESCUE)
+    add_request_kinds(app, ERASURE, RESCUE, TERM_DATES)
     app.add_template_global(view_request)

@@ -10,7 +10,7 @@ from werkzeug.wrappers import Response
 from govern.people.accounts.actions.consent import AWAITED
 from govern.people.accounts.queries.former_members import warn_of_former_members
 from govern.people.accounts.queries.terms import list_terms
-from govern.people.accounts.routes.terms import day_asked
+from govern.people.accounts.routes.terms import day_asked, kinds_to_correct
 from govern.people.accounts.rules.access import may_read_person
 from govern.people.bodies import actions, queries, rules
 from govern.people.bodies.forms import KINDS, BodyForm, CallingForm, NewSeatForm, RenewalForm, RulesForm, SeatForm
@@ -145,6 +145,7 @@ def _show(body: Body, form: RulesForm | RenewalForm) -> Response:
         to_come=[term for term in terms if term.first > today and term.holds_on(term.first)],
         may_change_notice=rules.may_change_bodies(actor()),
         awaited=AWAITED,
+        corrected_kinds=kinds_to_correct(),
         links=may_read_person(actor()),
         colleges={college.id: college for college in list_colleges()},
         kinds=KINDS,

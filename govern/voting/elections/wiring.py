@@ -4,7 +4,7 @@ from flask import Flask
 
 from govern.holdings import member_holdings
 from govern.pending import pending_items
-from govern.people.accounts.signals import duties
+from govern.people.accounts.signals import any_elected, duties
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs
 from govern.voting.elections.actions.opening import freeze_contest
@@ -22,6 +22,7 @@ from govern.voting.elections.holdings import list_holdings
 from govern.voting.elections.pending import list_pending_items
 from govern.voting.elections.queries.candidates import list_candidacies
 from govern.voting.elections.queries.checks import CHECKS
+from govern.voting.elections.queries.tenures import is_any_elected
 from govern.voting.elections.routes import marking
 from govern.voting.elections.routes.blueprint import bp
 from govern.voting.votes.rules.lifecycle import VoteKind
@@ -39,5 +40,6 @@ def register(app: Flask) -> None:
     daily_jobs.fill(app, {"elections.forget_addresses": forget_addresses})
     duties.connect(app, list_candidacies)
     checks.connect(app, *CHECKS)
+    any_elected.connect(app, is_any_elected)
     pending_items.connect(app, list_pending_items)
     member_holdings.connect(app, list_holdings)

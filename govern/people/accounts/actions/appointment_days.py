@@ -43,13 +43,17 @@ def plan_days(appointment: Appointment) -> None:
     for job, day in planned.items():
         if day > clock.today(cluster.zone):
             run_at = clock.at_local(day, MORNING, cluster.zone)
-            enqueue(f"{job}:{appointment.id}", job, {"appointment": appointment.id}, run_at=run_at)
+            arguments = {"appointment": appointment.id, "day": day.isoformat()}
+            enqueue(f"{job}:{appointment.id}:{day}", job, arguments, run_at=run_at)
 
 
 def tell_first_day(arguments: Mapping[str, Any]) -> None:
     """Tell the person that it acts from today on, with the ballots that wait; or the delegate that nobody does."""
     post = get_appointment(arguments["appointment"])
     if post.ended_at is not None:
+        return
+    # A corrected first day has a job of its own. Jobs that earlier releases queued do not name their day.
+    if arguments.get("day", today_here().isoformat()) != post.valid_from.isoformat():
         return
     user = post.user
     label = get_appointment_label(post)

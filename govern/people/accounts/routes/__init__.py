@@ -12,5 +12,6 @@ from govern.people.accounts.routes import (
     privacy,
     rescue,
     second_step,
+    term_dates,
     terms,
 )

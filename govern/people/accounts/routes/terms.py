@@ -8,7 +8,7 @@ from flask import request, url_for
 from flask_login import current_user
 from werkzeug.wrappers import Response
 
-from govern.kernel.actor import under
+from govern.kernel.actor import Capacity, under
 from govern.people.accounts.actions.mails import ROLE_NAMES
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.people import get_user
@@ -16,6 +16,7 @@ from govern.people.accounts.queries.terms import Term, list_terms
 from govern.people.accounts.routes.blueprint import people_bp
 from govern.people.accounts.rules import appointments
 from govern.people.accounts.rules.access import may_read_person
+from govern.people.accounts.rules.term_dates import HAS_TERM, may_correct_term
 from govern.web.access import actor, allow
 from govern.web.pages import page
 
@@ -28,11 +29,22 @@ def day_asked() -> date | None:
         return None
 
 
+def kinds_to_correct() -> frozenset[Capacity]:
+    """Return the kinds of appointment whose dates the reader may correct."""
+    return HAS_TERM if may_correct_term(actor()) else frozenset()
+
+
 def describe_terms(found: Sequence[Term]) -> dict[str, Any]:
     """Return the context of accounts/terms.html: the terms of the day in the address, or all without one."""
     on = day_asked()
     terms = [term for term in found if on is None or term.holds_on(on)]
-    return {"terms": terms, "on": on, "links": may_read_person(actor()), "role_names": ROLE_NAMES}
+    return {
+        "terms": terms,
+        "on": on,
+        "links": may_read_person(actor()),
+        "role_names": ROLE_NAMES,
+        "corrected_kinds": kinds_to_correct(),
+    }
 
 
 @people_bp.get("/people/<int:user_id>")

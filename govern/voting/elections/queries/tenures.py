@@ -4,7 +4,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from sqlalchemy import select
+from sqlalchemy import exists, select
 from sqlalchemy.orm import joinedload
 
 from govern.extensions import db
@@ -14,6 +14,7 @@ from govern.people.accounts.queries.validity import lost_by, stands_on
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.queries import get_body_by_id, list_seats
 from govern.people.bodies.rules import is_office
+from govern.voting.elections.models import Seating
 
 ONE_DAY = timedelta(days=1)
 
@@ -117,3 +118,7 @@ def list_organisations(user_ids: Collection[int], day: date) -> dict[int, set[in
     for user_id, member_id in list_members_of(user_ids, day):
         members.setdefault(user_id, set()).add(member_id or 0)
     return members
+
+
+def is_any_elected(appointment_ids: Collection[int]) -> bool:
+    return db.session.scalars(select(exists().where(Seating.appointment_id.in_(appointment_ids)))).one()

@@ -1,0 +1,86 @@
+"""Correct the dates of a term of office, and answer that as the second person."""
+
+from flask import redirect, request, url_for
+from flask_babel import gettext as _
+from werkzeug.wrappers import Response
+
+from govern.people.accounts.actions import term_dates as actions
+from govern.people.accounts.forms import TermDatesForm
+from govern.people.accounts.models import Appointment
+from govern.people.accounts.queries.term_dates import (
+    dates_of_term,
+    find_term_request,
+    get_term_post,
+    is_elected_term,
+    stays_until_followed,
+)
+from govern.people.accounts.routes.blueprint import people_bp
+from govern.people.accounts.rules.term_dates import TermDates, may_answer_term_request, may_correct_term
+from govern.people.accounts.second_person import describe_term_request
+from govern.second_person import describe_ending
+from govern.web.access import actor, allow
+from govern.web.forms import date_value, editing, run_and_flash, submitted, text_value
+from govern.web.pages import page
+
+
+@people_bp.route("/people/terms/<int:appointment_id>/dates", methods=["GET", "POST"])
+@allow(may_correct_term, appointment=get_term_post)
+def correct_term(appointment: Appointment) -> Response:
+    if request.method == "GET" and find_term_request(appointment) is not None:
+        return _to_request(appointment)
+    dates = dates_of_term(appointment)
+    elected = is_elected_term(appointment)
+    form = editing(TermDatesForm, first_day=dates.first, last_day=dates.last)
+
+    def act() -> None:
+        new = TermDates(date_value(form.first_day), form.last_day.data)
+        actions.correct_term(actor(), appointment, new, reason=text_value(form.reason))
+
+    if submitted(form, act, _("A second person must now agree.") if elected else _("Term of office corrected")):
+        if elected:
+            return _to_request(appointment)
+        return redirect(url_for("people.show", user_id=appointment.user_id), code=303)
+    return page(
+        "accounts/term_dates.html",
+        form=form,
+        post=appointment,
+        office=actions.name_office(appointment),
+        elected=elected,
+        stays=stays_until_followed(appointment),
+    )
+
+
+def _to_request(post: Appointment) -> Response:
+    return redirect(url_for("people.term_request", appointment_id=post.id), code=303)
+
+
+@people_bp.get("/people/terms/<int:appointment_id>/request")
+@allow(may_answer_term_request, appointment=get_term_post)
+def term_request(appointment: Appointment) -> Response:
+    waiting = find_term_request(appointment)
+    return page(
+        "accounts/term_request.html",
+        post=appointment,
+        office=actions.name_office(appointment),
+        dates=dates_of_term(appointment),
+        waiting=waiting,
+        asked=describe_term_request(waiting) if waiting else None,
+    )
+
+
+@people_bp.post("/people/terms/<int:appointment_id>/agree")
+@allow(may_answer_term_request, appointment=get_term_post)
+def agree_to_dates(appointment: Appointment) -> Response:
+    seen = request.form.get("dates", "")
+    run_and_flash(lambda: actions.agree_to_dates(actor(), appointment, seen=seen), _("Term of office corrected"))
+    return _to_request(appointment)
+
+
+@people_bp.post("/people/terms/<int:appointment_id>/keep")
+@allow(may_answer_term_request, appointment=get_term_post)
+def keep_dates(appointment: Appointment) -> Response:
+    seen = request.form.get("dates", "")
+    waiting = find_term_request(appointment)
+    done = describe_ending(actor(), waiting.asked_by_id if waiting else None)
+    run_and_flash(lambda: actions.keep_dates(actor(), appointment, seen=seen), done)
+    return _to_request(appointment)
