@@ -18,6 +18,7 @@ from govern.kernel.writing import MEGABYTE
 from govern.people.accounts.rules.sign_in import SESSION_LIFETIME
 from govern.services.audit.handlers import watch_session
 from govern.services.cluster.queries import find_zone
+from govern.services.deletions.handlers import watch_keys
 from govern.web import (
     access,
     acting,
@@ -56,6 +57,7 @@ def create_app(settings: Settings | None = None, *, features: Sequence[Package] 
     with app.app_context():
         database.prepare(db.engine)
     watch_session()
+    watch_keys()
     for part in (transaction, acting, shell, assets, formats, markdown, headers, errors, converters):
         part.init_app(app)
     areas.init_app(app, features)

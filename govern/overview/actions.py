@@ -2,15 +2,35 @@
 
 from datetime import date
 
+from govern.extensions import db
+from govern.finance.dues.actions.accounts import lock_accounts
+from govern.finance.dues.actions.mistakes import cancel_dues
 from govern.kernel.actor import Actor
+from govern.kernel.errors import RuleBrokenError
+from govern.kernel.messages import gettext as _
 from govern.overview.queries.holdings import list_holdings
+from govern.overview.queries.mistakes import list_signs_of_life
 from govern.people.members.actions.mergers import merge_member
+from govern.people.members.actions.mistakes import mark_mistaken
 from govern.people.members.actions.status import move_member
 from govern.people.members.models import Member
-from govern.people.members.rules.status import MemberStatus
+from govern.people.members.rules.status import MemberStatus, check_real
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
 from govern.tasks.actions.leavers import announce_takeovers
+
+
+def end_as_mistake(actor: Actor, member: Member, *, reason: str) -> None:
+    """End a member as entered by mistake and cancel its invoices; RuleBrokenError once it has taken part."""
+    lock_accounts()
+    db.session.refresh(member, with_for_update=True)
+    check_real(member.name, member.status)
+    if list_signs_of_life(member):
+        raise RuleBrokenError(_("This member cannot be marked as entered by mistake."))
+    # First, so that the credit notes still reach those who got the invoices.
+    cancel_dues(actor, member.id, reason=reason)
+    mark_mistaken(actor, member, reason=reason)
+    announce_takeovers(today_here())
 
 
 def record_leaving(  # noqa: PLR0913 - the facts of a departure

@@ -89,3 +89,7 @@ HIGHEST_NUMBER = 99_999
 class NumberingForm(EditForm):
     invoice = IntegerField(_l("Last invoice number"), [InputRequired(), NumberRange(0, HIGHEST_NUMBER)])
     decision = IntegerField(_l("Last decision number"), [InputRequired(), NumberRange(0, HIGHEST_NUMBER)])
+
+
+class MistakeForm(FlaskForm):
+    reason = StringField(_l("Reason"), [Required(), Length(max=200)])

@@ -48,6 +48,7 @@ NOT_CERTIFIED = {
     "secrets and counters of signing in": "sign_in_session sign_in_link recovery_code rate_window rescue",
     "work under way": "job submission stuck_work making making_part import_progress mail vote_reminder untold_result",
     "what a waiting mail is worded from": "account_notice",
+    "only keeps an id from being given twice": "deleted_key",
     "whom a mail has told already": "told_vote",
     "why the worker has to try again": "seal_failure",
     "signed by others, and verified by a check of its own": "cosignature",

@@ -15,7 +15,7 @@ from govern.bankfiles.model import Question
 from govern.finance.ledger.forms import offer_use
 from govern.kernel.errors import InputError
 from govern.web.amounts import minor_typed
-from govern.web.forms import Required, text_value
+from govern.web.forms import EditForm, Required, text_value
 
 LONG = 300
 
@@ -89,6 +89,10 @@ def directions_form(questions: Sequence[Question], **options: Any) -> FlaskForm:
 
 class RecordForm(FlaskForm):
     skip_refused = BooleanField(_l("Continue without the refused rows"))
+
+
+class NameForm(EditForm):
+    name = StringField(_l("Name"), [Required(), Length(max=LONG)])
 
 
 class AccountForm(FlaskForm):

@@ -192,6 +192,19 @@ class FundForm(FlaskForm):
         return self
 
 
+class EditPromiseForm(EditForm):
+    what = StringField(_l("What"), [Required(), Length(max=LONG)])
+    document = StringField(_l("Document"), [Required(), Length(max=LONG)])
+    promised_on = DateField(_l("Promised for"), [Required()])
+
+    def values(self) -> dict[str, Any]:
+        return {
+            "what": text_value(self.what),
+            "document": text_value(self.document),
+            "promised_on": self.promised_on.data,
+        }
+
+
 class PromiseForm(FlaskForm):
     department = SelectField(_l("Department"), [Required()], validate_choice=False)
     fund = SelectField(_l("Fund"), validate_choice=False)

@@ -8,6 +8,7 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.meetings.actions.calling import call_meeting, cancel_meeting
+from govern.meetings.actions.deleting import delete_meeting, deletion_of_meeting
 from govern.meetings.forms.planning import CallForm, ReasonForm
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.bylaws import second_call_after
@@ -19,6 +20,7 @@ from govern.meetings.routes.blueprint import bp
 from govern.meetings.rules.access import may_manage_meetings
 from govern.meetings.rules.competition import blocking_sentences, blocking_words
 from govern.meetings.rules.planning import check_prepared
+from govern.services.deletions.routes import deletion_page
 from govern.voting.votes.queries.unreached import list_unreached
 from govern.web.access import actor, allow
 from govern.web.forms import submitted
@@ -95,3 +97,16 @@ def _faults(meeting: Meeting, items: Sequence[AgendaItem], notice: Notice) -> It
             "Nobody can be invited yet: either nobody belongs to this body, or nobody has accepted their invitation."
         )
         yield text, url_for("bodies.show", body_id=meeting.body_id)
+
+
+@bp.route("/<int:meeting_id>/delete", methods=["GET", "POST"])
+@allow(may_manage_meetings, meeting=get_meeting)
+def delete(meeting: Meeting) -> Response:
+    return deletion_page(
+        deletion_of_meeting(meeting),
+        lambda: delete_meeting(actor(), meeting),
+        back=url_for(".show", meeting_id=meeting.id),
+        after=url_for(".index"),
+        note=_("Its agenda will be deleted too. Votes and proposed items will be kept."),
+        ways_on=[(_("Cancel the meeting"), url_for(".cancel", meeting_id=meeting.id))],
+    )

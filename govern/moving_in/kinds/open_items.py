@@ -205,7 +205,7 @@ def list_open_item_rows(actor: Actor) -> Iterator[Cells]:
         return
     today = today_here()
     currency = get_cluster().currency
-    codes = {member.id: member.code for member in list_names()}
+    codes = {member.id: member.code for member in list_names(with_mistaken=True)}
     for item in list_open_items(today):
         invoice = item.invoice
         amount = Decimal(major_text(item.open_minor, currency))

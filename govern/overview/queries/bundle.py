@@ -4,8 +4,12 @@ import json
 from base64 import b64encode
 from collections import defaultdict
 from collections.abc import Callable, Sequence
+from json import loads
 from typing import Any, NamedTuple
 
+from sqlalchemy import select
+
+from govern.extensions import db
 from govern.kernel.canonical import canonical_bytes, sha256_hex
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.zips import pack
@@ -28,7 +32,7 @@ from govern.voting.elections.queries.contests import get_contest, lot_of
 from govern.voting.secret_ballots.queries.boxes import find_box
 from govern.voting.secret_ballots.queries.counting import list_opened
 from govern.voting.secret_ballots.queries.receipts import list_receipts
-from govern.voting.votes.models import Decision
+from govern.voting.votes.models import Certificate, Decision
 from govern.voting.votes.queries.counting import count_bytes, count_file
 from govern.voting.votes.queries.exports import (
     list_blocks,
@@ -174,6 +178,12 @@ def _subject(subject: Any) -> dict[str, object]:
     return fields
 
 
+def _certified_body(decision: Decision) -> str | None:
+    """Return the name that the body had when the certificate was signed, with which a verifier compares it."""
+    document = db.session.scalar(select(Certificate.document).where(Certificate.decision_id == decision.id))
+    return loads(document).get("body") if document else None
+
+
 def _decision(decision: Decision, detail: VoteDetail) -> dict[str, object]:
     vote = detail.vote
     return {
@@ -184,7 +194,7 @@ def _decision(decision: Decision, detail: VoteDetail) -> dict[str, object]:
         "decided_at": decision.decided_at,
         "declared_at": decision.declared_at,
         "declared_by": decision.declared_by,
-        "body": detail.body_name,
+        "body": _certified_body(decision) or detail.body_name,
         "mover": detail.motion.mover,
         "vote": vote.id,
         "motion": detail.motion.id,

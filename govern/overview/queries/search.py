@@ -233,7 +233,7 @@ def _numbers(words: str, barred: Barred) -> Select[*tuple[Any, ...]]:
 def _members(words: str) -> Select[*tuple[Any, ...]]:
     card = member_card.c
     named = holds_text(words, card.name, card.code)
-    return _hit(literal("member"), card.id, card.name, card.category_name).where(named)
+    return _hit(literal("member"), card.id, card.name, card.category_name).where(named, card.is_real)
 
 
 def _people(actor: Actor, words: str) -> Select[*tuple[Any, ...]]:

@@ -11,6 +11,7 @@ from govern.overview.routes import (
     home,
     leaving,
     manual,
+    mistakes,
     numbering,
     packs,
     recounts,

@@ -3,6 +3,8 @@
 from collections.abc import Collection
 from datetime import date, timedelta
 
+from sqlalchemy import exists, select
+
 from govern.database import find_referred
 from govern.extensions import db
 from govern.kernel.actor import Actor
@@ -16,11 +18,14 @@ from govern.people.accounts.rules.appointments import Days
 from govern.people.bodies import queries, rules, signals
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.rules import BodyKind
+from govern.people.members.actions.editing import change_and_record
 from govern.people.members.models import College, Member
 from govern.people.members.queries.register import get_member
 from govern.people.members.rules.periods import last_day
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
+from govern.services.deletions.actions import delete_unused
+from govern.services.deletions.queries import Deletion, table_named
 
 
 def add_body(actor: Actor, *, code: str, name: str, kind: BodyKind) -> Body:
@@ -34,6 +39,28 @@ def add_body(actor: Actor, *, code: str, name: str, kind: BodyKind) -> Body:
     record(actor, "body.added", "body", body.id, after={"code": body.code, "name": body.name, "kind": kind})
     signals.body_added.send(actor, body)
     return body
+
+
+def rename_body(actor: Actor, body: Body, *, name: str) -> None:
+    old_name = body.name
+    change_and_record(actor, "body.changed", body, {"name": name})
+    signals.body_renamed.send(body, old_name)
+
+
+def deletion_of_body(body: Body) -> Deletion:
+    uses = []
+    if body.kind is BodyKind.ASSEMBLY:
+        has_another = exists().where(Body.kind == BodyKind.ASSEMBLY, Body.id != body.id)
+        uses.append((_("The members, who need an assembly in which to vote"), ~has_another))
+    return Deletion(body, body.name, ("seat", "rule_profile"), uses)
+
+
+def delete_body(actor: Actor, body: Body) -> None:
+    rule = table_named("rule_profile").c
+    rule_ids = list(db.session.scalars(select(rule.id).where(rule.body_id == body.id)))
+    delete_unused(deletion_of_body(body))
+    before = {"code": body.code, "name": body.name}
+    record(actor, "body.deleted", "body", body.id, before=before, after={"rules": rule_ids})
 
 
 def change_rules(actor: Actor, body: Body, *, most_seats: int, term_months: int, stays: bool) -> None:
@@ -195,18 +222,20 @@ def change_seat(actor: Actor, seat: Seat, *, label: str, member: Member | None, 
     record(actor, "seat.changed", "seat", seat.id, before=before, after=after)
 
 
+def delete_seat(actor: Actor, seat: Seat) -> None:
+    delete_unused(Deletion(seat, seat.label))
+    record(actor, "seat.removed", "seat", seat.id, before={"label": seat.label})
+
+
 def remove_unused_seats(actor: Actor, seat_ids: Collection[int]) -> None:
     """Delete seats that an import added; RuleBrokenError for one that has had a holder, a vote or a meeting since."""
     referred = find_referred(Seat, seat_ids)
-    for seat_id in seat_ids:
-        seat = queries.get_seat(seat_id)
-        if seat_id in referred:
+    for seat in db.session.scalars(select(Seat).where(Seat.id.in_(seat_ids)).order_by(Seat.id)).all():
+        if seat.id in referred:
             raise RuleBrokenError(
                 _(
                     "This import cannot be undone, because the following came into use after it: %(what)s.",
                     what=seat.label,
                 )
             )
-        record(actor, "seat.removed", "seat", seat.id, before={"label": seat.label})
-        db.session.delete(seat)
-    db.session.flush()
+        delete_seat(actor, seat)

@@ -29,6 +29,10 @@ class BodyForm(FlaskForm):
     kind = SelectField(_l("Kind"), choices=[SelectChoice(kind.value, text) for kind, text in KINDS.items()])
 
 
+class NameForm(EditForm):
+    name = StringField(_l("Name"), validators=[Required(), Length(max=LONGEST)])
+
+
 class RulesForm(EditForm):
     term_months = IntegerField(_l("Length of a term in months"), validators=[Optional(), NumberRange(0, LONGEST_TERM)])
     stays = BooleanField(_l("When the term ends, the holder stays in office until replaced"))

@@ -13,14 +13,25 @@ from govern.people.accounts.queries.terms import list_terms
 from govern.people.accounts.routes.terms import day_asked, kinds_to_correct
 from govern.people.accounts.rules.access import may_read_person
 from govern.people.bodies import actions, queries, rules
-from govern.people.bodies.forms import KINDS, BodyForm, CallingForm, NewSeatForm, RenewalForm, RulesForm, SeatForm
+from govern.people.bodies.forms import (
+    KINDS,
+    BodyForm,
+    CallingForm,
+    NameForm,
+    NewSeatForm,
+    RenewalForm,
+    RulesForm,
+    SeatForm,
+)
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.queries.categories import list_colleges
 from govern.people.members.queries.register import get_member, list_roll
 from govern.services.cluster.queries import today_here
+from govern.services.deletions.queries import Deletion
+from govern.services.deletions.routes import deletion_page
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, editing, flash_message, prefilled, submitted
+from govern.web.forms import attempt, editing, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 
 bp = Blueprint("bodies", __name__, url_prefix="/bodies")
@@ -58,6 +69,30 @@ def new() -> Response:
 def show(body: Body) -> Response:
     """Show a body's seats with their holders, today or on the day in the address, and earlier holders below."""
     return _show(body, RenewalForm(formdata=None))
+
+
+@bp.route("/<int:body_id>/edit", methods=["GET", "POST"])
+@allow(rules.may_change_bodies, body=queries.get_body_by_id)
+def edit(body: Body) -> Response:
+    form = editing(NameForm, obj=body)
+    back = url_for(".show", body_id=body.id)
+    if submitted(form, lambda: actions.rename_body(actor(), body, name=text_value(form.name)), _("Saved.")):
+        return redirect(back, code=303)
+    delete_href = url_for(".delete", body_id=body.id)
+    return page("layouts/edit.html", form=form, name=body.name, back=back, delete_href=delete_href)
+
+
+@bp.route("/<int:body_id>/delete", methods=["GET", "POST"])
+@allow(rules.may_change_bodies, body=queries.get_body_by_id)
+def delete(body: Body) -> Response:
+    return deletion_page(
+        actions.deletion_of_body(body),
+        lambda: actions.delete_body(actor(), body),
+        back=url_for(".show", body_id=body.id),
+        after=url_for(".index"),
+        note=_("Its seats and voting rules will be deleted too."),
+        ways_on=[(_("Edit"), url_for(".edit", body_id=body.id)), (_("People"), url_for("people.index"))],
+    )
 
 
 @bp.post("/<int:body_id>/limit")
@@ -188,6 +223,17 @@ def edit_seat(seat: Seat) -> Response:
     if submitted(form, act, _("The seat has been changed. Votes that are already open are not affected.")):
         return redirect(url_for(".show", body_id=seat.body_id), code=303)
     return page("bodies/edit_seat.html", form=form, seat=seat, body=seat.body)
+
+
+@bp.route("/seats/<int:seat_id>/delete", methods=["GET", "POST"])
+@allow(rules.may_change_bodies, seat=queries.get_seat)
+def delete_seat(seat: Seat) -> Response:
+    return deletion_page(
+        Deletion(seat, seat.label),
+        lambda: actions.delete_seat(actor(), seat),
+        back=url_for(".show", body_id=seat.body_id),
+        ways_on=[(_("Edit"), url_for(".edit_seat", seat_id=seat.id)), (_("People"), url_for("people.index"))],
+    )
 
 
 def _owners(form: SeatForm) -> dict[str, Any]:

@@ -6,3 +6,5 @@ from govern.people.bodies.models import Body
 
 body_added: Signal[[Actor, Body], object] = Signal()
 """A new body is stored."""
+body_renamed: Signal[[Body, str], None] = Signal()
+"""A body has a new name; the old one is given."""

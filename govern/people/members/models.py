@@ -205,7 +205,7 @@ class ClassAssignment(Model):
 
 @certified()
 class StatusChange(Model):
-    """One change of a member's status. It is never edited or deleted; the newest that has begun applies."""
+    """One change of a member's status. It is never edited; the newest that has begun applies."""
 
     __tablename__ = "status_change"
     __table_args__ = (Index("ix_status_change_member", "member_id", "valid_from"),)

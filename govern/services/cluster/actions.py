@@ -24,6 +24,8 @@ from govern.services.cluster.queries import get_cluster
 from govern.services.cluster.rules.holidays import HolidayDraft, parse_holidays
 from govern.services.cluster.rules.settings import Extra, check_department_end, check_logo, tidy_spaces
 from govern.services.cluster.rules.stages import StageDraft, check_stage
+from govern.services.deletions.actions import delete_unused
+from govern.services.deletions.queries import Deletion
 
 
 def found_cluster(  # noqa: PLR0913 - one keyword per field of the profile
@@ -187,6 +189,17 @@ def add_payer(actor: Actor, *, name: str, public: bool) -> Department:
     db.session.flush()
     record(actor, "payer.added", "department", payer.id, after={"code": payer.code, "name": name, "public": public})
     return payer
+
+
+def delete_department(actor: Actor, department: Department) -> None:
+    delete_unused(Deletion(department, department.name))
+    record(
+        actor,
+        "department.deleted",
+        "department",
+        department.id,
+        before={"code": department.code, "name": department.name},
+    )
 
 
 def rename_department(actor: Actor, department: Department, *, name: str) -> None:

@@ -1,21 +1,28 @@
 """Adding the laws that duties come from, and recording changes in them."""
 
+import re
 from collections.abc import Sequence
 from datetime import date
+
+from sqlalchemy import exists, or_
 
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+from govern.people.members.actions.editing import change_and_record
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
-from govern.standards.models import Instrument, SourceChange
+from govern.services.deletions.actions import delete_unused
+from govern.services.deletions.queries import Deletion
+from govern.standards.models import Edition, Instrument, SourceChange
 from govern.standards.queries.editions import in_force
 from govern.standards.queries.laws import CHANGED
 from govern.standards.rules.clauses import Clause, comes_from
 from govern.standards.rules.laws import Reach
 from govern.tasks.actions.tasks import assign_task
+from govern.voting.votes.models import Motion
 
 
 def add_instrument(actor: Actor, *, code: str, title: str, level: Reach, link: str = "") -> Instrument:
@@ -87,3 +94,26 @@ def _join_categories(clauses: Sequence[Clause]) -> str:
         codes.update(clause.binds)
     # The commas at both ends let a query find a code without matching a part of another.
     return f",{','.join(sorted(codes))},"
+
+
+def change_instrument(actor: Actor, instrument: Instrument, *, title: str, link: str) -> None:
+    change_and_record(actor, "instrument.edited", instrument, {"title": " ".join(title.split()), "link": link})
+
+
+def deletion_of_instrument(instrument: Instrument) -> Deletion:
+    # Clauses cite a law by its code, in the text of their edition or of the motion that carries it.
+    as_word = rf"(^|\W){re.escape(instrument.code)}(\W|$)"
+    in_draft = exists().where(Edition.text.regexp_match(as_word))
+    in_motion = exists().where(Edition.motion_id == Motion.id, Motion.text.regexp_match(as_word))
+    return Deletion(instrument, instrument.title, uses=[(_("Standards"), or_(in_draft, in_motion))])
+
+
+def delete_instrument(actor: Actor, instrument: Instrument) -> None:
+    delete_unused(deletion_of_instrument(instrument))
+    record(
+        actor,
+        "instrument.deleted",
+        "instrument",
+        instrument.id,
+        before={"code": instrument.code, "title": instrument.title},
+    )

@@ -5,17 +5,21 @@ from flask_wtf import FlaskForm
 from wtforms import DateField, SelectField, StringField, TextAreaField
 from wtforms.validators import InputRequired, Length, Optional, Regexp
 
-from govern.web.forms import Required
+from govern.web.forms import EditForm, Required
+
+A_LINK = Regexp(r"https?://\S+\s*$", message=_l("Enter the full address, beginning with https://."))
 
 
 class LawForm(FlaskForm):
     code = StringField(_l("Code"), [Required(), Length(max=12)], description=_l("For example, FLR."))
     title = StringField(_l("Name"), [Required()])
     level = SelectField(_l("Where it applies"))
-    link = StringField(
-        _l("Link to the text"),
-        [Optional(), Regexp(r"https?://\S+\s*$", message=_l("Enter the full address, beginning with https://."))],
-    )
+    link = StringField(_l("Link to the text"), [Optional(), A_LINK])
+
+
+class EditLawForm(EditForm):
+    title = StringField(_l("Name"), [Required()])
+    link = StringField(_l("Link to the text"), [Optional(), A_LINK])
 
 
 class ChangeForm(FlaskForm):

@@ -5,6 +5,7 @@ from typing import Any
 
 from sqlalchemy import ColumnElement, Row, exists, or_, select
 
+from govern.database import fetch
 from govern.extensions import db
 from govern.people.members.queries.register import member_card
 from govern.standards.models import Instrument, SourceChange, StandardReviewer
@@ -18,6 +19,10 @@ UNSETTLED = exists().where(
     STATES.c.source_kind == CHANGED, STATES.c.source_id == SourceChange.id, STATES.c.state.in_(TO_DO)
 )
 """Condition on SourceChange: a committee still has to decide."""
+
+
+def get_instrument(law_id: int) -> Instrument:
+    return fetch(Instrument, law_id)
 
 
 def list_instruments() -> Mapping[str, Instrument]:

@@ -9,16 +9,23 @@ from sqlalchemy import Row
 from werkzeug.wrappers import Response
 
 from govern.kernel.errors import NotAllowedError
-from govern.standards.actions.laws import add_instrument, record_change
-from govern.standards.forms.laws import ChangeForm, LawForm
-from govern.standards.models import SourceChange
-from govern.standards.queries.laws import list_changes, list_instruments, reviews_standards
+from govern.services.deletions.routes import deletion_page
+from govern.standards.actions.laws import (
+    add_instrument,
+    change_instrument,
+    delete_instrument,
+    deletion_of_instrument,
+    record_change,
+)
+from govern.standards.forms.laws import ChangeForm, EditLawForm, LawForm
+from govern.standards.models import Instrument, SourceChange
+from govern.standards.queries.laws import get_instrument, list_changes, list_instruments, reviews_standards
 from govern.standards.routes import labels
 from govern.standards.routes.blueprint import bp
 from govern.standards.rules.access import may_manage_standards, may_read_standards, may_record_law_change
 from govern.standards.rules.clauses import Clause, comes_from
 from govern.web.access import actor, allow
-from govern.web.forms import attempt
+from govern.web.forms import attempt, editing, submitted, text_value
 from govern.web.pages import page
 
 
@@ -80,3 +87,29 @@ def _list_law_changes() -> Sequence[Row[*tuple[Any, ...]]]:
 def list_law_changes(clause: Clause) -> list[tuple[str, SourceChange]]:
     """Return (name of the article, change) of the unsettled changes in the laws that a clause comes from."""
     return [(name, change) for name, change in _list_law_changes() if comes_from(clause, name)]
+
+
+@bp.route("/laws/<int:law_id>/edit", methods=["GET", "POST"])
+@allow(may_manage_standards, law=get_instrument)
+def edit_law(law: Instrument) -> Response:
+    form = editing(EditLawForm, obj=law)
+    back = url_for(".laws")
+    if submitted(
+        form,
+        lambda: change_instrument(actor(), law, title=text_value(form.title), link=text_value(form.link)),
+        _("Saved."),
+    ):
+        return redirect(back, code=303)
+    delete_href = url_for(".delete_law", law_id=law.id)
+    return page("layouts/edit.html", form=form, name=law.title, back=back, delete_href=delete_href)
+
+
+@bp.route("/laws/<int:law_id>/delete", methods=["GET", "POST"])
+@allow(may_manage_standards, law=get_instrument)
+def delete_law(law: Instrument) -> Response:
+    return deletion_page(
+        deletion_of_instrument(law),
+        lambda: delete_instrument(actor(), law),
+        back=url_for(".laws"),
+        ways_on=[(_("Edit"), url_for(".edit_law", law_id=law.id))],
+    )

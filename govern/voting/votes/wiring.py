@@ -5,6 +5,7 @@ from flask import Flask
 from govern.holdings import member_holdings
 from govern.pending import pending_items
 from govern.people.accounts.signals import readable_votes, waiting_ballots
+from govern.people.bodies.signals import body_renamed
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs, jobs
 from govern.voting.bylaws.signals import drafter
@@ -13,6 +14,7 @@ from govern.voting.votes.actions.mails import tell_delegate
 from govern.voting.votes.actions.proposals import draft_with_motion
 from govern.voting.votes.actions.recounts import compare_counts
 from govern.voting.votes.actions.reminders import ballots_waiting
+from govern.voting.votes.actions.renaming import follow_body_name
 from govern.voting.votes.holdings import list_holdings
 from govern.voting.votes.pending import list_pending_items
 from govern.voting.votes.queries import checks as checks_queries
@@ -26,6 +28,7 @@ from govern.voting.votes.routes.wording import add_filters
 def register(app: Flask) -> None:
     """Add the pages of votes to the application, and connect their jobs, checks and services for other packages."""
     app.register_blueprint(bp)
+    body_renamed.connect(app, follow_body_name)
     add_filters(app)
     jobs.fill(app, {CAST_FOR: tell_delegate})
     daily_jobs.fill(app, {"votes.compare_counts": compare_counts})

@@ -56,6 +56,7 @@ TABLE = {
         {"user_id": "@idle_person"},
     ),
     "people.privacy": ("may_manage_personal_data", {"secretariat"}),
+    "people.delete": ("may_manage_personal_data", {"secretariat"}),
     "people.confirm_erasure": ("may_manage_personal_data", {"secretariat"}, {"erasure_id": "@waiting_erasure"}),
     "people.refuse_erasure": ("may_manage_personal_data", {"secretariat"}, {"erasure_id": "@waiting_erasure"}),
     "people.second_step": ("may_manage_personal_data", {"secretariat"}),

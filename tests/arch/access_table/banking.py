@@ -11,6 +11,8 @@ KEPT = (
     "undo",
     "new_account",
     "close_account",
+    "edit_account",
+    "delete_account",
     "queue",
     "booked",
     "book_certain",

@@ -21,5 +21,8 @@ TABLE = {
     "bodies.renew": ("may_change_bodies", STAFF),
     "bodies.limit": ("may_change_bodies", STAFF),
     "bodies.notice": ("may_change_bodies", STAFF),
+    "bodies.edit": ("may_change_bodies", STAFF),
+    "bodies.delete": ("may_change_bodies", STAFF),
+    "bodies.delete_seat": ("may_change_bodies", STAFF),
     "bodies.edit_seat": ("may_change_bodies", STAFF),
 }

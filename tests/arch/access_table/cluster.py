@@ -13,6 +13,7 @@ NAMES = (
     "departments",
     "new_department",
     "edit_department",
+    "delete_department",
     "end_department",
 )
 TABLE = {f"cluster.{name}": ("may_change_settings", STAFF) for name in NAMES}

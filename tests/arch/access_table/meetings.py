@@ -59,6 +59,7 @@ TABLE = {
     "meetings.object_to_item": ("may_object_to_item", OF_THE_ASSEMBLY),
     "meetings.call": ("may_manage_meetings", STAFF),
     "meetings.cancel": ("may_manage_meetings", STAFF),
+    "meetings.delete": ("may_manage_meetings", STAFF),
     "meetings.attendance": ("may_manage_meetings", STAFF),
     "meetings.record_attendance": ("may_manage_meetings", STAFF),
     "meetings.remove_attendee": ("may_manage_meetings", STAFF),

@@ -27,6 +27,7 @@ TABLE = {
     "overview.counted_items": ("may_open_home", EVERYBODY, {"entry": "tasks"}),
     "overview.hand_over": ("may_read_handover", {"secretariat"}, {"appointment_id": "@asked_appointment"}),
     "overview.leaving": ("may_manage_members", {"secretariat"}),
+    "overview.mistaken_member": ("may_manage_members", {"secretariat"}),
     "overview.numbering": ("may_change_settings", {"secretariat"}),
     "overview.merge": ("may_manage_members", {"secretariat"}),
     "overview.decisions": ("may_read_register", EVERYBODY),

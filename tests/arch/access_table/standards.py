@@ -21,6 +21,8 @@ TABLE = {
     "standards.remove": ("may_manage_standards", OFFICE, {"standard_id": "CARE"}),
     "standards.laws": ("may_read_standards", READERS),
     "standards.new_law": ("may_manage_standards", OFFICE),
+    "standards.edit_law": ("may_manage_standards", OFFICE),
+    "standards.delete_law": ("may_manage_standards", OFFICE),
     "standards.change_law": ("may_record_law_change", OFFICE | {"liaison"}),
     "standards.draft": ("may_draft_standard", OFFICE, {"standard_id": "CARE"}),
     "standards.edition": ("may_draft_standard", OFFICE, DRAFT),

@@ -39,6 +39,7 @@ TABLE = {
     "votes.contest_recusal": ("may_see_recusals", INSIDE),
     "votes.rule_recusal": ("may_see_recusals", INSIDE),
     "votes.withdraw": ("may_withdraw_vote", STAFF, PREPARED),
+    "votes.delete": ("may_withdraw_vote", STAFF, PREPARED),
     "votes.notice": ("may_manage_prepared_vote", STAFF, PREPARED),
     "votes.remind_invited": ("may_remind_invited", STAFF, {"vote_id": "@open_contest"}),
     "votes.unreached": ("may_manage_unreached", STAFF),

@@ -15,8 +15,11 @@ from govern.finance.ledger.rules.chart import BANK, AccountKind
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.people.members.actions.editing import change_and_record
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
+from govern.services.deletions.actions import delete_unused
+from govern.services.deletions.queries import Deletion
 
 
 def add_account(actor: Actor, *, name: str, number: str, currency: str, ledger_account: str = BANK) -> BankAccount:
@@ -65,6 +68,21 @@ def add_billed_account(actor: Actor) -> None:
         add_account(
             actor, name=in_cluster_language(_("Main account")), number=sender.iban, currency=get_cluster().currency
         )
+
+
+def rename_account(actor: Actor, account: BankAccount, *, name: str) -> None:
+    change_and_record(actor, "bank_account.renamed", account, {"name": name})
+
+
+def delete_account(actor: Actor, account: BankAccount) -> None:
+    delete_unused(Deletion(account, account.name))
+    record(
+        actor,
+        "bank_account.deleted",
+        "bank_account",
+        account.id,
+        before={"name": account.name, "number": account.number},
+    )
 
 
 def close_account(actor: Actor, account: BankAccount, *, on: date) -> None:

@@ -9,7 +9,7 @@ from govern.bankfiles.archive import pack
 from govern.finance.banking.actions import accounts
 from govern.finance.banking.actions.accounts import add_account
 from govern.finance.banking.actions.imports import upload_statement
-from govern.finance.banking.forms import AccountForm, StatementForm
+from govern.finance.banking.forms import AccountForm, NameForm, StatementForm
 from govern.finance.banking.models import BankAccount, BankImport
 from govern.finance.banking.queries.accounts import get_account, list_account_rows, list_accounts
 from govern.finance.banking.queries.agreement import find_agreement
@@ -20,8 +20,10 @@ from govern.finance.banking.routes.imports import redirect_to_import
 from govern.finance.banking.rules.access import may_manage_bank, may_read_bank
 from govern.finance.invoices.queries.papers import sender_on
 from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.deletions.queries import Deletion
+from govern.services.deletions.routes import deletion_page
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, attempt, submitted, text_value
+from govern.web.forms import PlainForm, attempt, editing, submitted, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first
 
@@ -100,3 +102,25 @@ def close_account(account: BankAccount) -> Response:
     ):
         return redirect(url_for("banking.index"), code=303)
     return page("banking/close_account.html", form=form, account=account)
+
+
+@bp.route("/accounts/<int:account_id>/edit", methods=["GET", "POST"])
+@allow(may_manage_bank, account=get_account)
+def edit_account(account: BankAccount) -> Response:
+    form = editing(NameForm, obj=account)
+    back = url_for(".index")
+    if submitted(form, lambda: accounts.rename_account(actor(), account, name=text_value(form.name)), _("Saved.")):
+        return redirect(back, code=303)
+    delete_href = url_for(".delete_account", account_id=account.id)
+    return page("layouts/edit.html", form=form, name=account.name, back=back, delete_href=delete_href)
+
+
+@bp.route("/accounts/<int:account_id>/delete", methods=["GET", "POST"])
+@allow(may_manage_bank, account=get_account)
+def delete_account(account: BankAccount) -> Response:
+    return deletion_page(
+        Deletion(account, account.name),
+        lambda: accounts.delete_account(actor(), account),
+        back=url_for(".index"),
+        ways_on=[(_("Close the account"), url_for(".close_account", account_id=account.id))],
+    )

@@ -20,7 +20,7 @@ from govern.web.shell import wants_fragment
 
 
 def members_by_id() -> dict[int, Any]:
-    return {member.id: member for member in list_names()}
+    return {member.id: member for member in list_names(with_mistaken=True)}
 
 
 @bp.get("/queue")

@@ -43,6 +43,7 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member
 from govern.people.members.queries.register import get_member
+from govern.people.members.rules.status import check_real
 from govern.services.audit.actions import record
 from govern.services.audit.queries.payloads import find_objects
 from govern.services.cluster.queries import get_cluster, today_here
@@ -215,6 +216,7 @@ def charge_joiner(actor: Actor, member: Member, *, issued_on: date, key: str = "
     form: if that is sent again, the first invoices are returned.
     """
     lock_accounts()
+    check_real(member.name, member.status)
     year = issued_on.year
     earlier_dues = find_live_invoice(member.id, year, DUES)
     earlier_fee = find_live_invoice(member.id, year, JOINING)

@@ -2,11 +2,12 @@
 
 from datetime import date
 
-from sqlalchemy import insert, select
+from sqlalchemy import ColumnElement, insert, select, true
 
 from govern.extensions import db
-from govern.finance.ledger.models import Account, Fund
+from govern.finance.ledger.models import Account, Entry, Fund, Leg
 from govern.finance.ledger.queries.balances import balance_of
+from govern.finance.ledger.queries.periods import closed_through
 from govern.finance.ledger.queries.promises import list_promises
 from govern.finance.ledger.queries.reports import cash_by_fund
 from govern.finance.ledger.rules.chart import (
@@ -25,6 +26,8 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, in_cluster_language
+from govern.services.deletions.actions import delete_unused
+from govern.services.deletions.queries import Deletion
 
 
 def add_account(actor: Actor, *, code: str, name: str, kind: AccountKind, cash: bool = False) -> Account:
@@ -83,6 +86,31 @@ def add_fund(actor: Actor, *, code: str, name: str, kind: FundKind, department_i
     db.session.flush()
     record(actor, "fund.added", "fund", code, after={"name": name, "kind": kind.value, "department": department_id})
     return fund
+
+
+def rename_fund(actor: Actor, fund: Fund, *, name: str) -> None:
+    _check_name_is_open(Leg.fund_code == fund.code)
+    before = {"name": fund.name}
+    fund.name = check_name(name)
+    db.session.flush()
+    record(actor, "fund.renamed", "fund", fund.code, before=before, after={"name": fund.name})
+
+
+def _check_name_is_open(is_booked_on: ColumnElement[bool]) -> None:
+    """Say in words what the database would refuse: a new name for what was booked on in a closed period."""
+    closed = select(Leg.id).join(Entry).where(is_booked_on, Entry.booked_on <= (closed_through() or date.min))
+    if db.session.scalar(closed.limit(1)) is not None:
+        raise RuleBrokenError(_("This name appears in a closed period. Reopen the period to change it."))
+
+
+def deletion_of_fund(fund: Fund) -> Deletion:
+    uses = [(_("Dues"), true())] if fund.code == DUES_FUND else []
+    return Deletion(fund, fund.name, uses=uses)
+
+
+def delete_fund(actor: Actor, fund: Fund) -> None:
+    delete_unused(deletion_of_fund(fund))
+    record(actor, "fund.deleted", "fund", fund.code, before={"name": fund.name})
 
 
 def close_fund(actor: Actor, fund: Fund, *, on: date) -> None:

@@ -3,6 +3,8 @@
 from collections.abc import Sequence
 from datetime import date
 
+from sqlalchemy import exists
+
 from govern.extensions import db
 from govern.finance.ledger.models import Promise
 from govern.finance.ledger.queries.chart import get_fund
@@ -10,8 +12,11 @@ from govern.finance.ledger.queries.promises import is_by_hand
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.people.members.actions.editing import change_and_record
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster
+from govern.services.deletions.actions import delete_unused
+from govern.services.deletions.queries import Deletion
 
 
 def record_promise(  # noqa: PLR0913 - the fields of a promise
@@ -68,3 +73,21 @@ def undo_delivery(actor: Actor, promise: Promise) -> None:
     promise.proof = ""
     db.session.flush()
     record(actor, "promise.reopened", "promise", promise.id, before=before)
+
+
+def change_promise(actor: Actor, promise: Promise, *, what: str, document: str, promised_on: date) -> None:
+    change_and_record(
+        actor, "promise.changed", promise, {"what": what, "document": document, "promised_on": promised_on}
+    )
+
+
+def deletion_of_promise(promise: Promise) -> Deletion:
+    is_received = exists().where(Promise.id == promise.id, Promise.delivered_on.is_not(None))
+    return Deletion(promise, promise.what, uses=[(_("The note that it was received"), is_received)])
+
+
+def delete_promise(actor: Actor, promise: Promise) -> None:
+    """Delete one instalment. What the department has paid stays in the books, and covers its other promises."""
+    delete_unused(deletion_of_promise(promise))
+    before = {"what": promise.what, "amount_minor": promise.amount_minor, "promised_on": promise.promised_on}
+    record(actor, "promise.deleted", "promise", promise.id, before=before)

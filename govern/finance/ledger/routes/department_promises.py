@@ -4,17 +4,19 @@ from flask import redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
+from govern.finance.ledger.actions import promises as actions
 from govern.finance.ledger.actions import promises as promises_actions
 from govern.finance.ledger.actions.promises import note_delivery, record_promise
-from govern.finance.ledger.forms import DeliveryForm, PromiseForm
+from govern.finance.ledger.forms import DeliveryForm, EditPromiseForm, PromiseForm
 from govern.finance.ledger.models import Promise
 from govern.finance.ledger.queries.chart import list_funds
 from govern.finance.ledger.queries.promises import get_promise, list_promises
 from govern.finance.ledger.routes.blueprint import bp
 from govern.finance.ledger.rules.access import may_manage_books, may_read_promises
 from govern.services.cluster.queries import get_cluster, list_payers, today_here
+from govern.services.deletions.routes import deletion_page
 from govern.web.access import actor, allow
-from govern.web.forms import date_value, prefilled, run_and_flash, submitted, text_value
+from govern.web.forms import date_value, editing, prefilled, run_and_flash, submitted, text_value
 from govern.web.pages import page
 
 
@@ -81,3 +83,25 @@ def deliver(promise: Promise) -> Response:
 def undo_delivery(promise: Promise) -> Response:
     run_and_flash(lambda: promises_actions.undo_delivery(actor(), promise), _("Saved."))
     return redirect(url_for("ledger.promises"), code=303)
+
+
+@bp.route("/promises/<int:promise_id>/edit", methods=["GET", "POST"])
+@allow(may_manage_books, promise=get_promise)
+def edit_promise(promise: Promise) -> Response:
+    form = editing(EditPromiseForm, obj=promise)
+    back = url_for(".promises")
+    if submitted(form, lambda: actions.change_promise(actor(), promise, **form.values()), _("Saved.")):
+        return redirect(back, code=303)
+    delete_href = url_for(".delete_promise", promise_id=promise.id)
+    return page("layouts/edit.html", form=form, name=promise.what, back=back, delete_href=delete_href)
+
+
+@bp.route("/promises/<int:promise_id>/delete", methods=["GET", "POST"])
+@allow(may_manage_books, promise=get_promise)
+def delete_promise(promise: Promise) -> Response:
+    return deletion_page(
+        actions.deletion_of_promise(promise),
+        lambda: actions.delete_promise(actor(), promise),
+        back=url_for(".promises"),
+        ways_on=[(_("Edit"), url_for(".edit_promise", promise_id=promise.id))],
+    )

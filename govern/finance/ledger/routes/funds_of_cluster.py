@@ -6,15 +6,16 @@ from werkzeug.wrappers import Response
 
 from govern.finance.ledger.actions import chart as chart_actions
 from govern.finance.ledger.actions.chart import add_fund
-from govern.finance.ledger.forms import FUND_KINDS, FundForm
+from govern.finance.ledger.forms import FUND_KINDS, FundForm, NameForm
 from govern.finance.ledger.models import Fund
 from govern.finance.ledger.queries.chart import get_fund, list_funds
 from govern.finance.ledger.routes.blueprint import bp
 from govern.finance.ledger.rules.access import may_manage_books, may_read_books
 from govern.finance.ledger.rules.chart import FundKind
 from govern.services.cluster.queries import list_payers, today_here
+from govern.services.deletions.routes import deletion_page
 from govern.web.access import actor, allow
-from govern.web.forms import run_and_flash, submitted, text_value
+from govern.web.forms import editing, run_and_flash, submitted, text_value
 from govern.web.pages import page
 
 
@@ -59,3 +60,25 @@ def _add_fund(form: FundForm) -> Fund:
 def close_fund(fund: Fund) -> Response:
     run_and_flash(lambda: chart_actions.close_fund(actor(), fund, on=today_here()), _("Fund closed"))
     return redirect(url_for("ledger.funds"), code=303)
+
+
+@bp.route("/funds/<string:fund_id>/edit", methods=["GET", "POST"])
+@allow(may_manage_books, fund=get_fund)
+def edit_fund(fund: Fund) -> Response:
+    form = editing(NameForm, obj=fund)
+    back = url_for(".funds")
+    if submitted(form, lambda: chart_actions.rename_fund(actor(), fund, name=text_value(form.name)), _("Saved.")):
+        return redirect(back, code=303)
+    delete_href = url_for(".delete_fund", fund_id=fund.code)
+    return page("layouts/edit.html", form=form, name=fund.name, back=back, delete_href=delete_href)
+
+
+@bp.route("/funds/<string:fund_id>/delete", methods=["GET", "POST"])
+@allow(may_manage_books, fund=get_fund)
+def delete_fund(fund: Fund) -> Response:
+    return deletion_page(
+        chart_actions.deletion_of_fund(fund),
+        lambda: chart_actions.delete_fund(actor(), fund),
+        back=url_for(".funds"),
+        ways_on=[(_("Close it under Funds"), url_for(".funds"))],
+    )

@@ -13,7 +13,11 @@ from govern.people.accounts.rules.appointments import Awaits
 from govern.people.bodies.models import Seat
 from govern.people.members.models import Member, StatusChange
 
-GONE = (literal_column("'resigned'", String), literal_column("'excluded'", String))
+GONE = (
+    literal_column("'resigned'", String),
+    literal_column("'excluded'", String),
+    literal_column("'mistaken'", String),
+)
 """The statuses of a member that has left."""
 _CHANGES = StatusChange.__table__.alias(), StatusChange.__table__.alias()
 """Made once: a new alias costs more than the database's answer."""

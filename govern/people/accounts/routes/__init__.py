@@ -3,6 +3,7 @@
 from govern.people.accounts.routes import (
     accepting,
     account,
+    deleting,
     identity,
     invited,
     leaving,

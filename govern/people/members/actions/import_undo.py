@@ -75,7 +75,9 @@ def _refuse_changed_since(updates: Sequence[ImportChange]) -> None:
     for step in updates:
         row = db.session.get(TABLES[step.object_kind], step.object_id)
         imported = _read_values(step.after)
-        if row is None or any(getattr(row, name) != value for name, value in imported.items()):
+        former_category_id = _read_values(step.before).get("category_id")
+        has_no_way_back = former_category_id and db.session.get(Category, former_category_id) is None
+        if row is None or has_no_way_back or any(getattr(row, name) != value for name, value in imported.items()):
             names.append(_name_of(step.object_kind, step.object_id))
     if names:
         distinct = dict.fromkeys(names)

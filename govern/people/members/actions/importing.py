@@ -34,6 +34,7 @@ from govern.people.members.rules.persons import PERSON_FIELDS, Person
 from govern.people.members.rules.status import MemberStatus
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here, written_here
+from govern.services.deletions.actions import with_new_keys
 from govern.services.jobs.actions.queue import enqueue
 from govern.tables.headings import check_map, said_columns
 from govern.tables.sheet import Sheet, read_sheet
@@ -235,7 +236,7 @@ def _create_members(
     if not creations:
         return
     rows = [_new_member_row(creation, category_ids) for creation in creations]
-    db.session.execute(insert(Member), rows)
+    db.session.execute(insert(Member), with_new_keys(Member, rows))
     codes = [creation.code for creation in creations]
     inserted = db.session.execute(select(Member.code, Member.id).where(Member.code.in_(codes)))
     member_ids = {member.code: member.id for member in inserted}

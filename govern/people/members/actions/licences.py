@@ -67,6 +67,14 @@ def _renew(member: Member, licence: Licence, earlier: Licence) -> None:
     db.session.flush()
 
 
+def change_licence(actor: Actor, licence: Licence, **values: Any) -> None:
+    """Put right what was entered. ``values``: those of ``add_licence``."""
+    check_period(values["valid_from"], values["valid_to"])
+    change_and_record(actor, "licence.changed", licence, values)
+    review_composition(actor)
+    signals.standing_changed.send(licence.member_id)
+
+
 def end_licence(actor: Actor, licence: Licence, *, valid_to: date, not_renewed: str = "") -> None:
     """Set or move the last day of a licence. ``not_renewed``: why no renewal will follow; "" if one may."""
     check_period(licence.valid_from, valid_to)

@@ -114,6 +114,10 @@ def add_site(  # noqa: PLR0913 - the fields of a site
     record(actor, "site.added", "site", site.id, after=after)
 
 
+def change_site(actor: Actor, site: Site, **changes: Any) -> None:
+    change_and_record(actor, "site.changed", site, changes)
+
+
 def remove_site(actor: Actor, site: Site) -> None:
     """Delete a site at which the member no longer works. The log keeps that it did."""
     record(actor, "site.removed", "site", site.id, before={"member": site.member_id, "name": site.name})

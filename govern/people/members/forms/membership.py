@@ -22,6 +22,7 @@ STATUS_NAMES = {
     MemberStatus.SUSPENDED: _l("Suspended"),
     MemberStatus.RESIGNED: _l("Resigned"),
     MemberStatus.EXCLUDED: _l("Excluded"),
+    MemberStatus.MISTAKEN: _l("Entered by mistake"),
 }
 
 

@@ -82,7 +82,7 @@ class UnitsForm(FlaskForm):
     evidence = StringField(_l("Evidence"), [Length(max=LONG)])
 
 
-class LicenceForm(FlaskForm):
+class LicenceForm(EditForm):
     number = StringField(_l("Number"), [Required(), Length(max=SHORT)])
     issuer = StringField(_l("Issued by"), [Length(max=LONG)])
     scope = StringField(_l("What it allows"), [Length(max=LONG)])
@@ -102,8 +102,11 @@ class LicenceEndForm(EditForm):
     not_renewed = StringField(_l("Reason for not renewing"), [Length(max=LONG)])
 
 
-class SiteForm(FlaskForm):
+class SiteForm(EditForm):
     name = StringField(_l("Name"), [Required(), Length(max=LONG)])
     address = StringField(_l("Address"), [Length(max=LONG)])
     jurisdiction = StringField(_l("Jurisdiction"), [Length(max=LONG)])
     inside_territory = BooleanField(_l("Within the cluster's territory"), default=True)
+
+    def values(self) -> dict[str, Any]:
+        return texts_of(self, "name", "address", "jurisdiction") | {"inside_territory": self.inside_territory.data}

@@ -8,6 +8,7 @@ from govern.database import Folded, fetch
 from govern.extensions import db
 from govern.kernel.errors import NotFoundError
 from govern.people.members.models import Category, College, Member
+from govern.people.members.queries.membership import is_real
 
 
 def get_college(code: str) -> College:
@@ -38,7 +39,9 @@ def list_categories() -> Sequence[Category]:
 
 def count_by_category() -> dict[int, int]:
     """Count the members of each category by its id, former members and applicants included."""
-    rows = db.session.execute(select(Member.category_id, func.count().label("members")).group_by(Member.category_id))
+    rows = db.session.execute(
+        select(Member.category_id, func.count().label("members")).where(is_real).group_by(Member.category_id)
+    )
     return {row.category_id: row.members for row in rows}
 
 

@@ -17,6 +17,7 @@ from govern.people.members.queries.contacts import known_people
 from govern.people.members.rules.import_cells import LEFT
 from govern.people.members.rules.import_columns import HEADINGS, understood
 from govern.people.members.rules.import_plan import MEMBER_FIELDS, KnownMember, Plan, plan_import
+from govern.people.members.rules.status import MemberStatus
 from govern.services.cluster.queries import written_here
 from govern.tables.sheet import Sheet, read_sheet
 
@@ -47,6 +48,7 @@ def plan_for(sheet: Sheet, given: Mapping[str, str], *, today: date, leave_out: 
             values={name: getattr(member, name) for name in (*MEMBER_FIELDS, LEFT)},
             units=units_by_member.get(member.id, {}),
             people=people_by_member.get(member.id, ()),
+            is_mistaken=member.status is MemberStatus.MISTAKEN,
         )
         members.append(known)
     categories = {category.code: category.name for category in db.session.scalars(select(Category))}

@@ -12,8 +12,8 @@ from govern.extensions import db
 from govern.people.members.models import Category, College, Member, Succession
 from govern.people.members.queries.categories import has_colleges
 from govern.people.members.queries.contacts import has_invitees
-from govern.people.members.queries.membership import status_on
-from govern.people.members.rules.status import GONE, JOINING, ON_THE_ROLL
+from govern.people.members.queries.membership import is_real, status_on
+from govern.people.members.rules.status import GONE, JOINING, ON_THE_ROLL, MemberStatus
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,7 +99,10 @@ def _search_conditions(chosen: MemberFilter) -> list[ColumnElement[bool]]:
 
 
 def _status_conditions(chosen: MemberFilter) -> list[ColumnElement[bool]]:
-    conditions = []
+    # What was entered by mistake is in no view, and is listed only when it is asked for.
+    if chosen.status == MemberStatus.MISTAKEN:
+        return [~is_real]
+    conditions = [is_real]
     if chosen.status:
         status = status_on(chosen.on) if chosen.on else Member.status
         conditions.append(status == chosen.status)
@@ -123,7 +126,7 @@ def count_views() -> ViewCounts:
         select(
             func.count().filter(is_here).label("here"),
             func.count().filter(lacks_college).label("no_college"),
-            func.count().filter(Member.status.in_(GONE)).label("gone"),
+            func.count().filter(Member.status.in_(GONE), is_real).label("gone"),
             func.count().filter(Member.status.in_(JOINING)).label("joining"),
             has_invitees().label("invitees"),
         )

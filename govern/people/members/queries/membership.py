@@ -20,6 +20,9 @@ from govern.people.members.models import (
 from govern.people.members.rules.by_laws import ByLaws
 from govern.people.members.rules.status import MemberStatus
 
+is_real: ColumnElement[bool] = Member.status != MemberStatus.MISTAKEN
+"""Condition: the member was not entered by mistake."""
+
 
 def recorded_status(day: date) -> ColumnElement[MemberStatus | None]:
     """Select the member's status on ``day`` from its recorded changes; NULL if its status never changed."""

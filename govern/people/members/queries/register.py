@@ -13,7 +13,7 @@ from govern.extensions import db
 from govern.kernel.errors import NotFoundError
 from govern.people.members.models import Category, College, Member, MembershipClass, Site, Succession
 from govern.people.members.queries.categories import has_colleges
-from govern.people.members.queries.membership import class_on, recorded_status, restricted_on, status_on
+from govern.people.members.queries.membership import class_on, is_real, recorded_status, restricted_on, status_on
 from govern.people.members.rules.import_plan import last_code
 from govern.people.members.rules.status import GONE, ON_THE_ROLL
 from govern.people.members.rules.voting_rights import FULL, Rights, RollMember, why_no_vote
@@ -25,6 +25,7 @@ member_card = (
         Member.code.label("code"),
         Member.name.label("name"),
         Member.joined_on.label("joined_on"),
+        is_real.label("is_real"),
         Category.code.label("category_code"),
         Category.name.label("category_name"),
     )
@@ -38,11 +39,12 @@ def get_member(member_id: int) -> Member:
     return fetch(Member, member_id)
 
 
-def list_names() -> Sequence[Any]:
+def list_names(*, with_mistaken: bool = False) -> Sequence[Any]:
     """Return (id, code, name) of every member by name, for fields that accept any of the three."""
-    return db.session.execute(
-        select(Member.id, Member.code, Member.name).order_by(Folded(Member.name), Member.code)
-    ).all()
+    statement = select(Member.id, Member.code, Member.name).order_by(Folded(Member.name), Member.code)
+    if not with_mistaken:
+        statement = statement.where(is_real)
+    return db.session.execute(statement).all()
 
 
 def on_the_roll(day: date) -> ColumnElement[bool]:

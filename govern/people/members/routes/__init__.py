@@ -6,6 +6,7 @@ from govern.people.members.routes import (
     applying,
     category_pages,
     contacts,
+    deletions,
     deputies,
     importing,
     licence_pages,

@@ -27,7 +27,7 @@ def new_licence(member: Member) -> Response:
     form = LicenceForm()
     if submitted(form, lambda: add_licence(actor(), member, **form.values()), _("Saved.")):
         return to_member(member.id, "licences")
-    return page("members/new_licence.html", form=form, member=member)
+    return page("members/licence.html", form=form, member=member)
 
 
 @bp.route("/licences/<int:licence_id>/renew", methods=["GET", "POST"])
@@ -44,7 +44,7 @@ def renew_licence(licence: Licence) -> Response:
         form.document.data = ""
     if submitted(form, lambda: add_licence(actor(), member, renews=licence, **form.values()), _("Saved.")):
         return to_member(member.id, "licences")
-    return page("members/new_licence.html", form=form, member=member, renews=licence)
+    return page("members/licence.html", form=form, member=member, renews=licence)
 
 
 @bp.route("/licences/<int:licence_id>/end", methods=["GET", "POST"])
@@ -68,3 +68,12 @@ def licences() -> Response:
     today = today_here()
     rows = [(licence, member, warning_due(licence.valid_to, today)) for licence, member in list_expiring(today)]
     return page("members/licences.html", rows=rows)
+
+
+@bp.route("/licences/<int:licence_id>/edit", methods=["GET", "POST"])
+@allow(may_manage_members, licence=get_licence)
+def edit_licence(licence: Licence) -> Response:
+    form = editing(LicenceForm, obj=licence)
+    if submitted(form, lambda: actions.change_licence(actor(), licence, **form.values()), _("Saved.")):
+        return to_member(licence.member_id, "licences")
+    return page("members/licence.html", form=form, licence=licence, member=get_member(licence.member_id))

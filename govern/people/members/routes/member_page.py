@@ -78,7 +78,7 @@ def show(member: Card) -> Response:
     reader = actor()
     member_id = member.member.id
     is_own = reader.member_id == member_id
-    manages = may_manage_members(reader)
+    manages = may_manage_members(reader) and member.member.status is not MemberStatus.MISTAKEN
 
     standing = None
     sees_money = False

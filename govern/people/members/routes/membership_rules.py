@@ -22,13 +22,14 @@ def classes() -> Response:
     return page("members/classes.html", rows=membership.list_classes())
 
 
-def _class_form_page(form: ClassForm, title: str) -> Response:
+def _class_form_page(form: ClassForm, title: str, delete_href: str = "") -> Response:
     return page(
         "layouts/form.html",
         form=form,
         crumbs=[(_("Members"), url_for("members.index")), (_("Classes"), url_for("members.classes"))],
         back=url_for("members.classes"),
         title=title,
+        delete_href=delete_href,
         lead=_("Enter 0 months for no time limit."),
         submit=_("Save"),
     )
@@ -49,7 +50,7 @@ def edit_class(found: MembershipClass) -> Response:
     form = editing(ClassForm, obj=found)
     if submitted(form, lambda: save_class(actor(), found, **form.values()), _("Saved.")):
         return redirect(url_for("members.classes"), code=303)
-    return _class_form_page(form, _("Class %(name)s", name=found.name))
+    return _class_form_page(form, _("Class %(name)s", name=found.name), url_for(".delete_class", found_id=found.id))
 
 
 @bp.route("/rules", methods=["GET", "POST"])

@@ -13,7 +13,7 @@ from govern.people.members.routes.member_page import to_member
 from govern.people.members.rules.access import may_manage_members
 from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, int_value, prefilled, submitted, text_value
+from govern.web.forms import PlainForm, editing, int_value, prefilled, submitted, text_value
 from govern.web.pages import page
 
 
@@ -44,18 +44,20 @@ def new_site(member: Member) -> Response:
     form = SiteForm()
 
     def act() -> None:
-        add_site(
-            actor(),
-            member,
-            name=text_value(form.name),
-            address=text_value(form.address),
-            inside_territory=bool(form.inside_territory.data),
-            jurisdiction=text_value(form.jurisdiction),
-        )
+        add_site(actor(), member, **form.values())
 
     if submitted(form, act, _("Saved.")):
         return to_member(member.id, "sites")
-    return page("members/new_site.html", form=form, member=member)
+    return page("members/site.html", form=form, member=member)
+
+
+@bp.route("/sites/<int:site_id>/edit", methods=["GET", "POST"])
+@allow(may_manage_members, site=get_site)
+def edit_site(site: Site) -> Response:
+    form = editing(SiteForm, obj=site)
+    if submitted(form, lambda: register.change_site(actor(), site, **form.values()), _("Saved.")):
+        return to_member(site.member_id, "sites")
+    return page("members/site.html", form=form, site=site, member=get_member(site.member_id))
 
 
 @bp.route("/sites/<int:site_id>/remove", methods=["GET", "POST"])

@@ -79,6 +79,7 @@ class KnownMember:
     values: Mapping[str, Any]
     units: Mapping[int, int]
     people: Sequence[Person] = ()
+    is_mistaken: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -291,6 +292,8 @@ class _Planner:
         self.lookalikes = Lookalikes()
         self.leave_out: frozenset[int] = frozenset()
         for member in members:
+            if member.is_mistaken:  # only its code stays taken
+                continue
             self.lookalikes.add(member.code, member.values, member.people)
             self.by_name.setdefault(key_of(member.values["name"]), []).append(member)
         self.category_by_word: dict[str, str] = {}
@@ -400,6 +403,8 @@ class _Planner:
             if "name" not in values:
                 why = _("no member has the code '%(value)s', and a new member needs a name", value=values["code"])
                 raise _RowRefusedError("name", why)
+        elif member.is_mistaken:
+            raise _RowRefusedError("code", _("%(code)s was entered by mistake. Leave this row out", code=member.code))
         elif same_name and member not in same_name:
             self.has_code_of_other_member = True
             clash = _(

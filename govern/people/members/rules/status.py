@@ -62,10 +62,12 @@ class MemberStatus(StrEnum):
     SUSPENDED = "suspended"
     RESIGNED = "resigned"
     EXCLUDED = "excluded"
+    MISTAKEN = "mistaken"
+    """It never was a member, on any day, and is kept only because invoices or rolls name it."""
 
 
 ON_THE_ROLL = frozenset({MemberStatus.ACTIVE, MemberStatus.SUSPENDED})
-GONE = frozenset({MemberStatus.RESIGNED, MemberStatus.EXCLUDED})
+GONE = frozenset({MemberStatus.RESIGNED, MemberStatus.EXCLUDED, MemberStatus.MISTAKEN})
 JOINING = frozenset({MemberStatus.APPLICANT, MemberStatus.ADMITTED})
 TRANSITIONS: dict[MemberStatus, frozenset[MemberStatus]] = {
     MemberStatus.APPLICANT: frozenset({MemberStatus.ADMITTED, MemberStatus.RESIGNED}),
@@ -74,6 +76,7 @@ TRANSITIONS: dict[MemberStatus, frozenset[MemberStatus]] = {
     MemberStatus.SUSPENDED: frozenset({MemberStatus.ACTIVE, MemberStatus.RESIGNED, MemberStatus.EXCLUDED}),
     MemberStatus.RESIGNED: frozenset({MemberStatus.ACTIVE}),
     MemberStatus.EXCLUDED: frozenset({MemberStatus.ACTIVE}),
+    MemberStatus.MISTAKEN: frozenset(),
 }
 
 
@@ -81,6 +84,12 @@ def check_move(now: MemberStatus, to: MemberStatus) -> None:
     """Refuse a change from the status ``now`` to the status ``to`` unless ``TRANSITIONS`` allows it."""
     if to not in TRANSITIONS[now]:
         raise RuleBrokenError(_("The member's status does not allow this change."))
+
+
+def check_real(name: str, status: MemberStatus) -> None:
+    """Refuse to book anything for a member that was entered by mistake."""
+    if status is MemberStatus.MISTAKEN:
+        raise RuleBrokenError(_("%(name)s was entered by mistake. Choose another member.", name=name))
 
 
 def day_left(changes: Mapping[date, MemberStatus], today: date) -> date | None:

@@ -1,5 +1,6 @@
 """Add, rename and end the departments that review the cluster's decisions."""
 
+from flask import url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
@@ -8,6 +9,8 @@ from govern.services.cluster.forms import DepartmentForm, EndForm, RenameForm
 from govern.services.cluster.models import Department
 from govern.services.cluster.routes.blueprint import bp, redirect_to
 from govern.services.cluster.rules.settings import may_change_settings
+from govern.services.deletions.queries import Deletion
+from govern.services.deletions.routes import deletion_page
 from govern.web.access import actor, allow
 from govern.web.forms import editing, flash_message, submitted, text_value
 from govern.web.pages import page
@@ -61,3 +64,14 @@ def end_department(department: Department) -> Response:
     if submitted(form, act, _("The department's role has ended. Its open reviews remain.")):
         return redirect_to("cluster.departments")
     return page("cluster/end_department.html", form=form, department=department)
+
+
+@bp.route("/departments/<int:department_id>/delete", methods=["GET", "POST"])
+@allow(may_change_settings, department=queries.get_department_by_id)
+def delete_department(department: Department) -> Response:
+    return deletion_page(
+        Deletion(department, department.name),
+        lambda: actions.delete_department(actor(), department),
+        back=url_for(".departments"),
+        ways_on=[(_("End the department's role"), url_for(".end_department", department_id=department.id))],
+    )

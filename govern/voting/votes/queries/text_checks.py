@@ -70,7 +70,10 @@ def _read_logged_motions() -> tuple[dict[int, dict[str, Any]], dict[int, set[str
 def check_rules() -> Finding:
     """Every version of a rule says what it said when it was entered."""
     stored = {one.id: {"rule": one.rule, "terms": one.terms} for one in db.session.scalars(select(RuleProfile))}
-    faults = compare_with_entries("Rule version", stored, "rule.adopted", "rule.drafted")
+    deleted: dict[int, dict[str, str]] = {}
+    for _key, after in read_afterwards(("body.deleted", "vote.deleted")):
+        deleted |= {rule_id: {} for rule_id in after["rules"]}
+    faults = compare_with_entries("Rule version", deleted | stored, "rule.adopted", "rule.drafted")
     return Finding("by-laws: rules as in the audit log", len(stored), of_certified_rows(faults))
 
 

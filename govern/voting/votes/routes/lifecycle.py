@@ -8,10 +8,12 @@ from flask_login import current_user
 from werkzeug.wrappers import Response
 
 from govern.kernel.errors import NotFoundError
+from govern.services.deletions.routes import deletion_page
 from govern.voting.bylaws.queries.profiles import terms_of
 from govern.voting.votes.actions import closing, declaring
 from govern.voting.votes.actions.annulling import annul_decision
 from govern.voting.votes.actions.closing import extend_vote, withdraw_vote
+from govern.voting.votes.actions.deleting import delete_draft, deletion_of_draft
 from govern.voting.votes.actions.preparing import announce_vote
 from govern.voting.votes.forms.lifecycle import ExtensionForm, NoticeForm, ReasonForm
 from govern.voting.votes.queries.certificates import hash_verdict
@@ -151,3 +153,15 @@ def declare(vote: VoteDetail) -> Response:
     decision = declaring.declare(actor(), vote.vote, seen=request.form.get("seen", ""))
     flash_message(_("Decision %(number)s is in the register.", number=decision.number))
     return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
+
+
+@bp.route("/<int:vote_id>/delete", methods=["GET", "POST"])
+@allow(may_withdraw_vote, vote=get_vote_detail)
+def delete(vote: VoteDetail) -> Response:
+    return deletion_page(
+        deletion_of_draft(vote.vote),
+        lambda: delete_draft(actor(), vote.vote),
+        back=url_for(".show", vote_id=vote.vote.id),
+        after=url_for(".index"),
+        ways_on=[(_("Withdraw the vote"), url_for(".withdraw", vote_id=vote.vote.id))],
+    )

@@ -1,0 +1,58 @@
+"""How the uses of a thing are named to somebody who wants to delete it."""
+
+from collections.abc import Iterable
+
+from govern.kernel.messages import gettext as _
+
+OTHER = _("Other records")
+"""Stands for every use without a name. Cases, closed votes and patient figures must never get one."""
+VOTES = _("Votes")
+MEETINGS = _("Meetings")
+DOCUMENTS = _("Documents")
+USES = {
+    "amendment": _("Amendments"),
+    "application": _("Applications"),
+    "appointment": _("Appointments"),
+    "attendance": MEETINGS,
+    "bank_account": _("Bank accounts"),
+    "bank_statement": _("Bank statements"),
+    "category": _("Categories"),
+    "circular": _("Messages"),
+    "class_assignment": _("Members"),
+    "comment": _("Comments"),
+    "composition_minimum": _("Composition"),
+    "criterion": _("Admission criteria"),
+    "evidence": _("Evidence"),
+    "fund": _("Funds"),
+    "invoice": _("Invoices"),
+    "item_vote": MEETINGS,
+    "leg": _("Entries in the books"),
+    "mandate": _("Mandates"),
+    "meeting": MEETINGS,
+    "member": _("Members"),
+    "old_minutes": MEETINGS,
+    "payment": _("Payments"),
+    "promise": _("Promises"),
+    "review": _("Reviews"),
+    "seat": _("Seats"),
+    "source_change": _("Change to a law"),
+    "standard": _("Standards"),
+    "standard_edition": _("Standards"),
+    "succession": _("Merger"),
+    "tariff_rule": _("Tariffs"),
+    "task": _("Tasks"),
+    "unit_declaration": _("Declared figures"),
+}
+"""By the table that refers to the thing."""
+LASTING_KEYS = frozenset(
+    {"member", "category", "college", "membership_class", "licence", "user", "appointment", "body", "seat"}
+    | {"department", "motion", "vote", "rule_profile", "meeting", "promise", "bank_account", "instrument"}
+)
+"""Tables whose ids outlive a deletion in links, in the log, in imports or in the keys of emails."""
+
+
+def uses_to_tell(uses: Iterable[str]) -> list[str]:
+    """Return each use once. ``OTHER`` is left out beside a named one, where it could only hint at a closed matter."""
+    distinct = list(dict.fromkeys(uses))
+    named = [use for use in distinct if use != OTHER]
+    return named or distinct
