@@ -21,6 +21,7 @@ from govern.overview import wiring as overview
 from govern.overview.handlers.exclusions import end_exclusions
 from govern.overview.mails import tell_results
 from govern.overview.queries.todo import count_pending
+from govern.page_roles import PAGE_ROLES
 from govern.paper_decisions import wiring as paper_decisions
 from govern.patients import wiring as patients
 from govern.people.accounts import wiring as accounts
@@ -111,7 +112,6 @@ LINKS = {
     "privacy": "overview.privacy",
     "sign_in": "accounts.sign_in",
     "sign_out": "accounts.sign_out",
-    "switch_capacity": "accounts.switch_capacity",
     "account": "accounts.account",
 }
 """What the frame of every page links to: the layout's name of it -> endpoint."""
@@ -181,6 +181,7 @@ def init_app(app: Flask, features: Sequence[Package]) -> None:
         under=under,
         place_labels=PLACES,
         uses=uses,
+        page_roles=PAGE_ROLES,
         counter=count_pending,
         counted_items_page="overview.counted_items",
         ballot_pages=BALLOT_PAGES,

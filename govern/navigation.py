@@ -44,7 +44,7 @@ NAVIGATION = (
     ),
     NavEntry(lambda: _("Our dues"), "wallet", "dues.mine", may_read_own_dues, "money", count_key="dues"),
     NavEntry(lambda: _("Dues"), "wallet", "dues.index", may_read_ledger, "money", count_key="dues"),
-    NavEntry(lambda: _("Dues"), "wallet", "dues.totals", may_read_only_totals, "money"),
+    NavEntry(lambda: _("Dues"), "wallet", "dues.totals", may_read_only_totals, "money", part_of="dues.index"),
     NavEntry(lambda: _("Bank"), "banknote", "banking.index", may_read_bank, "money", count_key="bank"),
     NavEntry(
         lambda: _("Books"), "scale", "ledger.index", may_read_books, "money", count_key="books", extra=Extra.BOOKS
@@ -56,6 +56,7 @@ NAVIGATION = (
         may_read_only_promises,
         "money",
         extra=Extra.MINISTRIES,
+        part_of="ledger.index",
     ),
     NavEntry(lambda: _("Members"), "building-2", "members.index", may_read_members, "members", count_key="members"),
     NavEntry(lambda: _("People"), "users", "people.index", may_invite_people, "members", count_key="people"),

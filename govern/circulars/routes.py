@@ -19,7 +19,7 @@ from govern.overview.rules.hits import HITS_OF_ONE_KIND, Group, Hit, Search
 from govern.people.bodies.queries import list_bodies
 from govern.services.cluster.queries import get_cluster
 from govern.web import formats, paging
-from govern.web.access import actor, allow
+from govern.web.access import actor, allow, reader
 from govern.web.forms import attempt, flash_message, text_value
 from govern.web.pages import page
 
@@ -29,7 +29,7 @@ bp = Blueprint("circulars", __name__, url_prefix="/messages")
 @bp.get("/")
 @allow(rules.may_list_circulars)
 def index() -> Response:
-    statement, backwards = paging.keyset(queries.select_readable(actor()), Circular.id)
+    statement, backwards = paging.keyset(queries.select_readable(reader()), Circular.id)
     found = paging.cut(db.session.scalars(statement).all(), backwards=backwards)
     return page("circulars/index.html", found=found, to_whom=name_audience, may_send=rules.may_send_circular(actor()))
 
@@ -65,8 +65,8 @@ def new() -> Response:
     return page("circulars/new.html", form=form, held=sensitive_words(message["subject"], message["text"]))
 
 
-def find_circulars(reader: Actor, search: Search) -> Group:
-    wanted = queries.select_readable(reader, search.words)
+def find_circulars(person: Actor, search: Search) -> Group:
+    wanted = queries.select_readable(person, search.words)
     if search.year:
         wanted = wanted.where(in_year(Circular.sent_at, search.year, get_cluster().zone))
     hits = [

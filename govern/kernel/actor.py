@@ -4,7 +4,7 @@ One person may act in several capacities (representative of a member, holder of 
 of them: the roles are those of that capacity alone, so nobody carries a right from one chair into another.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import StrEnum
 from urllib.parse import urlencode, urlsplit
 
@@ -49,6 +49,9 @@ class Actor:
     ``members``, ``seats``: all it acts for in any capacity. They give no right; what keeps a person out looks at them.
     ``left_id``: the member it acted for, which has left the cluster. That capacity is none and gives nothing but
     the member's dues.
+    ``heeds_conflicts``: Govern took this role for the person, who did not ask for it. Their conflicts of interest then
+    hide papers even from an office that reads everything.
+    ``other_roles``: filled only for lists, by ``web.access.reader``. No rule and no action looks at them.
     """
 
     user_id: int
@@ -65,6 +68,15 @@ class Actor:
     members: frozenset[int] = frozenset()
     seats: frozenset[int] = frozenset()
     left_id: int | None = None
+    heeds_conflicts: bool = False
+    other_roles: tuple["Actor", ...] = ()
+
+    @property
+    def each_role(self) -> tuple["Actor", ...]:
+        """The roles that a list covers, each by itself."""
+        if not self.other_roles:
+            return (self,)
+        return (replace(self, other_roles=()), *self.other_roles)
 
     @property
     def pays_for(self) -> int | None:

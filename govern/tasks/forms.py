@@ -229,7 +229,8 @@ class GoalForm(TaskForm):
 def task_filter(args: "MultiDict[str, str]", actor: Actor) -> TaskFilter:
     """Return the filter that the URL of the list asks for. By default it shows what the reader has to look after."""
     # Those who give tasks look after all of them. Somebody who answers for nobody, such as an auditor, has none.
-    opens_on_own = not may_give_tasks(actor) and answers_for(actor) != SECRETARIAT
+    gives_tasks = any(may_give_tasks(role) for role in actor.each_role)
+    opens_on_own = not gives_tasks and any(answers_for(role) != SECRETARIAT for role in actor.each_role)
     owner = args.get("owner", "mine" if opens_on_own else "all")
     return TaskFilter(
         mine=owner == "mine",

@@ -10,10 +10,11 @@ rights is made of these sentences.
 """
 
 from collections.abc import Callable
-from functools import wraps
+from dataclasses import replace
+from functools import partial, wraps
 from typing import Any
 
-from flask import Flask, current_app, g, redirect, request, url_for
+from flask import Flask, current_app, redirect, request, url_for
 from flask_babel import gettext as _
 from flask_login import current_user
 from werkzeug.exceptions import Unauthorized
@@ -22,6 +23,7 @@ from werkzeug.wrappers import Response
 from govern.extensions import htmx
 from govern.kernel.actor import AS, Actor
 from govern.kernel.errors import NotAllowedError, NotFoundError, RuleBrokenError
+from govern.web import roles
 
 View = Callable[..., Any]
 Rule = Callable[..., bool]
@@ -34,6 +36,21 @@ def actor() -> Actor:
     """Return who acts in this request, and in which role. Only for views behind ``allow``: a visitor has none."""
     found: Actor = current_user.actor
     return found
+
+
+def reader() -> Actor:
+    """Return the actor with the person's ``other_roles``, for a list that covers them all. Never act with it."""
+    me = actor()
+    others = tuple(role for role in current_user.roles if role.capacity_key != me.capacity_key)
+    if not others:
+        return me
+    roles.cover_all_roles()
+    return replace(me, other_roles=others)
+
+
+def any_role(rule: Rule, *objects: Any) -> bool:
+    """Tell whether one of the person's roles passes a rule. Use it to offer a link, which opens in that role."""
+    return any(rule(role, *objects) for role in current_user.roles)
 
 
 def find_actor() -> Actor | None:
@@ -67,10 +84,14 @@ def allow(
                 raise NotFoundError
             # The view gets each object in place of its id, so it cannot load one that the rule has not seen.
             loaded = {name: load(kwargs.pop(f"{name}_id")) for name, load in loaders.items()}
-            if not rule(me, *loaded.values()):
-                # The error page offers to open the page in another role of the same person.
-                g.other_role = _find_role(rule, *loaded.values())
-                raise NotAllowedError if g.other_role else refusal
+            objects = list(loaded.values())
+            if request.method in {"GET", "HEAD"} and len(current_user.roles) > 1:
+                allowed = [role for role in current_user.roles if rule(role, *objects)]
+                if not allowed:
+                    raise refusal
+                return roles.open_in_best_role(partial(view, **kwargs, **loaded), allowed, objects)
+            if not rule(me, *objects):
+                raise refusal
             return view(**kwargs, **loaded)
 
         # The application refuses to start with a view that lacks this mark.
@@ -78,14 +99,6 @@ def allow(
         return guarded
 
     return decorate
-
-
-def _find_role(rule: Rule, *objects: Any) -> Any:
-    """Return another role of the person that may open this page, or None."""
-    for role in current_user.capacities:
-        if not role.current and rule(current_user.actor_as(role), *objects):
-            return role
-    return None
 
 
 def _check_role(me: Actor) -> None:

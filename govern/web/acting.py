@@ -1,7 +1,7 @@
 """For whom a page acts: its address and its forms name the role, so that two tabs can act for two members.
 
-``?as=member:3`` opens a page in that role; without it the role chosen last is taken. A form says for whom it was shown,
-and what it sends counts for that one, whatever was chosen since in another tab.
+``?as=member:3`` opens a page in that role; without it the page takes one (``web.roles``). A form says for whom it was
+shown, and what it sends counts for that one, whatever was chosen since in another tab.
 """
 
 from contextlib import suppress
@@ -40,11 +40,29 @@ def role_for_links() -> str:
     return found
 
 
+def name_in_forms(role: str) -> None:
+    """This page took another role by itself. The next page will choose again, but a POST never does."""
+    g.posting_as = role
+
+
+def role_for_forms() -> str:
+    """The role that the addresses of forms have to name, or ""."""
+    found: str = g.get("posting_as") or role_for_links()
+    return found
+
+
 def init_app(app: Flask) -> None:
     """Name the role in every address that such a page builds."""
+
+    def takes_post(endpoint: str) -> bool:
+        if endpoint not in app.view_functions:
+            return False
+        return any("POST" in (rule.methods or ()) for rule in app.url_map.iter_rules(endpoint))
 
     @app.url_defaults
     def name_role(endpoint: str, values: dict[str, Any]) -> None:
         role = role_for_links()
+        if "posting_as" in g and takes_post(endpoint):
+            role = role_for_forms()
         if role and endpoint != "static":
             values.setdefault(NAME, role)

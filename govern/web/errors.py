@@ -15,7 +15,6 @@ from werkzeug.exceptions import ClientDisconnected, HTTPException
 from werkzeug.wrappers import Response
 
 from govern.extensions import db
-from govern.kernel.actor import under
 from govern.kernel.errors import InputError, NotAllowedError, NotFoundError, RuleBrokenError, TooManyError
 from govern.kernel.writing import MEGABYTE
 from govern.web.access import declared
@@ -38,16 +37,17 @@ def _holds_ballot() -> bool:
     return request.method == "POST" and request.path.endswith(BALLOTS)
 
 
-def _answer(status: int, title: str, message: str, *, sign_in: str = "", role: str = "") -> Response:
+def _answer(status: int, title: str, message: str, *, sign_in: str = "") -> Response:
     """An error page inside the frame; for an htmx swap only its main part.
 
-    ``sign_in``: where to, and back again; ``role``: the same page in another role of the person.
+    ``sign_in``: where to, and back again.
     """
     db.session.rollback()
+    g.pop("roles_with_part", None)
     shell = Shell() if status >= 500 else build_shell()  # noqa: PLR2004 - a broken server must not query again
     template = "errors/fragment.html" if wants_fragment() else "errors/error.html"
     response = make_response(
-        render_template(template, code=status, title=title, message=message, shell=shell, sign_in=sign_in, role=role),
+        render_template(template, code=status, title=title, message=message, shell=shell, sign_in=sign_in),
         status,
     )
     response.vary.add("HX-Request")
@@ -76,18 +76,10 @@ def _not_found(_error: Exception) -> Response:
 
 
 def _not_allowed(error: Exception) -> Response:
-    other = g.get("other_role") if request.method == "GET" else None
-    if other is not None:
-        address = under(request.full_path.rstrip("?"), other.key)
-        return _answer(
-            403,
-            _("Another of your roles"),
-            _("This page is for the following role: %(role)s.", role=other.label),
-            role=address,
-        )
-    return _answer(
-        403, _("You cannot do this"), str(error) or _("None of your roles allows this. Ask the secretariat.")
-    )
+    reason = _("None of your roles allows this. Ask the secretariat.")
+    if request.method == "POST":
+        reason = _("The role in which you sent this form does not allow it. Reload the page, or ask the secretariat.")
+    return _answer(403, _("You cannot do this"), str(error) or reason)
 
 
 def _rule_broken(error: Exception) -> Response:

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from flask import Flask, current_app, g, request
+from flask_login import current_user
 from itsdangerous import BadSignature, URLSafeSerializer
 from werkzeug.wrappers import Response
 
@@ -31,7 +32,7 @@ class RememberedCounts:
 
 
 def recall(actor: Actor) -> RememberedCounts | None:
-    """Return what was last counted for this person in this role; None if nothing was, or too long ago."""
+    """Return what was last counted for this person; None if nothing was, or too long ago."""
     value = request.cookies.get(_cookie_name(), "")
     try:
         owner, counted_at, counts = _signer().loads(value.removeprefix(HAS_ACTED))
@@ -52,7 +53,8 @@ def remember(actor: Actor, counts: dict[str, int]) -> None:
 
 
 def _owner(actor: Actor) -> str:
-    return f"{actor.user_id}:{actor.capacity_key}"
+    """Name the person with all their roles, so that a new role makes the counts stale."""
+    return ":".join([str(actor.user_id), *sorted(role.capacity_key for role in current_user.roles)])
 
 
 def _cookie_name() -> str:

@@ -11,6 +11,8 @@ from flask_babel import get_locale, ngettext
 from govern.kernel.actor import Actor, Capacity
 from govern.web import acting
 
+HasPart = Callable[[Actor, Any], bool]
+
 
 @dataclass(frozen=True, slots=True)
 class NavEntry:
@@ -19,6 +21,7 @@ class NavEntry:
     Entries with the same ``place`` share one line of the menu, which leads to the first of them; their pages link to
     each other. Without a place, and in the capacities of ``apart_for``, an entry has a line of its own. It counts the
     to-do items whose ``menu_entry`` is its ``count_key``. ``in_bar``: the bottom bar of a phone always has it.
+    ``part_of``: the endpoint of a fuller page, whose readers need no entry for this one.
     """
 
     label: Callable[[], str]
@@ -30,6 +33,7 @@ class NavEntry:
     extra: str = ""
     apart_for: frozenset[Capacity] = frozenset()
     in_bar: bool = False
+    part_of: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,7 +78,9 @@ class Frame:
     place_labels: dict[str, Callable[[], str]] = field(default_factory=dict)
     """What a line of the menu is called once extras have joined its first destination."""
     uses: Callable[[str], bool] = lambda _extra: True
-    counter: Callable[[Actor], dict[str, int]] = lambda _actor: {}
+    page_roles: Mapping[str, Sequence[HasPart]] = field(default_factory=dict)
+    """By page or blueprint, the tests for whether a role has a part in it."""
+    counter: Callable[[Sequence[Actor]], dict[str, int]] = lambda _roles: {}
     counted_items_page: str = ""
     """The endpoint that lists what ``counter`` has counted for one entry."""
     ballot_pages: Mapping[str, str] = field(default_factory=dict)
@@ -85,16 +91,19 @@ class Frame:
     has_queued_mail: Callable[[], bool] = lambda: False
 
 
-def build_menu(frame: Frame, actor: Actor, counts: Mapping[str, int]) -> Menu:
-    """Return the menu of this request, with the entries that the actor may open."""
-    offered = tuple(entry for entry in frame.nav if _is_offered(frame, entry, actor))
+def build_menu(frame: Frame, roles: Sequence[Actor], counts: Mapping[str, int]) -> Menu:
+    """Return the menu of this request, with the entries that any of the person's roles may open."""
+    allowed = [entry for entry in frame.nav if _is_offered(frame, entry, roles)]
+    endpoints = {entry.endpoint for entry in allowed}
+    offered = tuple(entry for entry in allowed if entry.part_of not in endpoints)
+    capacities = frozenset(role.capacity for role in roles)
     # Labels depend on the language, and links on where Govern is mounted and on the role that they have to name.
-    cache_key = (str(get_locale()), request.script_root, acting.role_for_links())
-    return _cached_menu(frame, offered, actor.capacity, request.endpoint or "", tuple(counts.items()), cache_key)
+    cache_key = (str(get_locale()), request.script_root, acting.role_for_links(), acting.role_for_forms())
+    return _cached_menu(frame, offered, capacities, request.endpoint or "", tuple(counts.items()), cache_key)
 
 
-def _is_offered(frame: Frame, entry: NavEntry, actor: Actor) -> bool:
-    if not entry.rule(actor):
+def _is_offered(frame: Frame, entry: NavEntry, roles: Sequence[Actor]) -> bool:
+    if not any(entry.rule(role) for role in roles):
         return False
     return not entry.extra or frame.uses(entry.extra)
 
@@ -103,7 +112,7 @@ def _is_offered(frame: Frame, entry: NavEntry, actor: Actor) -> bool:
 def _cached_menu(
     frame: Frame,
     offered: Sequence[NavEntry],
-    capacity: Capacity,
+    capacities: frozenset[Capacity],
     endpoint: str,
     counted: tuple[tuple[str, int], ...],
     _cache_key: tuple[str, ...],
@@ -112,14 +121,17 @@ def _cached_menu(
     here = frame.under.get(endpoint) or frame.under.get(_blueprint_of(endpoint)) or endpoint
     lines = []
     beside: list[NavItem] = []
-    for place, entries in _group_by_place(offered, capacity).items():
+    for place, entries in _group_by_place(offered, capacities).items():
         items = [_link_to(entry, here, counts) for entry in entries]
+        if any(entry.endpoint == here for entry in entries):
+            items = [replace(item, current=entry.endpoint == here) for item, entry in zip(items, entries, strict=True)]
         label = items[0].label
         has_extras = any(entry.extra for entry in entries[1:])
         if has_extras and place in frame.place_labels:
             label = frame.place_labels[place]()
         is_current = any(item.current for item in items)
-        count = sum(item.count for item in items)
+        # Two entries may count the same items, as "Our dues" and "Dues" do for a treasurer who is a delegate.
+        count = sum(counts.get(key, 0) for key in {entry.count_key for entry in entries})
         if place == "home":
             count = 0  # a number on Home would be read as that of everything to do
         lines.append(replace(items[0], label=label, current=is_current, count=count))
@@ -151,10 +163,10 @@ def _link_to_counted_items(
     return None
 
 
-def _group_by_place(entries: Sequence[NavEntry], capacity: Capacity) -> dict[str, list[NavEntry]]:
+def _group_by_place(entries: Sequence[NavEntry], capacities: frozenset[Capacity]) -> dict[str, list[NavEntry]]:
     places: dict[str, list[NavEntry]] = {}
     for entry in entries:
-        has_own_line = not entry.place or capacity in entry.apart_for
+        has_own_line = not entry.place or not capacities.isdisjoint(entry.apart_for)
         place = entry.endpoint if has_own_line else entry.place
         places.setdefault(place, []).append(entry)
     return places

@@ -14,7 +14,7 @@ from flask_login import current_user
 from govern.extensions import htmx
 from govern.kernel.actor import Actor, Capacity
 from govern.kernel.writing import city_of
-from govern.web import menu_counts
+from govern.web import menu_counts, roles
 from govern.web.navigation import Frame, MailWarning, NavItem, build_menu
 from govern.web.navigation import NavEntry as NavEntry  # noqa: PLC0414 - features of earlier releases import it here
 from govern.web.transaction import SAFE
@@ -39,7 +39,8 @@ class Shell:
     person_name: str | None = None
     initials: str = ""
     capacity_label: str | None = None
-    capacities: Sequence[Any] = ()
+    role_labels: Sequence[str] = ()
+    role_choices: Sequence[NavItem] = ()
     nav: Sequence[NavItem] = ()
     beside: Sequence[NavItem] = ()
     counted_here: NavItem | None = None
@@ -84,9 +85,9 @@ def build_shell(errors: Sequence[tuple[str, str]] = (), counts: dict[str, int] |
         counts = _counts_for(frame, actor, was_refused=bool(errors))
     else:
         menu_counts.remember(actor, counts)
-    menu = build_menu(frame, actor, counts)
+    menu = build_menu(frame, current_user.roles, counts)
     links = shell.links
-    if actor.capacity is Capacity.NONE:
+    if all(role.capacity is Capacity.NONE for role in current_user.roles):
         # Somebody without a role can open nothing that a search would find.
         links = links | {"search": ""}
     return replace(
@@ -97,7 +98,8 @@ def build_shell(errors: Sequence[tuple[str, str]] = (), counts: dict[str, int] |
         person_name=actor.name,
         initials=_initials_of(actor.name),
         capacity_label=actor.label,
-        capacities=current_user.capacities,
+        role_labels=[capacity.label for capacity in current_user.capacities],
+        role_choices=roles.list_choices(),
         theme=current_user.theme,
         nav=menu.lines,
         beside=menu.beside,
@@ -146,7 +148,7 @@ def _counts_for(frame: Frame, actor: Actor, *, was_refused: bool) -> dict[str, i
         if remembered is None:
             return {}
         return remembered.counts | {count_at_stake: 0}
-    counts = frame.counter(actor)
+    counts = frame.counter(current_user.roles)
     menu_counts.remember(actor, counts)
     return counts
 

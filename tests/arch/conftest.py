@@ -50,7 +50,7 @@ def personas(house, objects):
         appointment = appointment_of(name)
         target = appointment.member_id or appointment.seat_id or appointment.department_id
         key = f"{kind.value}:{target}" if target else kind.value
-        clients[name] = house.test_client().as_user(appointment.user_id, key)
+        clients[name] = house.test_client().as_user(appointment.user_id, key).in_one_role()
     db.session.remove()
     db.engine.dispose()
     with closing(sqlite3.connect(file_of(house))) as here, closing(sqlite3.connect(kept_of(house))) as kept:

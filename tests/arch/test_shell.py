@@ -227,12 +227,11 @@ def test_flashes_stay_until_they_are_dismissed(render):
     assert "data-dismiss" in html
 
 
-def test_a_person_with_several_capacities_can_change_them_and_signs_out_by_post(render):
-    capacities = [SimpleNamespace(key=f"member:{n}", label=f"Member {n}", current=n == 1) for n in (1, 2)]
-    frame = shell_with(capacities=capacities, links={"switch_capacity": "/hat", "sign_out": "/out"})
+def test_the_frame_names_all_roles_and_signs_out_by_post(render):
+    frame = shell_with(role_labels=["Member 1", "Board"], links={"sign_out": "/out"})
     html = render("errors/error.html", code=404, title="T", message="", shell=frame)
     check_html(html)
-    assert 'name="hat" value="member:2"' in html
+    assert "Member 1 · Board" in html
     assert re.search(r'<form method="post" action="/out"', html)
 
 

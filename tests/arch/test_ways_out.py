@@ -8,8 +8,11 @@ import io
 import re
 import zipfile
 from collections import Counter
+from secrets import token_hex
 from unittest.mock import patch
+from urllib.parse import urlsplit
 
+import lxml.html
 import pytest
 from flask import g
 from flask.testing import FlaskClient
@@ -17,15 +20,19 @@ from sqlalchemy import select
 from werkzeug.exceptions import HTTPException
 from werkzeug.routing import RequestRedirect
 
+from govern import database
 from govern.extensions import db
 from govern.people.accounts.models import Appointment
+from govern.people.accounts.queries.signed_in import capacity_of
 from govern.services.notifications.models import Mail
+from govern.tasks.models import Task
 from govern.web.pdf import Printer
 from tests.arch.access_table._objects import _staff
-from tests.arch.access_table._told import TOLD, WAYS
+from tests.arch.access_table._told import KEEPS, TOLD, WAYS
 from tests.arch.conftest import PERSONAS, appointment_of
 from tests.arch.matters_material import plant_matters
 from tests.arch.secrets_material import plant
+from tests.support import factories
 from tests.support.access import TABLE, arguments_of
 
 SECRETS = {secret: re.compile(secret) for secret in TOLD}
@@ -80,7 +87,7 @@ class Walk:
             address, page = waiting.pop()
             if not self._is_new(address, typed=not page):
                 continue
-            answer = self._open(address)
+            answer = open_unchecked(self.client, address)
             if page and answer.status_code in {401, 403, 404}:
                 self.refused[address] = page
             if answer.status_code != 200:
@@ -123,11 +130,12 @@ class Walk:
             return True
         return False
 
-    def _open(self, address):
-        for name in list(g):  # as tests.support.client does, which also checks what is known to be right here
-            g.pop(name)
-        db.session.remove()
-        return FlaskClient.open(self.client, address)
+
+def open_unchecked(client, address):
+    for name in list(g):  # as tests.support.client does, which also checks what is known to be right here
+        g.pop(name)
+    db.session.remove()
+    return FlaskClient.open(client, address)
 
 
 def way_of(address, answer):
@@ -205,3 +213,102 @@ def test_no_page_offers_what_it_refuses(walks, role):
 def test_links_lead_from_home_to_every_page(walks, role):
     lost = walks[role].out_of_reach() - WHEN_NEEDED.keys()
     assert not lost, " ".join(sorted(lost))
+
+
+SEVERAL_ROLES = [
+    pytest.param(["seat"], marks=pytest.mark.slow, id="seat"),
+    pytest.param(["chair", "treasurer"], marks=pytest.mark.slow, id="chair-treasurer"),
+    pytest.param(["auditor"], marks=pytest.mark.sweep, id="auditor"),
+    pytest.param(["liaison", "observer"], marks=pytest.mark.sweep, id="liaison-observer"),
+    pytest.param(["seat", "secretariat"], marks=pytest.mark.sweep, id="seat-secretariat"),
+]
+"""What somebody holds besides being the delegate of a member that has conflicts of interest."""
+
+
+NAVIGATION = re.compile(r"|/|/dues/totals|/to-do/menu/\w+")
+"""Links that tell nothing. Whoever may read the ledger is led there instead of to its totals."""
+WHOLE_LISTS = {
+    "/tasks/": "/tasks/?owner=mine",
+    "/tasks/export": "/tasks/export?owner=all",
+    "/standards/": "/standards/?whom=",
+    "/reviews/": "/reviews/?show=all&department=",
+}
+"""Lists that open with another filter for each role, and the same with a filter that is given."""
+CONFLICTS = re.compile("Reed|Sedge")
+"""The words of the matters from which the member is recused."""
+
+
+def person_with(personas):
+    """Add somebody who holds what these personas hold. Return their id, and the keys of their roles."""
+    db.session.remove()
+    database.set_mode(database.WRITE)  # an unchecked GET leaves it read-only
+    person = factories.user("Rita Duarte", f"rita.{token_hex(4)}@example.org")
+    keys = []
+    for post in map(appointment_of, personas):
+        target = {name: getattr(post, name) for name in ("member_id", "seat_id", "department_id", "title")}
+        keys.append(capacity_of(factories.appointment(person, post.kind, post.role, **target)))
+    return person.id, keys
+
+
+def read_page(client, address):
+    """What somebody gets at an address and behind its "For whom?": planted words, links and forms. None if refused."""
+    answer = open_unchecked(client, address)
+    if answer.status_code >= 400:
+        return None
+    found = set(secrets_in(text_of(answer)))
+    if answer.status_code != 200 or answer.mimetype != "text/html" or not answer.text.strip():
+        return found
+    page = lxml.html.fromstring(answer.text)
+    found |= {
+        urlsplit(link).path
+        for link in page.xpath("//main//a[not(ancestor::nav[@id='beside'])]/@href | //main//form/@action")
+    }
+    if "as=" not in address:
+        for choice in page.xpath("//*[@id='for-whom']//a/@href"):
+            found |= read_page(client, choice)
+    return {each for each in found if each != urlsplit(address).path and not NAVIGATION.fullmatch(each)}
+
+
+@pytest.mark.parametrize("further", SEVERAL_ROLES)
+def test_a_person_reads_what_their_roles_read_one_by_one(house, objects, planted, matters, further):
+    user_id, keys = person_with(["delegate", *further])
+    # Conflicts hide nothing from an office that reads everything, but only once the person has chosen that role.
+    main_role = keys[-1] if further[-1] in KEEPS else ""
+    whole = house.test_client().as_user(user_id, main_role)
+    # A shared task is listed once: as the reader's part of it, or whole for those who follow it.
+    is_shared = (Task.circle != "") | Task.parent_id.is_not(None)
+    shared = {f"/tasks/{key}" for key in db.session.scalars(select(Task.id).where(is_shared))}
+    singles = [house.test_client().as_user(user_id, key).in_one_role() for key in keys]
+    wrong = []
+    with patch.object(Printer, "render", lambda _self, document: document.html.encode()):
+        for listed in dict.fromkeys([*addresses(house, objects, planted), *matters, "/meetings/?view=all"]):
+            address = WHOLE_LISTS.get(listed, listed)
+            one_by_one = [found for client in singles if (found := read_page(client, address)) is not None]
+            together = read_page(whole, address)
+            if together is None or not one_by_one:
+                if together is not None or one_by_one:
+                    wrong.append(f"{address}: opens for one and not for the other")
+                continue
+            expected = set().union(*one_by_one)
+            lacking = {each for each in expected - together if each.removesuffix("/complete") not in shared}
+            if address == "/":
+                lacking = {each for each in lacking if not re.fullmatch(r"/meetings/\d+", each)}  # only the next one
+            if together - expected or (lacking and address not in shared):
+                wrong.append(f"{address}: lacks {sorted(lacking)}, adds {sorted(together - expected)}")
+    assert not wrong, "\n".join(wrong)
+
+
+@pytest.mark.parametrize(
+    "office", [pytest.param("auditor", marks=pytest.mark.slow), pytest.param("secretariat", marks=pytest.mark.sweep)]
+)
+def test_an_office_that_was_not_asked_for_shows_nothing_that_a_conflict_hides(house, objects, planted, matters, office):
+    user_id, (member_key, office_key) = person_with(["delegate", office])
+    client = house.test_client().as_user(user_id, member_key)
+    about_matters = re.compile(r"/(votes|meetings|decisions|tasks|papers|reviews|search)\b|/$")
+    told = {}
+    with patch.object(Printer, "render", lambda _self, document: document.html.encode()):
+        for address in filter(about_matters.match, [*addresses(house, objects, planted), *matters]):
+            if words := list(filter(CONFLICTS.match, secrets_in(text_of(open_unchecked(client, address))))):
+                told[address] = words
+    assert told == {}
+    assert "Reedpaper" in client.get(f"/votes/{planted['hidden_vote_id']}?as={office_key}").text

@@ -33,7 +33,7 @@ def seen(client, path):
 
 def holder(app, role):
     post = db.session.scalars(select(Appointment).where(Appointment.role == role).order_by(Appointment.id)).first()
-    return app.test_client().as_user(post.user_id, capacity_of(post))
+    return app.test_client().as_user(post.user_id, capacity_of(post)).in_one_role()
 
 
 def test_who_uses_everything_has_nine_entries_at_most_and_a_delegate_six(demo_app):

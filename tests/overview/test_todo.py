@@ -154,7 +154,7 @@ def test_a_line_for_many_opens_in_the_role_that_it_waits_for(app, house):
     on_the_board = app.test_client().as_user(house.people["owen"], house["owen_seat"].capacity_key)
     home = on_the_board.get("/")
     [line] = to_do(home)
-    assert menu(home) == {}
+    assert menu(home) == {"/tasks/": 6}
     assert len(to_do(on_the_board.get(line))) == 6
 
 
@@ -203,11 +203,11 @@ def test_the_own_action_shows_at_once_whichever_process_answers(app, house):
     assert menu(client.get("/members/")) == {}
 
 
-def test_counts_belong_to_one_person_in_one_role(app, house):
+def test_counts_belong_to_one_person_in_all_roles(app, house):
     give_task(house)
     client = owen(app, house)
     assert menu(client.get("/members/")) != {}
-    assert menu(client.get(f"/members/?as={house['owen_seat'].capacity_key}")) == {}
+    assert menu(client.get(f"/members/?as={house['owen_seat'].capacity_key}")) == {"/tasks/": 1}
     assert menu(client.get("/members/")) != {}
     assert menu(client.as_user(house.people["grace"]).get("/members/")) == {}
 
@@ -238,12 +238,12 @@ def test_the_clock_and_the_person_move_on(house):
     call_meeting(house["staff"], plan(house, body=house.assembly))
     give_task(house, days=40)
     with clock.frozen_at(START - timedelta(minutes=1)):
-        assert count_pending(house["hana"]) == {"meetings": 1}
-        assert count_pending(house["owen"]) == {"meetings": 1, "tasks": 1}
+        assert count_pending([house["hana"]]) == {"meetings": 1}
+        assert count_pending([house["owen"]]) == {"meetings": 1, "tasks": 1}
         assert [item.kind.name for item in list_pending(house["owen"])] == ["meeting", "task"]
     with clock.frozen_at(START + timedelta(minutes=1)):
-        assert count_pending(house["hana"]) == {}
-        assert count_pending(house["owen"]) == {"tasks": 1}
+        assert count_pending([house["hana"]]) == {}
+        assert count_pending([house["owen"]]) == {"tasks": 1}
 
 
 def everybody():

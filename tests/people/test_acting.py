@@ -1,17 +1,23 @@
 """For whom a page acts stands in its address and its forms: two tabs, two members, each ballot where it was written."""
 
 import re
+from urllib.parse import urlsplit
 
+import lxml.html
 import pytest
 
 from govern.extensions import db
 from govern.kernel.actor import Capacity, Role, under
+from govern.people.accounts.actions.login import make_ballot_link
 from govern.people.accounts.models import Appointment
+from govern.people.bodies.rules import BodyKind
+from govern.services.audit.models import AuditEntry
+from govern.tasks.actions.tasks import assign_task
 from govern.voting.votes.models import Ballot, Elector
 from tests.conftest import D
 from tests.support import factories
 from tests.support import votes as story
-from tests.support.pages import leads_to, notices
+from tests.support.pages import has, leads_to, notices
 
 
 @pytest.fixture
@@ -106,18 +112,60 @@ def test_home_lists_what_waits_under_every_role(lite_app, house, vote, both):
     assert "Voting on behalf" in client.get(waiting[1].replace("&amp;", "&")).text
 
 
-def test_a_page_of_another_role_is_offered_in_that_role(lite_app, house):
-    """Who opens a link of the secretariat as a delegate is not sent away, but shown the way."""
+def test_a_page_opens_in_the_role_that_may_but_a_post_never_does(lite_app, house):
     person = house.delegates["M01"]
     factories.appointment(person, Capacity.STAFF, Role.SECRETARIAT, title="Secretariat: Records")
-    client = lite_app.test_client().as_user(person, f"member:{house.members['M01'].id}")
-    other = lite_app.test_client().as_user(house.delegates["M02"], f"member:{house.members['M02'].id}")
-    refused = client.get("/bodies/new")
-    assert refused.status_code == 403
-    (address,) = re.findall(r'href="(/bodies/new\?as=staff)"', refused.text)
-    assert client.get(address).status_code == 200
+    member_role = f"member:{house.members['M01'].id}"
+    client = lite_app.test_client().as_user(person, member_role)
+    other = lite_app.test_client().as_user(house.delegates["M02"])
+    assert 'name="as" value="staff"' in client.get("/bodies/new").text
     assert other.get("/bodies/new").status_code == 403
-    assert not leads_to(other.get("/bodies/new"), "/bodies/new?as=staff")
+    assert client.post("/bodies/new").status_code == 403
+    assert client.post("/bodies/new", data={"as": member_role}).status_code == 403
+    assert client.post("/bodies/new", data={"as": "staff"}).status_code == 422
+
+
+def test_for_whom_is_asked_only_where_there_is_a_choice(lite_app, house, vote, both):
+    person, (first, second) = both
+    client = lite_app.test_client().as_user(person, first)
+    assert leads_to(client.get("/votes/1"), f"/votes/1?as={second}", "for-whom")
+    assert not has(client.get("/votes/"), "for-whom")
+
+
+def test_a_chair_who_is_a_delegate_gets_the_ballot_unasked(lite_app, house, vote):
+    seat = factories.seat(factories.body("BOARD", "Board", BodyKind.BOARD), 1, "Chair", is_chair=True)
+    factories.appointment(house.delegates["M01"], Capacity.SEAT, Role.CHAIR, seat_id=seat.id)
+    client = lite_app.test_client().as_user(house.delegates["M01"], f"seat:{seat.id}")
+    page = client.get("/votes/1")
+    assert not has(page, "for-whom")
+    action, role = form_of(page.text)
+    client.post(action, data={"as": role, "choice": "yes"})
+    assert ballots(1) == {"M01": "yes"}
+
+
+def test_a_button_in_a_list_acts_in_the_role_of_its_row(lite_app, house, both):
+    person, (first, second) = both
+    assign_task(house.staff, title="Count the beds", due_on=D.date(), member_id=house.members["M02"].id)
+    client = lite_app.test_client().as_user(person, first)
+    [form] = lxml.html.fromstring(client.get("/tasks/").text).xpath("//tr//form")
+    assert client.post(form.action, data=dict(form.form_values())).status_code == 303
+    hats = db.select(AuditEntry.hat).filter_by(object_kind="task").order_by(AuditEntry.id.desc())
+    assert db.session.scalars(hats).first() == second
+
+
+def test_the_link_to_a_ballot_opens_no_other_role(lite_app, house, vote):
+    """It may have been passed on."""
+    person = house.delegates["M01"]
+    post = db.session.scalars(db.select(Appointment).filter_by(user_id=person.id)).one()
+    factories.appointment(person, Capacity.STAFF, Role.SECRETARIAT)
+    link = make_ballot_link(person, post, next_url="/votes/1", expires_at=vote.closes_at)
+    signed_in = lite_app.test_client().as_user(person)
+    by_link = lite_app.test_client()
+    by_link.post(urlsplit(link).path)
+    withdraw = lite_app.url_map.bind("").build("votes.withdraw", {"vote_id": 1})
+    assert signed_in.get(withdraw).status_code == 200
+    assert by_link.get(withdraw).status_code == 403
+    assert by_link.get(f"{withdraw}?as=staff").status_code == 403
 
 
 def test_the_receipt_is_shown_in_the_role_that_voted(lite_app, house, vote, both):

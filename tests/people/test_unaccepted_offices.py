@@ -86,7 +86,7 @@ def test_all_four_are_on_the_roll_and_the_invited_one_votes_by_the_link(lite_app
     tom = lite_app.test_client()
     tom.post(urlsplit(mail.button).path)
     tom.post(f"/votes/{vote_id}/ballots", data={"choice": "no"})
-    assert len(stored(Ballot)) == 1
+    assert db.session.scalars(db.select(Ballot.choice)).all() == ["no"]
     assert tom.get("/meetings/").location.startswith("/sign-in")
 
 

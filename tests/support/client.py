@@ -25,6 +25,7 @@ from govern.kernel import clock
 from govern.overview.queries.todo import list_pending
 from govern.people.accounts.keys import token_hash
 from govern.people.accounts.models import SignInSession, User
+from govern.people.accounts.routes.session import ONLY
 
 PAGE_STATEMENTS = 25
 COUNTED = re.compile(r"\s*(SELECT|INSERT|UPDATE|DELETE|WITH)", re.IGNORECASE)
@@ -114,6 +115,12 @@ class CheckedClient(FlaskClient):
         with self.session_transaction() as session:
             session["_user_id"] = token
             session["_fresh"] = True
+        return self
+
+    def in_one_role(self):
+        """Keep the session to its role, as a ballot's link does, but for every page. For tests of a role by itself."""
+        with self.session_transaction() as session:
+            session[ONLY] = [""]
         return self
 
 

@@ -51,7 +51,7 @@ def house(app, at_d):
 def test_lists_search_counts_and_log_hide_what_the_meeting_hides(app, house, name):
     capacity = house[name]
     key = {"seat": f"seat:{capacity.seat_id}", "member": f"member:{capacity.member_id}"}.get(capacity.capacity, "staff")
-    client, open_to = app.test_client().as_user(capacity.user_id, key), READERS[name]
+    client, open_to = app.test_client().as_user(capacity.user_id, key).in_one_role(), READERS[name]
     pages = {"list": "/tasks/?owner=all&show=all", "search": "/search?q=the"}
     for where, address in pages.items():
         text = client.get(address).text

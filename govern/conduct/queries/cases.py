@@ -56,7 +56,8 @@ def get_by_token(token: str) -> CaseReading:
 
 
 def select_cases(actor: Actor) -> Select[Case]:
-    return select(Case).where(side_of(actor).is_not(None)).options(joinedload(Case.member))
+    takes_part = or_(*(side_of(role).is_not(None) for role in actor.each_role))
+    return select(Case).where(takes_part).options(joinedload(Case.member))
 
 
 def list_numbered(actor: Actor, numbers: Sequence[str]) -> Sequence[Case]:

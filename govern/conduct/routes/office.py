@@ -24,7 +24,7 @@ from govern.config import address
 from govern.extensions import db
 from govern.services.cluster.queries import today_here
 from govern.services.files.routes import send_table
-from govern.web.access import actor, allow
+from govern.web.access import actor, allow, any_role, reader
 from govern.web.forms import editing, submitted
 from govern.web.pages import page
 from govern.web.paging import cut, keyset
@@ -38,7 +38,7 @@ def index() -> Response:
     """List the cases in which the reader takes part. The secretariat sees only running ones, unless ``?show=all``."""
     me = actor()
     everything = request.args.get("show") == "all"
-    own = select_cases(me).options(selectinload(Case.further_clauses))
+    own = select_cases(reader()).options(selectinload(Case.further_clauses))
     # A closed case can still wait for its report.
     running = (Case.state != State.CLOSED) | (Case.waits_for > "")
     statement, backwards = keyset(own if everything or not me.is_staff else own.where(running), Case.id)
@@ -47,9 +47,9 @@ def index() -> Response:
         cases=cut(db.session.scalars(statement).all(), backwards=backwards),
         everything=everything,
         unkept=has_case_without_handler(me),
-        may_complain=may_complain(me),
+        may_complain=any_role(may_complain),
         manages=may_manage_cases(me),
-        reads_figures=may_read_figures(me),
+        reads_figures=any_role(may_read_figures),
         public_form=address("/complain"),
         today=today_here(),
         labels=labels,

@@ -39,6 +39,7 @@ def reading_as(actor: Actor) -> Iterator[None]:
             token="",
             session_id=0,
             actor=actor,
+            roles=(actor,),
             capacities=(),
             cluster=cluster,
             locale=cluster.locale,

@@ -4,6 +4,7 @@ from collections.abc import Collection
 
 from sqlalchemy import ColumnElement, Select, and_, false, or_, select, true
 
+from govern.database.roles import in_any_role
 from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings.models import AgendaItem, Meeting
@@ -68,6 +69,7 @@ def _follows_body(actor: Actor) -> ColumnElement[bool]:
     return false()
 
 
+@in_any_role
 def may_read_meeting_sql(actor: Actor) -> ColumnElement[bool]:
     """Return the condition on Meeting and Body that the actor may read the meeting.
 
@@ -92,6 +94,7 @@ def may_read_minutes_sql(actor: Actor) -> ColumnElement[bool]:
     return or_(_chairs(actor), is_approved, circulated_to_actor)
 
 
+@in_any_role
 def is_attended_by(actor: Actor) -> ColumnElement[bool]:
     """Return the condition for meetings that the actor goes to: the assembly's and those of their own body.
 

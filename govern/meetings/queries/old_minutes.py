@@ -1,6 +1,7 @@
 """Find and list the minutes from before Govern."""
 
 from collections.abc import Sequence
+from itertools import product
 
 from sqlalchemy import Select, and_, false, func, or_, select
 from sqlalchemy.orm import joinedload
@@ -24,8 +25,8 @@ def get_old_minutes(minutes_id: int) -> OldMinutes:
 def readable_old_minutes(actor: Actor, bodies: Sequence[Body]) -> Select[int]:
     """Select the ids of the old minutes of these bodies that the actor may read, unless their files were removed."""
     conditions = []
-    for body in bodies:
-        circles = [readers for readers in Readers if is_reader(actor, readers, body.id, body.kind)]
+    for role, body in product(actor.each_role, bodies):
+        circles = [readers for readers in Readers if is_reader(role, readers, body.id, body.kind)]
         conditions.append(and_(OldMinutes.body_id == body.id, OldMinutes.readers.in_(circles)))
     with_file = select(Attachment.on_id).where(_HAS_FILE).correlate(None)
     return select(OldMinutes.id).where(or_(false(), *conditions), OldMinutes.id.in_(with_file)).correlate(None)

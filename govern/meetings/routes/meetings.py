@@ -10,9 +10,8 @@ from govern.kernel import clock
 from govern.meetings.actions.calendar import calendar_entry
 from govern.meetings.actions.competition import competition_statement
 from govern.meetings.forms.lists import meeting_filter
-from govern.meetings.models import AgendaItem, Attendance, Meeting
-from govern.meetings.queries.attendance import list_attendance, list_own_lines, vote_of
-from govern.meetings.queries.floor import voter_key_of
+from govern.meetings.models import AgendaItem, Meeting
+from govern.meetings.queries.attendance import list_attendance, list_own_lines
 from govern.meetings.queries.glance import get_glance
 from govern.meetings.queries.item_lines import ItemLine, list_item_lines
 from govern.meetings.queries.lists import count_views, list_meetings
@@ -41,7 +40,7 @@ from govern.meetings.rules.lifecycle import MeetingState
 from govern.meetings.rules.planning import may_be_cancelled, took_place
 from govern.meetings.rules.register import is_arrival_time
 from govern.tasks import rules as task_rules
-from govern.web.access import actor, allow
+from govern.web.access import actor, allow, any_role, reader
 from govern.web.pages import page
 from govern.web.paging import PAGE_SIZE, cut
 from govern.web.shell import skip_menu_counts
@@ -53,19 +52,19 @@ def index() -> Response:
     """Meetings this person may read: the coming ones, or those that were."""
     chosen = meeting_filter(request.args)
     # One row more than a page holds tells whether another page follows.
-    rows = list_meetings(actor(), chosen=chosen, limit=PAGE_SIZE + 1)
+    rows = list_meetings(reader(), chosen=chosen, limit=PAGE_SIZE + 1)
     found = cut(rows, key=lambda row: f"{row.Meeting.starts_at.isoformat()}.{row.Meeting.id}")
     return page(
         "meetings/index.html",
         fragment="list",
         rows=found.rows,
         chosen=chosen,
-        counts=count_views(actor()),
-        old_count=count_old_minutes(actor()),
+        counts=count_views(reader()),
+        old_count=count_old_minutes(reader()),
         cursor=found.older,
         labels=labels,
         may_manage=may_manage_meetings(actor()),
-        may_propose=may_propose_items(actor()),
+        may_propose=any_role(may_propose_items),
     )
 
 
@@ -105,7 +104,6 @@ def show(meeting: Meeting) -> Response:
         objections=objections_of([line.item.id for line in lines]) if meeting.state is MeetingState.HELD else {},
         objects=may_object_to_item(actor(), meeting),
         me=user_id,
-        voting_lines=_lines_of_other_role(meeting, own_lines),
         proposed=count_proposals(meeting.body_id) if meeting.state is MeetingState.PREPARED else 0,
         statement=competition_statement(),
         labels=labels,
@@ -139,15 +137,6 @@ def people(meeting: Meeting) -> Response:
         by_presence=by_presence,
         labels=labels,
     )
-
-
-def _lines_of_other_role(meeting: Meeting, own_lines: Sequence[Attendance]) -> list[Attendance]:
-    """Return the lines for which the reader votes in this meeting, if the role they are using has no vote in it."""
-    me = actor()
-    own = [line for line in own_lines if vote_of(meeting.body_kind, line)]
-    if any(vote_of(meeting.body_kind, line) == voter_key_of(me, meeting.body_kind) for line in own):
-        return []
-    return own
 
 
 def _plan_times(meeting: Meeting, lines: Sequence[ItemLine]) -> dict[int, datetime]:

@@ -15,7 +15,7 @@ from govern.meetings.rules.old_minutes import OLD_MINUTES, Readers, is_reader
 from govern.people.bodies.queries import list_bodies
 from govern.services.attachments.queries import list_papers
 from govern.services.attachments.rules.places import Holder
-from govern.web.access import actor, allow
+from govern.web.access import actor, allow, reader
 from govern.web.forms import date_value, editing, submitted
 from govern.web.pages import page
 
@@ -33,7 +33,7 @@ OLD_PAPERS = Holder(
 @bp.get("/old-minutes")
 @allow(may_list_meetings)
 def old_minutes() -> Response:
-    rows = list_old_minutes(actor())
+    rows = list_old_minutes(reader())
     papers = list_papers(OLD_MINUTES, [minutes.id for minutes in rows])
     may_manage = may_manage_meetings(actor())
     return page("meetings/old_minutes.html", rows=rows, papers=papers, readers=READERS, may_manage=may_manage)

@@ -22,7 +22,7 @@ from govern.meetings.rules.access import may_read_meeting
 from govern.meetings.rules.lifecycle import Answer, MeetingState, Mode
 from govern.people.accounts.queries.people import get_user
 from govern.web import formats
-from govern.web.access import find_actor, public
+from govern.web.access import any_role, find_actor, public
 from govern.web.forms import accepted, flash_message
 from govern.web.pages import page
 from govern.web.shell import wants_fragment
@@ -93,7 +93,7 @@ def _ask_again(meeting: Meeting, user_id: int, token: str) -> Response:
 def _reads_meeting_as(user_id: int, meeting: Meeting) -> bool:
     """Return whether the visitor is signed in as this person, and may open the meeting's page."""
     me = find_actor()
-    return me is not None and me.user_id == user_id and may_read_meeting(me, meeting)
+    return me is not None and me.user_id == user_id and any_role(may_read_meeting, meeting)
 
 
 def _invited(token: str) -> tuple[Meeting, list[Attendance]]:

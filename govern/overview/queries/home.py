@@ -11,7 +11,7 @@ from govern.database.statements import build_once, fetch_rows
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.tariffs import weights
 from govern.finance.dues.queries.totals import YearTotals, list_running_totals
-from govern.finance.dues.rules.access import may_read_totals
+from govern.finance.dues.rules.access import may_read_ledger, may_read_totals
 from govern.finance.dues.rules.standing import Standing
 from govern.kernel.actor import Actor, Capacity
 from govern.meetings.queries.lists import find_next_meeting
@@ -64,11 +64,12 @@ class Cards:
 
 def find_figures(actor: Actor, today: date) -> Figures | None:
     """Return the figures of the cluster, or None for somebody who may not read totals."""
-    if not may_read_totals(actor):
+    roles = [role for role in actor.each_role if may_read_totals(role)]
+    if not roles:
         return None
     [(late_tasks, open_tasks, ballots_cast, ballots_possible, votes)] = fetch_rows(_select_figures(actor, today))
     return Figures(
-        dues=list_running_totals(actor, today),
+        dues=list_running_totals(max(roles, key=may_read_ledger), today),
         late_tasks=int(late_tasks),
         open_tasks=int(open_tasks),
         ballots_cast=int(ballots_cast),
@@ -87,7 +88,7 @@ def _select_figures(actor: Actor, today: date) -> Select[*tuple[Any, ...]]:
 
 def home_cards(actor: Actor, today: date) -> Cards:
     """Return the cards of Home. They are empty for somebody who has no role."""
-    if actor.capacity is Capacity.NONE:
+    if all(role.capacity is Capacity.NONE for role in actor.each_role):
         return Cards()
     decisions, effects = list_newest_with_states(actor, RECENT_DECISIONS, today)
     open_votes = list_open(actor, OPEN_VOTES)
@@ -98,11 +99,12 @@ def home_cards(actor: Actor, today: date) -> Cards:
         open_votes=open_votes,
         turnouts=list_turnouts({vote.id: vote.rule for vote in open_votes}),
     )
-    if actor.member_id is None:
+    member_id = next((role.member_id for role in actor.each_role if role.member_id), None)
+    if member_id is None:
         return cards
 
-    no_vote = get_card(actor.member_id).no_vote
+    no_vote = get_card(member_id).no_vote
     votes = 0
     if uses(Extra.WEIGHTS) and not no_vote:
-        votes = weights(today.year).get(actor.member_id, 0)
-    return replace(cards, standing=standing_of(actor.member_id, today), no_vote=no_vote, votes=votes)
+        votes = weights(today.year).get(member_id, 0)
+    return replace(cards, standing=standing_of(member_id, today), no_vote=no_vote, votes=votes)

@@ -14,7 +14,7 @@ from govern.reviews.rules.effects import Effect
 from govern.services.search.queries import DOCUMENT, hits
 from govern.services.search.rules import words_of
 from govern.voting.votes.models import Decision
-from govern.voting.votes.queries.access import Barred, barred_for
+from govern.voting.votes.queries.access import Barred, barred_by_role, barred_in_all
 from govern.voting.votes.queries.decisions import RegisterFilter, list_newest, numbered_like, register_statement
 from govern.voting.votes.queries.recounts import with_corrections
 from govern.voting.votes.queries.register import (
@@ -37,7 +37,8 @@ def select_register(
 
     ``text`` is looked for in numbers, and in the titles, texts and minutes that the actor may read.
     """
-    barred = barred_for(actor)
+    by_role = barred_by_role(actor)
+    barred = barred_in_all(by_role)
     is_closed = Decision.vote_id.in_(barred.closed)
     statement = register_statement(chosen).add_columns(is_closed.label("closed"))
     # A filter must not give away what the page of a decision hides from this reader. Of a closed decision that is
@@ -47,7 +48,7 @@ def select_register(
     if chosen.subject or chosen.department_id is not None:
         statement = statement.where(Decision.vote_id.not_in(barred.votes))
     if text:
-        statement = statement.where(or_(numbered_like(text), _mentions(actor, barred, text)))
+        statement = statement.where(or_(numbered_like(text), _mentions(by_role, text)))
     if may_manage_register(actor):
         statement = with_corrections(statement)
     if state is not None:
@@ -55,15 +56,13 @@ def select_register(
     return statement
 
 
-def _mentions(actor: Actor, barred: Barred, text: str) -> ColumnElement[bool]:
+def _mentions(by_role: Mapping[Actor, Barred], text: str) -> ColumnElement[bool]:
     """Return the condition that a text of the decision which the actor may read contains these words."""
     words = words_of(text)
     if not words:
         return numbered_like(text)
     hit = hits(words)
-    vote_ids = (
-        select(DOCUMENT.vote_id).join(hit, hit.c.document_id == DOCUMENT.id).where(or_(*readable_texts(actor, barred)))
-    )
+    vote_ids = select(DOCUMENT.vote_id).join(hit, hit.c.document_id == DOCUMENT.id).where(or_(*readable_texts(by_role)))
     return Decision.vote_id.in_(vote_ids)
 
 

@@ -1,6 +1,6 @@
 """One search over everything that a person may see. Within each kind the newest comes first."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -35,7 +35,7 @@ from govern.meetings.queries.access import readable_items, readable_meetings
 from govern.meetings.queries.old_minutes import readable_old_minutes
 from govern.meetings.rules.old_minutes import OLD_MINUTES
 from govern.overview.queries.open_objects import open_objects
-from govern.overview.rules.access import may_read_shelf_of
+from govern.overview.rules.access import may_read_register, may_read_shelf_of
 from govern.overview.rules.hits import SHORTEST_SEARCH, Search
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.validity import valid_on
@@ -49,7 +49,7 @@ from govern.services.search.queries import DOCUMENT, hits
 from govern.services.search.rules import words_of
 from govern.tasks.queries.tasks import found_tasks
 from govern.voting.votes.models import Decision, Vote
-from govern.voting.votes.queries.access import Barred, barred_for
+from govern.voting.votes.queries.access import Barred, barred_by_role, barred_in_all
 from govern.voting.votes.queries.decisions import readable_votes
 from govern.voting.votes.rules.decisions import NOT_COUNTED
 
@@ -70,7 +70,16 @@ class SearchResult:
     """How many objects of its kind were found in all."""
 
 
-def readable_texts(actor: Actor, barred: Barred) -> list[ColumnElement[bool]]:
+def readable_texts(by_role: Mapping[Actor, Barred]) -> list[ColumnElement[bool]]:
+    """Return conditions on indexed texts. A person with these roles may find a text that meets one of them."""
+    bodies = list_bodies()
+    conditions = []
+    for role, barred in by_role.items():
+        conditions += _readable_in(role, barred, bodies)
+    return conditions
+
+
+def _readable_in(actor: Actor, barred: Barred, bodies: Sequence[Body]) -> list[ColumnElement[bool]]:
     """Return one condition for each kind of indexed text. The actor may find a text that meets one of them."""
     of_readable_vote = DOCUMENT.vote_id.in_(readable_votes(actor))
     item_ids = readable_items(actor, barred)
@@ -81,7 +90,6 @@ def readable_texts(actor: Actor, barred: Barred) -> list[ColumnElement[bool]]:
     motion_ids = select(Vote.motion_id).where(
         Vote.id.in_(readable_votes(actor)), Vote.motion_id.not_in(barred_motion_ids)
     )
-    bodies = list_bodies()
     body_ids = [body.id for body in bodies if may_read_shelf_of(actor, body.id, body.kind)]
     attachment_ids = select(Attachment.id).where(
         or_(
@@ -105,20 +113,21 @@ def search_everything(actor: Actor, search: Search) -> Sequence[SearchResult]:
     """Search the packages below the overview. Those above it answer through ``signals.searches``."""
     if len(search.words) < SHORTEST_SEARCH:
         return []
-    barred = barred_for(actor)
+    by_role = barred_by_role(actor)
     selects = []
     # What was typed may be all punctuation, such as part of a number. The index of texts has no words for that.
     indexed_words = words_of(search.words)
     if indexed_words:
-        selects.append(_texts(indexed_words, readable_texts(actor, barred)))
+        selects.append(_texts(indexed_words, readable_texts(by_role)))
     selects += [
-        _numbers(search.words, barred),
+        _numbers(search.words, barred_in_all(by_role)),
         _members(search.words),
-        _people(actor, search.words),
-        _invoices(actor, search.words),
         _meetings(actor, search.words),
-        _tasks(actor, search.words, barred),
     ]
+    # What two roles find is listed once, like an object that is found through two of its texts.
+    for role, barred in by_role.items():
+        if may_read_register(role):
+            selects += [_people(role, search.words), _invoices(role, search.words), _tasks(role, search.words, barred)]
     statement = _newest_of_each_kind(union_all(*selects).subquery("found"), search)
     return [_result_of(row) for row in db.session.execute(statement)]
 

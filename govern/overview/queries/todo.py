@@ -55,9 +55,9 @@ def list_pending(actor: Actor) -> list[PendingItem]:
     return sorted(items, key=_urgency)
 
 
-def count_pending(actor: Actor) -> dict[str, int]:
+def count_pending(roles: Sequence[Actor]) -> dict[str, int]:
     """Return how many things wait behind each entry of the menu."""
-    return count_by_menu_entry(list_todo([actor]))
+    return count_by_menu_entry(list_todo(roles))
 
 
 def count_by_menu_entry(lines: Iterable[TodoLine]) -> dict[str, int]:

@@ -34,7 +34,7 @@ from govern.voting.votes.queries.counting import Turnout
 from govern.voting.votes.queries.lists import count_prepared
 from govern.voting.votes.rules.access import may_manage_votes
 from govern.web import formats
-from govern.web.access import actor, allow
+from govern.web.access import actor, allow, any_role, reader
 from govern.web.pages import page
 
 NOON = 12
@@ -92,45 +92,43 @@ SHORTCUTS = (
 def home() -> Response:
     today = today_here()
     current = actor()
-    other_roles = [current_user.actor_as(capacity) for capacity in current_user.capacities if not capacity.current]
-    names_role = bool(other_roles)
-    lines = list_todo([current, *other_roles])
-    # The list covers every role of the person. The menu belongs to the current one.
-    own_lines = [line for line in lines if line.role is current]
-    cards = home_cards(current, today)
+    person = reader()
+    lines = list_todo(current_user.roles)
+    menu_counts = count_by_menu_entry(lines)
+    cards = home_cards(person, today)
 
     # A ballot to cast is shown in the tile of open votes, and not a second time in the list.
     votes = []
     for vote in cards.open_votes:
-        ballot = _find_ballot(own_lines, vote.id)
-        votes.append(_open_vote(vote, cards.turnouts[vote.id], ballot, names_role=names_role))
+        ballot = _find_ballot(lines, vote.id)
+        votes.append(_open_vote(vote, cards.turnouts[vote.id], ballot))
         lines = [line for line in lines if line != ballot]
     recent_lines = [line for line in lines if not line.is_old]
     old_lines = [line for line in lines if line.is_old]
 
-    figures = find_figures(current, today)
+    figures = find_figures(person, today)
     return page(
         "overview/home.html",
-        menu_counts=count_by_menu_entry(own_lines),
+        menu_counts=menu_counts,
         greeting=_greeting(),
         no_role=_explain_missing_role(current),
-        shortcuts=[shortcut for shortcut in SHORTCUTS if shortcut.rule(current)],
+        shortcuts=[shortcut for shortcut in SHORTCUTS if any_role(shortcut.rule)],
         votes=votes,
         more_votes=cards.open_votes[0].open_votes - len(votes) if votes else 0,
         prepared=count_prepared(current),
         has_to_vote=any(vote.tone for vote in votes),
-        pending=[todo_row(line, names_role=names_role) for line in recent_lines],
+        pending=[todo_row(line) for line in recent_lines],
         pending_count=sum(line.count for line in recent_lines),
-        old=[todo_row(line, names_role=names_role) for line in old_lines],
+        old=[todo_row(line) for line in old_lines],
         old_count=sum(line.count for line in old_lines),
         cards=cards,
-        deputy_of=current.member_id if current.has(Role.DELEGATE) else None,
+        deputy_of=next((role.member_id for role in person.each_role if role.has(Role.DELEGATE)), None),
         **setup_cards(),
         recent=decision_rows(cards.decisions, cards.effects),
         currency=current_user.cluster.currency,
         is_meeting_now=cards.meeting is not None and is_running_now(cards.meeting),
         writes_minutes=may_manage_meetings(current),
-        dues=[_dues_meter(current, totals) for totals in figures.dues] if figures else [],
+        dues=[_dues_meter(totals) for totals in figures.dues] if figures else [],
         tasks=_task_meter(figures),
         turnout=_turnout_meter(figures),
     )
@@ -147,19 +145,21 @@ def _find_ballot(lines: Sequence[TodoLine], vote_id: int) -> TodoLine | None:
     return None
 
 
-def _open_vote(vote: Any, turnout: Turnout, ballot: TodoLine | None, *, names_role: bool) -> OpenVote:
+def _open_vote(vote: Any, turnout: Turnout, ballot: TodoLine | None) -> OpenVote:
     # A dues contact acts for a member too, but has no part in its ballots.
-    is_voter = actor().has(*VOTING_ROLES)
+    is_voter = any(role.has(*VOTING_ROLES) for role in current_user.roles)
     tone = ""
+    href = url_for("votes.show", vote_id=vote.id)
     sub = describe_deadline(vote.closes_at)
     if ballot is not None:
-        row = todo_row(ballot, names_role=names_role)
+        row = todo_row(ballot)
         tone = row.tone or "info"
-        if names_role:
+        if len(current_user.roles) > 1:
             sub = row.sub
+            href = row.href
     return OpenVote(
         title=vote.title,
-        href=url_for("votes.show", vote_id=vote.id),
+        href=href,
         sub=sub,
         turnout=turnout,
         tone=tone,
@@ -198,7 +198,7 @@ def _explain_missing_role(person: Actor) -> str:
     return str(_("You have no role at present. Ask the secretariat why."))
 
 
-def _dues_meter(reader: Actor, totals: YearTotals) -> Meter:
+def _dues_meter(totals: YearTotals) -> Meter:
     money = partial(formats.current().money, currency=current_user.cluster.currency)
     invoiced = money(totals.invoiced_minor)
     if totals.year < today_here().year and totals.open_minor and totals.overdue_minor is not None:
@@ -221,7 +221,7 @@ def _dues_meter(reader: Actor, totals: YearTotals) -> Meter:
     else:
         caption = _("%(part)s of %(all)s paid", part=money(totals.received_minor), all=invoiced)
 
-    if not may_read_ledger(reader):
+    if not any_role(may_read_ledger):
         href = url_for("dues.totals")
     elif totals.is_opening:
         href = url_for("dues.index")

@@ -13,7 +13,7 @@ from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import NotFoundError
 from govern.kernel.texts import fold
 from govern.overview.routes.blueprint import bp
-from govern.web.access import find_actor, public
+from govern.web.access import any_role, find_actor, public, reader
 from govern.web.pages import page
 
 WHY = "Anybody may read the help, the privacy notice and the accessibility statement"
@@ -34,9 +34,10 @@ TASKS = {
 @bp.get("/help", endpoint="help")
 @public(WHY)
 def help_page() -> Response:
-    reader = find_actor()
-    guides = [(name, _translated_title(name)) for name in _guides_for(reader)]
-    return page("overview/help.html", me=reader, manual=guides)
+    roles = reader().each_role if find_actor() else ()
+    names = dict.fromkeys(name for role in roles for name in _guides_for(role))
+    guides = [(name, _translated_title(name)) for name in names]
+    return page("overview/help.html", roles=roles, any_role=any_role, manual=guides)
 
 
 @bp.get("/help/manual/<path:name>")
@@ -49,15 +50,13 @@ def manual(name: str) -> Response:
     return page("overview/manual.html", heading=title, text=text)
 
 
-def _guides_for(reader: Actor | None) -> list[str]:
-    """Return the names of the manual's pages that concern this reader's work."""
-    if reader is None:
-        return []
-    if reader.is_staff:
+def _guides_for(actor: Actor) -> list[str]:
+    """Return the names of the manual's pages that concern the work in this role."""
+    if actor.is_staff:
         return sorted(_titles(), key=lambda name: fold(_translated_title(name)))
     guides = []
     for role, names in TASKS.items():
-        if reader.has(role):
+        if actor.has(role):
             guides += [f"how-to/{name}.md" for name in names]
     return guides
 

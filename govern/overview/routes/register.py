@@ -22,7 +22,7 @@ from govern.services.files.routes import send_table
 from govern.voting.votes.models import Decision
 from govern.voting.votes.queries.decisions import DECISION_KEY, RegisterFilter, list_years
 from govern.voting.votes.routes.lists import list_frame
-from govern.web.access import LARGEST_KEY, actor, allow
+from govern.web.access import LARGEST_KEY, allow, reader
 from govern.web.pages import page
 from govern.web.paging import cut, keyset_by_time
 from govern.web.sheets import Cell
@@ -37,7 +37,7 @@ class Filters:
     columns: RegisterFilter
 
     def select(self, day: date) -> Select[*tuple[Any, ...]]:
-        return select_register(actor(), self.columns, text=self.text, state=self.state, day=day)
+        return select_register(reader(), self.columns, text=self.text, state=self.state, day=day)
 
     def as_arguments(self) -> dict[str, Any]:
         """Return the filters as they stand in a link. ``url_for`` leaves out those that are None."""

@@ -17,7 +17,7 @@ from govern.services.search.rules import excerpt, words_of
 from govern.texts import plain
 from govern.voting.votes.queries.wording import readable
 from govern.web import formats
-from govern.web.access import actor, allow
+from govern.web.access import allow, reader
 from govern.web.pages import page
 from govern.web.years import asked_year
 
@@ -56,13 +56,13 @@ def search() -> Response:
     asked = Search(request.args.get("q", "").strip(), asked_year(), kind)
 
     results_by_kind = defaultdict(list)
-    for result in search_everything(actor(), asked):
+    for result in search_everything(reader(), asked):
         results_by_kind[result.kind].append(result)
     groups = [_group(asked, kind, results_by_kind[kind]) for kind in PLACES if kind in results_by_kind]
     if len(asked.words) >= SHORTEST_SEARCH:
         for kind, find in other_searches.items():
             if asked.kind in {"", kind}:
-                groups.append(find(actor(), asked))
+                groups.append(find(reader(), asked))
     groups = [group for group in groups if group.hits]
     return page("overview/search.html", fragment="results", asked=asked, groups=groups)
 

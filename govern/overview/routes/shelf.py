@@ -10,7 +10,7 @@ from govern.people.bodies.queries import get_body_by_id, list_bodies
 from govern.people.bodies.rules import BodyKind
 from govern.services.attachments.queries import list_papers
 from govern.services.attachments.rules.places import Holder
-from govern.web.access import actor, allow
+from govern.web.access import actor, allow, any_role
 from govern.web.pages import page
 
 SHELF = Holder(
@@ -28,6 +28,6 @@ SHELF = Holder(
 @bp.get("/statutes")
 @allow(may_open_shelf)
 def shelf() -> Response:
-    bodies = [body for body in list_bodies() if SHELF.may_read(actor(), body)]
+    bodies = [body for body in list_bodies() if any_role(SHELF.may_read, body)]
     papers = list_papers("body", [body.id for body in bodies])
     return page("overview/shelf.html", bodies=bodies, papers=papers, may_add=actor().is_staff)

@@ -7,6 +7,7 @@ from typing import Any
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import ngettext
+from flask_login import current_user
 from werkzeug.wrappers import Response
 
 from govern.kernel import clock
@@ -16,7 +17,7 @@ from govern.overview.routes.blueprint import bp
 from govern.overview.rules.access import may_open_home
 from govern.pending import PendingItem, Timing
 from govern.services.cluster.queries import today_here
-from govern.web import formats
+from govern.web import acting, formats
 from govern.web.access import actor, allow
 from govern.web.pages import page
 
@@ -40,12 +41,16 @@ class TodoRow:
 @allow(may_open_home)
 def todo(kind: str) -> Response:
     """List the items that Home shows as one line; with ``?old=1``, the line that it folds away."""
-    all_lines = list_todo([actor()])
+    all_lines = list_todo(current_user.roles)
     wants_old = "old" in request.args
     items: list[PendingItem] = []
+    rows = []
     for line in all_lines:
-        if line.kind.name == kind and line.is_old == wants_old:
+        # Home has such a line for each role, and its link names any but the main one.
+        is_of_role = request.args.get(AS) in {None, line.role.capacity_key}
+        if is_of_role and line.kind.name == kind and line.is_old == wants_old:
             items += line.items
+            rows += [todo_row(TodoLine([item], line.role, wants_old)) for item in line.items]
     if not items:
         # The last of them has been dealt with, so Home is where to go on.
         return redirect(url_for(".home"), code=303)
@@ -53,7 +58,7 @@ def todo(kind: str) -> Response:
         "overview/todo.html",
         menu_counts=count_by_menu_entry(all_lines),
         headline=TodoLine(items, actor(), wants_old).headline,
-        rows=[todo_row(TodoLine([item], actor(), wants_old)) for item in items],
+        rows=rows,
     )
 
 
@@ -61,7 +66,7 @@ def todo(kind: str) -> Response:
 @allow(may_open_home)
 def counted_items(entry: str) -> Response:
     """List the lines of Home that one entry of the menu counts."""
-    all_lines = list_todo([actor()])
+    all_lines = list_todo(current_user.roles)
     lines = [line for line in all_lines if line.kind.menu_entry == entry]
     if not lines:
         # The count was a few minutes old, and somebody else has dealt with them since.
@@ -75,8 +80,10 @@ def counted_items(entry: str) -> Response:
     )
 
 
-def todo_row(line: TodoLine, *, names_role: bool = False) -> TodoRow:
-    """Word a line for the reader. ``names_role``: the reader has several roles, so say for which one it waits."""
+def todo_row(line: TodoLine) -> TodoRow:
+    """Word a line for the reader. Somebody with several roles is told for which one it waits."""
+    # A hand-over shows the lines of somebody else.
+    names_role = len(current_user.roles) > 1 and line.role in current_user.roles
     item = line.first
     link_values: dict[str, Any]
     if line.is_group:
@@ -96,7 +103,7 @@ def todo_row(line: TodoLine, *, names_role: bool = False) -> TodoRow:
     if names_role:
         # After the date, because a phone shows only the beginning of the line.
         small_print.insert(1, _("for %(name)s", name=line.role.label))
-        if line.role.capacity_key != actor().capacity_key:
+        if line.role.capacity_key != current_user.chosen or acting.role_for_forms():
             link_values[AS] = line.role.capacity_key
     return TodoRow(
         headline=str(line.headline),

@@ -18,7 +18,7 @@ from govern.overview.queries.year import list_year_parts
 from govern.overview.routes.blueprint import bp
 from govern.overview.rules.year import PartState, Topic, YearPart
 from govern.services.cluster.queries import today_here
-from govern.web.access import actor, allow
+from govern.web.access import allow, any_role
 from govern.web.pages import page
 from govern.web.years import asked_year
 
@@ -92,7 +92,7 @@ def _href(part: YearPart, chosen_year: int) -> str:
         return url_for("meetings.show", meeting_id=part.meeting_id)
     for destination in DESTINATIONS[part.topic]:
         is_installed = destination.endpoint in current_app.view_functions
-        if is_installed and destination.rule(actor()):
+        if is_installed and any_role(destination.rule):
             arguments: dict[str, Any] = {}
             if destination.year_argument:
                 arguments[destination.year_argument] = chosen_year

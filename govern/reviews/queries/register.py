@@ -15,7 +15,7 @@ from govern.reviews.queries.reviews import IS_OPEN, IS_PAUSED, ReviewLine, lines
 from govern.reviews.rules.access import acts_as_liaison, may_read_reviews
 from govern.reviews.rules.clock import Answer
 from govern.voting.votes.models import Decision
-from govern.voting.votes.queries.access import Barred, barred_for
+from govern.voting.votes.queries.access import Barred, barred_by_role, barred_in_all
 
 MOST_WAITING = 50
 
@@ -43,8 +43,9 @@ EVERY_REVIEW = ReviewFilter()
 def list_waiting(actor: Actor) -> list[ReviewLine]:
     """Return the reviews that wait for the actor, by their end: a liaison's open ones, or for staff the paused ones."""
     if acts_as_liaison(actor):
+        department_ids = [role.department_id for role in actor.each_role if acts_as_liaison(role)]
         wanted = and_(
-            Review.department_id == actor.department_id, is_in_view(Show.RUNNING), ~has_conflict_of_interest(actor)
+            Review.department_id.in_(department_ids), is_in_view(Show.RUNNING), ~has_conflict_of_interest(actor)
         )
     elif actor.is_staff:
         wanted = and_(IS_OPEN, IS_PAUSED)
@@ -58,7 +59,8 @@ def reviews_statement(
 ) -> Select[*tuple[Any, ...]]:
     """Select the columns of ReviewLine for the register, newest first, without what the actor was recused from."""
     statement = lines_statement().where(is_in_view(chosen.show)).order_by(Review.id.desc())
-    statement = statement.where(Decision.vote_id.not_in((barred or barred_for(actor)).votes))
+    barred = barred or barred_in_all(barred_by_role(actor))
+    statement = statement.where(Decision.vote_id.not_in(barred.votes))
     if chosen.department_id is not None:
         statement = statement.where(Review.department_id == chosen.department_id)
     if chosen.year is not None:

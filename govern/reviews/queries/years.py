@@ -50,10 +50,10 @@ class DepartmentYear:
     complete: bool
 
 
-def list_years(actor: Actor, department_id: int | None) -> Sequence[Row[*tuple[Any, ...]]]:
-    """Return year, department_id, name and number of reviews that the actor may read; of one department, or of all."""
+def list_years(actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
+    """Return year, department_id, name and number of reviews that the actor may read."""
     keys = (Decision.year, Review.department_id, Department.name)
-    statement = reviews_statement(actor, ReviewFilter(department_id=department_id))
+    statement = reviews_statement(actor)
     statement = statement.with_only_columns(*keys, func.count().label("reviews")).group_by(*keys)
     order = (Decision.year.desc(), Folded(Department.name))
     return db.session.execute(statement.order_by(None).order_by(*order)).all()

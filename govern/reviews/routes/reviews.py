@@ -37,7 +37,7 @@ from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.motions import read_motion
 from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail
 from govern.voting.votes.queries.wording import readable
-from govern.web.access import actor, allow
+from govern.web.access import actor, allow, reader
 from govern.web.forms import attempt, flash_message
 from govern.web.pages import page
 from govern.web.paging import cut, keyset
@@ -48,11 +48,11 @@ from govern.web.paging import cut, keyset
 def index() -> Response:
     """List the reviews that wait for the reader, and below them the register of all."""
     chosen = review_filter(request.args, actor())
-    statement, backwards = keyset(reviews_statement(actor(), chosen), Review.id)
+    statement, backwards = keyset(reviews_statement(reader(), chosen), Review.id)
     return page(
         "reviews/index.html",
         fragment="list",
-        waiting=list_waiting(actor()),
+        waiting=list_waiting(reader()),
         lines=cut(read_lines(statement), backwards=backwards),
         chosen=chosen,
         departments=list_departments(ended=True),

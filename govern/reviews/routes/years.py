@@ -22,7 +22,7 @@ from govern.services.cluster.queries import get_cluster, get_department_by_id, t
 from govern.services.files.routes import send_pdf, send_table, why_no_pdf
 from govern.voting.votes.rules.decisions import ActKind
 from govern.web import formats
-from govern.web.access import actor, allow
+from govern.web.access import actor, allow, reader
 from govern.web.pages import page
 from govern.web.pdf import Document, render_document, render_print
 from govern.web.sheets import Cell
@@ -50,7 +50,10 @@ def _check_year(year_id: int) -> int:
 @allow(may_read_reviews)
 def years() -> Response:
     """List the years with reviews: for a liaison those of its department, for others those of all."""
-    return page("reviews/years.html", rows=list_years(actor(), actor().department_id))
+    # A liaison gets the years of their own department, and any other role those of all.
+    departments = {role.department_id for role in reader().each_role if may_read_reviews(role)}
+    rows = [row for row in list_years(reader()) if departments & {None, row.department_id}]
+    return page("reviews/years.html", rows=rows)
 
 
 @bp.get(f"{YEAR}/export")

@@ -1,11 +1,9 @@
 """Which standards are in force, and what each of their clauses says."""
 
 from datetime import date
-from typing import Any
 
 from flask import request
 from flask_babel import gettext as _
-from flask_login import current_user
 from werkzeug.wrappers import Response
 
 from govern.kernel.errors import NotFoundError
@@ -23,7 +21,7 @@ from govern.standards.rules.access import may_draft_standard, may_manage_standar
 from govern.standards.rules.blocks import read_blocks
 from govern.standards.rules.faults import turned_round
 from govern.standards.rules.reading import write_standard
-from govern.web.access import actor, allow
+from govern.web.access import actor, allow, any_role
 from govern.web.forms import flash_message
 from govern.web.markdown import as_file
 from govern.web.pages import page
@@ -62,16 +60,8 @@ def index() -> Response:
     )
 
 
-def _find_drafting_seat(standard: Standard) -> Any:
-    """Return the reader's seat in the committee that drafts the standard, whatever role it acts in now, or None."""
-    for capacity in current_user.capacities:
-        if capacity.body_id and capacity.body_id == standard.body_id:
-            return capacity
-    return None
-
-
 def _can_draft(standard: Standard) -> bool:
-    return may_draft_standard(actor(), standard) or _find_drafting_seat(standard) is not None
+    return any_role(may_draft_standard, standard)
 
 
 def _chosen_day() -> date:
@@ -94,7 +84,6 @@ def show(standard: Standard) -> Response:
         "standards/show.html",
         standard=standard,
         may_draft=drafts,
-        seat=_find_drafting_seat(standard),
         courses=[course for course in courses if drafts or course.adoptions or course.is_ahead],
         now=now[0] if now else None,
         is_stranded=bool(list_stranded(courses)),

@@ -236,7 +236,7 @@
       root.tabIndex = -1;
       root.focus({ preventScroll: true });
     }
-    // A ballot comes into view with what stands above it, such as the offer to change to a role that can vote.
+    // A ballot comes into view with what stands above it, such as its agenda item.
     if (arrives && !typing(document.activeElement)) root.parentElement.scrollIntoView({ block: "start" });
     announce(all("[data-announce]", root).map((node) => node.textContent).join(" "));
   });

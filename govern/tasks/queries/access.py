@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 from sqlalchemy import ColumnElement, Select, and_, false, literal, or_, select, true
 from sqlalchemy.orm import aliased
 
+from govern.database.roles import in_any_role
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.people.accounts.queries.validity import has_left
@@ -18,6 +19,7 @@ from govern.tasks.rules import (
     answers_for,
     chaired_body_id,
     may_read_all_tasks,
+    may_read_tasks,
     may_read_tasks_of_others,
     stands_for,
 )
@@ -36,19 +38,20 @@ class Reach(NamedTuple):
 
 def find_reach(actor: Actor, task: Task) -> Reach:
     """Return whether the actor may open the task and its source. An owner may well see the task but not its source."""
-    if actor.is_staff:
+    if actor.is_staff and not actor.heeds_conflicts:
         return Reach(opens_task=True, opens_source=True)
     sources = signals.readable_sources.get()(actor)
     opens_source: ColumnElement[bool] = false()
     if task.source_kind in sources.open:
         opens_source = literal(task.source_id).in_(sources.open[task.source_kind])
     opens_task: ColumnElement[bool] = true()
-    if not may_read_all_tasks(actor):
+    if not _reads_every_task(actor):
         opens_task = literal(task.id).in_(readable_tasks(actor, sources))
     task_is_open, source_is_open = db.session.execute(select(opens_task, opens_source)).one()
     return Reach(bool(task_is_open), bool(source_is_open))
 
 
+@in_any_role
 def is_owned_by(actor: Actor) -> ColumnElement[bool]:
     """Return the SQL condition that a task belongs to whomever the actor represents in its present role."""
     if actor.is_staff:
@@ -67,11 +70,13 @@ def is_not_of_colleague(user_id: int, task: Any = Task) -> ColumnElement[bool]:
     return or_(task.parent_id.is_(None), task.body_id.is_(None), task.person_id == user_id)
 
 
+@in_any_role
 def has_part_for(actor: Actor) -> ColumnElement[bool]:
     """Return the SQL condition that a task is shared, and one of its parts is the actor's own."""
     return Task.id.in_(select(PART.parent_id).where(PART.parent_id.is_not(None), _is_own(actor, PART)))
 
 
+@in_any_role
 def is_managed_by(actor: Actor) -> ColumnElement[bool]:
     """Return the SQL condition that the actor manages a task. It must agree with ``rules.may_manage_task``."""
     if actor.is_staff:
@@ -82,6 +87,7 @@ def is_managed_by(actor: Actor) -> ColumnElement[bool]:
     return and_(Task.chair_body_id.is_not(None), Task.chair_body_id == body_id)
 
 
+@in_any_role
 def is_followed_by(actor: Actor) -> ColumnElement[bool]:
     """Return the SQL condition that the actor follows a task. It must agree with ``rules.may_follow_task``."""
     return true() if may_read_all_tasks(actor) else is_managed_by(actor)
@@ -92,8 +98,10 @@ def readable_tasks(actor: Actor, sources: Sources) -> Select[int]:
 
     The part of a shared task opens only to its owner and to those who follow it.
     """
-    if may_read_all_tasks(actor):
+    if _reads_every_task(actor):
         return select(Task.id)
+    if may_read_all_tasks(actor):
+        return select(Task.id).where(~came_from(sources.conflicts))
     if not may_read_tasks_of_others(actor):
         judged = select(Goal.task_id).where(is_judged_by(actor))
         return select(Task.id).where(or_(is_owned_by(actor), Task.id.in_(judged)))
@@ -103,6 +111,10 @@ def readable_tasks(actor: Actor, sources: Sources) -> Select[int]:
     is_own = and_(or_(is_owned_by(actor), has_part_for(actor)), is_not_barred)
     is_open = and_(Task.parent_id.is_(None), or_(Task.source_kind == "", came_from(sources.open)))
     return select(Task.id).where(or_(is_own, is_open, is_managed_by(actor)))
+
+
+def _reads_every_task(actor: Actor) -> bool:
+    return may_read_all_tasks(actor) and not actor.heeds_conflicts
 
 
 def has_conflict(actor: Actor, task: Task) -> bool:
@@ -136,7 +148,9 @@ def is_readable(actor: Actor, task: Task) -> bool:
 
 def is_readable_by(actor: Actor, sources: Sources | None = None) -> ColumnElement[bool]:
     """Return the SQL condition that the actor may open a task. Pass ``sources`` if they are known already."""
-    if may_read_all_tasks(actor):
+    if actor.other_roles:
+        return or_(*(is_readable_by(role) for role in actor.each_role if may_read_tasks(role)))
+    if _reads_every_task(actor):
         return true()
     if sources is None:
         sources = signals.readable_sources.get()(actor)
@@ -149,6 +163,10 @@ def is_judged_by(actor: Actor) -> ColumnElement[bool]:
     if actor.is_staff:
         return and_(*(column.is_(None) for column in columns))
     return _names(answers_for(actor), columns)
+
+
+def is_judge_of(actor: Actor, task: Task) -> bool:
+    return db.session.scalar(select(Goal.task_id).where(Goal.task_id == task.id, is_judged_by(actor))) is not None
 
 
 def belongs_to(owner: Owner) -> ColumnElement[bool]:

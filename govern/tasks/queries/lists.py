@@ -39,7 +39,7 @@ PARENT = aliased(Task, name="parent")
 
 @dataclass(frozen=True, slots=True)
 class TaskFilter:
-    """``mine``: only what the present capacity answers for, or has to decide. ``year``: in which they are due.
+    """``mine``: only what the reader answers for, or has to decide. ``year``: in which they are due.
 
     ``after``: (due day, id) of the last row already shown; ``past_needs``: that row did not need the reader.
     ``each_owner``: the parts of a shared task stand in its place, for those who follow it.
@@ -139,7 +139,11 @@ def list_part_rows(task: Task) -> list[Row[*tuple[Any, ...]]]:
     return sorted(rows, key=lambda row: (row.Task.state in finished, fold(row.person or row.owner)))
 
 
-def _needs(actor: Actor, today: date) -> ColumnElement[bool]:
+def _needs(reader: Actor, today: date) -> ColumnElement[bool]:
+    return or_(*(_needs_role(role, today) for role in reader.each_role))
+
+
+def _needs_role(actor: Actor, today: date) -> ColumnElement[bool]:
     """Return the SQL condition, never NULL, that a task waits for an answer of the actor.
 
     That is a task to accept, one that was declined, a request for more time, or a goal to judge.

@@ -13,7 +13,7 @@ from govern.tasks.queries.goals import get_goal, list_goals, list_measurements
 from govern.tasks.queries.tasks import get_task
 from govern.tasks.routes.blueprint import bp
 from govern.tasks.routes.task_page import offer_owners, submit_note
-from govern.web.access import actor, allow
+from govern.web.access import actor, allow, reader
 from govern.web.forms import attempt, flash_message, text_value
 from govern.web.pages import page
 
@@ -22,7 +22,7 @@ from govern.web.pages import page
 @allow(rules.may_read_tasks)
 def goals() -> Response:
     today = today_here()
-    rows = list_goals(actor())
+    rows = list_goals(reader())
     return page(
         "tasks/goals.html",
         rows=[(row, rules.goal_state(row.Task.state, row.Task.due_on, row.Goal, today)) for row in rows],

@@ -28,7 +28,7 @@ from govern.tasks.routes.blueprint import bp
 from govern.tasks.routes.editing import nobody_acts
 from govern.tasks.routes.rows import row_context
 from govern.tasks.rules import Group, TaskState
-from govern.web.access import actor, allow
+from govern.web.access import actor, allow, any_role, reader
 from govern.web.forms import attempt, flash_message, prefilled
 from govern.web.pages import page
 from govern.web.paging import PAGE_SIZE, cut
@@ -47,10 +47,10 @@ STATES = {
 @allow(rules.may_read_tasks)
 def index() -> Response:
     """List the reader's own tasks or all, narrowed by state, owner, meeting and words. Open ones come in groups."""
-    wanted = task_filter(request.args, actor())
+    wanted = task_filter(request.args, reader())
     today = today_here()
-    readable = is_readable_by(actor())
-    rows = list_tasks(actor(), wanted, today=today, size=PAGE_SIZE, readable=readable)
+    readable = is_readable_by(reader())
+    rows = list_tasks(reader(), wanted, today=today, size=PAGE_SIZE, readable=readable)
     found = cut(rows, key=lambda row: f"{row.Task.due_on}.{row.Task.id}")
     here = _address_values(wanted)
     list_query = urlencode({name: value for name, value in request.args.items() if name != AS})
@@ -61,11 +61,11 @@ def index() -> Response:
         groups=_group(found.rows, wanted, today),
         wanted=wanted,
         here=here,
-        counts=count_tasks(actor(), readable),
+        counts=count_tasks(reader(), readable),
         owners=[] if wanted.mine else _owner_options(readable),
         meetings=_meeting_options(readable),
         cursor=found.older,
-        may_give=rules.may_give_tasks(actor()),
+        may_give=any_role(rules.may_give_tasks),
         **row_context(list_query),
     )
 
@@ -108,10 +108,10 @@ def _group(rows: Sequence[Any], wanted: TaskFilter, today: date) -> dict[Group |
 @allow(rules.may_read_tasks)
 def export() -> Response:
     today = today_here()
-    wanted = replace(task_filter(request.args, actor()), after=None, each_owner=True)
+    wanted = replace(task_filter(request.args, reader()), after=None, each_owner=True)
     head = [_("Task"), _("From"), _("Owner"), _("Due"), _("State"), _("Person")]
     rows: list[list[Cell]] = []
-    for row in list_tasks(actor(), wanted, today=today):
+    for row in list_tasks(reader(), wanted, today=today):
         task = row.Task
         owner = row.owner or _("Secretariat")
         person = row.person or ""

@@ -33,7 +33,7 @@ LISTENERS = UNTOUCHED | {"seat", "treasurer", "liaison", "observer"}
 BOARD = KEEPS | {"seat", "chair"}
 MEMBERS = BOARD | {"delegate", "alternate", "dues_contact"}
 INVITED = frozenset({"delegate", "seat", "chair"})
-"""The person of the delegate has a seat in the board too: its Home, calendar and mails are for both roles."""
+"""The person of the delegate has a seat in the board too: its calendar and mails are for both roles."""
 
 TOLD = {
     # Its standing.
@@ -87,9 +87,7 @@ TOLD = {
     # A closed item of the board, voted on without quorum and carried to the next agenda.
     "Mosstitle": Told("what it is called", BOARD, BOARD, search=BOARD, exports=BOARD | INVITED, mails=INVITED),
     "Moss(?:purpose|text|paper|minute)": Told("what it says", BOARD, search=BOARD, exports=BOARD),
-    "Mosstask": Told(
-        "a task of the board from it", BOARD | INVITED, BOARD, search=BOARD, exports=BOARD | INVITED, mails=INVITED
-    ),
+    "Mosstask": Told("a task of the board from it", BOARD, BOARD, search=BOARD, exports=BOARD | INVITED, mails=INVITED),
     # A closed item of the assembly, which departments and observers follow.
     "Ivytitle": Told("what it is called", MEMBERS, BOARD, search=MEMBERS, exports=MEMBERS, mails=INVITED),
     "Ivy(?:purpose|paper|minute|task)": Told("what it says", MEMBERS, BOARD, search=MEMBERS, exports=MEMBERS),
@@ -97,7 +95,7 @@ TOLD = {
     "Thyme(?:purpose|paper|minute)": Told("what it says", UNTOUCHED, search=UNTOUCHED, exports=UNTOUCHED),
     "Thymetask": Told(
         "a task of the board from it",
-        UNTOUCHED | {"delegate"},
+        UNTOUCHED,
         log=UNTOUCHED,
         search=UNTOUCHED,
         exports=UNTOUCHED | {"delegate"},

@@ -45,16 +45,18 @@ class HeldCapacity:
         return self.key
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class SignedIn:
     """The person behind a valid session, as Flask-Login wants it (its four attributes are written out).
 
-    ``chosen``: the capacity of the session, which counts where a page names no other.
+    ``chosen``: the capacity of the session, which counts where a page names no other. ``actor``: the role of this
+    request; a page that is only read may take another of ``roles``, of which the first is the one that was asked for.
     """
 
     token: str
     session_id: int
     actor: Actor
+    roles: Sequence[Actor]
     capacities: Sequence[HeldCapacity]
     cluster: ClusterProfile
     locale: str
@@ -66,9 +68,6 @@ class SignedIn:
     is_authenticated: ClassVar[bool] = True
     is_active: ClassVar[bool] = True
     is_anonymous: ClassVar[bool] = False
-
-    def actor_as(self, capacity: HeldCapacity) -> Actor:
-        return replace(self.actor, **_actor_fields(capacity))
 
     def get_id(self) -> str:
         """Return what the signed cookie holds: the session's token, never the person's id."""
@@ -95,10 +94,12 @@ def load_signed_in(token: str, wanted: str = "") -> SignedIn | None:
     chosen = actor.capacity_key
     if wanted:  # it applies to this request only, and does not change what the session has chosen
         chosen = _current_key(_capacities(posts, first.hat_key))
+    others = [replace(actor, **_actor_fields(other), heeds_conflicts=True) for other in capacities if not other.current]
     return SignedIn(
         token=token,
         session_id=first.session_id,
         actor=actor,
+        roles=(actor, *others),
         capacities=capacities,
         cluster=cluster,
         locale=first.user_locale or cluster.locale,

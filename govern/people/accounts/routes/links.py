@@ -135,7 +135,7 @@ def ballot_link(token: str) -> Response:
     user, next_url, capacity_key = used
     if _is_here(user):
         accept_by_link(user, accepts)
-        reach_also(next_url)
+        reach_also(next_url, capacity_key)
         return redirect(under(next_url, capacity_key), code=303)
     candidate, by = proven or (candidate_of(user), "")
     method = "ballot+code" if by == "code" else "ballot"

@@ -18,7 +18,16 @@ from govern.people.accounts.queries.sessions import get_session
 from govern.people.accounts.queries.signed_in import SignedIn, capacity_of, load_signed_in
 from govern.people.accounts.routes.blueprint import bp
 from govern.people.accounts.routes.devices import remote_address, visitor
-from govern.people.accounts.routes.session import first_step_done, half_way, let_in, onward, reaches, still_sealed
+from govern.people.accounts.routes.session import (
+    first_step_done,
+    half_way,
+    is_limited,
+    let_in,
+    onward,
+    permitted_role,
+    reaches,
+    still_sealed,
+)
 from govern.people.accounts.rules.browsers import is_this_machine, local_path
 from govern.people.accounts.rules.sign_in import LINK_LIFETIME
 from govern.services.cluster.queries import find_cluster
@@ -156,8 +165,12 @@ def demo_sign_in_other() -> Response:
 def load_person(token: str) -> SignedIn | None:
     if g.get("database_failed") or not reaches(request.path):
         return None
-    found = load_signed_in(token, acting.requested_role())
-    if found is not None and found.actor.capacity_key != found.chosen:
+    found = load_signed_in(token, permitted_role(acting.requested_role()))
+    if found is None:
+        return None
+    if is_limited():
+        found.roles = (found.actor,)
+    if found.actor.capacity_key != found.chosen:
         acting.name_in_links(found.actor.capacity_key)
     return found
 

@@ -22,6 +22,7 @@ from govern.people.accounts.rules.sign_in import SECOND_STEP_LIFETIME
 
 HALF_WAY = "half_way"
 ONLY = "only"
+ONLY_ROLES = "only_roles"
 
 
 def home() -> str:
@@ -80,10 +81,23 @@ def reaches(path: str) -> bool:
     return only is None or any(path == vote or path.startswith(f"{vote}/") for vote in only)
 
 
-def reach_also(vote: str) -> None:
+def is_limited() -> bool:
+    """Return whether this session was opened by the link to a ballot, which may have been passed on."""
+    return ONLY in session
+
+
+def permitted_role(wanted: str) -> str:
+    """Return the role that a request asks for, or "" for the session's own if none of its links was for that role."""
+    if is_limited() and wanted not in session.get(ONLY_ROLES, ()):
+        return ""
+    return wanted
+
+
+def reach_also(vote: str, role: str) -> None:
     """Let a session that is limited to some votes open this one too, because its link was used in this browser."""
     if ONLY in session:
         session[ONLY] = [*session[ONLY], vote]
+        session[ONLY_ROLES] = [*session.get(ONLY_ROLES, ()), role]
 
 
 def first_step_done(

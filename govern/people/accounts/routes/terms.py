@@ -52,10 +52,7 @@ def describe_terms(found: Sequence[Term]) -> dict[str, Any]:
 def show(user: User) -> Response:
     manages = actor().is_staff
     terms = list_terms(user_id=user.id)
-    if manages:
-        roles = [actor()]
-    else:
-        roles = [current_user.actor_as(capacity) for capacity in current_user.capacities]
+    roles = [actor()] if manages else current_user.roles
     # The link to a term's hand-over opens in the role that may read it, whichever one the reader has chosen now.
     opened = {}
     for term in terms:

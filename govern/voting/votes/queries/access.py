@@ -83,7 +83,7 @@ def barred_for(actor: Actor, about: Vote | None = None) -> Barred:
 
     It costs at most four statements. ``about``: the only vote that the caller asks about, which may save three.
     """
-    if is_record_keeper(actor):
+    if is_record_keeper(actor) and not actor.heeds_conflicts:
         return Barred({}, frozenset())
     # A conflict follows the person: it counts in every capacity, not only in the one chosen for this session.
     acts_for = {
@@ -93,10 +93,10 @@ def barred_for(actor: Actor, about: Vote | None = None) -> Barred:
     grounds = {}
     closed = set()
     for vote_id, ground in db.session.execute(_select_stored_bars(actor.capacity, actor.body_id), acts_for):
-        if ground is None:
-            closed.add(vote_id)
-        else:
+        if ground is not None:
             grounds[vote_id] = ground
+        elif not is_record_keeper(actor):
+            closed.add(vote_id)
     # The conflicts of a vote were frozen when it opened. Only a withdrawn or annulled one can gain more, from a repeat.
     is_frozen = about is not None and about.opens_at is not None and not about.withdrawn_at and not about.annulled_at
     if any(acts_for.values()) and not is_frozen:
@@ -106,6 +106,18 @@ def barred_for(actor: Actor, about: Vote | None = None) -> Barred:
         _add_following_votes(acts_for, grounds)
         _add_repeated_votes(grounds)
     return Barred(grounds, frozenset(closed))
+
+
+def barred_by_role(reader: Actor) -> dict[Actor, Barred]:
+    return {role: barred_for(role) for role in reader.each_role}
+
+
+def barred_in_all(by_role: Mapping[Actor, Barred]) -> Barred:
+    """Return what none of a person's roles may read."""
+    first, *others = by_role.values()
+    closed = first.closed.intersection(*(other.closed for other in others))
+    grounds = {key: ground for key, ground in first.grounds.items() if all(other.hides(key) for other in others)}
+    return Barred(grounds, closed)
 
 
 @lru_cache(maxsize=64)

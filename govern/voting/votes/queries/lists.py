@@ -8,6 +8,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, Select, and_, exists, false, func, or_, select, true
 
 from govern.database import at_this_instant, holds_text
+from govern.database.roles import in_any_role
 from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity
 from govern.people.bodies.models import Body
@@ -15,7 +16,7 @@ from govern.people.bodies.rules import BodyKind
 from govern.voting.votes import signals
 from govern.voting.votes.models import Ballot, BallotReceipt, Decision, Elector, Motion, OptionBallot, Vote
 from govern.voting.votes.queries.electors import is_own_elector
-from govern.voting.votes.rules.access import is_record_keeper, may_manage_votes, sees_every_vote
+from govern.voting.votes.rules.access import is_record_keeper, may_cast_ballot, may_manage_votes, sees_every_vote
 from govern.voting.votes.rules.lifecycle import VoteState
 
 VIEWS = ("open", "prepared", "closed", "all")
@@ -56,6 +57,10 @@ def closed_votes() -> Select[int]:
 
 def is_outside_body(actor: Actor, body_id: Any) -> ColumnElement[bool]:
     """Return the condition that the actor may not read what this body keeps to itself."""
+    return and_(*(_is_outside_in(role, body_id) for role in actor.each_role))
+
+
+def _is_outside_in(actor: Actor, body_id: Any) -> ColumnElement[bool]:
     if is_record_keeper(actor):
         return false()
     if actor.capacity not in {Capacity.MEMBER, Capacity.SEAT}:
@@ -70,6 +75,7 @@ def closed_to(actor: Actor) -> ColumnElement[bool]:
     return and_(Vote.confidential, is_outside_body(actor, Vote.body_id))
 
 
+@in_any_role
 def visible_to(actor: Actor) -> ColumnElement[bool]:
     """Return the condition that the actor may see a vote. It must agree with rules.access.may_see_vote.
 
@@ -104,6 +110,15 @@ def _may_discuss(actor: Actor) -> ColumnElement[bool]:
     return false()
 
 
+def is_listed_elector(reader: Actor) -> ColumnElement[bool]:
+    """Return the condition for the reader's own line on a roll. Of two in one body, that of the voting role counts."""
+    by_body: dict[int | None, Actor] = {}
+    for role in sorted(reader.each_role, key=lambda role: not may_cast_ballot(role)):
+        if role.member_id or role.seat_id:
+            by_body.setdefault(role.body_id, role)
+    return or_(false(), *(is_own_elector(role) for role in by_body.values()))
+
+
 def votes_statement(actor: Actor, chosen: VoteFilter) -> Select[*tuple[Any, ...]]:
     """Votes the actor may see, newest first: Vote, key, title, body_name, outcome, number, elector, ballot_at."""
     statement = (
@@ -120,7 +135,7 @@ def votes_statement(actor: Actor, chosen: VoteFilter) -> Select[*tuple[Any, ...]
         .join(Motion, Motion.id == Vote.motion_id)
         .join(Body, Body.id == Vote.body_id)
         .outerjoin(Decision, Decision.vote_id == Vote.id)
-        .outerjoin(Elector, and_(Elector.vote_id == Vote.id, is_own_elector(actor)))
+        .outerjoin(Elector, and_(Elector.vote_id == Vote.id, is_listed_elector(actor)))
         .outerjoin(Ballot, Ballot.elector_id == Elector.id)
         .outerjoin(OptionBallot, OptionBallot.elector_id == Elector.id)
         .outerjoin(BallotReceipt, BallotReceipt.elector_id == Elector.id)

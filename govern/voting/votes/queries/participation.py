@@ -13,8 +13,8 @@ from govern.kernel.actor import Actor
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.voting.votes.models import Elector, Motion, Vote
-from govern.voting.votes.queries.electors import TOOK_PART, is_own_elector
-from govern.voting.votes.queries.lists import in_state, visible_to
+from govern.voting.votes.queries.electors import TOOK_PART
+from govern.voting.votes.queries.lists import in_state, is_listed_elector, visible_to
 from govern.voting.votes.rules.lifecycle import BY_NUMBERS, VoteState
 
 
@@ -28,7 +28,7 @@ def list_open(actor: Actor, most: int) -> Sequence[Row[*tuple[Any, ...]]]:
 
 @build_once
 def _select_open(actor: Actor, most: int) -> Select[*tuple[Any, ...]]:
-    has_voted = exists().where(Elector.vote_id == Vote.id, is_own_elector(actor), TOOK_PART).label("has_voted")
+    has_voted = exists().where(Elector.vote_id == Vote.id, is_listed_elector(actor), TOOK_PART).label("has_voted")
     return (
         select(Vote.id, Motion.title, Vote.closes_at, Vote.rule, has_voted, func.count().over().label("open_votes"))
         .join(Motion, Motion.id == Vote.motion_id)

@@ -22,18 +22,19 @@ from govern.voting.votes.routes.page_values import head_values
 from govern.voting.votes.rules.access import may_cast_ballot
 from govern.voting.votes.rules.casting import check_gates
 from govern.web.access import actor
-from govern.web.acting import role_for_links
+from govern.web.acting import role_for_forms, role_for_links
 
 KEPT_VERSIONS = 16
 _CACHE = "govern_blank_ballots"
 
 
 class Version(NamedTuple):
-    """All that the common parts depend on. ``role`` is named in their links, by a page that acts in a second role."""
+    """All that the common parts depend on. A page that acts in a second role names it in their addresses."""
 
     vote_id: int
     language: str
-    role: str
+    role_in_links: str
+    role_in_forms: str
 
 
 class CommonParts(NamedTuple):
@@ -60,7 +61,7 @@ def describe_blank_ballot(vote_id: int) -> dict[str, Any] | None:
         return None
     if voter.vote_has_conflicts and find_ground(me, get_vote(vote_id)) is not None:
         return None
-    common = _get_common_parts(Version(vote_id, str(get_locale()), role_for_links()))
+    common = _get_common_parts(Version(vote_id, str(get_locale()), role_for_links(), role_for_forms()))
     return {"voter": voter, "common": common, "vote_labels": labels}
 
 

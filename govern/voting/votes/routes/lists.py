@@ -20,7 +20,7 @@ from govern.voting.votes.routes.blueprint import bp
 from govern.voting.votes.rules.access import may_list_votes, may_manage_votes
 from govern.voting.votes.rules.lifecycle import Room, VoteState, state_of
 from govern.web import paging
-from govern.web.access import actor, allow
+from govern.web.access import allow, any_role, reader
 from govern.web.pages import page
 from govern.web.sheets import Cell
 
@@ -30,7 +30,7 @@ from govern.web.sheets import Cell
 def index() -> Response:
     """List the votes that the reader may see, page by page, each with whether they have voted."""
     chosen = _read_filter()
-    statement, backwards = paging.keyset(votes_statement(actor(), chosen), Vote.id)
+    statement, backwards = paging.keyset(votes_statement(reader(), chosen), Vote.id)
     rows = paging.cut(db.session.execute(statement).all(), backwards=backwards, key="key")
     open_votes = [row.Vote for row in rows.rows if state_of(row.Vote, clock.now()) is VoteState.OPEN]
     return page(
@@ -48,7 +48,7 @@ def index() -> Response:
 
 
 def list_frame(view: str) -> dict[str, Any]:
-    return {"view": view, "may_manage": may_manage_votes(actor()), "others": signals.kind_pages.all().values()}
+    return {"view": view, "may_manage": any_role(may_manage_votes), "others": signals.kind_pages.all().values()}
 
 
 def _read_filter() -> VoteFilter:
@@ -72,7 +72,7 @@ def export() -> Response:
             # The tag's word, without its colour.
             _own_ballot_tag(row)[1],
         ]
-        for row in db.session.execute(votes_statement(actor(), _read_filter()))
+        for row in db.session.execute(votes_statement(reader(), _read_filter()))
     ]
     return send_table(f"votes-{today_here()}", head, rows)
 
