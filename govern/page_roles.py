@@ -11,7 +11,7 @@ from govern.finance.ledger.rules.access import may_read_books
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings.rules.access import chairs_meeting
 from govern.people.bodies.rules import BodyKind
-from govern.services.attachments.routes import may_add_papers
+from govern.services.attachments.rules.places import may_change_papers
 from govern.tasks import rules as task_rules
 from govern.tasks.queries.access import is_judge_of
 from govern.tasks.queries.shared import find_own_part_id
@@ -130,7 +130,7 @@ PAGE_ROLES: Mapping[str, Sequence[HasPart]] = {
     "tasks.new": (_any,),
     "tasks.show": (_works_on_task, _has_share_or_judges, *KEEPERS),
     "circulars": OF_LISTS,
-    "attachments.index": (_staff, may_add_papers),
+    "attachments.index": (_staff, may_change_papers),
     "reviews": (_liaison, *KEEPERS),
     "members": OF_MONEY,
     "members.show": (_own_member, *OF_MONEY),

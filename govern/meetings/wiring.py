@@ -5,7 +5,7 @@ from flask import Flask
 from govern.holdings import member_holdings
 from govern.meetings.actions.agreed import forget_mistake
 from govern.meetings.actions.calendar import INVITED, NOT_AWAITED, invitation, not_awaited
-from govern.meetings.actions.invited import follow_appointments, send_missed_notices
+from govern.meetings.actions.invited import follow_appointments, follow_name, send_missed_notices
 from govern.meetings.actions.item_votes import follow_matter, hide_item_from_tasks, note_withdrawal
 from govern.meetings.actions.missed_goals import update_missed_goals_item
 from govern.meetings.actions.replies import warn_of_quorum
@@ -23,7 +23,7 @@ from govern.meetings.routes.old_minutes import OLD_PAPERS
 from govern.meetings.rules.old_minutes import OLD_MINUTES
 from govern.pending import pending_items
 from govern.people.accounts.actions.appointment_days import CHANGED_JOB
-from govern.people.accounts.signals import became_reachable
+from govern.people.accounts.signals import became_reachable, renamed
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
 from govern.services.documents.signals import kinds
@@ -56,6 +56,7 @@ def register(app: Flask) -> None:
     people_here.fill(app, PEOPLE_HERE)
     meeting_schedule.fill(app, SCHEDULE)
     became_reachable.connect(app, send_missed_notices)
+    renamed.connect(app, follow_name)
     followed.connect(app, follow_matter)
     withdrawn.connect(app, note_withdrawal)
     before_accepting_amendment.connect(app, check_words_not_called)

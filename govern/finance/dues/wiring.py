@@ -4,6 +4,7 @@ from flask import Flask
 
 from govern.finance.dues.actions.accounts import book_mergers, follow_merger
 from govern.finance.dues.actions.notices import INVITED, NOTICE, rewrite_invited, rewrite_notice
+from govern.finance.dues.actions.resending import resend_invoices
 from govern.finance.dues.actions.sending import SENDING, rewrite_invoice_mail
 from govern.finance.dues.actions.votes import tell_changed_votes
 from govern.finance.dues.handlers.runs import MAKERS
@@ -17,6 +18,7 @@ from govern.finance.dues.routes.payments import proof_href
 from govern.finance.dues.second_person import RELIEF
 from govern.finance.ledger.signals import entry_proof, income_years
 from govern.pending import pending_items, rare_items
+from govern.people.accounts.signals import address_corrected
 from govern.people.members.signals import DuesReader, dues_reader, merger_changed
 from govern.second_person import add_request_kinds
 from govern.services.audit.signals import checks
@@ -30,6 +32,7 @@ def register(app: Flask) -> None:
     app.register_blueprint(bp)
     makers.fill(app, MAKERS)
     dues_reader.fill(app, DuesReader(standing_of, list_late, list_invoices_of, list_payments))
+    address_corrected.connect(app, resend_invoices)
     merger_changed.connect(app, follow_merger)
     daily_jobs.fill(app, {"dues.book_mergers": book_mergers, "dues.tell_changed_votes": tell_changed_votes})
     rewriters.fill(app, {SENDING: rewrite_invoice_mail, NOTICE: rewrite_notice, INVITED: rewrite_invited})

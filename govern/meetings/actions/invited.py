@@ -3,6 +3,8 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
+from sqlalchemy import select
+
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.meetings.actions import invitations
@@ -80,6 +82,17 @@ def send_missed_notices(user: User, posts: Sequence[Appointment]) -> None:
         if people or others:
             meeting.late_notices += 1
             invitations.send_notice(meeting, people, others)
+
+
+def follow_name(user: User, old_name: str) -> None:
+    """Put a person's new name on the attendance lists whose minutes have not been sent out."""
+    drafts = select(Meeting.id).where(Meeting.circulated_at.is_(None), Meeting.approved_at.is_(None))
+    lines = select(Attendance).filter_by(user_id=user.id, name=old_name).where(Attendance.meeting_id.in_(drafts))
+    for line in db.session.scalars(lines).all():
+        # A list takes each name once for an organisation.
+        same_place = {"meeting_id": line.meeting_id, "organisation": line.organisation}
+        if db.session.scalar(select(Attendance.id).filter_by(name=user.name, **same_place)) is None:
+            line.name = user.name
 
 
 def put_on_list(meeting: Meeting, person: Participant) -> None:

@@ -1,14 +1,10 @@
 """The token with which somebody invited answers without signing in. It is signed, not stored."""
 
-from typing import TYPE_CHECKING
-
 from itsdangerous import BadSignature, URLSafeSerializer
 
 from govern.config import secret
 from govern.kernel.errors import NotFoundError
-
-if TYPE_CHECKING:
-    pass
+from govern.services.notifications.keys import check_stamp, issue_stamp
 
 
 def _signer() -> URLSafeSerializer:
@@ -17,13 +13,14 @@ def _signer() -> URLSafeSerializer:
 
 def reply_token(meeting_id: int, user_id: int) -> str:
     """Names a meeting and one person invited to it."""
-    return str(_signer().dumps([meeting_id, user_id]))
+    return str(_signer().dumps([meeting_id, user_id, issue_stamp()]))
 
 
 def read_token(token: str) -> tuple[int, int]:
     """(meeting, person) of a token; NotFoundError for any other text."""
     try:
-        meeting_id, user_id = _signer().loads(token)
+        meeting_id, user_id, *stamp = _signer().loads(token)
     except (BadSignature, TypeError, ValueError):
         raise NotFoundError from None
+    check_stamp(user_id, *stamp)
     return int(meeting_id), int(user_id)

@@ -6,6 +6,7 @@ from datetime import date
 from sqlalchemy import Select
 
 from govern.hooks import Signal, Slot
+from govern.kernel.actor import Actor
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.rules.appointments import Days
 from govern.people.accounts.rules.leaving import Duty
@@ -21,6 +22,10 @@ roles_changed: Signal[[int], None] = Signal()
 """An appointment of a person (by key) was made, agreed to or ended."""
 became_reachable: Signal[[User, Sequence[Appointment]], None] = Signal()
 """Emails about these appointments have not reached the person until now: send what is still waiting for them."""
+address_corrected: Signal[[Actor, User, str], None] = Signal()
+"""The secretariat has replaced this wrong address of a person."""
+renamed: Signal[[User, str], None] = Signal()
+"""A person had this name until now."""
 closed: Signal[[int], None] = Signal()
 """The account of a person (by key) is closed or erased: no way in may remain."""
 readable_votes: Slot[Callable[[], Select[int]]] = Slot()

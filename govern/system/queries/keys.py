@@ -13,6 +13,7 @@ from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.people import list_holders, list_staff
 from govern.services.audit.queries.payloads import find_last_payload
 from govern.services.cluster.queries import today_here
+from govern.services.notifications.keys import find_address_corrected_at
 from govern.system.rules import keys as rules
 from govern.system.rules.access import OVERSEERS
 from govern.voting.secret_ballots.queries.exposure import has_sealed_ballots
@@ -32,7 +33,12 @@ def check_may_make_key(actor: Actor) -> None:
     )
     appointed = {row[0]: row[1] for row in db.session.execute(first_recorded.group_by(Appointment.user_id))}
     rules.check_maker(
-        actor.user_id, staff=list_staff(), appointed=appointed, present=find_recovery_key(), now=clock.now()
+        actor.user_id,
+        staff=list_staff(),
+        appointed=appointed,
+        present=find_recovery_key(),
+        now=clock.now(),
+        corrected_at=find_address_corrected_at(actor.user_id),
     )
 
 

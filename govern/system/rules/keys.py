@@ -30,21 +30,23 @@ def needs_key(key: RecoveryKey | None, overseer_ids: Collection[int]) -> bool:
     return key is None or key.user_id not in overseer_ids
 
 
-def check_maker(
+def check_maker(  # noqa: PLR0913 - the facts that decide
     user_id: int,
     *,
     staff: Collection[int],
     appointed: Mapping[int, datetime],
     present: RecoveryKey | None,
     now: datetime,
+    corrected_at: datetime | None = None,
 ) -> None:
     """Refuse unless this auditor or chair may make the key.
 
     ``appointed``: when each person was first recorded as an auditor or a chair, whether or not they still are.
+    ``corrected_at``: when the secretariat gave this person another email address, which starts their wait again.
     """
     if user_id in staff:
         raise RuleBrokenError(_("You also work in the secretariat, so another auditor or chair must create the key."))
-    may_from = appointed[user_id] + PROBATION
+    may_from = max(appointed[user_id], corrected_at or appointed[user_id]) + PROBATION
     # In the first days of a cluster everybody is new, and somebody has to begin.
     has_forerunner = any(at + PROBATION <= now for at in appointed.values())
     replaces_another = present is not None and present.user_id != user_id

@@ -88,6 +88,8 @@ TABLE = {
     "members.end_deputy": ("may_end_deputy", {"delegate"}, OWN | {"appointment_id": "@deputy"}),
     **{f"members.{name}": ("may_manage_members", STAFF) for name in KEPT},
     **{f"members.{name}": ("may_manage_members", STAFF, WAITING) for name in ("show_import", "apply", "discard")},
+    "members.edit_person": ("may_manage_personal_data", STAFF),
+    "members.edit_contact": ("may_manage_personal_data", STAFF, {"contact_id": "@contact"}),
     "members.remove_person": ("may_manage_members", STAFF, {"contact_id": "@contact"}),
     "members.undo": ("may_manage_members", STAFF, WRITTEN),
 }

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from flask_babel import gettext as _
 
+from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.messages import shown
 from govern.people.accounts.actions.mails import post_text, span, written_for
@@ -14,7 +15,7 @@ from govern.people.accounts.rules.appointments import Awaits
 from govern.services.cluster.queries import today_here
 from govern.services.notifications.actions.formats import link
 from govern.services.notifications.actions.queue import queue_mail
-from govern.services.notifications.rules.shape import Item, Listing
+from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing
 
 
 def tell_ended(actor: Actor, ended: Sequence[Appointment], *, successor: str = "") -> None:
@@ -62,6 +63,28 @@ def tell_others(actor: Actor, *, began: Sequence[Appointment] = (), ended: Seque
         began_for_reader = [appointment for appointment in began if appointment in concerning_reader]
         ended_for_reader = [appointment for appointment in ended if appointment in concerning_reader]
         _tell(actor, reader, began_for_reader, ended_for_reader)
+
+
+def tell_corrected_address(actor: Actor, user: User, old_email: str, posts: Sequence[Appointment]) -> None:
+    """Tell those who hear of a new appointment that another address now leads to these posts."""
+    for reader, concerning_reader in _readers(posts).items():
+        if reader.id in {actor.user_id, user.id}:
+            continue
+        with written_for(reader):
+            facts = [
+                Fact(_("Name"), user.name, wraps=True),
+                Fact(_("Acts for"), "; ".join(map(post_text, concerning_reader)), wraps=True),
+                Fact(_("Old email address"), old_email, wraps=True),
+                Fact(_("New email address"), user.email, wraps=True),
+            ]
+            queue_mail(
+                key=f"address-corrected:{user.id}:{clock.now().isoformat()}:{reader.id}",
+                to=reader.email,
+                subject=_("Email address corrected for %(name)s", name=user.name),
+                text=[_("%(actor)s has recorded:", actor=actor.signature), Facts(facts)],
+                more=_("If this is wrong, tell the secretariat at once."),
+                user_id=reader.id,
+            )
 
 
 def tell_duties(user: User) -> None:

@@ -8,6 +8,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import plain_words
+from govern.people.accounts import signals
 from govern.people.accounts.actions import mails
 from govern.people.accounts.actions.login import end_links
 from govern.people.accounts.actions.mailboxes import tell_apart
@@ -31,8 +32,10 @@ def rename(user: User, name: str, *, confirmed: bool = False) -> None:
     if name != user.name and not confirmed and plain_words(user.name) != plain_words(name):
         user.asked_name = name
     elif name != user.name or confirmed:
+        old_name = user.name
         user.name = name
         user.asked_name = ""
+        signals.renamed.send(user, old_name)
 
 
 def answer_name(actor: Actor, user: User, *, accept: bool) -> None:

@@ -274,6 +274,22 @@ def account_changed(user: User, what: str) -> None:
         )
 
 
+def address_withdrawn(user: User, old_email: str) -> None:
+    """Tell a wrong address that its links have stopped working. A stranger may read it, so it has no link or name."""
+    with written_for(user) as cluster:
+        queue_mail(
+            key=f"address-withdrawn:{user.id}:{clock.now().isoformat()}",
+            to=old_email,
+            subject=_("%(cluster)s has corrected an email address", cluster=cluster.name),
+            text=_(
+                "The secretariat has replaced this address with another one, so the links in our earlier emails no"
+                " longer work."
+            ),
+            more=_("If those emails were meant for you, tell the secretariat. If not, please delete them."),
+            user_id=user.id,
+        )
+
+
 def data_fetched(actor: Actor, user: User) -> None:
     """Tell somebody who has fetched the file with what is held about it."""
     with written_for(user) as cluster:

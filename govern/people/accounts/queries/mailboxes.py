@@ -11,6 +11,7 @@ from govern.extensions import db
 from govern.kernel.texts import plain_words
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.rules.names import same_name
+from govern.services.audit.models import AuditEntry
 from govern.services.notifications.models import Mail
 
 
@@ -62,3 +63,13 @@ def name_in_shared_mailbox() -> ScalarSelect[str]:
 
 def has_own_proof(user: User) -> bool:
     return user.password_hash is not None or user.totp_secret is not None
+
+
+def has_used_address(user: User) -> bool:
+    """Tell whether the person has ever signed in or followed a link. The log knows that when the sessions have gone."""
+    has_acted = exists().where(AuditEntry.user_id == user.id)
+    return has_own_proof(user) or bool(db.session.scalar(select(has_acted)))
+
+
+def was_written_to(email: str) -> bool:
+    return bool(db.session.scalar(select(exists().where(Mail.to == email, Mail.sent_at.is_not(None)))))

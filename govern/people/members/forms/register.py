@@ -110,3 +110,9 @@ class SiteForm(EditForm):
 
     def values(self) -> dict[str, Any]:
         return texts_of(self, "name", "address", "jurisdiction") | {"inside_territory": self.inside_territory.data}
+
+
+class EditMemberForm(MemberForm):
+    """``with_people``: a new address also goes to those of its people who had the old one."""
+
+    with_people = BooleanField()

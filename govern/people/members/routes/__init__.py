@@ -15,6 +15,7 @@ from govern.people.members.routes import (
     membership,
     membership_rules,
     minima,
+    people_details,
     representatives,
     sites_and_units,
     status_changes,

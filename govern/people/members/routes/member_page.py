@@ -9,21 +9,24 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.people.accounts.actions.consent import AWAITED
+from govern.people.accounts.queries.mailboxes import has_used_address
 from govern.people.accounts.queries.people import list_representatives
 from govern.people.accounts.queries.terms import list_terms
 from govern.people.accounts.routes.terms import describe_terms
 from govern.people.accounts.rules.appointments import MEMBER_ROLES
 from govern.people.accounts.rules.deputies import may_name_deputy
 from govern.people.members import signals
+from govern.people.members.actions.people_details import change_address
 from govern.people.members.actions.register import add_member, change_member
 from govern.people.members.forms.membership import STATUS_NAMES
-from govern.people.members.forms.register import MemberForm, NewMemberForm
+from govern.people.members.forms.register import EditMemberForm, MemberForm, NewMemberForm
 from govern.people.members.forms.representatives import ROLE_NAMES
-from govern.people.members.models import Member, Restriction
+from govern.people.members.models import Contact, Member, Restriction
 from govern.people.members.queries import membership
 from govern.people.members.queries.categories import get_category, list_categories
 from govern.people.members.queries.mergers import list_successions
 from govern.people.members.queries.register import Card, get_card
+from govern.people.members.queries.shared_addresses import list_people_sharing
 from govern.people.members.routes.blueprint import bp
 from govern.people.members.rules.access import (
     may_manage_members,
@@ -153,13 +156,21 @@ def new() -> Response:
 def edit(member: Card) -> Response:
     # Not ``obj=``: the member's relationship ``category`` would go before the code that the form needs.
     stored = MemberForm(formdata=None, obj=member.member).data
-    form = editing(MemberForm, data=stored | {"category": member.category.code})
+    form = editing(EditMemberForm, data=stored | {"category": member.category.code, "with_people": True})
     form.offer(list_categories(), member.member.country)
+    old_email = member.member.email
+    sharing = list_people_sharing(member.member)
+    correctable = [person for person in sharing if isinstance(person, Contact) or not has_used_address(person)]
 
     def act() -> None:
         category = get_category(text_value(form.category))
         change_member(actor(), member.member, category_id=category.id, **form.values())
+        if form.with_people.data and member.member.email:
+            for person in correctable:
+                change_address(actor(), person, member.member.email)
 
     if submitted(form, act, _("Saved.")):
+        if names := ", ".join(person.name for person in sharing if person.email.lower() != member.member.email.lower()):
+            flash_message(_("Emails for %(names)s still go to %(email)s.", names=names, email=old_email), kind="warn")
         return to_member(member.member.id)
-    return page("members/edit.html", form=form, card=member)
+    return page("members/edit.html", form=form, card=member, sharing=[person.name for person in correctable])

@@ -24,6 +24,7 @@ from govern.people.members.rules.persons import (
     Mailbox,
     Person,
     PersonCells,
+    known_at_other_address,
     mailboxes,
     new_people,
     people_in,
@@ -464,7 +465,21 @@ class _Planner:
             if person.role is not None and not person.email:
                 why = _("%(name)s has no email address; enter it when you send the invitation", name=person.name)
                 self.plan.warned.append(RowFault(row, EMAIL, why))
+        if known is not None:
+            self._warn_of_other_addresses(row, people_in_rows(people_cells), known)
         return people
+
+    def _warn_of_other_addresses(self, row: int, people: Sequence[Person], known: KnownMember) -> None:
+        """Say so where a list corrects a person's address. That is the key to an office, so no import changes it."""
+        for person in people:
+            if stored := known_at_other_address(person, known.people):
+                why = _(
+                    "emails for %(name)s will still go to %(email)s; to change that, use “Edit” beside the name on"
+                    " the member's page",
+                    name=person.name,
+                    email=stored,
+                )
+                self.plan.warned.append(RowFault(row, EMAIL, why))
 
     def refuse_mass_renaming(self) -> None:
         """Refuse all renamings if the file's codes seem not to be ours, as in a list that is numbered anew each year.

@@ -230,6 +230,14 @@ def new_people(people: Iterable[Person], known: Sequence[Person]) -> tuple[Perso
     return tuple(new)
 
 
+def known_at_other_address(person: Person, known: Sequence[Person]) -> str:
+    """Return the address that the register has for this person if it is not the one in the list; otherwise ""."""
+    addresses = [other.email.lower() for other in known if other.email and _have_same_name(person, other)]
+    if not person.email or not addresses or person.email.lower() in addresses:
+        return ""
+    return addresses[-1]
+
+
 def _is_covered_by(person: Person, known: Person) -> bool:
     if not _have_same_name(person, known):
         return False

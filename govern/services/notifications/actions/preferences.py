@@ -8,7 +8,7 @@ from sqlalchemy import delete, insert, select
 from govern.config import address
 from govern.extensions import db
 from govern.kernel.errors import NotFoundError
-from govern.services.notifications.keys import address_signer
+from govern.services.notifications.keys import address_signer, check_stamp, issue_stamp
 from govern.services.notifications.models import MailOptOut, SummaryReader
 from govern.services.notifications.rules.mail import MailKind
 
@@ -36,7 +36,7 @@ def choose_summary(user_id: int, *, wanted: bool) -> None:
 
 def unsubscribe_address(user_id: int, kind: MailKind) -> str:
     """Return the address at which this person switches one kind of mail off without signing in."""
-    return address(f"/unsubscribe/{address_signer('unsubscribe').dumps([user_id, kind.value])}")
+    return address(f"/unsubscribe/{address_signer('unsubscribe').dumps([user_id, kind.value, issue_stamp()])}")
 
 
 def unsubscriber(token: str) -> tuple[int, set[MailKind]]:
@@ -46,6 +46,8 @@ def unsubscriber(token: str) -> tuple[int, set[MailKind]]:
     except BadSignature:
         raise NotFoundError from None
     if isinstance(content, int):  # from a mail written when there was one switch for all reminders
+        check_stamp(content)
         return content, {MailKind.VOTES, MailKind.TASKS}
-    user_id, kind = content
+    user_id, kind, *stamp = content
+    check_stamp(user_id, *stamp)
     return int(user_id), {MailKind(kind)}

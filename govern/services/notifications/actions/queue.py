@@ -6,7 +6,7 @@ from typing import Any
 
 from flask_babel import get_locale
 from flask_babel import gettext as _
-from sqlalchemy import and_, or_, update
+from sqlalchemy import and_, delete, or_, update
 
 from govern import database
 from govern.extensions import db
@@ -99,6 +99,11 @@ def small_print_lines(small: str, unsubscribe: str) -> list[str]:
     if unsubscribe:
         lines.append(str(_("Stop emails like this: %(link)s", link=unsubscribe)))
     return lines
+
+
+def drop_unsent(user_id: int) -> None:
+    """Take out of the queue what was to go to a wrong address of this person."""
+    db.session.execute(delete(Mail).where(Mail.user_id == user_id, Mail.sent_at.is_(None)))
 
 
 def forget_mails(user_id: int, address: str) -> None:

@@ -1,0 +1,128 @@
+"""The secretariat puts a person's name, phone number or email address right.
+
+An address is the key to its person's offices, so correcting it is checked and announced like appointing them.
+"""
+
+from collections.abc import Sequence
+
+from govern.extensions import db
+from govern.kernel.actor import Actor, Capacity
+from govern.kernel.errors import RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.people.accounts import signals
+from govern.people.accounts.actions import mails
+from govern.people.accounts.actions.announcements import tell_corrected_address
+from govern.people.accounts.actions.appointment_days import note_change
+from govern.people.accounts.actions.consent import ask_member, awaited
+from govern.people.accounts.actions.identity import rename
+from govern.people.accounts.actions.inviting import send_invitation
+from govern.people.accounts.actions.login import end_links
+from govern.people.accounts.actions.mailboxes import tell_apart
+from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.invited import list_invitations_of
+from govern.people.accounts.queries.mailboxes import choose_person, has_used_address, list_people_at, was_written_to
+from govern.people.accounts.queries.people import list_held, list_staff
+from govern.people.accounts.rules.appointments import Awaits, roles_to_give
+from govern.people.accounts.rules.erasure import pseudonym
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import today_here
+from govern.services.notifications.actions.preferences import choose_mails
+from govern.services.notifications.actions.queue import drop_unsent
+from govern.services.notifications.rules.mail import MailKind
+
+
+def edit_person(actor: Actor, user: User, *, name: str, phone: str) -> None:
+    """Change name and phone number. Somebody who uses their account is told of a new name."""
+    _check_not_erased(user)
+    old_name = user.name
+    if name != old_name:
+        _check_no_namesake(user, user.email, name)
+        rename(user, name, confirmed=True)
+        record(actor, "user.changed", "user", user.id, before={"name": old_name}, after={"name": name})
+        if user.active and user.id != actor.user_id and has_used_address(user):
+            mails.account_changed(user, _("Your name is now %(name)s.", name=name))
+    if phone != user.phone:
+        user.phone = phone
+        # The number stays out of the log, from which nothing can be erased.
+        record(actor, "user.changed", "user", user.id, after={"phone": bool(phone)})
+    db.session.flush()
+
+
+def correct_address(actor: Actor, user: User, email: str) -> None:
+    """Replace an address that its person has never used, end its links, and send again what is waiting."""
+    email = email.strip().lower()
+    db.session.refresh(user, with_for_update=True)
+    old_email = user.email
+    if email == old_email:
+        return
+    # Before the check, because this waits for anybody who is following one of the links just now.
+    end_links(user.id)
+    posts = [post for post, _label in list_held(user.id, today_here())]
+    _check_correction(actor, user, email, posts)
+
+    user.email = email
+    db.session.flush()
+    record(actor, "user.address_corrected", "user", user.id, before={"email": old_email}, after={"email": email})
+    drop_unsent(user.id)
+    choose_mails(user.id, list(MailKind))  # a stranger may have switched some off
+    if not user.active:
+        return  # nobody has invited this person, so nobody has heard of the address either
+    if was_written_to(old_email):
+        mails.address_withdrawn(user, old_email)
+    tell_apart(actor, user)
+    _ask_again(actor, user, posts)
+    tell_corrected_address(actor, user, old_email, posts)
+    if invitations := list_invitations_of(user.id):
+        send_invitation(actor, user, invitations[0], again=True)
+        signals.became_reachable.send(user, invitations)
+    signals.address_corrected.send(actor, user, old_email)
+
+
+def _check_correction(actor: Actor, user: User, email: str, posts: Sequence[Appointment]) -> None:
+    _check_not_erased(user)
+    if has_used_address(user):
+        raise RuleBrokenError(explain_fixed_address(user))
+    if any(post.role not in roles_to_give(actor) for post in posts):
+        raise RuleBrokenError(_("Only a system administrator can correct the address of another one."))
+    _check_no_namesake(user, email, user.name)
+    is_staff_mailbox = not list_staff().isdisjoint(other.id for other in list_people_at(email))
+    if is_staff_mailbox and any(post.kind is not Capacity.STAFF for post in posts):
+        raise RuleBrokenError(_("This address belongs to the secretariat. Enter the person's own address."))
+
+
+def explain_fixed_address(user: User) -> str:
+    return _(
+        "%(name)s has used this address, so only they can change it, under “My account”. If they have lost it, end"
+        " their appointments and appoint them again with the new address.",
+        name=user.name,
+    )
+
+
+def _check_not_erased(user: User) -> None:
+    if user.email == pseudonym(user.id)[1]:
+        raise RuleBrokenError(_("This person's data has been erased, so it cannot be edited."))
+
+
+def _check_no_namesake(user: User, email: str, name: str) -> None:
+    others = [other for other in list_people_at(email) if other.id != user.id]
+    if namesake := choose_person(others, name):
+        raise RuleBrokenError(
+            _(
+                "%(name)s is already registered with this address. Delete this entry or end its appointments, and"
+                " appoint that person instead.",
+                name=namesake.name,
+            )
+        )
+
+
+def _ask_again(actor: Actor, user: User, posts: Sequence[Appointment]) -> None:
+    """Let appointments that never had to be accepted wait like new ones, as nobody has confirmed the new address."""
+    agreed = [post for post in posts if post.awaits is None]
+    waits_for = {post: awaited(actor, user, post.role, post.member_id or 0) or Awaits.PERSON for post in agreed}
+    for post, awaits in waits_for.items():
+        post.awaits = awaits
+        if awaits is Awaits.MEMBER:
+            ask_member(actor, post)
+    db.session.flush()
+    signals.roles_changed.send(user.id)
+    note_change()
