@@ -124,7 +124,6 @@ def test_the_holder_of_a_proxy_casts_both_ballots_without_leaving_the_meeting(ho
     holder = assembly.DELEGATES[assembly.REPRESENTED["M10"]]
     phone = visitor(width=390).sign_in(holder).page
     phone.goto(f"{house.address}/meetings/{meeting}")
-    phone.get_by_role("link", name="Take part on behalf of").click()  # she also sits on the board
     own, carried = phone.locator("#ballot"), phone.locator(".ballot[id^=proxy-]").first
     for ballot, choice in ((own, "For"), (carried, "Against")):
         ballot.locator("label").get_by_text(choice, exact=True).click()
