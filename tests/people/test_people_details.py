@@ -192,3 +192,11 @@ def test_an_unpaid_invoice_is_sent_again(lite_app, at_d):
     [mail] = meetings.mails("invoice-sending")
     assert mail.to == RIGHT
     assert number in mail.subject
+
+
+def test_home_offers_the_invitations_while_the_cluster_is_still_moving_in(lite_app, house):
+    answer = lite_app.url_map.bind("").build("overview.answer_past", {"answer": "moving_in"})
+    house.secretary.post(answer)
+    home = house.secretary.get("/")
+    assert has(home, "checklist")
+    assert leads_to(home, "/members/invitations", "setup")

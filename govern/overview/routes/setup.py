@@ -124,8 +124,9 @@ def setup_cards() -> dict[str, Any]:
     checklist: Sequence[object] = []
     if setup.past is Past.MOVING_IN:
         checklist = moving_in_checklist.get()()
-        # The checklist begins with the members, and delegates are invited once their record is there.
-        steps = [state for state in steps if state.step not in {SetupStep.MEMBERS, SetupStep.PEOPLE}]
+        if setup.is_open(SetupStep.MEMBERS):
+            # The checklist begins with the members, and until then there is nobody to invite.
+            steps = [state for state in steps if state.step not in {SetupStep.MEMBERS, SetupStep.PEOPLE}]
     _remember_steps(setup)
     rows = [_row_of(state) for state in steps]
     cards = {
