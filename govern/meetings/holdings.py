@@ -18,7 +18,7 @@ def list_holdings(member_id: int, _day: date) -> Iterator[Holding]:
     """Yield the coming meetings to which a member's people are invited, for the list of what its leaving affects."""
     is_invited = exists().where(Attendance.meeting_id == Meeting.id, Attendance.member_id == member_id)
     statement = (
-        select(Meeting.id, Meeting.title, Meeting.starts_at, Body.name.label("body_name"))
+        select(Meeting.id, Meeting.shown_title.label("title"), Meeting.starts_at, Body.name.label("body_name"))
         .join_from(Meeting, Body, Body.id == Meeting.body_id)
         .where(*is_called(), Meeting.starts_at > clock.now(), is_invited)
         .order_by(Meeting.id)

@@ -6,6 +6,7 @@ from sqlalchemy import CheckConstraint, ForeignKey, Index, UniqueConstraint, fal
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.database import Instant, choice_type
+from govern.database.titles import CorrectableTitle
 from govern.extensions import Model
 from govern.kernel import clock
 from govern.meetings.rules.lifecycle import (
@@ -29,7 +30,7 @@ from govern.services.audit.models import certified
 
 
 @certified(without=("changes", "current_item_id", "dial_in"))
-class Meeting(Model):
+class Meeting(CorrectableTitle, Model):
     """A meeting of a body. Its agenda is fixed once it is called, and its minutes once they are approved."""
 
     __tablename__ = "meeting"
@@ -149,7 +150,7 @@ class Meeting(Model):
 
 
 @certified()
-class AgendaItem(Model):
+class AgendaItem(CorrectableTitle, Model):
     """Numbered business, with its votes in ItemVote. ``vote_id`` is read by minutes of version 1 alone.
 
     ``agreed_by``: who agreed to take a late item, added in the meeting itself; "" for those of the notice.

@@ -220,7 +220,12 @@ def _items_on_hold() -> Iterator[PendingItem]:
 def _select_items_on_hold() -> Select[*tuple[Any, ...]]:
     """Select the items of coming meetings that need a release because they mention competitors' prices or the like."""
     return (
-        select(AgendaItem.id, AgendaItem.title, Meeting.title.label("meeting_title"), Meeting.starts_at)
+        select(
+            AgendaItem.id,
+            AgendaItem.shown_title.label("title"),
+            Meeting.shown_title.label("meeting_title"),
+            Meeting.starts_at,
+        )
         .join_from(AgendaItem, Meeting, Meeting.id == AgendaItem.meeting_id)
         .where(AgendaItem.held, Meeting.cancelled_at.is_(None), Meeting.ends_at > at_this_instant())
         .order_by(AgendaItem.id)
@@ -230,7 +235,13 @@ def _select_items_on_hold() -> Select[*tuple[Any, ...]]:
 def _select_meetings() -> Select[*tuple[Any, ...]]:
     """Select the columns of meetings that their to-do items show; callers add the conditions."""
     return (
-        select(Meeting.id, Meeting.title, Meeting.starts_at, Meeting.corrections_until, Body.name.label("body_name"))
+        select(
+            Meeting.id,
+            Meeting.shown_title.label("title"),
+            Meeting.starts_at,
+            Meeting.corrections_until,
+            Body.name.label("body_name"),
+        )
         .join_from(Meeting, Body, Body.id == Meeting.body_id)
         .order_by(Meeting.id)
     )

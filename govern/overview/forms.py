@@ -93,3 +93,7 @@ class NumberingForm(EditForm):
 
 class MistakeForm(FlaskForm):
     reason = StringField(_l("Reason"), [Required(), Length(max=200)])
+
+
+class TitleForm(EditForm):
+    title = StringField(_l("Title"), validators=[Required(), Length(max=300)])

@@ -195,7 +195,7 @@ def _describe(user: User, result: Result, most_characters: int) -> tuple[Outcome
     if winners:
         details.append(winners)
     tone, word, _icon = OUTCOMES[decision.outcome]
-    outcome = Outcome(f"{word}: {decision.title} ({decision.number})", "\n".join(details), GOOD.get(tone))
+    outcome = Outcome(f"{word}: {decision.shown_title} ({decision.number})", "\n".join(details), GOOD.get(tone))
     return outcome, [*_quote_words(result, most_characters), *result.consequences]
 
 

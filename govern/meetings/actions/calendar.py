@@ -71,7 +71,7 @@ def event_of(meeting: Meeting, method: str = "PUBLISH", *, to: str = "") -> "Eve
     event.add("dtstamp", clock.now())  # of this file, so that it is newer than any imported before
     event.add("dtstart", meeting.starts_at.astimezone(UTC))
     event.add("dtend", meeting.ends_at.astimezone(UTC))
-    event.add("summary", meeting.title)
+    event.add("summary", meeting.shown_title)
     event.add("location", vText(meeting.shown_place))
     event.add("organizer", organizer)
     event.add("url", link)

@@ -37,7 +37,7 @@ def send_circulated(meeting: Meeting, people: Sequence[Participant], lines: Sequ
         own_posts = [person for person in people if person.user_id == reader.user_id]
         with translated_for(reader):
             ready = _("The minutes of the %(body)s are ready.", body=meeting.body.name)
-            facts = [Fact(_("Meeting"), meeting.title, wraps=True), Fact(_("Deadline for corrections"), until)]
+            facts = [Fact(_("Meeting"), meeting.shown_title, wraps=True), Fact(_("Deadline for corrections"), until)]
             silence = _(
                 "You can ask for corrections until the end of that day. If you do not respond, you will "
                 "be taken to agree."
@@ -45,7 +45,7 @@ def send_circulated(meeting: Meeting, people: Sequence[Participant], lines: Sequ
             queue_mail(
                 key=f"minutes-circulated:{meeting.id}:{reader.user_id}",
                 to=reader.email,
-                subject=_("Minutes of %(day)s: %(title)s", day=meeting_day_text(meeting), title=meeting.title),
+                subject=_("Minutes of %(day)s: %(title)s", day=meeting_day_text(meeting), title=meeting.shown_title),
                 text=[ready, Facts(facts), silence, *_list_decisions(lines), _tasks_of(own_posts, meeting, lines)],
                 button=(_("Read the minutes"), link(f"/meetings/{meeting.id}/minutes", reader.role)),
                 user_id=reader.user_id,
@@ -109,7 +109,7 @@ def send_correction_asked(meeting: Meeting, correction: Correction) -> None:
             queue_mail(
                 key=f"correction-asked:{correction.id}:{user.id}",
                 to=user.email,
-                subject=_("Correction to the minutes: %(title)s", title=meeting.title),
+                subject=_("Correction to the minutes: %(title)s", title=meeting.shown_title),
                 text=[_("%(by)s has asked for a correction:", by=correction.by), Quote(correction.text)],
                 button=(_("Answer"), link(f"/meetings/corrections/{correction.id}/answer", Capacity.STAFF)),
                 user_id=user.id,
@@ -120,9 +120,9 @@ def send_correction_answered(meeting: Meeting, correction: Correction, reader: U
     """Tell whoever asked for a correction what became of it, and how the text reads now."""
     with translated_for(reader):
         if correction.accepted:
-            subject = _("Your correction was accepted: %(title)s", title=meeting.title)
+            subject = _("Your correction was accepted: %(title)s", title=meeting.shown_title)
         else:
-            subject = _("Your correction was not accepted: %(title)s", title=meeting.title)
+            subject = _("Your correction was not accepted: %(title)s", title=meeting.shown_title)
         parts = [
             Quote(correction.text, _("Your request")),
             Quote(correction.answer, _("Answer from %(by)s", by=correction.answered_by)),
@@ -148,10 +148,10 @@ def send_request_to_sign(meeting: Meeting, reader: User, *, as_writer: bool = Fa
         queue_mail(
             key=f"minutes-to-sign:{meeting.id}:{reader.id}",
             to=reader.email,
-            subject=_("Sign the minutes: %(title)s", title=meeting.title),
+            subject=_("Sign the minutes: %(title)s", title=meeting.shown_title),
             text=[
                 request,
-                Facts([Fact(_("Meeting"), meeting.title, wraps=True), Fact(_("Day"), meeting_day_text(meeting))]),
+                Facts([Fact(_("Meeting"), meeting.shown_title, wraps=True), Fact(_("Day"), meeting_day_text(meeting))]),
             ],
             button=(_("Sign the minutes"), link(f"/meetings/{meeting.id}/minutes", "")),
             user_id=reader.id,

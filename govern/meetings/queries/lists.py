@@ -56,7 +56,7 @@ def list_meetings(
         .where(may_read_meeting_sql(actor), *_in_view(chosen.view))
     )
     if chosen.q:
-        statement = statement.where(holds_text(chosen.q, Meeting.title, Body.name))
+        statement = statement.where(holds_text(chosen.q, Meeting.title, Meeting.shown_title, Body.name))
     if chosen.year is not None:
         statement = statement.where(in_year(Meeting.starts_at, chosen.year, get_cluster().zone))
 

@@ -7,11 +7,12 @@ from typing import Any
 from sqlalchemy import ColumnElement, Row, Select, or_, select
 
 from govern.kernel.actor import Actor
+from govern.overview.queries.corrected_titles import hits_with_corrections
 from govern.overview.queries.search import readable_texts
 from govern.overview.rules.decision_state import BY_ACT, BY_REVIEW, DecisionState, decision_state_of
 from govern.reviews.queries.effects import effect_is, states_of
 from govern.reviews.rules.effects import Effect
-from govern.services.search.queries import DOCUMENT, hits
+from govern.services.search.queries import DOCUMENT
 from govern.services.search.rules import words_of
 from govern.voting.votes.models import Decision
 from govern.voting.votes.queries.access import Barred, barred_by_role, barred_in_all
@@ -61,7 +62,7 @@ def _mentions(by_role: Mapping[Actor, Barred], text: str) -> ColumnElement[bool]
     words = words_of(text)
     if not words:
         return numbered_like(text)
-    hit = hits(words)
+    hit = hits_with_corrections(words)
     vote_ids = select(DOCUMENT.vote_id).join(hit, hit.c.document_id == DOCUMENT.id).where(or_(*readable_texts(by_role)))
     return Decision.vote_id.in_(vote_ids)
 

@@ -26,14 +26,16 @@ from sqlalchemy import (
 )
 
 from govern.database import Instant, holds_text, in_year, start_of_day_here
+from govern.database.titles import describe_title_correction
 from govern.extensions import db
 from govern.finance.invoices.models import Invoice
 from govern.finance.ledger.rules.access import may_read_books
 from govern.kernel.actor import VOTING_ROLES, Actor
-from govern.meetings.models import Meeting, OldMinutes
+from govern.meetings.models import AgendaItem, Meeting, OldMinutes
 from govern.meetings.queries.access import readable_items, readable_meetings
 from govern.meetings.queries.old_minutes import readable_old_minutes
 from govern.meetings.rules.old_minutes import OLD_MINUTES
+from govern.overview.queries.corrected_titles import hits_with_corrections
 from govern.overview.queries.open_objects import open_objects
 from govern.overview.rules.access import may_read_register, may_read_shelf_of
 from govern.overview.rules.hits import SHORTEST_SEARCH, Search
@@ -45,10 +47,10 @@ from govern.people.bodies.queries import list_bodies
 from govern.people.members.queries.register import member_card
 from govern.services.attachments.models import Attachment
 from govern.services.cluster.queries import get_cluster, today_here
-from govern.services.search.queries import DOCUMENT, hits
+from govern.services.search.queries import DOCUMENT
 from govern.services.search.rules import words_of
 from govern.tasks.queries.tasks import found_tasks
-from govern.voting.votes.models import Decision, Vote
+from govern.voting.votes.models import Decision, Motion, Vote
 from govern.voting.votes.queries.access import Barred, barred_by_role, barred_in_all
 from govern.voting.votes.queries.decisions import readable_votes
 from govern.voting.votes.rules.decisions import NOT_COUNTED
@@ -68,6 +70,7 @@ class SearchResult:
     """Its day or instant. Members and people have none."""
     total: int
     """How many objects of its kind were found in all."""
+    title_note: str = ""
 
 
 def readable_texts(by_role: Mapping[Actor, Barred]) -> list[ColumnElement[bool]]:
@@ -136,7 +139,8 @@ def _result_of(row: Any) -> SearchResult:
     return SearchResult(
         kind=row.kind,
         key=row.key,
-        title=row.title,
+        title=row.corrected_title or row.title,
+        title_note=describe_title_correction(row.title, row.corrected_on),
         place=row.place or "",
         text=row.body or "",
         on=row.at or row.day,
@@ -175,7 +179,7 @@ def _hit(kind: Any, key: Any, title: Any, place: Any, **more: Any) -> Select[*tu
     """Select the columns that every part of the search's UNION has. PostgreSQL needs the same types in each.
 
     ``more`` may give the object's instant ``at`` or its ``day``, the indexed ``document`` that matched, and its rank
-    ``worse``, of which the lowest is the best.
+    ``worse``, of which the lowest is the best. ``corrected`` and ``corrected_on`` are a correction of its title.
     """
     return select(
         cast(kind, String).label("kind"),
@@ -186,12 +190,14 @@ def _hit(kind: Any, key: Any, title: Any, place: Any, **more: Any) -> Select[*tu
         more.get("day", cast(null(), Date)).label("day"),
         cast(more.get("document", null()), Integer).label("document_id"),
         cast(more.get("worse", literal(0)), Float).label("worse"),
+        cast(more.get("corrected", null()), String).label("corrected_title"),
+        more.get("corrected_on", cast(null(), Date)).label("corrected_on"),
     )
 
 
 def _texts(words: list[str], readable: Sequence[ColumnElement[bool]]) -> Select[*tuple[Any, ...]]:
     """Select the indexed texts with these words. The text of a vote leads to its decision once there is one."""
-    hit = hits(words)
+    hit = hits_with_corrections(words)
     of_vote = DOCUMENT.kind.in_(["vote", "papers"])
     of_decision = and_(of_vote, Decision.id.is_not(None))
     kind = case((of_decision, "decision"), (of_vote, "vote"), else_=DOCUMENT.kind)
@@ -204,7 +210,15 @@ def _texts(words: list[str], readable: Sequence[ColumnElement[bool]]) -> Select[
     # Not by its closing, which for a vote until 24:00 is an instant of the next day.
     dated_at = func.coalesce(Decision.decided_at, Vote.withdrawn_at, Vote.opens_at)
     at = case((of_vote, dated_at), else_=Meeting.starts_at)
-    place = case((of_vote, _body_of_vote()), else_=Meeting.title)
+    place = case((of_vote, _body_of_vote()), else_=Meeting.shown_title)
+    corrected = case(
+        (of_decision, Decision.corrected_title), (of_vote, Motion.corrected_title), else_=AgendaItem.corrected_title
+    )
+    corrected_on = case(
+        (of_decision, Decision.title_corrected_on),
+        (of_vote, Motion.title_corrected_on),
+        else_=AgendaItem.title_corrected_on,
+    )
     day_of_old_minutes = (
         select(OldMinutes.held_on)
         .join(Attachment, and_(Attachment.on_kind == OLD_MINUTES, Attachment.on_id == OldMinutes.id))
@@ -212,13 +226,26 @@ def _texts(words: list[str], readable: Sequence[ColumnElement[bool]]) -> Select[
         .scalar_subquery()
     )
     return (
-        _hit(kind, key, title, place, at=at, day=day_of_old_minutes, document=DOCUMENT.id, worse=hit.c.worse)
+        _hit(
+            kind,
+            key,
+            title,
+            place,
+            at=at,
+            day=day_of_old_minutes,
+            document=DOCUMENT.id,
+            worse=hit.c.worse,
+            corrected=corrected,
+            corrected_on=corrected_on,
+        )
         .select_from(DOCUMENT.id.table)
         .join(hit, hit.c.document_id == DOCUMENT.id)
         .outerjoin(Vote, Vote.id == DOCUMENT.vote_id)
         .outerjoin(Body, Body.id == Vote.body_id)
         .outerjoin(Decision, Decision.vote_id == DOCUMENT.vote_id)
         .outerjoin(Meeting, Meeting.id == DOCUMENT.meeting_id)
+        .outerjoin(Motion, Motion.id == Vote.motion_id)
+        .outerjoin(AgendaItem, and_(DOCUMENT.kind.in_(["item", "minute"]), AgendaItem.id == DOCUMENT.source_id))
         .where(or_(*readable))
     )
 
@@ -231,8 +258,17 @@ def _body_of_vote() -> ColumnElement[str]:
 def _numbers(words: str, barred: Barred) -> Select[*tuple[Any, ...]]:
     """Select decisions by their number. Everybody may know that a closed decision exists, but not its title."""
     title = case((Decision.vote_id.in_(barred.closed), str(_("Closed to others"))), else_=Decision.title)
+    is_open = Decision.vote_id.not_in(barred.closed)
     return (
-        _hit(literal("decision"), Decision.number, title, _body_of_vote(), at=Decision.decided_at)
+        _hit(
+            literal("decision"),
+            Decision.number,
+            title,
+            _body_of_vote(),
+            at=Decision.decided_at,
+            corrected=case((is_open, Decision.corrected_title)),
+            corrected_on=case((is_open, Decision.title_corrected_on)),
+        )
         .join_from(Decision, Vote, Vote.id == Decision.vote_id)
         .join(Body, Body.id == Vote.body_id)
         .where(Decision.number.contains(words, autoescape=True))
@@ -273,9 +309,17 @@ def _invoices(actor: Actor, words: str) -> Select[*tuple[Any, ...]]:
 
 
 def _meetings(actor: Actor, words: str) -> Select[*tuple[Any, ...]]:
-    named = holds_text(words, Meeting.title, Body.name)
+    named = holds_text(words, Meeting.title, Meeting.shown_title, Body.name)
     return (
-        _hit(literal("meeting"), Meeting.id, Meeting.title, Body.name, at=Meeting.starts_at)
+        _hit(
+            literal("meeting"),
+            Meeting.id,
+            Meeting.title,
+            Body.name,
+            at=Meeting.starts_at,
+            corrected=Meeting.corrected_title,
+            corrected_on=Meeting.title_corrected_on,
+        )
         .join_from(Meeting, Body, Body.id == Meeting.body_id)
         .where(named, Meeting.id.in_(readable_meetings(actor)))
     )

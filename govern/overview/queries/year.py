@@ -147,7 +147,7 @@ def _assembly(meeting: Meeting, zone: str) -> YearPart:
         done=meeting.minutes_state == MinutesState.APPROVED,
         meeting_id=meeting.id,
         meets_on=meets_on,
-        title=meeting.title,
+        title=meeting.shown_title,
         is_called=is_called,
     )
 

@@ -21,6 +21,7 @@ from govern.overview.routes import (
     search,
     setup,
     shelf,
+    titles,
     todo,
     undelivered,
     year,

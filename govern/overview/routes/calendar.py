@@ -45,7 +45,7 @@ def closing(vote: VoteDetail) -> Response:
     """Send the closing of a vote as a calendar entry. A vote has none before it opens."""
     if vote.vote.closes_at is None:
         raise NotFoundError
-    events = _closing_events([(vote.vote, vote.motion.title, vote.body_name)])
+    events = _closing_events([(vote.vote, vote.motion.shown_title, vote.body_name)])
     return _send_calendar(events, f"vote-{vote.vote.id}.ics")
 
 

@@ -102,7 +102,7 @@ def decision_row(decision: Any, body: str, state: DecisionState, effect: Effect)
         sub += f" · {NOT_COUNTED}"
     return DecisionRow(
         number=decision.number,
-        title=decision.title,
+        title=decision.shown_title,
         href=url_for("overview.decision", decision_id=decision.number),
         body=body,
         outcome=decision.outcome,
@@ -112,5 +112,5 @@ def decision_row(decision: Any, body: str, state: DecisionState, effect: Effect)
         effect=in_force.word,
         decided_at=decision.decided_at,
         sub=sub,
-        note=note_of(decision),
+        note=" · ".join(filter(None, [note_of(decision), decision.title_note])),
     )

@@ -99,6 +99,7 @@ def _hit(result: SearchResult, place: Place, words: list[str]) -> Hit:
     small_print = [day]
     if result.place != result.title:
         small_print.append(result.place)
+    small_print.append(result.title_note)
     small_print.append(excerpt(text, words))
     arguments: dict[str, Any] = {place.argument: result.key}
     href = url_for(place.endpoint, **arguments)

@@ -56,3 +56,8 @@ def may_read_shelf_of(actor: Actor, body_id: int, kind: BodyKind) -> bool:
     if kind is BodyKind.ASSEMBLY and may_open_shelf(actor):
         return True
     return is_record_keeper(actor) or belongs_to_body(actor, body_id, kind)
+
+
+def may_correct_title(actor: Actor, *_objects: object) -> bool:
+    """The secretariat may correct the title of a meeting, an agenda item, a vote or a decision. The original stays."""
+    return actor.is_staff

@@ -66,7 +66,7 @@ def reviews_statement(
     if chosen.year is not None:
         statement = statement.where(Decision.year == chosen.year)
     if chosen.q:
-        searched = (Review.subject_title, Review.subject_code, Decision.title, Decision.number)
+        searched = (Review.subject_title, Review.subject_code, Decision.title, Decision.shown_title, Decision.number)
         statement = statement.where(holds_text(chosen.q, *searched))
     return statement
 

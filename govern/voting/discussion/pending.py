@@ -154,4 +154,8 @@ def _select_consultations() -> Select[*tuple[Any, ...]]:
 
 
 def _select_votes() -> Select[*tuple[Any, ...]]:
-    return select(Vote.id, Motion.title).join_from(Vote, Motion, Motion.id == Vote.motion_id).order_by(Vote.id)
+    return (
+        select(Vote.id, Motion.shown_title.label("title"))
+        .join_from(Vote, Motion, Motion.id == Vote.motion_id)
+        .order_by(Vote.id)
+    )

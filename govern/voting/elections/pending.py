@@ -66,7 +66,7 @@ def _nominations(actor: Actor) -> Iterator[PendingItem]:
 @build_once
 def _select_nominations() -> Select[*tuple[Any, ...]]:
     return (
-        select(ContestOption.id, ContestOption.label, Motion.title, Vote.closes_at)
+        select(ContestOption.id, ContestOption.label, Motion.shown_title.label("title"), Vote.closes_at)
         .join_from(ContestOption, Vote, Vote.id == ContestOption.vote_id)
         .join(Motion, Motion.id == Vote.motion_id)
         .where(
@@ -105,7 +105,7 @@ def _select_unseated(today: date) -> Select[*tuple[Any, ...]]:
     is_taken = exists().where(Appointment.seat_id == Seat.id, in_office_on(today))
     has_vacant_seat = exists().where(Seat.body_id == Contest.body_id, Seat.votes, ~is_taken)
     return (
-        select(Vote.id, Decision.title, is_declined.label("is_declined"))
+        select(Vote.id, Decision.shown_title.label("title"), is_declined.label("is_declined"))
         .join_from(Decision, Vote, Vote.id == Decision.vote_id)
         .join(Contest, Contest.vote_id == Vote.id)
         .where(

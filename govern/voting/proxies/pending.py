@@ -98,7 +98,7 @@ def _select_ballots_to_cast(today: date) -> Select[*tuple[Any, ...]]:
     rule_allows_proxies = and_(Vote.terms.contains('"proxies":'), ~Vote.terms.contains('"proxies":0,'))
     holder_has_conflict = is_bound(Proxy.holder_id, Vote.id)
     return (
-        select(Vote.id, Vote.closes_at, Motion.title, Member.name.label("member_name"))
+        select(Vote.id, Vote.closes_at, Motion.shown_title.label("title"), Member.name.label("member_name"))
         .join_from(Proxy, Member, Member.id == Proxy.member_id)
         .join(Elector, and_(Elector.member_id == Proxy.member_id, Elector.kind == ElectorKind.MEMBER))
         .join(Vote, and_(Vote.id == Elector.vote_id, covers_vote(Vote.id)))

@@ -23,7 +23,7 @@ def list_running_votes(kind: str, condition: ColumnElement[bool]) -> Iterator[Ho
     """Yield the prepared and open votes that meet ``condition``, for the list of what a member's leaving affects."""
     is_running = or_(in_state(VoteState.PREPARED), in_state(VoteState.OPEN))
     statement = (
-        select(Vote.id, Vote.closes_at, Motion.title, Body.name.label("body_name"))
+        select(Vote.id, Vote.closes_at, Motion.shown_title.label("title"), Body.name.label("body_name"))
         .join_from(Vote, Motion, Motion.id == Vote.motion_id)
         .join(Body, Body.id == Vote.body_id)
         .where(is_running, condition)

@@ -6,6 +6,7 @@ from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, UniqueCon
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.database import Instant, choice_type
+from govern.database.titles import CorrectableTitle
 from govern.extensions import Model
 from govern.people.bodies.models import Body
 from govern.services.audit.models import certified
@@ -85,7 +86,7 @@ class Annulment(Model):
 
 
 @certified()
-class Motion(Model):
+class Motion(CorrectableTitle, Model):
     """A proposed decision. The text is fixed once a vote on it has opened."""
 
     __tablename__ = "motion"
@@ -310,7 +311,7 @@ class Ballot(CastBallot, Model):
 
 
 @certified()
-class Decision(Model):
+class Decision(CorrectableTitle, Model):
     """A declared result in the register: gapless number per year, the computed result, the hashes.
 
     A recorded decision keeps its own number and has no count. Its ``sequence`` is negative: it is outside the series.

@@ -171,7 +171,7 @@ def _recounts() -> Iterator[PendingItem]:
 def _select_recounts() -> Select[*tuple[Any, ...]]:
     """Select the decisions that today's counting rules would decide otherwise, and that nobody has dealt with yet."""
     return (
-        select(Decision.id, Decision.title, Decision.number)
+        select(Decision.id, Decision.shown_title.label("title"), Decision.number)
         .join(Recount, Recount.decision_id == Decision.id)
         .join(Vote, Vote.id == Decision.vote_id)
         .where(unsettled())
@@ -193,7 +193,7 @@ def _select_votes() -> Select[*tuple[Any, ...]]:
     # A vote in a meeting is closed by hand, so it is due from the moment it opens.
     due_at = case((Vote.room.is_(None), Vote.closes_at), else_=Vote.opens_at)
     return (
-        select(Vote.id, Motion.title, due_at.label("due_at"))
+        select(Vote.id, Motion.shown_title.label("title"), due_at.label("due_at"))
         .join_from(Vote, Motion, Motion.id == Vote.motion_id)
         .order_by(Vote.id)
     )

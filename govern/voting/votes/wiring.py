@@ -2,6 +2,7 @@
 
 from flask import Flask
 
+from govern.database.titles import describe_title_correction
 from govern.holdings import member_holdings
 from govern.pending import pending_items
 from govern.people.accounts.signals import readable_votes, waiting_ballots
@@ -36,5 +37,6 @@ def register(app: Flask) -> None:
     drafter.fill(app, draft_with_motion)
     checks.connect(app, *checks_queries.CHECKS, *TEXT_CHECKS, check_present)
     waiting_ballots.fill(app, ballots_waiting)
+    app.add_template_global(describe_title_correction)
     pending_items.connect(app, list_pending_items)
     member_holdings.connect(app, list_holdings)

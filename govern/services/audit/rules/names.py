@@ -426,6 +426,7 @@ ACTIONS = {
     "units.reported": _("Figure recorded"),
     "recovery_key.made": _("Recovery key created"),
     "triggers.restored": _("Database protection restored"),
+    "title.corrected": _("Title corrected"),
     "user.added": _("Person added"),
     "user.address_corrected": _("Email address corrected"),
     "user.changed": _("Person's details changed"),

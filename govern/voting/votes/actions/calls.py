@@ -52,6 +52,9 @@ def plan_next_call(vote: Vote) -> Vote | None:
         follows_id=motion.id,
         created_at=clock.now(),
     )
+    if motion.corrected_title:
+        repeated_motion.corrected_title = title_of_call(motion.corrected_title, number, in_cluster_language)
+        repeated_motion.title_corrected_on = motion.title_corrected_on
     db.session.add(repeated_motion)
     db.session.flush()
     subjects = subjects_of(motion.id)

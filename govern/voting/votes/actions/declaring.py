@@ -131,12 +131,15 @@ def _create_decision(actor: Actor, vote: Vote) -> Decision:
     decided_at = last_moment(vote.closes_at, zone)
     year = clock.local_day(decided_at, zone).year
     sequence = draw_number(SERIES, year)
+    motion = get_motion(vote.motion_id)
     decision = Decision(
         number=decision_number(year, sequence),
         year=year,
         sequence=sequence,
         vote_id=vote.id,
-        title=get_motion(vote.motion_id).title,
+        title=motion.title,
+        corrected_title=motion.corrected_title,
+        title_corrected_on=motion.title_corrected_on,
         outcome=verdict.outcome,
         result=result,
         result_hash=sha256_hex(result.encode()),

@@ -60,7 +60,7 @@ def tell(vote: Vote, readers: Iterable[Reader], key: str, write: Writer, invited
     roles = dict(readers)
     # Reversed, so that the first invitation of a person is the one that stays.
     invitations = {user: post for post, user in reversed(list(invited)) if user not in roles}
-    question = get_motion(vote.motion_id).title
+    question = get_motion(vote.motion_id).shown_title
     guarded = bool(invitations) and is_guarded(vote)
     for user in [*roles, *invitations]:
         invitation = invitations.get(user)

@@ -97,7 +97,9 @@ def repeat_proposal(
     # Without the lines of figures, which are written anew from the subjects.
     words = split(motion.text).words
     subjects = subjects_of(motion.id)
-    new_motion = draft_motion(actor, title=motion.title, text=words, mover=mover, subjects=subjects, follows=motion)
+    new_motion = draft_motion(
+        actor, title=motion.shown_title, text=words, mover=mover, subjects=subjects, follows=motion
+    )
     # A drafted by-law, or an application for membership, that the old vote was about now waits for the new one.
     renew_draft(actor, motion.id, new_motion.id)
     vote = prepare_vote(actor, new_motion, profile, follows=follows)

@@ -210,7 +210,7 @@ def _queue_reminder(reminder: Reminder, elector: Elector, post: Appointment, use
 def _title_for(vote: Vote, motion: Motion, post: Appointment) -> str:
     if vote.confidential and post.awaits:
         return str(_("Vote %(number)s", number=vote.id))
-    return motion.title
+    return motion.shown_title
 
 
 def _first_words(motion: Motion) -> str:

@@ -47,7 +47,7 @@ def list_votes_of_body(body_id: int, taken: Select[int], since: datetime) -> Seq
     ``taken``: keys of those that are left out, as are all that closed before ``since``.
     """
     statement = (
-        select(Vote.id, Motion.title)
+        select(Vote.id, Motion.shown_title.label("title"))
         .join(Motion, Motion.id == Vote.motion_id)
         .where(Vote.body_id == body_id, ~in_state(VoteState.WITHDRAWN), Vote.id.not_in(taken))
         .where(or_(Vote.closes_at.is_(None), Vote.closes_at >= since), ~Vote.recorded)

@@ -125,12 +125,14 @@ def votes_statement(actor: Actor, chosen: VoteFilter) -> Select[*tuple[Any, ...]
         select(
             Vote,
             Vote.id.label("key"),
-            Motion.title.label("title"),
+            Motion.shown_title.label("title"),
             Body.name.label("body_name"),
             Decision.outcome.label("outcome"),
             Decision.number.label("number"),
             Elector,
             func.coalesce(Ballot.cast_at, OptionBallot.cast_at, BallotReceipt.cast_at).label("ballot_at"),
+            Motion.title.label("original_title"),
+            Motion.title_corrected_on,
         )
         .join(Motion, Motion.id == Vote.motion_id)
         .join(Body, Body.id == Vote.body_id)
@@ -143,7 +145,7 @@ def votes_statement(actor: Actor, chosen: VoteFilter) -> Select[*tuple[Any, ...]
         .order_by(Vote.id.desc())
     )
     if chosen.text:
-        statement = statement.where(holds_text(chosen.text, Motion.title))
+        statement = statement.where(holds_text(chosen.text, Motion.title, Motion.shown_title))
     if chosen.view == "open":
         statement = statement.where(in_state(VoteState.OPEN))
     elif chosen.view == "prepared":

@@ -30,7 +30,14 @@ def list_open(actor: Actor, most: int) -> Sequence[Row[*tuple[Any, ...]]]:
 def _select_open(actor: Actor, most: int) -> Select[*tuple[Any, ...]]:
     has_voted = exists().where(Elector.vote_id == Vote.id, is_listed_elector(actor), TOOK_PART).label("has_voted")
     return (
-        select(Vote.id, Motion.title, Vote.closes_at, Vote.rule, has_voted, func.count().over().label("open_votes"))
+        select(
+            Vote.id,
+            Motion.shown_title.label("title"),
+            Vote.closes_at,
+            Vote.rule,
+            has_voted,
+            func.count().over().label("open_votes"),
+        )
         .join(Motion, Motion.id == Vote.motion_id)
         .join(Body, Body.id == Vote.body_id)
         .where(visible_to(actor), in_state(VoteState.OPEN), Vote.room.is_(None))

@@ -45,7 +45,7 @@ def list_closings(members: Collection[int], seats: Collection[int]) -> Sequence[
         Elector.seat_id.in_(seats),
     )
     statement = (
-        select(Vote, Motion.title, Elector.label)
+        select(Vote, Motion.shown_title.label("title"), Elector.label)
         .join(Motion, Motion.id == Vote.motion_id)
         .join(Elector, Elector.vote_id == Vote.id)
         .where(mine, Elector.entitled.is_(True), Elector.recused.is_(False), Vote.closes_at > now)
