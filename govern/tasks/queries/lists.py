@@ -31,7 +31,7 @@ from govern.tasks.queries.access import (
 from govern.tasks.queries.goals import awaits_judgement
 from govern.tasks.queries.leavers import is_taken_over
 from govern.tasks.queries.tasks import OWNER, Show, conditions_of, matches, select_with_owner, stands_once
-from govern.tasks.rules import SECRETARIAT, TO_DO, Owner, TaskState, answers_for
+from govern.tasks.rules import SECRETARIAT, TO_DO, Owner, TaskState, answers_for, may_read_all_tasks
 
 MOST_MEETINGS = 50
 PARENT = aliased(Task, name="parent")
@@ -171,6 +171,10 @@ def _filter_conditions(
         conditions = [or_(*conditions, waits)]
     if wanted.mine:
         conditions.append(or_(is_owned_by(actor), waits))
+        if actor.other_roles and any(may_read_all_tasks(role) for role in actor.each_role):
+            # A task that a conflict keeps from a seat does not become the reader's own because an office may read it.
+            own = [or_(is_owned_by(role), _needs_role(role, today)) & is_readable_by(role) for role in actor.each_role]
+            conditions.append(or_(*own))
     elif wanted.each_owner:
         conditions.append(or_(Task.circle == "", and_(~is_followed_by(actor), ~has_part_for(actor))))
     elif wanted.owner is None:
