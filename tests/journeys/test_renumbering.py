@@ -58,7 +58,7 @@ def test_an_amendment_survives_renumbering(house, visitor):
     # There are two points "2." by now. The secretariat numbers them 1 to 4, and gives notice of that text.
     page = petra.goto(f"{vote}/edit")
     words = [CONSENT, "Staff are trained every year.", RECORD, LOG]
-    petra.press("Change the text", role="link")
+    petra.press("Edit the text", role="link")
     page.get_by_label("Text above the lines").fill(numbered(*words))
     petra.press("Save", exact=True)
     assert "Give notice again" in page.locator(".messages").inner_text()

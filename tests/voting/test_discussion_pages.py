@@ -76,7 +76,7 @@ def test_a_member_comments_and_the_secretariat_answers(lite_app, house):
     told = member.get(f"/votes/{key}/discussion").text
     assert "Rejected" in told
     assert "The staff is too small." in told
-    assert "Change your comment" not in told
+    assert "Edit your comment" not in told
 
 
 def test_whoever_edits_an_announced_vote_reads_first_what_a_change_costs(lite_app, house):

@@ -17,7 +17,7 @@ def store_request(move: StepInProgress, step: Step, given: Mapping[str, Any]) ->
     case = move.case
     if case.asked_step is not None:
         raise RuleBrokenError(
-            _("Another request is waiting for a second person. It must be confirmed or turned down first.")
+            _("Another request is waiting for a second person. It must be answered or withdrawn first.")
         )
     case.asked_step = step
     case.asked_by = move.author.user_id

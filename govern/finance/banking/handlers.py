@@ -25,7 +25,7 @@ def follow_withdrawn(actor: Actor, payment: Payment, on: date, reason: str) -> N
     payments = [booking.payment for booking in list_bookings(line) if booking.payment]
     if len(payments) > 1:
         # A line is reopened as a whole, which would also take back the payments of the other members.
-        raise RuleBrokenError(_("This payment is one of several in a bank transaction. Undo its entry under Bank."))
+        raise RuleBrokenError(_("This payment is one of several in a bank transaction. Reverse its entry under Bank."))
     take_back(actor, line, reason=reason)
 
 

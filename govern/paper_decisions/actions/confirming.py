@@ -69,7 +69,7 @@ def _adopt_draft(actor: Actor, entry: PaperDecision, rules: Sequence[RuleProfile
     kind = get_draft_kind(entry.draft_kind)
     if kind.describe(entry.draft_id) != (entry.title, entry.text):
         raise RuleBrokenError(
-            _("The draft has changed since this was entered. Discard this record and enter it again.")
+            _("The draft has changed since this was entered. Withdraw this record and enter it again.")
         )
     kind.check(entry)
     motion = kind.adopt(actor, entry)

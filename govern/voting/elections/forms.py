@@ -78,7 +78,9 @@ class ContestForm(EditForm):
         ],
         default=Order.FIXED.value,
     )
-    public_input = StringField(_l("Public input for drawing lots"), validators=[Length(max=LONGEST_TITLE)])
+    public_input = StringField(
+        _l("Public input: words or numbers used to draw lots"), validators=[Length(max=LONGEST_TITLE)]
+    )
     options: "FieldList[Any]"
 
     @property

@@ -277,7 +277,7 @@ def _link_recorded_return(actor: Actor, row: LineRow, payment: Payment, reason: 
         raise RuleBrokenError(
             _(
                 "This amount includes charges, but the charges for this return are matched to a separate "
-                "transaction on %(day)s. Undo that first, in Bank > Booked transactions.",
+                "transaction on %(day)s. Reverse that first, in Bank > Booked transactions.",
                 day=load_row(other_line_id).movement.booked_on,
             )
         )

@@ -233,7 +233,7 @@ def undo_import(actor: Actor, run: BankImport) -> None:
     booked = select(func.count()).where(LineBooking.line_id.in_(lines), LineBooking.undone_at.is_(None))
     if count := db.session.scalars(booked).one():
         raise RuleBrokenError(
-            _("Booked transactions in this import: %(count)s. Undo their entries first.", count=count)
+            _("Booked transactions in this import: %(count)s. Reverse their entries first.", count=count)
         )
     later = _find_relying_import(run)
     if later is not None:

@@ -39,7 +39,9 @@ def take_back(actor: Actor, line: BankLine, *, reason: str = "") -> None:
         LineBooking.undone_at.is_(None),
     )
     if db.session.scalar(returns.limit(1)):
-        raise RuleBrokenError(_("The bank has returned a payment in this transaction, so its entry cannot be undone."))
+        raise RuleBrokenError(
+            _("The bank has returned a payment in this transaction, so its entry cannot be reversed.")
+        )
     # Reversing a refund calls the bank back to reopen its line, so the bookings are marked as undone first.
     for booking in bookings:
         booking.undone_at = clock.now()

@@ -31,8 +31,8 @@ class Misread:
     @property
     def warning(self) -> str:
         return _(
-            "%(meant)s dated %(day)s was imported from %(file)s as %(stored)s dated %(stored_day)s. "
-            "Undo its entry and that import, then import the file again.",
+            "A transaction in %(file)s was read wrongly. It is %(meant)s on %(day)s, but was imported as "
+            "%(stored)s on %(stored_day)s. Reverse its entry, undo that import, then import the file again.",
             meant=Money(self.meant.amount_minor, self.movement.currency),
             day=self.meant.day,
             file=self.file,

@@ -267,7 +267,7 @@ def _warning_of_turned(account: BankAccount, entry: Entry) -> str:
     payment = entry.details[0]
     return _(
         "%(meant)s dated %(day)s (%(text)s) was previously imported as %(stored)s, and will not "
-        "be added again. If this file is correct, undo that entry and that import, then import "
+        "be added again. If this file is correct, reverse that entry and undo that import, then import "
         "this file again.",
         meant=Money(entry.amount_minor, account.currency),
         day=entry.date,

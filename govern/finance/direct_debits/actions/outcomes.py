@@ -235,7 +235,7 @@ def _check_not_collected_again(debit: Debit) -> None:
     if other and other.payment_id:
         raise RuleBrokenError(
             _(
-                "You cannot undo this, because batch %(message)s has collected the amount again. If the member "
+                "You cannot reverse this, because batch %(message)s has collected the amount again. If the member "
                 "has paid twice, record the first payment manually.",
                 message=other.batch.message,
             )

@@ -19,7 +19,7 @@ from govern.services.audit.actions import record
 def check_restorable(payment: Payment) -> None:
     """Refuse to undo a return if that would change closed books, or how much of a debt was lost."""
     if payment.reversed_on and first_bookable_day(payment.reversed_on) != payment.reversed_on:
-        raise RuleBrokenError(_("This return is in a closed period, so you cannot undo it."))
+        raise RuleBrokenError(_("This return is in a closed period, so you cannot reverse it."))
     if find_debtor(payment.member_id):
         raise RuleBrokenError(_("This member has a debt that was written off. Reverse the write-off first."))
 

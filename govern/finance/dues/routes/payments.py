@@ -236,7 +236,7 @@ def reverse_movement(movement: AccountMovement) -> Response:
             "The money will then go towards unpaid invoices or be held as credit, and the debt will "
             "count as a loss again."
         )
-    return _movement_page(form, member, title=title, lead=lead, submit=_("Take back"), effect=_undoing(movement))
+    return _movement_page(form, member, title=title, lead=lead, submit=_("Reverse"), effect=_undoing(movement))
 
 
 def _undoing(movement: AccountMovement) -> Effect | None:

@@ -145,7 +145,7 @@ def reverse_by_hand(actor: Actor, entry: Entry, *, booked_on: date, reason: str,
     # Only entries by hand have a voucher. Reversing any other would set the books apart from invoices and payments.
     if find_voucher(entry) is None:
         raise RuleBrokenError(
-            _("This is not a manual entry. Undo the invoice, payment or bank transaction that created it.")
+            _("This is not a manual entry. Reverse the invoice, payment or bank transaction that created it.")
         )
     if find_reversal(entry) is not None:
         raise RuleBrokenError(_("This entry has already been reversed."))

@@ -75,7 +75,7 @@ def points_of_books(last_on: date) -> list[ClosingPoint]:
     unposted, closed_periods, total, opening_legs = db.session.execute(counts).one()
     points = [
         ClosingPoint(_("Every entry has been posted."), holds=unposted == 0, blocking=True),
-        ClosingPoint(_("The trial balance is 0."), holds=total == 0, blocking=True),
+        ClosingPoint(_("Total debits equal total credits."), holds=total == 0, blocking=True),
     ]
     if closed_periods:
         # Opening balances cannot be booked any more, so asking for them would not help.
