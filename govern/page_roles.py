@@ -10,6 +10,7 @@ from typing import Any
 from govern.finance.ledger.rules.access import may_read_books
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings.rules.access import chairs_meeting
+from govern.meetings.rules.lifecycle import MinutesState
 from govern.people.bodies.rules import BodyKind
 from govern.services.attachments.rules.places import may_change_papers
 from govern.tasks import rules as task_rules
@@ -77,6 +78,11 @@ def _chairs_vote(role: Actor, subject: Any) -> bool:
     return vote is not None and vote.state is not VoteState.OPEN and may_declare_result(role, vote)
 
 
+def _takes_part(role: Actor, subject: Any) -> bool:
+    """A voter has something to do in a meeting until its minutes are approved."""
+    return _voter(role, subject) and subject.minutes_state is not MinutesState.APPROVED
+
+
 def _chairs_meeting(role: Actor, subject: Any) -> bool:
     meeting = _head_of(subject)
     return meeting is not None and chairs_meeting(role, meeting)
@@ -100,7 +106,7 @@ def _drafts(role: Actor, standard: Any) -> bool:
 
 KEEPERS = (_staff, _auditor)
 OF_VOTES = (_voter, _chairs_vote, *KEEPERS)
-OF_MEETINGS = (_voter, _chairs_meeting, *KEEPERS)
+OF_MEETINGS = (_takes_part, _chairs_meeting, *KEEPERS)
 OF_MONEY = (_staff, may_read_books)
 OF_LISTS = (_staff,)
 """A list covers all roles anyway. The secretariat has buttons on it."""

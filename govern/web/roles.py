@@ -5,7 +5,7 @@ then any other that may open it. If another role has a part too, the page asks "
 """
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import Any
 
 from flask import current_app, g, request
@@ -14,7 +14,16 @@ from flask_login import current_user
 from govern.kernel.actor import Actor, Capacity, under
 from govern.kernel.errors import NotAllowedError, NotFoundError
 from govern.web import acting
-from govern.web.navigation import Frame, HasPart, NavItem
+from govern.web.navigation import Frame, HasPart
+
+
+@dataclass(frozen=True, slots=True)
+class RoleChoice:
+    """One answer to "For whom?": a link to the same page in that role."""
+
+    label: str
+    href: str
+    current: bool
 
 
 def open_in_best_role(show: Callable[[], Any], allowed: Sequence[Actor], objects: Sequence[Any]) -> Any:
@@ -49,8 +58,11 @@ def _list_roles_with_part(allowed: Sequence[Actor], tests: Sequence[HasPart], su
     found: list[Actor] = []
     for has_part in tests:
         found += [role for role in allowed if role not in found and has_part(role, subject)]
-    # The person's own choice stands as long as it has a part.
-    return sorted(found, key=lambda role: role != current_user.roles[0])
+    main_role: Actor = current_user.roles[0]
+    # The main role stands as long as it has a part, except that a chair who is a delegate must not miss a ballot.
+    if main_role.capacity is not Capacity.SEAT:
+        found.sort(key=lambda role: role != main_role)
+    return found
 
 
 def _take(role: Actor) -> None:
@@ -74,11 +86,11 @@ def cover_all_roles() -> None:
         acting.stop_naming_in_links()
 
 
-def list_choices() -> list[NavItem]:
+def list_choices() -> list[RoleChoice]:
     """Return the links that open this page in each role that has a part in it; none if there is no choice."""
     me: Actor = current_user.actor
     labels = {role.capacity_key: role.label for role in [me, *g.get("roles_with_part", ())]}
     if len(labels) == 1:
         return []
     here = request.script_root + request.full_path.rstrip("?")
-    return [NavItem(labels[key], "", under(here, key), current=key == me.capacity_key) for key in sorted(labels)]
+    return [RoleChoice(labels[key], under(here, key), current=key == me.capacity_key) for key in sorted(labels)]

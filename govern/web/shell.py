@@ -40,7 +40,7 @@ class Shell:
     initials: str = ""
     capacity_label: str | None = None
     role_labels: Sequence[str] = ()
-    role_choices: Sequence[NavItem] = ()
+    role_choices: Sequence[roles.RoleChoice] = ()
     nav: Sequence[NavItem] = ()
     beside: Sequence[NavItem] = ()
     counted_here: NavItem | None = None

@@ -227,11 +227,11 @@ def test_flashes_stay_until_they_are_dismissed(render):
     assert "data-dismiss" in html
 
 
-def test_the_frame_names_all_roles_and_signs_out_by_post(render):
+def test_the_frame_counts_the_roles_and_signs_out_by_post(render):
     frame = shell_with(role_labels=["Member 1", "Board"], links={"sign_out": "/out"})
     html = render("errors/error.html", code=404, title="T", message="", shell=frame)
     check_html(html)
-    assert "Member 1 · Board" in html
+    assert "2 roles" in html
     assert re.search(r'<form method="post" action="/out"', html)
 
 
