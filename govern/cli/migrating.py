@@ -52,6 +52,7 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
     """
     from govern.finance.banking.queries.misread import check_misread
     from govern.finance.dues.actions.upgrading import carry_over
+    from govern.finance.invoices.actions.billing import follow_cluster_name
     from govern.overview.handlers.search_texts import renew_search_texts
     from govern.services.audit.actions import note_keys, record, replace_keys
     from govern.services.audit.handlers import enter_as_found
@@ -90,6 +91,8 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
             record(COMMAND_LINE, "triggers.restored", "cluster", 1, after={"triggers": restored})
             notes.append(f"These triggers were missing or changed, and are restored: {', '.join(restored)}.")
         fix_earlier_documents()
+        if follow_cluster_name(COMMAND_LINE):
+            notes.append("New invoices now bear the name in Settings > Profile. To use another, open Dues > Billing.")
         was_upgraded = there not in {None, needed}
         if was_upgraded:
             notes += check_misread().notes

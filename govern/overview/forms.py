@@ -11,6 +11,7 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from wtforms.validators import InputRequired, Length, NumberRange, Optional, ValidationError
 
 from govern.people.members.rules.status import MemberStatus
+from govern.services.cluster.rules.settings import HIGHEST_NUMBER
 from govern.voting.votes.rules.decisions import ActKind
 from govern.web.forms import EditForm, Required
 
@@ -81,9 +82,6 @@ class LeavingForm(FlaskForm):
 class EndForm(FlaskForm):
     effective_on = DateField(_l("From"), validators=[Required()])
     reason = TextAreaField(_l("Reason"), validators=[Required(), Length(max=LONGEST_REASON)])
-
-
-HIGHEST_NUMBER = 99_999
 
 
 class NumberingForm(EditForm):

@@ -3,6 +3,7 @@
 from flask import Flask
 from sqlalchemy import exists, select
 
+from govern.finance.invoices.actions.billing import follow_cluster_name
 from govern.finance.invoices.actions.sending import ENCLOSURE
 from govern.finance.invoices.handlers.papers import INVOICES_ZIP, draft_wordings, invoice_enclosure, invoices_zip
 from govern.finance.invoices.models import Billing, Invoice
@@ -10,6 +11,7 @@ from govern.finance.invoices.queries.invariants import CHECKS
 from govern.finance.invoices.routes import bp
 from govern.finance.invoices.rules.claims import DOCUMENT, OPENING
 from govern.services.audit.signals import checks
+from govern.services.cluster.signals import renamed
 from govern.services.documents.signals import DocumentKind, kinds
 from govern.services.files.rules.exports import Maker
 from govern.services.files.signals import makers
@@ -25,3 +27,4 @@ def register(app: Flask) -> None:
     kinds.fill(app, {DOCUMENT: DocumentKind(draft_wordings, issued)})
     enclosures.fill(app, {ENCLOSURE: invoice_enclosure})
     checks.connect(app, *CHECKS)
+    renamed.connect(app, follow_cluster_name)

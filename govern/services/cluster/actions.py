@@ -98,6 +98,8 @@ def change_profile(  # noqa: PLR0913 - one keyword per field of the profile
     db.session.flush()
     if after:
         record(actor, "cluster.changed", "cluster", cluster.id, before=before, after=after)
+    if "name" in after:
+        signals.renamed.send(actor)
 
 
 def choose_extras(actor: Actor, extras: Iterable[Extra]) -> None:

@@ -7,7 +7,8 @@ from typing import Any
 from sqlalchemy import ColumnElement
 
 from govern.config import Settings
-from govern.hooks import KeyedSlot, Slot
+from govern.hooks import KeyedSlot, Signal, Slot
+from govern.kernel.actor import Actor
 from govern.services.cluster.rules.settings import Extra
 
 server_signs: Slot[Callable[[Settings], Sequence[Any]]] = Slot()
@@ -20,3 +21,5 @@ extra_data: KeyedSlot[Extra, ColumnElement[bool]] = KeyedSlot()
 """For each extra of this installation the condition that it has data."""
 next_setup_page: Slot[Callable[[str], str | None]] = Slot()
 """Returns where to go on after saving this step of setting up, or None for somebody who is not setting up."""
+renamed: Signal[[Actor], object] = Signal()
+"""The cluster has a new name, and the log says so."""

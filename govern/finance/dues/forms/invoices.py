@@ -6,13 +6,14 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
 from flask_wtf.file import FileField
-from wtforms import DateField, HiddenField, StringField, TextAreaField
-from wtforms.validators import InputRequired, Length
+from wtforms import DateField, HiddenField, IntegerField, StringField, TextAreaField
+from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
 from govern.finance.dues.forms.fields import until_today
 from govern.finance.invoices.forms import SenderForm
 from govern.finance.ledger.forms import OnceForm
 from govern.kernel.errors import InputError
+from govern.services.cluster.rules.settings import HIGHEST_NUMBER
 from govern.tables.days import read_day
 from govern.web.amounts import minor_typed
 from govern.web.forms import Required, text_value
@@ -44,7 +45,13 @@ class IssueForm(OnceForm):
     issued_on = DateField(_l("Issue date"), [Required(), until_today])
 
 
-class FirstIssueForm(IssueForm, SenderForm):
+class YearIssueForm(IssueForm):
+    """The day on which a year is billed and, while Govern does not know it, the number from which it goes on."""
+
+    last_number = IntegerField(_l("Last invoice number"), [Optional(), NumberRange(0, HIGHEST_NUMBER)])
+
+
+class FirstIssueForm(YearIssueForm, SenderForm):
     """The same, and who bills, while nobody has said it."""
 
 

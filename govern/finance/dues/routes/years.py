@@ -15,7 +15,7 @@ from wtforms import StringField
 from govern.finance.dues.actions import tariffs as tariffs_actions
 from govern.finance.dues.actions.declarations import record_missing
 from govern.finance.dues.actions.tariffs import renew_unbilled
-from govern.finance.dues.forms.invoices import FirstIssueForm, IssueForm
+from govern.finance.dues.forms.invoices import FirstIssueForm, YearIssueForm
 from govern.finance.dues.handlers.runs import YEARS_BILLS, YEARS_MAIL, YEARS_RUN
 from govern.finance.dues.models import Assessment
 from govern.finance.dues.queries.declarations import list_drafts
@@ -27,6 +27,7 @@ from govern.finance.dues.queries.years import FiscalYear, get_year, list_no_long
 from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.rules.access import may_manage_dues, may_read_ledger, may_read_tariffs
 from govern.finance.invoices.actions.billing import set_billing
+from govern.finance.invoices.actions.numbering import confirm_numbering
 from govern.finance.invoices.handlers.papers import INVOICES_ZIP
 from govern.finance.invoices.queries.invoices import count_issued
 from govern.finance.invoices.queries.numbering import awaits_numbering, check_numbering
@@ -90,7 +91,7 @@ def _year_page(fiscal_year: FiscalYear, form: FlaskForm, figures: FlaskForm | No
         asks_earlier=not is_answered and may_be_billed_earlier(fiscal_year.year),
         numbering_year=today_here().year if awaits_numbering(today_here().year) else None,
         form=form,
-        issue=form if isinstance(form, IssueForm) or fiscal_year.missing else _issue_form(formdata=None),
+        issue=form if isinstance(form, YearIssueForm) or fiscal_year.missing else _issue_form(formdata=None),
         figures=figures or _figures_form(fiscal_year, formdata=None, data=proposed),
         found=fiscal_year,
         no_longer_billed=list_no_longer_billed(fiscal_year.year) if fiscal_year.waiting else [],
@@ -119,10 +120,10 @@ def _list_by_post(year: FiscalYear) -> list[str]:
     return [name for key, name in names.items() if not contacts.get(key)]
 
 
-def _issue_form(**given: Any) -> IssueForm:
+def _issue_form(**given: Any) -> YearIssueForm:
     """Return the form for the day of issue. While invoices could not say who bills and how to pay, it asks that too."""
     sender = sender_on(today_here())
-    form = IssueForm(**given) if may_be_paid(sender) else FirstIssueForm(**given)
+    form = YearIssueForm(**given) if may_be_paid(sender) else FirstIssueForm(**given)
     form.issued_on.data = form.issued_on.data or today_here()
     if isinstance(form, FirstIssueForm) and not form.is_submitted():
         form.fill(replace(sender, country=sender.country or country_of_zone(get_cluster().zone)))
@@ -161,7 +162,7 @@ def bill(year: FiscalYear) -> Response:
     return _in_background(year, form, lambda: _bill(year, form))
 
 
-def _bill(year: FiscalYear, form: IssueForm) -> ExportJob:
+def _bill(year: FiscalYear, form: YearIssueForm) -> ExportJob:
     """Calculate everybody's dues for the year, and start the background job that issues and mails the invoices."""
     # Afterwards the user returns to the year's page if members without an address need their invoice by post.
     back = url_for("dues.year", year_id=year.year) if _list_by_post(year) else url_for("dues.index", year=year.year)
@@ -170,7 +171,7 @@ def _bill(year: FiscalYear, form: IssueForm) -> ExportJob:
     return export
 
 
-def _start(year: FiscalYear, form: IssueForm, kind: str, *, total: int, back: str) -> ExportJob:
+def _start(year: FiscalYear, form: YearIssueForm, kind: str, *, total: int, back: str) -> ExportJob:
     """Start the background job of this ``kind`` that issues the year's invoices, and return it.
 
     What would make it fail is refused first. ``total`` is for its progress bar, ``back`` the page to return to.
@@ -178,6 +179,7 @@ def _start(year: FiscalYear, form: IssueForm, kind: str, *, total: int, back: st
     if isinstance(form, FirstIssueForm):
         set_billing(actor(), form.read(sender_on(today_here())), from_day=today_here())
     check_payable(sender_on(date_value(form.issued_on)))
+    _continue_numbers(form)
     check_numbering(date_value(form.issued_on).year)
     check_open(date_value(form.issued_on), closed_through())
     # Figures or reliefs may have changed since the dues were calculated.
@@ -185,6 +187,18 @@ def _start(year: FiscalYear, form: IssueForm, kind: str, *, total: int, back: st
     arguments = {"year": year.year, "issued_on": date_value(form.issued_on).isoformat()}
     title = messages.gettext("Invoices for %(year)s", year=str(year.year))
     return start_export(actor(), kind, title, arguments=arguments, total=total, back=back, for_staff=True)
+
+
+def _continue_numbers(form: YearIssueForm) -> None:
+    """Take this year's last invoice number from the form, unless somebody has given it meanwhile."""
+    this_year = today_here().year
+    if not awaits_numbering(this_year):
+        return
+    if form.last_number.data is not None:
+        confirm_numbering(actor(), this_year, form.last_number.data)
+    elif form.last_number.raw_data:
+        # A form without the field gets the link of ``check_numbering``. Here that would lead away from the typing.
+        raise InputError(messages.gettext("Enter your last invoice number, or 0 if there is none."))
 
 
 @bp.post("/years/<int:year_id>/open")

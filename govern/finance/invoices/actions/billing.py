@@ -7,6 +7,7 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.finance.invoices.models import Billing
+from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.invoices.rules.claims import DOCUMENT
 from govern.finance.invoices.rules.sender import Sender, check_sender, checked_bic, compact, split_account
 from govern.finance.invoices.rules.tax import TAXED
@@ -14,6 +15,8 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.countries import country_code
 from govern.services.audit.actions import record
+from govern.services.audit.queries.payloads import read_payloads
+from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.documents.actions.fixing import fix_documents
 from govern.services.documents.queries.issued import list_unfixed
 
@@ -35,6 +38,10 @@ def set_billing(actor: Actor, sender: Sender, *, from_day: date) -> Billing:
         creditor_id=compact(sender.creditor_id),
     )
     check_sender(clean)
+    return _store(actor, clean, from_day)
+
+
+def _store(actor: Actor, clean: Sender, from_day: date) -> Billing:
     is_first = db.session.scalar(select(Billing.id).limit(1)) is None
     row = db.session.scalar(select(Billing).where(Billing.valid_from == from_day)) or Billing(valid_from=from_day)
     for name, value in asdict(clean).items():
@@ -47,3 +54,27 @@ def set_billing(actor: Actor, sender: Sender, *, from_day: date) -> Billing:
         # Imported invoices have waited for their sender.
         fix_documents(DOCUMENT, list_unfixed(DOCUMENT))
     return row
+
+
+def follow_cluster_name(actor: Actor) -> bool:
+    """Put the cluster's name on invoices from today, if they bear an earlier name of it; return whether they did."""
+    if not _is_name_outdated():
+        return False
+    today = today_here()
+    _store(actor, replace(sender_on(today), seller=get_cluster().name), today)
+    return True
+
+
+def _is_name_outdated() -> bool:
+    """Tell from the log whether the name on invoices was the profile's when that changed, and was not entered since."""
+    seller = None
+    is_copy = False
+    for entry in read_payloads(("billing.set", "cluster.changed")):
+        before = entry["with"].get("before") or {}
+        after = entry["with"]["after"]
+        if "seller" in after and after["seller"] != seller:
+            seller = after["seller"]
+            is_copy = False
+        elif "name" in before and before["name"] == seller:
+            is_copy = True
+    return is_copy and seller != get_cluster().name

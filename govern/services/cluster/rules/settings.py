@@ -9,6 +9,9 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.writing import KILOBYTE
 
+HIGHEST_NUMBER = 99_999
+"""The highest number of an invoice or a decision from which a year can be continued."""
+
 
 class Extra(StrEnum):
     """A part of Govern that a small cluster does without. It shows nowhere until it is switched on or has data."""
