@@ -201,6 +201,7 @@ class EditTaskForm(EditForm):
     detail = TextAreaField(_l("Details"), validators=[Length(max=LONGEST)])
     due_on = DayToCome(_l("Due"), validators=[Required()], may_pass=True)
     person = SelectField(_l("Person"), default="")
+    months = SelectField(_l("Repeat"), choices=[SelectChoice(str(key), name) for key, name in REPEATS.items()])
     reach = RadioField(
         _l("What to change"),
         choices=[SelectChoice("one", _l("Only this task")), SelectChoice("onward", _l("This task and all later ones"))],

@@ -307,6 +307,20 @@ def occurrence_due_on(series: StoredSeries, number: int) -> date:
     return add_months(series.anchor_on, (number - series.anchor_number) * series.months)
 
 
+def anchor_for(series: StoredSeries, last_number: int, months: int, today: date) -> tuple[date, int]:
+    """Return the anchor's day and number for a series that repeats every ``months`` after its last occurrence."""
+    offset = (last_number - series.anchor_number) * series.months
+    # A yearly task that becomes monthly must not be given again for the months that have passed.
+    while add_months(series.anchor_on, offset + months) < today:
+        offset += months
+    # An anchor in a shorter month would lose the 31st for good, so an earlier one is taken where there is one.
+    for steps_back in range(4):
+        day = add_months(series.anchor_on, offset - steps_back * months)
+        if day.day == series.anchor_on.day:
+            return day, last_number - steps_back
+    return add_months(series.anchor_on, offset), last_number
+
+
 def occurrence_given_on(series: StoredSeries, number: int) -> date:
     """Return the day on which an occurrence is given: the first of the month that ends on its due day."""
     month_before = add_months(series.anchor_on, (number - series.anchor_number) * series.months - 1)

@@ -47,7 +47,7 @@ def give_task(
         task.circle_name = in_cluster_language(dict(list_circles(today))[terms.circle])
     if terms.months:
         check_series_day(task.due_on, today)
-        _begin_series(task, terms.months)
+        begin_series(task, terms.months)
     store_with_parts(actor, task, shares)
     return task
 
@@ -62,7 +62,7 @@ def check_person(task: Task, person_id: int | None) -> None:
         raise RuleBrokenError(_("This person has a conflict of interest in this matter. Choose somebody else."))
 
 
-def _begin_series(task: Task, months: int) -> None:
+def begin_series(task: Task, months: int) -> None:
     series = TaskSeries(
         title=task.title,
         detail=task.detail,

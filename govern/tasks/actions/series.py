@@ -10,13 +10,24 @@ from govern.people.members.queries.mergers import list_heirs
 from govern.people.members.queries.register import list_roll
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
-from govern.tasks.actions.giving import store_with_parts
+from govern.tasks.actions.giving import begin_series, store_with_parts
 from govern.tasks.actions.tasks import add_history, end_series
 from govern.tasks.mails import letters
 from govern.tasks.models import Task, TaskSeries
+from govern.tasks.queries.goals import find_goal
 from govern.tasks.queries.owners import list_people_of, name_of
 from govern.tasks.queries.shared import find_running_series, get_occurrence, list_shares
-from govern.tasks.rules import Owner, may_manage_task, occurrence_due_on, occurrence_given_on, owner_of
+from govern.tasks.rules import (
+    Owner,
+    TaskState,
+    anchor_for,
+    check_series_day,
+    is_personal,
+    may_manage_task,
+    occurrence_due_on,
+    occurrence_given_on,
+    owner_of,
+)
 
 
 def catch_up(series: TaskSeries, today: date) -> None:
@@ -94,3 +105,30 @@ def stop_series(actor: Actor, task: Task) -> None:
         raise RuleBrokenError(_("This task does not repeat."))
     catch_up(series, today_here())
     end_series(actor, task)
+
+
+def may_repeat(task: Task) -> bool:
+    """Tell whether its repetition can be set. What Govern itself gives, a part and a goal happen once."""
+    if task.series_id is not None:
+        return find_running_series(task) is not None
+    is_plain = task.parent_id is None and task.source_kind in {"", "agenda_item"} and not is_personal(task)
+    return is_plain and task.state is not TaskState.CANCELLED and find_goal(task.id) is None
+
+
+def change_repetition(actor: Actor, task: Task, months: int) -> None:
+    """Let a task repeat every so many ``months``, or no more with 0. Occurrences that were given keep their days."""
+    today = today_here()
+    series = find_running_series(task)
+    before = series.months if series else 0
+    if months == before:
+        return
+    if series is None:
+        check_series_day(task.due_on, today)
+        begin_series(task, months)
+    elif not months:
+        stop_series(actor, task)
+    else:
+        catch_up(series, today)
+        series.anchor_on, series.anchor_number = anchor_for(series, series.last_number, months, today)
+        series.months = months
+    record(actor, "task.series_edited", "task", task.id, before={"months": before}, after={"months": months})

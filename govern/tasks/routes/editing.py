@@ -11,7 +11,7 @@ from govern.people.accounts.queries.people import get_user
 from govern.services.cluster.queries import today_here
 from govern.tasks import rules
 from govern.tasks.actions.editing import Wording, edit_task, wording_of
-from govern.tasks.actions.series import stop_series
+from govern.tasks.actions.series import change_repetition, may_repeat, stop_series
 from govern.tasks.actions.shared import give_to_unasked, remind_the_rest
 from govern.tasks.forms import EditTaskForm
 from govern.tasks.mails.readers import count_unreached
@@ -43,6 +43,8 @@ def edit(task: Task) -> Response:
     def act() -> None:
         onward = "reach" in form and form.reach.data == "onward"
         edit_task(actor(), task, _read_wording(form, task), onward=onward)
+        if "months" in form:
+            change_repetition(actor(), task, int(form.months.data))
 
     if submitted(form, act, _("Saved.")):
         return redirect(url_for(".show", task_id=task.id), code=303)
@@ -51,14 +53,18 @@ def edit(task: Task) -> Response:
 
 def _edit_form(task: Task) -> EditTaskForm:
     """Return the form with the fields that apply: the words of a part are those of its shared task."""
-    stored = {"obj": task, "person": str(task.person_id or "")}
+    series = find_running_series(task)
+    stored = {"obj": task, "person": str(task.person_id or ""), "months": str(series.months if series else 0)}
     form = prefilled(EditTaskForm, **stored)
     # A day that has passed needs no question if it is the one that the task has.
     form.due_on.meant |= form.due_on.data == task.due_on
     if task.parent_id is not None:
         del form.title, form.detail
-    if find_running_series(task) is None:
+    if series is None:
         del form.reach
+    # The form of earlier releases has no such field, and leaves the repetition as it is.
+    if not may_repeat(task) or (form.is_submitted() and not form.months.raw_data):
+        del form.months
     if task.circle or rules.is_personal(task):
         del form.person
     else:
