@@ -37,7 +37,12 @@ def index() -> Response:
 @bp.get("/<int:circular_id>")
 @allow(rules.may_read_circular, circular=queries.get_circular)
 def show(circular: Circular) -> Response:
-    return page("circulars/show.html", circular=circular, to_whom=name_audience(circular.body))
+    return page(
+        "circulars/show.html",
+        circular=circular,
+        to_whom=name_audience(circular.body),
+        may_write=rules.may_send_circular(actor()),
+    )
 
 
 @bp.route("/new", methods=["GET", "POST"])

@@ -16,7 +16,8 @@ from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import StepMissingError
 from govern.people.members.models import Member
 from govern.services.documents.actions.fixing import fix_earlier_documents
-from tests.support.moving_in import bring_in, faults_of_check, give_last_number, stored, upload
+from tests.support.edits import forms_of, save
+from tests.support.moving_in import bring_in, faults_of_check, give_last_number, mails_after_work, stored, upload
 from tests.support.pages import leads_to, refusal
 
 TODAY = date(2026, 11, 20)
@@ -45,6 +46,22 @@ def test_nothing_is_numbered_until_the_last_number_on_paper_is_known(secretary):
             issue()
     give_last_number(secretary, 24)
     assert (charge(), faults_of_check()) == ("2026-0025", [])
+
+
+@pytest.mark.slow
+def test_the_form_that_bills_a_year_asks_for_the_number_and_keeps_the_typing(secretary):
+    def billing_form(page):
+        return next(form for form in forms_of(page) if form.action.endswith("/bill"))
+
+    adopt_document(SYSTEM, TARIFF, from_year=2026, adopted_by="Assembly")
+    db.session.execute(db.delete(Billing))
+    secretary.post("/set-up/past/moving_in")
+    form = billing_form(secretary.get("/dues/years/2026?earlier=no"))
+    refused = save(secretary, form, address="1 Quay Street", country="PT", iban="DE89370400440532013000")
+    assert "or 0 if there is none" in refusal(refused)
+    assert save(secretary, billing_form(refused), last_number="24").status_code == 303
+    mails_after_work()
+    assert (stored(Invoice)[0].number, sender_on(TODAY).address) == ("2026-0025", "1 Quay Street")
 
 
 def test_the_refusal_leads_to_the_question(secretary):

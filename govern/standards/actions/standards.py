@@ -2,6 +2,8 @@
 
 from collections.abc import Sequence
 
+from sqlalchemy import exists, or_
+
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
@@ -10,6 +12,8 @@ from govern.kernel.texts import plain_words
 from govern.people.bodies.models import Body
 from govern.services.audit.actions import record
 from govern.services.cluster.models import Department
+from govern.services.deletions.actions import delete_unused
+from govern.services.deletions.queries import Deletion
 from govern.standards.models import Edition, Standard, StandardReviewer
 from govern.standards.queries.editions import has_namesake, is_unused, list_reviewer_ids
 from govern.standards.rules.codes import check_code, parts_of
@@ -106,3 +110,16 @@ def code_of(title: str) -> str:
         number += 1
         code = f"{wanted[:9]}{number}"
     return code
+
+
+def deletion_of_edition(edition: Edition) -> Deletion:
+    is_moved = exists().where(
+        Edition.id == edition.id, or_(Edition.motion_id.is_not(None), Edition.adopted_on.is_not(None))
+    )
+    return Deletion(edition, f"{edition.standard.title} {edition.label}", uses=[(_("Votes"), is_moved)])
+
+
+def delete_edition(actor: Actor, edition: Edition) -> None:
+    """Delete a draft that was never moved. The editions in force stay as they are."""
+    delete_unused(deletion_of_edition(edition))
+    record(actor, "edition.deleted", "edition", edition.id, after={"label": edition.label})

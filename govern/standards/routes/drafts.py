@@ -14,6 +14,7 @@ from govern.database import start_writing
 from govern.extensions import db
 from govern.kernel.errors import InputError, NotFoundError, RuleBrokenError
 from govern.services.cluster.queries import today_here
+from govern.services.deletions.routes import deletion_page
 from govern.standards.actions.editions import (
     check_ready,
     draft_edition,
@@ -22,7 +23,7 @@ from govern.standards.actions.editions import (
     revise_edition,
     write_draft,
 )
-from govern.standards.actions.standards import name_standard
+from govern.standards.actions.standards import delete_edition, deletion_of_edition, name_standard
 from govern.standards.forms.editions import EditionForm
 from govern.standards.forms.levels import CHOICE_NAMES, EDIT, REOPEN, PreviewForm
 from govern.standards.forms.paragraphs import ParagraphForm
@@ -465,3 +466,12 @@ def record_adoption(draft: Draft) -> Response:
     if form.validate_on_submit() and accepted(form, act):
         return redirect(url_for("paper_votes.new", kind="standard", draft=draft.edition.id), code=303)
     return draft_page(draft, source=form)
+
+
+@bp.route("/editions/<int:draft_id>/delete", methods=["GET", "POST"])
+@allow(may_draft_standard, draft=get_draft)
+def delete_draft(draft: Draft) -> Response:
+    back = url_for(".show", standard_id=draft.standard.code)
+    deletion = deletion_of_edition(draft.edition)
+    ways_on = [(_("Votes"), url_for("votes.index"))]
+    return deletion_page(deletion, lambda: delete_edition(actor(), draft.edition), back=back, ways_on=ways_on)

@@ -26,6 +26,7 @@ TABLE = {
     "standards.change_law": ("may_record_law_change", OFFICE | {"liaison"}),
     "standards.draft": ("may_draft_standard", OFFICE, {"standard_id": "CARE"}),
     "standards.edition": ("may_draft_standard", OFFICE, DRAFT),
+    "standards.delete_draft": ("may_draft_standard", OFFICE, DRAFT),
     "standards.revise": ("may_draft_standard", OFFICE, DRAFT),
     "standards.set_kind": ("may_draft_standard", OFFICE, DRAFT),
     "standards.write": ("may_draft_standard", OFFICE, DRAFT),

@@ -253,6 +253,17 @@ def _admit(actor: Actor, application: Application, on: date) -> Member:
     return member
 
 
+def change_applicant(actor: Actor, application: Application, *, name: str, contact: str, email: str) -> None:
+    """Put right who applies, until the board is asked. The log gets no contact details, which must stay erasable."""
+    check_state(state_of(application), ApplicationState.RECEIVED, ApplicationState.COMPLETE)
+    before = {"name": application.name}
+    application.name = name
+    application.contact = contact
+    application.email = email
+    db.session.flush()
+    record(actor, "application.changed", "application", application.id, before=before, after={"name": name})
+
+
 def tell_applicant(actor: Actor, application: Application, *, reasons: str, link: str) -> None:
     """Send the answer in writing, with reasons when it is a refusal. The time to appeal runs from today."""
     check_state(state_of(application), ApplicationState.ADMITTED, ApplicationState.REFUSED)

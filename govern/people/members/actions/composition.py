@@ -7,6 +7,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.members import signals
+from govern.people.members.actions.editing import change_and_record
 from govern.people.members.models import Category, CompositionAlert, CompositionMinimum
 from govern.people.members.queries.composition import list_shortfalls
 from govern.people.members.rules.composition import ShortfallAlert
@@ -24,6 +25,10 @@ def add_minimum(actor: Actor, *, label: str, category: Category, least: int, sco
     after = {"label": minimum.label, "category": category.code, "least": least, "scope": minimum.scope}
     record(actor, "minimum.added", "composition_minimum", minimum.id, after=after)
     review_composition(actor)
+
+
+def rename_minimum(actor: Actor, minimum: CompositionMinimum, *, label: str) -> None:
+    change_and_record(actor, "minimum.renamed", minimum, {"label": label})
 
 
 def remove_minimum(actor: Actor, minimum: CompositionMinimum) -> None:

@@ -2,10 +2,12 @@
 
 from sqlalchemy import func, select
 
+from govern.database import find_referred
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.people.members.actions.editing import change_and_record
 from govern.people.members.models import Category, Criterion
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
@@ -25,6 +27,13 @@ def add_criterion(actor: Actor, *, question: str, evidence: str = "", category: 
     db.session.flush()
     after = {"question": criterion.question, "evidence": criterion.evidence, "category": category_code}
     record(actor, "criterion.added", "criterion", criterion.id, after=after)
+
+
+def change_criterion(actor: Actor, criterion: Criterion, *, question: str, evidence: str) -> None:
+    """Reword a question; RuleBrokenError once it was answered, because the answer would then be to another one."""
+    if find_referred(Criterion, [criterion.id]):
+        raise RuleBrokenError(_("An applicant has answered this question. Remove it and add a new one."))
+    change_and_record(actor, "criterion.changed", criterion, {"question": question, "evidence": evidence})
 
 
 def retire_criterion(actor: Actor, criterion: Criterion) -> None:

@@ -27,12 +27,15 @@ STATE_NAMES = {
 FINDING_NAMES = {Finding.OPEN: _l("Not examined"), Finding.MET: _l("Met"), Finding.NOT_MET: _l("Not met")}
 
 
-class ApplicationForm(FlaskForm):
-    """An application. ``application_form_for`` adds a field for each criterion of the category."""
-
+class ApplicantForm(EditForm):
     name = StringField(_l("Organisation"), [Required(), Length(max=LONG)])
     contact = StringField(_l("Contact person"), [Required(), Length(max=LONG)])
     email = StringField(_l("Email address"), [Required(), an_email])
+
+
+class ApplicationForm(ApplicantForm):
+    """An application. ``application_form_for`` adds a field for each criterion of the category."""
+
     # Not on the page: forms from before 0.3.0 send the whole address in it.
     address = TextAreaField(_l("Address"), [Length(max=LONG)])
     street = StringField(_l("Street and number"), [Length(max=LONG)])
@@ -108,9 +111,12 @@ class AppealForm(FlaskForm):
     )
 
 
-class CriterionForm(FlaskForm):
+class QuestionForm(EditForm):
     question = StringField(_l("Question"), [Required(), Length(max=LONG)])
     evidence = StringField(_l("Evidence"), [Length(max=LONG)])
+
+
+class CriterionForm(QuestionForm):
     category = SelectField(_l("Applies to"))
 
     def offer(self, categories: Iterable[Any]) -> "CriterionForm":

@@ -5,7 +5,6 @@ from typing import Any
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import SelectField, StringField
 from wtforms.validators import InputRequired, Length
 
@@ -32,8 +31,11 @@ class CategoryForm(EditForm):
         return self
 
 
-class MinimumForm(FlaskForm):
+class MinimumLabelForm(EditForm):
     label = StringField(_l("Description"), [Required(), Length(max=LONG)])
+
+
+class MinimumForm(MinimumLabelForm):
     category = SelectField(_l("Category"), [Required()])
     scope = StringField(_l("With a licence for"), [Length(max=LONG)])
     least = whole_number_field(_l("At least"), 1, 1000)

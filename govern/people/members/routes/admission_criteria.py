@@ -6,14 +6,15 @@ from werkzeug.wrappers import Response
 
 from govern.people.members.actions import criteria as criteria_actions
 from govern.people.members.actions.criteria import add_criterion
-from govern.people.members.forms.applications import CriterionForm
+from govern.people.members.forms.applications import CriterionForm, QuestionForm
+from govern.people.members.forms.fields import texts_of
 from govern.people.members.models import Criterion
 from govern.people.members.queries.applications import get_criterion, list_criteria
 from govern.people.members.queries.categories import get_category, list_categories
 from govern.people.members.routes.blueprint import bp
 from govern.people.members.rules.access import may_manage_members
 from govern.web.access import actor, allow
-from govern.web.forms import run_and_flash, submitted, text_value
+from govern.web.forms import editing, run_and_flash, submitted, text_value
 from govern.web.pages import page
 
 
@@ -41,3 +42,17 @@ def criteria() -> Response:
 def retire_criterion(criterion: Criterion) -> Response:
     run_and_flash(lambda: criteria_actions.retire_criterion(actor(), criterion), _("Removed."))
     return redirect(url_for("members.criteria"), code=303)
+
+
+@bp.route("/criteria/<int:criterion_id>/edit", methods=["GET", "POST"])
+@allow(may_manage_members, criterion=get_criterion)
+def edit_criterion(criterion: Criterion) -> Response:
+    form = editing(QuestionForm, obj=criterion)
+    back = url_for(".criteria")
+
+    def act() -> None:
+        criteria_actions.change_criterion(actor(), criterion, **texts_of(form, "question", "evidence"))
+
+    if submitted(form, act, _("Saved.")):
+        return redirect(back, code=303)
+    return page("layouts/edit.html", form=form, name=criterion.question, back=back)

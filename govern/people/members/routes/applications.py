@@ -14,10 +14,12 @@ from govern.people.members.forms.applications import (
     STATE_NAMES,
     AnswerForm,
     AppealForm,
+    ApplicantForm,
     ExamineForm,
     application_form_for,
     examination_form_for,
 )
+from govern.people.members.forms.fields import texts_of
 from govern.people.members.models import Application
 from govern.people.members.queries.applications import get_application as load
 from govern.people.members.queries.applications import list_answers, list_applications, list_criteria, list_rivals
@@ -30,7 +32,7 @@ from govern.people.members.rules.access import may_manage_members
 from govern.people.members.rules.admission import Finding, state_of
 from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, attempt, flash_message, submitted, text_value
+from govern.web.forms import PlainForm, attempt, editing, flash_message, submitted, text_value
 from govern.web.pages import page
 
 
@@ -183,3 +185,17 @@ def appeal_application(application: Application) -> Response:
     if submitted(form, act, _("Appeal received")):
         return _at(application.id)
     return page("members/appeal_application.html", form=form, application=application)
+
+
+@bp.route("/applications/<int:application_id>/edit", methods=["GET", "POST"])
+@allow(may_manage_members, application=load)
+def edit_application(application: Application) -> Response:
+    form = editing(ApplicantForm, obj=application)
+    back = url_for(".application", application_id=application.id)
+
+    def act() -> None:
+        actions.change_applicant(actor(), application, **texts_of(form, "name", "contact", "email"))
+
+    if submitted(form, act, _("Saved.")):
+        return redirect(back, code=303)
+    return page("layouts/edit.html", form=form, name=application.name, back=back)

@@ -6,7 +6,7 @@ from werkzeug.wrappers import Response
 
 from govern.people.members.actions import composition as composition_actions
 from govern.people.members.actions.composition import add_minimum
-from govern.people.members.forms.categories import MinimumForm
+from govern.people.members.forms.categories import MinimumForm, MinimumLabelForm
 from govern.people.members.models import CompositionMinimum
 from govern.people.members.queries.categories import get_category, list_categories
 from govern.people.members.queries.composition import get_minimum, list_minima, share_inside
@@ -15,7 +15,7 @@ from govern.people.members.routes.blueprint import bp
 from govern.people.members.rules.access import may_manage_members, may_read_members
 from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, flash_message, int_value, submitted, text_value
+from govern.web.forms import PlainForm, editing, flash_message, int_value, submitted, text_value
 from govern.web.pages import page
 
 
@@ -66,3 +66,17 @@ def remove_minimum(minimum: CompositionMinimum) -> Response:
         composition_actions.remove_minimum(actor(), minimum)
         flash_message(_("Removed."))
     return redirect(url_for("members.composition"), code=303)
+
+
+@bp.route("/composition/<int:minimum_id>/edit", methods=["GET", "POST"])
+@allow(may_manage_members, minimum=get_minimum)
+def edit_minimum(minimum: CompositionMinimum) -> Response:
+    form = editing(MinimumLabelForm, obj=minimum)
+    back = url_for(".composition")
+
+    def act() -> None:
+        composition_actions.rename_minimum(actor(), minimum, label=text_value(form.label))
+
+    if submitted(form, act, _("Saved.")):
+        return redirect(back, code=303)
+    return page("layouts/edit.html", form=form, name=minimum.label, back=back)
