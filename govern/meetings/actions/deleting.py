@@ -1,29 +1,36 @@
-"""Delete a meeting that was never called."""
+"""Delete a meeting that was never called: a draft, or one that was recorded afterwards."""
 
-from sqlalchemy import exists, select
+from sqlalchemy import exists, or_, select, update
 
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
-from govern.meetings.actions.agenda import delete_item
-from govern.meetings.models import AgendaItem, Meeting
+from govern.meetings.models import AgendaItem, Meeting, Proposal
+from govern.services.attachments.actions import forget_place
 from govern.services.audit.actions import record
 from govern.services.deletions.actions import check_unused, delete_unused
 from govern.services.deletions.queries import Deletion
 
-PARTS = ("agenda_item", "item_vote", "item_proposal", "demand")
-"""Proposals and their demands are in nobody's way, but do not go: ``delete_item`` hands them back beforehand."""
+PARTS = ("agenda_item", "item_vote", "minute_version", "attendance", "movement", "item_proposal", "demand")
+"""Proposals and their demands are in nobody's way, but do not go: they are handed back beforehand."""
 
 
 def deletion_of_meeting(meeting: Meeting) -> Deletion:
-    is_called = exists().where(Meeting.id == meeting.id, Meeting.called_at.is_not(None))
-    return Deletion(meeting, meeting.title, PARTS, uses=[(_("The notice that was given"), is_called)])
+    this = exists().where(Meeting.id == meeting.id)
+    has_minutes = or_(Meeting.circulated_at.is_not(None), Meeting.approved_at.is_not(None))
+    uses = [
+        (_("The notice that was given"), this.where(Meeting.called_at.is_not(None), ~Meeting.recorded)),
+        (_("Minutes"), this.where(has_minutes)),
+    ]
+    return Deletion(meeting, meeting.title, PARTS, uses)
 
 
 def delete_meeting(actor: Actor, meeting: Meeting) -> None:
     deletion = deletion_of_meeting(meeting)
     check_unused(deletion)
-    for item in db.session.scalars(select(AgendaItem).where(AgendaItem.meeting_id == meeting.id)).all():
-        delete_item(item)
+    item_ids = db.session.scalars(select(AgendaItem.id).where(AgendaItem.meeting_id == meeting.id)).all()
+    db.session.execute(update(Proposal).where(Proposal.item_id.in_(item_ids)).values(item_id=None, answered_at=None))
+    for item_id in item_ids:
+        forget_place("agenda_item", item_id)
     delete_unused(deletion)
     record(actor, "meeting.deleted", "meeting", meeting.id, before={"title": meeting.title})

@@ -102,11 +102,14 @@ def _faults(meeting: Meeting, items: Sequence[AgendaItem], notice: Notice) -> It
 @bp.route("/<int:meeting_id>/delete", methods=["GET", "POST"])
 @allow(may_manage_meetings, meeting=get_meeting)
 def delete(meeting: Meeting) -> Response:
+    way_on = (_("Cancel the meeting"), url_for(".cancel", meeting_id=meeting.id))
+    if meeting.recorded:
+        way_on = (_("Minutes"), url_for(".minutes", meeting_id=meeting.id))
     return deletion_page(
         deletion_of_meeting(meeting),
         lambda: delete_meeting(actor(), meeting),
         back=url_for(".show", meeting_id=meeting.id),
         after=url_for(".index"),
-        note=_("Its agenda will be deleted too. Votes and proposed items will be kept."),
-        ways_on=[(_("Cancel the meeting"), url_for(".cancel", meeting_id=meeting.id))],
+        note=_("Its agenda and any draft minutes will be deleted too. Votes and proposed items will be kept."),
+        ways_on=[way_on],
     )

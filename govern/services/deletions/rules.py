@@ -10,6 +10,7 @@ VOTES = _("Votes")
 MEETINGS = _("Meetings")
 DOCUMENTS = _("Documents")
 USES = {
+    "action_item": _("Tasks"),
     "amendment": _("Amendments"),
     "application": _("Applications"),
     "appointment": _("Appointments"),
@@ -47,7 +48,7 @@ USES = {
 LASTING_KEYS = frozenset(
     {"member", "category", "college", "membership_class", "licence", "user", "appointment", "body", "seat"}
     | {"department", "motion", "vote", "rule_profile", "meeting", "promise", "bank_account", "instrument"}
-    | {"standard_edition"}
+    | {"standard_edition", "agenda_item"}
 )
 """Tables whose ids outlive a deletion in links, in the log, in imports or in the keys of emails."""
 

@@ -67,7 +67,7 @@ def history(member: Card) -> Response:
         successions=list_successions(member_id),
         status_names=STATUS_NAMES,
         sees_reasons=sees_reasons,
-        manages=may_manage_members(reader),
+        manages=_manages(member.member),
         today=today_here(),
         **terms,
     )
@@ -81,7 +81,7 @@ def show(member: Card) -> Response:
     reader = actor()
     member_id = member.member.id
     is_own = reader.member_id == member_id
-    manages = may_manage_members(reader) and member.member.status is not MemberStatus.MISTAKEN
+    manages = _manages(member.member)
 
     standing = None
     sees_money = False
@@ -118,6 +118,10 @@ def show(member: Card) -> Response:
         no_vote=member.no_vote,
         warning_due=warning_due,
     )
+
+
+def _manages(member: Member) -> bool:
+    return may_manage_members(actor()) and member.status is not MemberStatus.MISTAKEN
 
 
 def _is_new(member: Member, today: date) -> bool:
