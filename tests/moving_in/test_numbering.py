@@ -57,7 +57,9 @@ def test_the_form_that_bills_a_year_asks_for_the_number_and_keeps_the_typing(sec
     db.session.execute(db.delete(Billing))
     secretary.post("/set-up/past/moving_in")
     form = billing_form(secretary.get("/dues/years/2026?earlier=no"))
-    refused = save(secretary, form, address="1 Quay Street", country="PT", iban="DE89370400440532013000")
+    refused = save(
+        secretary, form, address="1 Quay Street", country="PT", registration="7", iban="DE89370400440532013000"
+    )
     assert "or 0 if there is none" in refusal(refused)
     assert save(secretary, billing_form(refused), last_number="24").status_code == 303
     mails_after_work()

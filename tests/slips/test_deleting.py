@@ -7,6 +7,8 @@ import pytest
 
 from govern.finance.dues.models import Assessment
 from govern.finance.invoices.models import Invoice
+from govern.meetings.actions.calling import call_meeting
+from govern.meetings.models import Meeting, Proposal
 from govern.people.accounts.models import Appointment, SignInLink, User
 from govern.people.members.models import Member
 from govern.people.members.queries.payers import list_payers
@@ -14,7 +16,7 @@ from govern.people.members.queries.register import list_roll
 from govern.services.notifications.models import Mail
 from govern.voting.votes.models import Vote
 from govern.voting.votes.rules.lifecycle import Choice
-from tests.support import cases, dues, votes
+from tests.support import cases, dues, meetings, votes
 from tests.support.moving_in import faults_of_check, found_cluster, mails_after_work, stored
 from tests.support.pages import leads_to, refusal, text_in
 
@@ -103,6 +105,31 @@ def test_a_member_that_has_voted_is_no_mistake_but_one_on_the_roll_can_be(app):
     assert leads_to(secretary.post("/votes/1/delete"), "/votes/1/withdraw", "ways-on")
     assert len(stored(Vote)) == 1
     assert faults_of_check() == []
+
+
+def test_a_mistake_drops_out_of_a_meeting_that_was_called(app):
+    house = meetings.found()
+    call_meeting(house["staff"], meetings.plan(house, house.assembly))
+    secretary = dues.browse(app, house.people["petra"])
+    secretary.post("/tasks/new", data={"title": "Report", "owner": "3", "due_on": "2026-12-31"})
+    assert "Clinic M03" in secretary.get("/meetings/1/people").text
+    assert "Tasks" in text_in(secretary.post("/members/3/delete"), "uses")
+    assert secretary.post("/members/3/mistake", data=REASON).status_code == 303
+    assert "Clinic M03" not in secretary.get("/meetings/1/people").text
+    assert leads_to(secretary.post("/meetings/1/delete"), "/meetings/1/cancel", "ways-on")
+    mails_after_work()
+    assert faults_of_check() == []
+
+
+def test_a_proposed_item_outlives_the_draft_that_took_it_up(app):
+    house = meetings.found()
+    meetings.plan(house, house.assembly)
+    secretary = dues.browse(app, house.people["petra"])
+    secretary.post("/meetings/proposals", data={"body": 1, "title": "A fair", "purpose": "Agree."})
+    secretary.post("/meetings/proposals/1/take")
+    assert stored(Proposal)[0].item_id is not None
+    assert secretary.post("/meetings/1/delete").status_code == 303
+    assert (stored(Meeting), stored(Proposal)[0].answered_at) == ([], None)
 
 
 def test_a_case_keeps_its_parties_without_being_named(app):

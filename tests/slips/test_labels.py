@@ -10,6 +10,7 @@ from govern.extensions import db
 from govern.finance.dues.actions.invoicing import charge_costs
 from govern.finance.invoices.actions.billing import set_billing
 from govern.finance.invoices.handlers.papers import get_copy
+from govern.finance.invoices.queries.invoices import get_invoice
 from govern.finance.invoices.queries.papers import sender_on
 from govern.kernel.actor import SYSTEM
 from govern.overview.queries.bundle import build_bundle
@@ -47,15 +48,15 @@ def bill_as(name):
 def charge():
     invoice = charge_costs(SYSTEM, stored(Member)[0], amount_minor=5_00, text="A stand", issued_on=TODAY)
     db.session.commit()
-    return invoice
+    return invoice.id
 
 
 def test_new_invoices_follow_the_name_of_the_cluster(secretary):
     bill_as(get_cluster().name)
     earlier = charge()
     edit(secretary, "/settings/profile", name="Coastal Care")
-    assert "Coastal Care" in repr(get_copy(charge()))
-    assert "Coastal Care" not in repr(get_copy(earlier))
+    assert "Coastal Care" in repr(get_copy(get_invoice(charge())))
+    assert "Coastal Care" not in repr(get_copy(get_invoice(earlier)))
 
 
 def test_a_name_that_was_entered_for_invoices_stays(secretary):
@@ -82,7 +83,8 @@ def test_the_first_rule_of_a_body_follows_its_name(secretary):
     address = secretary.post("/bodies/new", data={"code": "Q", "name": "Qualty", "kind": "committee"}).location
     edit(secretary, f"{address}/edit", name="Quality")
     assert stored(RuleProfile)[-1].name == "Ordinary decisions: Quality"
-    assert find_last_payload("body.changed")["with"] == {"before": {"name": "Qualty"}, "after": {"name": "Quality"}}
+    logged = find_last_payload("body.changed")["with"]
+    assert (logged["before"], logged["after"]) == ({"name": "Qualty"}, {"name": "Quality"})
 
 
 @pytest.mark.slow
