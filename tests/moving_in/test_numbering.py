@@ -11,6 +11,7 @@ from govern.finance.dues.actions.tariffs import adopt_document, open_year
 from govern.finance.invoices.actions.billing import set_billing
 from govern.finance.invoices.handlers.papers import get_copy
 from govern.finance.invoices.models import Billing, Invoice
+from govern.finance.invoices.queries.numbering import is_numbering_confirmed
 from govern.finance.invoices.queries.papers import sender_on
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import StepMissingError
@@ -64,6 +65,7 @@ def test_the_form_that_bills_a_year_asks_for_the_number_and_keeps_the_typing(sec
     assert save(secretary, billing_form(refused), last_number="24").status_code == 303
     mails_after_work()
     assert (stored(Invoice)[0].number, sender_on(TODAY).address) == ("2026-0025", "1 Quay Street")
+    assert not is_numbering_confirmed(2026), "the last number of a decision is still to be asked"
 
 
 def test_the_refusal_leads_to_the_question(secretary):

@@ -195,7 +195,7 @@ def _continue_numbers(form: YearIssueForm) -> None:
     if not awaits_numbering(this_year):
         return
     if form.last_number.data is not None:
-        confirm_numbering(actor(), this_year, form.last_number.data)
+        confirm_numbering(actor(), this_year, form.last_number.data, invoices_only=True)
     elif form.last_number.raw_data:
         # A form without the field gets the link of ``check_numbering``. Here that would lead away from the typing.
         raise InputError(messages.gettext("Enter your last invoice number, or 0 if there is none."))

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from govern.finance.invoices.queries.numbering import step_of_numbering, step_of_paper_invoices
+from govern.finance.invoices.queries.numbering import step_of_last_invoice, step_of_numbering, step_of_paper_invoices
 from govern.finance.invoices.queries.numbers import SERIES, find_highest_in_use
 from govern.finance.invoices.rules.references import place_in_series
 from govern.kernel.actor import Actor
@@ -15,10 +15,10 @@ def note_paper_invoices(year: int) -> None:
     note_setup(step_of_paper_invoices(year))
 
 
-def confirm_numbering(actor: Actor, year: int, last: int) -> None:
+def confirm_numbering(actor: Actor, year: int, last: int, *, invoices_only: bool = False) -> None:
     """Take ``last`` as the last invoice number of ``year``, or 0 for none, and let invoices be issued."""
     continue_invoices(actor, year, last)
-    note_setup(step_of_numbering(year))
+    note_setup(step_of_last_invoice(year) if invoices_only else step_of_numbering(year))
 
 
 def continue_invoices(actor: Actor, year: int, last: int) -> None:

@@ -28,6 +28,11 @@ def step_of_numbering(year: int) -> str:
     return f"numbering_{year}"
 
 
+def step_of_last_invoice(year: int) -> str:
+    """Name the fact that the last invoice number was given, but not that of decisions."""
+    return f"last_invoice_{year}"
+
+
 def is_numbering_confirmed(year: int) -> bool:
     return db.session.get(SetupSkip, step_of_numbering(year)) is not None
 
@@ -42,7 +47,7 @@ def _select_awaits_numbering(year: int, zone: str) -> Select[bool]:
     new_year = clock.at_local(date(year, 1, 1), time.min, zone)
     moved_in_since = SetupSkip.step.in_([Past.MOVING_IN, Past.MOVED_IN]) & (SetupSkip.at >= new_year)
     has_past = exists().where(moved_in_since | (SetupSkip.step == step_of_paper_invoices(year)))
-    is_answered = exists().where(SetupSkip.step == step_of_numbering(year))
+    is_answered = exists().where(SetupSkip.step.in_([step_of_numbering(year), step_of_last_invoice(year)]))
     return select(has_past & ~is_answered)
 
 
