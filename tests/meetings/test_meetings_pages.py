@@ -121,7 +121,10 @@ def test_who_sees_a_board_meeting(house, sign_in):
     assert "Choose between two offers." in shown
     assert "Cancel the meeting" not in shown
     assert "Board meeting" in holder.get("/meetings/").text
-    assert sign_in("hana").get(f"/meetings/{meeting}").status_code == 403
+    as_delegate = sign_in("hana")
+    for address in (f"/meetings/{meeting}", "/meetings/", "/search?q=board", "/"):
+        assert "Board meeting" in as_delegate.get(address).text, address
+    assert sign_in("grace").get(f"/meetings/{meeting}").status_code == 403
     assert "Board meeting" not in sign_in("grace").get("/meetings/").text
     assert holder.get(f"/meetings/{meeting}/minutes").status_code == 403
     assert holder.get(f"/meetings/{meeting}/minutes/edit").status_code == 403

@@ -5,6 +5,7 @@ from datetime import timedelta
 
 import lxml.html
 import pytest
+from flask import g
 
 from govern.extensions import db
 from govern.kernel import clock
@@ -108,10 +109,11 @@ def test_a_certificate_on_second_call_does_not_read_as_if_the_quorum_was_missed(
     assert "There is no quorum" not in second
 
 
-def test_a_delegate_in_her_board_role_is_led_to_the_role_that_votes(hall):
+def test_a_delegate_in_her_board_role_gets_the_assembly_as_a_delegate(hall):
     hana = hall.app.test_client().as_user(hall.house.people["hana"], f"seat:{hall.house.seats['hana_seat']}")
-    [link] = lxml.html.fromstring(hall.get("~", hana).text).xpath("//*[starts-with(@id, 'other-role')]//a/@href")
-    assert "other-role" not in hall.get(link, hana, follow_redirects=True).text
+    page = hall.get("~", hana)
+    assert not has(page, "for-whom")
+    assert g.posting_as == f"member:{hall.house.members['M01']}"
 
 
 def test_a_deputy_who_came_gets_the_minutes(hall):

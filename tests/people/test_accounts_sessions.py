@@ -164,16 +164,20 @@ def test_a_person_with_several_capacities_acts_in_one_at_a_time(app, house):
     db.session.commit()
     client = app.test_client()
     sign_in(client, delegate.email)
-    assert client.get("/people").status_code == 403, "the capacity of a delegate carries no right of the staff"
+    assert post(client, "/people/remind", page="/account").status_code == 403, (
+        "the capacity of a delegate carries no right of the staff"
+    )
     shown = client.get("/account").text
     assert 'action="/switch-hat"' in shown
     assert post(client, "/switch-hat", {"hat": "staff"}, page="/account").status_code == 303
-    assert client.get("/people").status_code == 200
+    assert post(client, "/people/remind", page="/account").status_code == 303
     assert post(client, "/switch-hat", {"hat": "liaison:1"}, page="/account").status_code == 409
     assert post(client, "/switch-hat", {"hat": "staff", "next": "//evil.example"}, page="/account").location == "/"
     again = app.test_client()
     sign_in(again, delegate.email)
-    assert again.get("/people").status_code == 200, "the next sign-in acts in the last capacity"
+    assert post(again, "/people/remind", page="/account").status_code == 303, (
+        "the next sign-in acts in the last capacity"
+    )
 
 
 def test_an_ended_appointment_takes_its_rights_at_once(app, house):

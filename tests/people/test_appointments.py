@@ -245,7 +245,7 @@ def test_nobody_acts_before_accepting(app, house):
         assert leads_to(owen.get("/account"), question, "asked")
         assert conor.get(question).status_code == 403, "nobody accepts for somebody else"
         assert owen.post(question, data={"answer": answer}).status_code == 303
-        assert ('<b class="strong"><bdi>St. Brannoc</bdi></b>' in owen.get("/").text) is acts
+        assert ("<bdi>St. Brannoc</bdi>" in owen.get("/").text) is acts
     assert question not in owen.get("/account").text
 
 

@@ -101,7 +101,7 @@ def test_the_pdf_says_the_same(year, needs_pdf):
 def test_what_the_reader_may_not_read_is_left_out_and_the_file_says_so(year, monkeypatch):
     client, address, world = year
     assert "Incomplete" not in client.get(address).text
-    monkeypatch.setattr(register, "barred_for", lambda _actor: Barred({}, frozenset({world["second"]})))
+    monkeypatch.setattr(register, "barred_in_all", lambda _by_role: Barred({}, frozenset({world["second"]})))
     assert {row["Decision"] for row in read_sheet(client, f"{address}/export")} == {"2026-001"}
     assert "2026-incomplete.csv" in client.get(f"{address}/export").headers["Content-Disposition"]
     paper = client.get(address).text

@@ -11,7 +11,7 @@ from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.people.accounts.actions.mails import post_text
 from govern.people.accounts.actions.people import agree, appoint, end_appointment
-from govern.people.accounts.queries.people import list_seat_holders
+from govern.people.accounts.queries.people import list_acting_holders, list_seat_holders
 from govern.people.accounts.queries.term_dates import is_elected_term
 from govern.people.bodies.queries import get_seat
 from govern.people.bodies.rules import BodyKind
@@ -98,7 +98,7 @@ class Board:
     def holders(self, days=0):
         labels = {seat: label for label, seat in self.seats.items()}
         return sorted(
-            (labels[post.seat_id], user.name) for post, user in list_seat_holders(labels, today_here() + days * DAY)
+            (labels[post.seat_id], user.name) for post, user in list_acting_holders(labels, today_here() + days * DAY)
         )
 
 
