@@ -15,7 +15,7 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.meetings.rules.competition import sensitive_words
 from govern.overview.routes.search import group_of
-from govern.overview.rules.hits import HITS_OF_ONE_KIND, Group, Hit, Search
+from govern.overview.rules.hits import HITS_OF_ONE_KIND, Hit, HitGroup, Search
 from govern.people.bodies.queries import list_bodies
 from govern.services.cluster.queries import get_cluster
 from govern.web import formats, paging
@@ -70,7 +70,7 @@ def new() -> Response:
     return page("circulars/new.html", form=form, held=sensitive_words(message["subject"], message["text"]))
 
 
-def find_circulars(person: Actor, search: Search) -> Group:
+def find_circulars(person: Actor, search: Search) -> HitGroup:
     wanted = queries.select_readable(person, search.words)
     if search.year:
         wanted = wanted.where(in_year(Circular.sent_at, search.year, get_cluster().zone))

@@ -155,21 +155,21 @@ class Quorum(Declared):
 
 
 @dataclass(frozen=True, slots=True)
-class Asked:
+class VotersRule:
     """A rule with the name of those who vote by it."""
 
     rule: "Rule"
     noun: str
 
 
-def _conditions(criteria: tuple[Criterion, ...], of: Asked) -> list[Message]:
+def _conditions(criteria: tuple[Criterion, ...], of: VotersRule) -> list[Message]:
     sentences = [criterion.sentence(of.noun) for criterion in criteria]
     if len(criteria) > 1:
         sentences.append(_("Every condition must be met."))
     return sentences
 
 
-def _tie(tie: TieRule, of: Asked) -> Message | None:
+def _tie(tie: TieRule, of: VotersRule) -> Message | None:
     """Return the sentence on what a tie means, or None for a rule under which none can arise, such as two thirds."""
     if not of.rule.can_tie:
         return None
@@ -178,7 +178,7 @@ def _tie(tie: TieRule, of: Asked) -> Message | None:
     return _("A tie rejects the motion.")
 
 
-def _silence(silence: Silence, _of: Asked) -> Message | None:
+def _silence(silence: Silence, _of: VotersRule) -> Message | None:
     """Return the sentence on how a rule counts those who do not vote, or None if it does not count them."""
     if silence == "none":
         return None
@@ -262,7 +262,7 @@ class Rule(Declared):
 
     def sentences(self, noun: str = "voters") -> list[str]:
         """Return the rule as sentences, the quorum first; `noun` names those who vote: members or seats."""
-        return self.quorums(noun) + self.said(Asked(self, noun))
+        return self.quorums(noun) + self.said(VotersRule(self, noun))
 
 
 def parse_rule(data: dict[str, Any], file: str = "rule") -> Rule:

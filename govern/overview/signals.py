@@ -8,7 +8,7 @@ from govern.holdings import Holding
 from govern.hooks import KeyedSlot, Signal, Slot
 from govern.kernel.actor import Actor
 from govern.overview.rules.costs import SpentOnLine
-from govern.overview.rules.hits import Group, Search
+from govern.overview.rules.hits import HitGroup, Search
 from govern.voting.votes.models import Decision
 
 budget_lines: Slot[Callable[[int, date], Sequence[Any]]] = Slot()
@@ -21,7 +21,7 @@ consequences: Signal[[Decision], str] = Signal()
 """Asks what a decision means for every member: a sentence for the email with its result, or ""."""
 confidential_holdings: Signal[[Actor, int], Sequence[Holding]] = Signal()
 """Asks what else a leaving member (by key) holds that this reader may know of. It is shown, and never logged."""
-searches: KeyedSlot[str, Callable[[Actor, Search], Group]] = KeyedSlot()
+searches: KeyedSlot[str, Callable[[Actor, Search], HitGroup]] = KeyedSlot()
 """What each higher package finds for a search, by the kind of its hits."""
 moving_in_checklist: Slot[Callable[[], Sequence[object]]] = Slot()
 """Returns the steps of moving in, as the template ``moving_in/checklist.html`` draws them."""

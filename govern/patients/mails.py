@@ -7,7 +7,7 @@ from govern.kernel import clock
 from govern.kernel.messages import gettext as _
 from govern.patients.models import PatientRound
 from govern.patients.queries.answers import list_staff_ids
-from govern.patients.queries.rounds import Asked, list_asked
+from govern.patients.queries.rounds import AskedMember, list_asked
 from govern.patients.rules.figures import NIGHTS_MEAN, PATIENTS_MEAN
 from govern.people.accounts.actions.login import accepting_button, make_ballot_link
 from govern.people.accounts.actions.mails import link_accepts
@@ -18,7 +18,7 @@ from govern.services.notifications.rules.shape import Part
 from govern.tasks.mails.readers import Reader, readers_for_member
 
 
-def list_readers(patient_round: PatientRound, today: date) -> Iterator[tuple[Asked, Reader]]:
+def list_readers(patient_round: PatientRound, today: date) -> Iterator[tuple[AskedMember, Reader]]:
     """Yield each member that is asked, with each person who can answer for it or is invited to."""
     staff_ids = list_staff_ids(today)
     for member in list_asked(patient_round.year, patient_round.question, today):

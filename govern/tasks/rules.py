@@ -327,7 +327,7 @@ def occurrence_given_on(series: StoredSeries, number: int) -> date:
     return month_before + timedelta(days=1)
 
 
-class Group(StrEnum):
+class TaskHeading(StrEnum):
     """Under which heading the list shows a task that is still to do."""
 
     NEEDS_YOU = "needs_you"
@@ -336,13 +336,13 @@ class Group(StrEnum):
     LATER = "later"
 
 
-def group_of(due_on: date, today: date, *, needs_reader: bool) -> Group:
+def group_of(due_on: date, today: date, *, needs_reader: bool) -> TaskHeading:
     """Return the group of a task. "This week" is the seven days from today, so that it is as useful on a Friday."""
     if needs_reader:
-        return Group.NEEDS_YOU
+        return TaskHeading.NEEDS_YOU
     if due_on < today:
-        return Group.LATE
-    return Group.THIS_WEEK if due_on < today + WEEK else Group.LATER
+        return TaskHeading.LATE
+    return TaskHeading.THIS_WEEK if due_on < today + WEEK else TaskHeading.LATER
 
 
 def may_answer_task(actor: Actor, task: StoredTask) -> bool:

@@ -41,7 +41,7 @@ REASON = {"reason": "As the letter says."}
 
 
 @dataclass
-class Asked:
+class MadeRequest:
     """A request that was made: its page, the button that agrees, and whether what it asks for has happened."""
 
     page: str
@@ -76,7 +76,7 @@ class Office:
 def ask_erasure(office):
     page = f"/people/{factories.user('Marc Olin').id}/privacy"
     office.send(page)
-    return Asked(page, "Erase the data", lambda: db.session.scalar(select(Erasure.done_at)))
+    return MadeRequest(page, "Erase the data", lambda: db.session.scalar(select(Erasure.done_at)))
 
 
 def ask_rescue(office):
@@ -84,30 +84,30 @@ def ask_rescue(office):
     user.totp_secret = new_totp_secret()
     page = f"/people/{user.id}/second-step"
     office.send(page)
-    return Asked(page, "Confirm", lambda: db.session.scalar(select(Rescue.due_at)))
+    return MadeRequest(page, "Confirm", lambda: db.session.scalar(select(Rescue.due_at)))
 
 
 def ask_reopening(office):
     closing = close_period(SYSTEM, name="2025", last_on=date(2025, 12, 31), today=today_here())
     office.send(f"/ledger/closings/{closing.id}/ask")
-    return Asked("/ledger/closings", "Reopen the period", lambda: closed_through() is None)
+    return MadeRequest("/ledger/closings", "Reopen the period", lambda: closed_through() is None)
 
 
 def ask_relief(office):
     office.send("/dues/reliefs", member="M01", kind="hold", valid_from="2026-11-20", valid_to="2026-12-31")
-    return Asked("/dues/reliefs", "Approve", lambda: db.session.scalar(select(Relief.approved_at)))
+    return MadeRequest("/dues/reliefs", "Approve", lambda: db.session.scalar(select(Relief.approved_at)))
 
 
 def ask_paper_vote(office):
     page = paper.enter(office.asker, decided_on="2026-11-20", minutes=b"It was adopted.").location
-    return Asked(page, "Confirm", lambda: db.session.scalar(select(PaperVote.confirmed)))
+    return MadeRequest(page, "Confirm", lambda: db.session.scalar(select(PaperVote.confirmed)))
 
 
 def ask_paper_undo(office):
     page = paper.record(office.asker, office.second)
     office.box.one("second-person-asked")
     office.send(f"{page}/undo-request")
-    return Asked(page, "Agree and undo", lambda: db.session.scalar(select(PaperVote.undone_at)))
+    return MadeRequest(page, "Agree and undo", lambda: db.session.scalar(select(PaperVote.undone_at)))
 
 
 def ask_findings(office):
@@ -115,7 +115,7 @@ def ask_findings(office):
     store_check([Finding("invoices", 1, [fault])], clock.now())
     db.session.get_one(LastCheck, 1).log_holds = True
     office.send("/settings/system/findings", findings=[fault.id])
-    return Asked("/settings/system", "Accept these errors", lambda: list_proposals()[1])
+    return MadeRequest("/settings/system", "Accept these errors", lambda: list_proposals()[1])
 
 
 def ask_term_dates(office):
@@ -123,14 +123,16 @@ def ask_term_dates(office):
     key = db.session.scalar(select(Appointment.id).filter_by(user_id=holder.id))
     any_elected.connect(current_app, lambda _ids: True)
     office.send(f"/people/terms/{key}/dates", first_day="2025-01-01", last_day="2027-12-31")
-    return Asked(f"/people/terms/{key}/request", "Correct the dates", lambda: db.session.get(Appointment, key).valid_to)
+    return MadeRequest(
+        f"/people/terms/{key}/request", "Correct the dates", lambda: db.session.get(Appointment, key).valid_to
+    )
 
 
 def ask_case(office):
     case = office.cluster.complain().admit()
     office.box.take()
     case.do("office", "new_link", text="She has lost it.")
-    return Asked(f"/cases/{case.id}", "Confirm", lambda: case.row.token != case.token)
+    return MadeRequest(f"/cases/{case.id}", "Confirm", lambda: case.row.token != case.token)
 
 
 KINDS = {

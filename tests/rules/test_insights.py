@@ -3,7 +3,7 @@
 import pytest
 
 from govern.insights.rules.balance import action_of, find_promotion_excess
-from govern.insights.rules.engagement import Often, TakingPart, is_falling, points_of, says_enough
+from govern.insights.rules.engagement import Frequency, TakingPart, is_falling, points_of, says_enough
 from govern.insights.rules.figures import Amount, Item, Measure, add_up, is_reached, read_threshold
 from govern.insights.rules.indicators import INDICATORS
 from govern.insights.rules.verdict import GOVERNED, GROWN, ORGANISED, TESTS, Kind, judge_cluster
@@ -97,17 +97,17 @@ def test_promotion_outgrows_the_rest_when_it_gets_more_than_all_of_it():
 
 
 def test_one_missed_vote_is_no_habit():
-    assert not says_enough(TakingPart(votes=Often(0, 1), dues=Often(0, 4)))
-    assert says_enough(TakingPart(votes=Often(0, 2), meetings=Often(0, 1)))
+    assert not says_enough(TakingPart(votes=Frequency(0, 1), dues=Frequency(0, 4)))
+    assert says_enough(TakingPart(votes=Frequency(0, 2), meetings=Frequency(0, 1)))
 
 
 def test_the_points_of_a_member_add_up():
     """Votes 40, meetings 25, dues 20, tasks 15: voted 2 of 5 times, came to 1 of 3, paid half in time, did no task."""
-    year = TakingPart(votes=Often(2, 5), meetings=Often(1, 3), dues=Often(2, 4), tasks=Often(0, 1))
+    year = TakingPart(votes=Frequency(2, 5), meetings=Frequency(1, 3), dues=Frequency(2, 4), tasks=Frequency(0, 1))
     assert [row.reached for row in year.rows] == [16, 8, 10, 0]
     assert points_of(year) == 34
-    assert points_of(TakingPart(dues=Often(4, 4))) is None
-    unasked = TakingPart(votes=Often(0, 5), dues=Often(2, 4))  # no meeting and no task: 10 of 60
+    assert points_of(TakingPart(dues=Frequency(4, 4))) is None
+    unasked = TakingPart(votes=Frequency(0, 5), dues=Frequency(2, 4))  # no meeting and no task: 10 of 60
     assert (unasked.sums, points_of(unasked)) == ((10, 60), 17)
 
 

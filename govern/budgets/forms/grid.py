@@ -10,7 +10,7 @@ from typing import Any
 from flask_babel import gettext as _
 
 from govern.budgets.rules.columns import OWN, is_dash
-from govern.budgets.rules.groups import Group, group_lines, join_title, split_title
+from govern.budgets.rules.groups import LineGroup, group_lines, join_title, split_title
 from govern.budgets.rules.limits import kind_of, name_of_kind
 from govern.budgets.rules.sheets import SheetLine
 from govern.kernel.currency import grouped
@@ -56,7 +56,7 @@ class Grid:
         return max(filled, default=0) + SPARE_ROWS
 
     @property
-    def groups(self) -> list[Group[SubjectDraft]]:
+    def groups(self) -> list[LineGroup[SubjectDraft]]:
         """Return the named groups of the lines."""
         return [group for group in group_lines(self.lines) if group.name]
 

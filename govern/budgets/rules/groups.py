@@ -31,7 +31,7 @@ def join_title(*parts: str) -> str:
 
 
 @dataclass(frozen=True, slots=True)
-class Group(Generic[Line]):
+class LineGroup(Generic[Line]):
     """The lines of one group. ``name`` is "" for those that have none."""
 
     name: str
@@ -49,10 +49,10 @@ class Group(Generic[Line]):
         return sum(line.shares.get(payer_id, 0) for line in self.lines)
 
 
-def group_lines(lines: Iterable[Line]) -> list[Group[Line]]:
+def group_lines(lines: Iterable[Line]) -> list[LineGroup[Line]]:
     """Return the groups in the order of their first lines, and last the lines that have none."""
-    groups: dict[str, Group[Line]] = {}
+    groups: dict[str, LineGroup[Line]] = {}
     for line in lines:
         name = split_title(line.title).group
-        groups.setdefault(name, Group(name, [])).lines.append(line)
+        groups.setdefault(name, LineGroup(name, [])).lines.append(line)
     return sorted(groups.values(), key=lambda group: not group.name)

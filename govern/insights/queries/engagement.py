@@ -12,7 +12,7 @@ from govern.finance.dues.queries.accounts import list_late
 from govern.finance.invoices.models import Invoice
 from govern.insights.models import Engagement
 from govern.insights.queries.activity import GIVEN_UP, in_the_year, took_place, was_due
-from govern.insights.rules.engagement import NEVER, Often, TakingPart
+from govern.insights.rules.engagement import NEVER, Frequency, TakingPart
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
 from govern.meetings.models import Attendance, Meeting
@@ -54,15 +54,15 @@ def measure_engagement(day: date) -> dict[int, TakingPart]:
     return years
 
 
-def _quarters(member_id: int, joined_on: date | None, late_on: Mapping[date, Mapping[int, Any]]) -> Often:
+def _quarters(member_id: int, joined_on: date | None, late_on: Mapping[date, Mapping[int, Any]]) -> Frequency:
     """Return on how many of the sample days since it joined a member had nothing overdue."""
     days = [on for on in late_on if joined_on is None or joined_on <= on]
     punctual = [on for on in days if member_id not in late_on[on]]
-    return Often(len(punctual), len(days))
+    return Frequency(len(punctual), len(days))
 
 
-def _read(statement: Select[*tuple[Any, ...]]) -> dict[int, Often]:
-    return {key: Often(int(done), int(given)) for key, done, given in db.session.execute(statement)}
+def _read(statement: Select[*tuple[Any, ...]]) -> dict[int, Frequency]:
+    return {key: Frequency(int(done), int(given)) for key, done, given in db.session.execute(statement)}
 
 
 def _votes(day: date) -> Select[*tuple[Any, ...]]:
@@ -118,10 +118,10 @@ def get_falling(member_id: int) -> Engagement:
 def year_of(row: Engagement) -> TakingPart:
     """Return how a member took part, from its stored counts."""
     return TakingPart(
-        votes=Often(row.voted, row.could_vote),
-        meetings=Often(row.came, row.invited),
-        dues=Often(row.paid, row.asked),
-        tasks=Often(row.did, row.given),
+        votes=Frequency(row.voted, row.could_vote),
+        meetings=Frequency(row.came, row.invited),
+        dues=Frequency(row.paid, row.asked),
+        tasks=Frequency(row.did, row.given),
     )
 
 

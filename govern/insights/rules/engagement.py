@@ -12,14 +12,14 @@ FEWEST_OCCASIONS = 3
 """Fewer votes and meetings than this say too little to call anybody about."""
 
 
-class Often(NamedTuple):
+class Frequency(NamedTuple):
     """How often, and how often it could have been."""
 
     done: int
     given: int
 
 
-NEVER = Often(0, 0)
+NEVER = Frequency(0, 0)
 WEIGHTS = {"votes": 40, "meetings": 25, "dues": 20, "tasks": 15}
 """The points of a member that never missed anything."""
 
@@ -28,7 +28,7 @@ class PointsRow(NamedTuple):
     """A kind of taking part: how often, and the points it brings."""
 
     name: str
-    often: Often
+    often: Frequency
     reached: int
     most: int
 
@@ -37,10 +37,10 @@ class PointsRow(NamedTuple):
 class TakingPart:
     """A year of a member. ``dues``: of four days, a quarter apart, those on which nothing was overdue."""
 
-    votes: Often = NEVER
-    meetings: Often = NEVER
-    dues: Often = NEVER
-    tasks: Often = NEVER
+    votes: Frequency = NEVER
+    meetings: Frequency = NEVER
+    dues: Frequency = NEVER
+    tasks: Frequency = NEVER
 
     @property
     def rows(self) -> list[PointsRow]:

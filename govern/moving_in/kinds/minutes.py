@@ -25,7 +25,7 @@ MINUTES = "minutes"
 MOST_FILES = 200
 
 
-class Held(NamedTuple):
+class PastMeeting(NamedTuple):
     """Who met, and when."""
 
     body_id: int
@@ -70,7 +70,7 @@ def upload_minutes(files: Sequence[Upload]) -> TableImport:
     return run
 
 
-def import_minutes(actor: Actor, run: TableImport, meetings: Mapping[str, Held], readers: Readers) -> None:
+def import_minutes(actor: Actor, run: TableImport, meetings: Mapping[str, PastMeeting], readers: Readers) -> None:
     """File the waiting minutes, all or none. ``meetings`` has the meeting of each file under its hash."""
     names = run.given["names"]
     with zipfile.ZipFile(io.BytesIO(waiting_content(run))) as archive:

@@ -58,7 +58,7 @@ def check_minutes(upload: TableImport) -> Response:
         meetings = {}
         for number, digest in enumerate(hashes):
             body_id = int(form[f"body_{number}"].data or form.body.data)
-            meetings[digest] = kind.Held(body_id, form[f"day_{number}"].data)
+            meetings[digest] = kind.PastMeeting(body_id, form[f"day_{number}"].data)
         kind.import_minutes(actor(), upload, meetings, Readers(form.readers.data))
 
     if form.validate_on_submit() and accepted(form, act):

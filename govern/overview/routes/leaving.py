@@ -26,7 +26,7 @@ from govern.web.forms import accepted, flash_message, prefilled
 from govern.web.pages import page
 
 
-class Group(NamedTuple):
+class HoldingsHeading(NamedTuple):
     """The heading over the holdings of one kind, and what becomes of them when the member leaves."""
 
     title: Any
@@ -40,49 +40,49 @@ class HoldingRow(NamedTuple):
 
 
 GROUPS = {
-    "vote": Group(
+    "vote": HoldingsHeading(
         lazy("Votes not closed"),
         lazy("Votes cast before that date will still count. After that, nobody can vote on behalf of this member."),
     ),
-    "proxy": Group(
+    "proxy": HoldingsHeading(
         lazy("Proxies"),
         lazy("They will end on that date. Votes already cast by proxy will still count."),
     ),
-    "candidate": Group(
+    "candidate": HoldingsHeading(
         lazy("Candidates"),
         lazy(
             "People from this member can no longer stand in members-only elections. They will stay on"
             " the ballot in votes that are already open."
         ),
     ),
-    "seat": Group(
+    "seat": HoldingsHeading(
         lazy("Seats"),
         lazy("They will become vacant on that date. You will then be asked to fill them."),
     ),
-    "coming_term": Group(
+    "coming_term": HoldingsHeading(
         lazy("Terms of office that have not begun"),
         lazy("A term that begins on or after that date will still go ahead. To prevent this, end it under People."),
     ),
-    "task": Group(
+    "task": HoldingsHeading(
         lazy("Tasks"),
         lazy("The secretariat will take over open tasks on that date. Open a task to assign it to somebody else now."),
     ),
-    "meeting": Group(
+    "meeting": HoldingsHeading(
         lazy("Invitations"),
         lazy("The member's representatives will not be invited to meetings after that date."),
     ),
-    "agreement": Group(
+    "agreement": HoldingsHeading(
         lazy("Agreements"),
         lazy("They will no longer count from that date. The other members will be told."),
     ),
-    "case": Group(
+    "case": HoldingsHeading(
         lazy("Complaints"),
         lazy(
             "The cases will continue. After a merger, the successor becomes a party in the member's "
             "place and gets its own deadline to respond."
         ),
     ),
-    "person": Group(
+    "person": HoldingsHeading(
         lazy("People"),
         lazy("After that date they will be able to see only the member's dues. Each of them will get an email."),
     ),

@@ -12,7 +12,7 @@ from govern.overview import signals
 from govern.overview.queries.search import SearchResult, search_everything
 from govern.overview.routes.blueprint import bp
 from govern.overview.rules.access import may_read_register
-from govern.overview.rules.hits import HITS_OF_ONE_KIND, SHORTEST_SEARCH, Group, Hit, Search
+from govern.overview.rules.hits import HITS_OF_ONE_KIND, SHORTEST_SEARCH, Hit, HitGroup, Search
 from govern.services.search.rules import excerpt, words_of
 from govern.texts import plain
 from govern.voting.votes.queries.wording import readable
@@ -67,17 +67,17 @@ def search() -> Response:
     return page("overview/search.html", fragment="results", asked=asked, groups=groups)
 
 
-def group_of(asked: Search, kind: str, name: str, hits: Sequence[Hit], total: int | None = None) -> Group:
+def group_of(asked: Search, kind: str, name: str, hits: Sequence[Hit], total: int | None = None) -> HitGroup:
     """Cut ``hits`` to as many as the page shows. Pass ``total`` if more were found than these."""
     total = total or len(hits)
     shown = hits[: asked.most_hits]
     more = ""
     if len(shown) < min(total, HITS_OF_ONE_KIND):
         more = url_for("overview.search", q=asked.words, year=asked.year, kind=kind)
-    return Group(kind=kind, name=name, hits=shown, total=total, more=more)
+    return HitGroup(kind=kind, name=name, hits=shown, total=total, more=more)
 
 
-def _group(asked: Search, kind: str, results: Sequence[SearchResult]) -> Group:
+def _group(asked: Search, kind: str, results: Sequence[SearchResult]) -> HitGroup:
     place = PLACES[kind]
     words = words_of(asked.words)
     hits = [_hit(result, place, words) for result in results]

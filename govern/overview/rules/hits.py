@@ -15,7 +15,7 @@ class Hit:
 
 
 @dataclass(frozen=True, slots=True)
-class Group:
+class HitGroup:
     """The hits of one kind. ``more`` is the address that shows all of them, or "" if these are all."""
 
     kind: str

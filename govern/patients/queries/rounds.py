@@ -16,7 +16,7 @@ from govern.people.members.models import Member
 from govern.people.members.queries.register import on_the_roll
 
 
-class Asked(NamedTuple):
+class AskedMember(NamedTuple):
     """A member that a round asks, or that answered before it left or changed its category."""
 
     member_id: int
@@ -41,7 +41,7 @@ def list_rounds() -> Sequence[PatientRound]:
     return db.session.scalars(select(PatientRound).order_by(PatientRound.year)).all()
 
 
-def list_asked(year: int, question: Question, today: date) -> list[Asked]:
+def list_asked(year: int, question: Question, today: date) -> list[AskedMember]:
     categories = question.patient_categories | question.night_categories
     # Who joins or leaves after the last day changes nothing about who was asked.
     day = min(today, question.closes_on)
@@ -53,7 +53,7 @@ def list_asked(year: int, question: Question, today: date) -> list[Asked]:
         .where(is_asked | PatientAnswer.answered_at.is_not(None))
         .order_by(Folded(Member.name))
     )
-    return [Asked(*row) for row in db.session.execute(statement)]
+    return [AskedMember(*row) for row in db.session.execute(statement)]
 
 
 def count_members_by_category(today: date) -> Counter[int]:

@@ -26,7 +26,7 @@ LONGEST_TRANSACTION = timedelta(hours=1)
 
 
 @dataclass(frozen=True, slots=True)
-class Around:
+class ApproximateInstant:
     """The instant of a log entry, standing in for that of an action which the entry does not name."""
 
     at: str
@@ -72,7 +72,7 @@ def _apply_entry(review: dict[str, Any], entry: Entry) -> None:
     """Apply one log entry to a replayed review. What the entry names overrides what its author and time imply."""
     action = entry["action"]
     after = dict(entry["with"]["after"])
-    at = Around(entry["at"])
+    at = ApproximateInstant(entry["at"])
     by = ", ".join(part for part in (entry["name"], entry["with"]["label"]) if part)
     if action == STARTED:
         _kind, review_id = entry["object"]
@@ -96,7 +96,7 @@ def _apply_entry(review: dict[str, Any], entry: Entry) -> None:
 
 def _agrees(stored: Any, logged: Any) -> bool:
     """Return whether a stored value agrees with the logged one. Of a dictionary, only the keys of both are compared."""
-    if isinstance(logged, Around):
+    if isinstance(logged, ApproximateInstant):
         return logged.fits(stored)
     if isinstance(logged, dict):
         return all(_agrees(stored[name], value) for name, value in logged.items() if name in stored)

@@ -6,13 +6,13 @@ from flask_babel import gettext as _
 from govern.kernel.actor import Actor
 from govern.kernel.texts import fold
 from govern.overview.routes.search import group_of
-from govern.overview.rules.hits import Group, Hit, Search
+from govern.overview.rules.hits import Hit, HitGroup, Search
 from govern.services.cluster.queries import today_here
 from govern.services.search.rules import excerpt, words_of
 from govern.standards.queries.editions import in_force
 
 
-def find_clauses(_reader: Actor, search: Search) -> Group:
+def find_clauses(_reader: Actor, search: Search) -> HitGroup:
     """Return the clauses in force that have all the words of a search. Whoever may search may read the standards."""
     words = words_of(search.words)
     editions = in_force(today_here()) if words else ()

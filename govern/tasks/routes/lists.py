@@ -27,7 +27,7 @@ from govern.tasks.queries.shared import list_parts
 from govern.tasks.routes.blueprint import bp
 from govern.tasks.routes.editing import nobody_acts
 from govern.tasks.routes.rows import row_context
-from govern.tasks.rules import Group, TaskState
+from govern.tasks.rules import TaskHeading, TaskState
 from govern.web.access import actor, allow, any_role, reader
 from govern.web.forms import attempt, flash_message, prefilled
 from govern.web.pages import page
@@ -94,11 +94,11 @@ def _address_values(wanted: TaskFilter) -> dict[str, object]:
     }
 
 
-def _group(rows: Sequence[Any], wanted: TaskFilter, today: date) -> dict[Group | None, list[Any]]:
+def _group(rows: Sequence[Any], wanted: TaskFilter, today: date) -> dict[TaskHeading | None, list[Any]]:
     """Return the rows under their headings. A list of tasks that are over has none."""
     if not wanted.grouped:
         return {None: list(rows)}
-    groups: dict[Group | None, list[Any]] = {}
+    groups: dict[TaskHeading | None, list[Any]] = {}
     for row in rows:
         groups.setdefault(rules.group_of(row.Task.due_on, today, needs_reader=row.needs_reader), []).append(row)
     return groups

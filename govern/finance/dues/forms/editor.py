@@ -204,7 +204,7 @@ FLAT = 5
 
 
 @dataclass(slots=True)
-class Group:
+class FieldGroup:
     """What a template shows of one object: names of fields and lists of groups; ``more``: some are not shown."""
 
     name: str
@@ -226,7 +226,7 @@ class Listing:
     name: str
     title: Any
     add: Any
-    groups: list[Group]
+    groups: list[FieldGroup]
     kinds: dict[str, Any]
 
 
@@ -235,7 +235,7 @@ class EditorForm(EditForm):
 
     from_year = IntegerField(_l("From year"), [Required(), NumberRange(*YEARS)])
     node: editing.Node
-    sections: list[Group]
+    sections: list[FieldGroup]
 
     @property
     def rules(self) -> Listing:
@@ -296,7 +296,7 @@ class _Walk:
         self.categories = [(category.code, f"{category.code} {category.name}") for category in categories]
         self.fields: dict[str, Field] = {}
 
-    def group(self, path: str, title: Any, shape: Shape, name: str = "") -> Group:
+    def group(self, path: str, title: Any, shape: Shape, name: str = "") -> FieldGroup:
         """Make the fields for the part of the tariff at ``path``, and return them as a group for the editor's template.
 
         ``shape`` lists its usual fields and lists, and rarer ones (``more``). Those appear only if they are filled in
@@ -305,7 +305,7 @@ class _Walk:
         section_opened = "yes" if name and name in self.node.get(editing.OPENED, "").split() else ""
         opened = (self.value(path) or {}).get(editing.OPENED, "") if path else section_opened
         shows_all = opened == "yes"
-        group = Group(path or name, title)
+        group = FieldGroup(path or name, title)
         more = [spot for spot in shape.more if shows_all or (opened and spot.quiet) or self.said(path, spot)]
         more_rows = [
             rows for rows in shape.more_rows if shows_all or (self.value(_joined(path, rows.key)) and not rows.quiet)
@@ -399,7 +399,7 @@ class _Walk:
         groups = [self.row(f"{name}-{number}", row, rows, number) for number, row in enumerate(listed[:MOST_ROWS], 1)]
         return Listing(name, rows.title, rows.add, groups, KIND_NAMES if rows.shape is None else {})
 
-    def row(self, path: str, row: Any, rows: Rows, number: int) -> Group:
+    def row(self, path: str, row: Any, rows: Rows, number: int) -> FieldGroup:
         """Return the group of fields for row ``number`` of a list in the tariff editor."""
         # The parts of a fee each have the fields of their kind: fixed, per unit, bands and so on.
         if rows.shape is None:

@@ -296,7 +296,7 @@ def list_fiscal_years() -> Sequence[int]:
 
 
 @dataclass(frozen=True, slots=True)
-class Group:
+class CategorySums:
     """Sums of a category in minor units: now, then, and its votes then."""
 
     name: str
@@ -312,7 +312,7 @@ class Trial:
 
     rows: Sequence[Projected]
     faults: Sequence[str]
-    groups: Sequence[Group]
+    groups: Sequence[CategorySums]
     units_year: int
 
     @property
@@ -365,7 +365,7 @@ def _lacks_new_figures(
     return False
 
 
-def _groups(rows: Sequence[Projected]) -> list[Group]:
+def _groups(rows: Sequence[Projected]) -> list[CategorySums]:
     """Add up members by the name of their category."""
     by_category: dict[str, list[Projected]] = {}
     for row in rows:
@@ -373,7 +373,7 @@ def _groups(rows: Sequence[Projected]) -> list[Group]:
     groups = []
     for name in sorted(by_category, key=fold):
         members = by_category[name]
-        group = Group(
+        group = CategorySums(
             name=name,
             members=len(members),
             before_minor=sum(row.before_minor or 0 for row in members),
