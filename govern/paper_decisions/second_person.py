@@ -48,6 +48,7 @@ PAPER_VOTE = RequestKind(
         menu_entry="votes",
         icon="scale",
         action=_("Compare"),
+        personal=True,
         headline_for_many=lambda num: ngettext("%(num)s paper vote to confirm", "%(num)s paper votes to confirm", num),
     ),
     roles=STAFF_ROLES | {Role.CHAIR},
@@ -56,7 +57,7 @@ PAPER_VOTE = RequestKind(
     list_waiting=lambda: _list_requests(READY_TO_CONFIRM),
 )
 PAPER_UNDO = RequestKind(
-    PendingKind(name="paper_undo", menu_entry="votes", icon="undo-2", action=_("Answer")),
+    PendingKind(name="paper_undo", menu_entry="votes", icon="undo-2", action=_("Answer"), personal=True),
     roles=PAPER_VOTE.roles,
     whom_to_appoint=SECRETARIAT_OR_CHAIR,
     any_waits=exists().where(_UNDO_WAITS),

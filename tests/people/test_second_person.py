@@ -236,3 +236,12 @@ def test_a_chair_is_not_asked_about_what_another_body_keeps_to_itself(app, at_d)
     for body_id, (user_id, email) in chairs.items():
         assert bool(office.box.take(to=email)) is (body_id == keeper)
         assert is_on_home(app.test_client().as_user(user_id), page) is (body_id == keeper)
+
+
+def test_somebody_who_could_agree_in_two_roles_is_asked_once(app, at_d):
+    office = Office(app, "reopening")
+    factories.appointment(db.session.get_one(User, office.second_id), Capacity.OFFICE, Role.TREASURER)
+    ask_reopening(office)
+    office.box.one("second-person-asked")
+    home = lxml.html.fromstring(office.second.get("/").text)
+    assert len(home.xpath("//*[@id='needs']//a[@class='t'][starts-with(@href, '/ledger/closings')]")) == 1

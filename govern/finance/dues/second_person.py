@@ -37,6 +37,7 @@ RELIEF = RequestKind(
         menu_entry="dues",
         icon="handshake",
         action=_("Answer"),
+        personal=True,
         headline_for_many=lambda num: ngettext(
             "%(num)s relief or write-off to decide on", "%(num)s reliefs or write-offs to decide on", num
         ),

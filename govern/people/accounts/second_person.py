@@ -82,7 +82,7 @@ RESCUE = RequestKind(
     list_waiting=_list_rescues,
 )
 TERM_DATES = RequestKind(
-    PendingKind(name="term_dates", menu_entry="bodies", icon="landmark", action=_("Answer")),
+    PendingKind(name="term_dates", menu_entry="bodies", icon="landmark", action=_("Answer"), personal=True),
     roles=STAFF_ROLES | {Role.CHAIR},
     whom_to_appoint=SECRETARIAT_OR_CHAIR,
     any_waits=exists(TermRequest.appointment_id),

@@ -211,4 +211,6 @@ def name_office(post: Appointment) -> str:
     if post.seat_id is None:
         return post.title or ROLE_NAMES[post.role]
     seat = db.session.get_one(Seat, post.seat_id)
+    if seat.body.name in seat.label:
+        return seat.label
     return f"{seat.label}, {seat.body.name}"
