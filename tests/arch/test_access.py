@@ -88,7 +88,7 @@ WHY_OBJECTLESS = {
     "nobody in the story is administrator; test_record_safe opens these": {
         *("installation.alarms", "installation.confirm_restore"),
     },
-    "nobody in the story is administrator; test_accepting opens it": {"system.propose"},
+    "nobody in the story is administrator; test_second_person opens them": {"system.propose", "system.withdraw"},
     "nobody in the story is administrator; test_copies opens these": {"system.state_other_way", "system.end_other_way"},
     "nobody in the story is administrator; test_mail_providers opens it": {"installation.microsoft"},
     "nobody in the story is administrator; test_witnesses and test_providers open these": {

@@ -207,7 +207,7 @@ def elect_again():
     return {term.first for term in list_terms(body_id=board.id) if term.user is dana}
 
 
-def test_ten_years_move_in_without_a_vote_or_an_email(founded, movers):
+def test_ten_years_move_in_without_a_vote_or_an_email_to_members(founded, movers):
     house, invitation = founded
     ada, rui = movers
     ada.goto(invitation)
@@ -225,7 +225,9 @@ def test_ten_years_move_in_without_a_vote_or_an_email(founded, movers):
     for title in ("200 earlier decisions", "Care", "Advertising", "Budget 2026"):
         rui.follow(title)
         rui.press("Confirm")
-    assert house.mails() == mails_before
+    for mail in set(house.mails()) - set(mails_before):
+        assert f"To: {address}\n" in mail
+        assert "Subject: Confirm a vote on paper" in mail
     with inside(house):
         assert len(stored(Decision)) == 200
         assert all(vote.recorded for vote in stored(Vote))

@@ -97,7 +97,7 @@ def plan_decisions(_actor: Actor, rows: Sequence[Row]) -> Plan[NewDecision]:
         plan.notes.append(_("The table gives no results, so every decision will be recorded as adopted."))
     plan.notes.append(_("Everybody who can sign in will be able to read the decisions, except those closed to others."))
     plan.notes.append(
-        _("A chair or a colleague in the secretariat must confirm the whole table. Nobody will get an email.")
+        _("A chair or a colleague in the secretariat must confirm the whole table. Only they will get an email.")
     )
     return plan
 

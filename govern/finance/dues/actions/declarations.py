@@ -1,6 +1,7 @@
 """Figures members declare and the secretariat approves; reliefs one person proposes and another approves."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date
 
 from sqlalchemy import select
@@ -232,7 +233,8 @@ def propose_relief(  # noqa: PLR0913 - the fields of a relief
     size = {"kind": kind.value, "percent": percent, "amount_minor": amount_minor, "parts": parts}
     after = {"member": member.code, **size, "from": valid_from, "to": valid_to, "reason": relief.reason}
     record(actor, "relief.proposed", "relief", relief.id, after=after)
-    ask_second_person(describe_relief(relief))
+    # Why a member cannot pay is read on the page, and is not copied into mailboxes.
+    ask_second_person(replace(describe_relief(relief), reason=""))
     return relief
 
 
