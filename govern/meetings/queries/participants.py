@@ -13,9 +13,9 @@ from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings.rules.lifecycle import Participant
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.invited import find_unaccepted_seats
-from govern.people.accounts.queries.people import get_appointment_label, list_seat_holders, people_statement
+from govern.people.accounts.queries.people import people_statement
 from govern.people.accounts.queries.signed_in import capacity_of
-from govern.people.accounts.queries.validity import stands_on
+from govern.people.accounts.queries.validity import in_office_on, stands_on
 from govern.people.accounts.rules.appointments import Awaits, capacity_key
 from govern.people.bodies.models import Body
 from govern.people.bodies.queries import list_chair_seats, list_seat_lines
@@ -42,15 +42,15 @@ def list_participants(actor: Actor, body: Body, day: date) -> Sequence[Participa
 
 def _delegates(actor: Actor, day: date) -> list[Participant]:
     """Return the chair of the assembly, followed by the delegates in the order of the roll."""
-    rows = db.session.execute(people_statement(actor, day)).all()
-    chairs = [
-        _participant(user, get_appointment_label(post), capacity_of(post), seat_id=post.seat_id)
-        for post, user in list_seat_holders(list_chair_seats(), day)
-        if post.role is Role.CHAIR
-    ]
+    rows = db.session.execute(people_statement(actor, day, awaited=True).where(in_office_on(day))).all()
+    chair_seats = list_chair_seats()
+    chairs = []
     delegates_of: dict[int, list[Participant]] = {}
     for _id, appointment, user, label in rows:
-        if appointment.kind is Capacity.MEMBER and appointment.role is Role.DELEGATE:
+        if appointment.role is Role.CHAIR and appointment.seat_id in chair_seats:
+            chairs.append(_participant(user, label, capacity_of(appointment), seat_id=appointment.seat_id))
+        # Until its delegate accepts, the member itself is written to: see ``list_without_delegate``.
+        if appointment.role is Role.DELEGATE and appointment.awaits is None:
             delegate = _participant(user, label, capacity_of(appointment), member_id=appointment.member_id)
             delegates_of.setdefault(appointment.member_id, []).append(delegate)
 

@@ -11,7 +11,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.pending import PendingItem, PendingKind
+from govern.pending import PendingItem, PendingKind, RareItems
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.validity import stands_on
 from govern.people.accounts.rules.appointments import CONFIRMS, Awaits
@@ -41,12 +41,6 @@ NEW_NAME = PendingKind(
 
 
 def list_pending_items(actor: Actor, today: date) -> Iterator[PendingItem]:
-    yield from _appointments(actor, today)
-    if actor.is_staff:
-        yield from _new_names()
-
-
-def _appointments(actor: Actor, today: date) -> Iterator[PendingItem]:
     statement = _select_appointments(today, for_member=actor.has(*CONFIRMS), for_secretariat=actor.is_staff)
     waiting = fetch_rows(statement, user_id=actor.user_id, member_id=actor.member_id)
     asked = [appointment for appointment in waiting if appointment.awaits != Awaits.INVITATION]
@@ -78,7 +72,7 @@ def _select_appointments(today: date, *, for_member: bool, for_secretariat: bool
     )
 
 
-def _new_names() -> Iterator[PendingItem]:
+def _new_names(_actor: Actor, _today: date) -> Iterator[PendingItem]:
     for user in fetch_rows(_select_new_names()):
         headline = _("New name for %(title)s", title=user.name)
         yield PendingItem(NEW_NAME, headline, link_to("people.privacy", user_id=user.id))
@@ -87,3 +81,6 @@ def _new_names() -> Iterator[PendingItem]:
 @build_once
 def _select_new_names() -> Select[*tuple[Any, ...]]:
     return select(User.id, User.name).where(User.asked_name != "", User.active.is_(True)).order_by(User.id)
+
+
+NEW_NAMES = RareItems(lambda actor: actor.is_staff, _select_new_names().exists(), _new_names)

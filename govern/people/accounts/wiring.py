@@ -3,12 +3,12 @@
 from flask import Flask
 
 from govern.holdings import member_holdings
-from govern.pending import pending_items
+from govern.pending import pending_items, rare_items
 from govern.people.accounts.actions.appointment_days import AFTER_JOB, FIRST_DAY_JOB, tell_after_deputy, tell_first_day
 from govern.people.accounts.actions.invited import REMIND_JOB, mail_reminders
 from govern.people.accounts.actions.login import LINK_JOB, forget_expired, mail_sign_in_link
 from govern.people.accounts.holdings import list_holdings
-from govern.people.accounts.pending import list_pending_items
+from govern.people.accounts.pending import NEW_NAMES, list_pending_items
 from govern.people.accounts.queries.mailboxes import name_in_shared_mailbox
 from govern.people.accounts.queries.posts import list_liaison_posts
 from govern.people.accounts.routes.blueprint import bp, people_bp
@@ -28,6 +28,7 @@ def register(app: Flask) -> None:
     daily_jobs.fill(app, {"accounts.forget_expired": forget_expired})
     liaison_posts.fill(app, list_liaison_posts)
     reader_name.fill(app, name_in_shared_mailbox)
+    rare_items.fill(app, {"name": NEW_NAMES})
     pending_items.connect(app, list_pending_items)
     member_holdings.connect(app, list_holdings)
     add_request_kinds(app, ERASURE, RESCUE, TERM_DATES)

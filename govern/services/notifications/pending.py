@@ -3,14 +3,14 @@
 from collections.abc import Iterator
 from datetime import date
 
-from sqlalchemy import Select, distinct, func, select
+from sqlalchemy import Select, distinct, exists, func, select
 
 from govern.database.statements import build_once, fetch_rows
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.pending import PendingItem, PendingKind
+from govern.pending import PendingItem, PendingKind, RareItems
 from govern.services.notifications.models import Mail
 from govern.services.notifications.queries import is_paused, is_undelivered, waits_in_pause
 
@@ -18,13 +18,7 @@ BAD_ADDRESSES = PendingKind(name="mail", menu_entry="people", icon="mail", actio
 MAIL_PAUSED = PendingKind(name="mail_paused", menu_entry="people", icon="mail", action=_("See why"))
 
 
-def list_pending_items(actor: Actor, _today: date) -> Iterator[PendingItem]:
-    if actor.is_staff:
-        yield from _bad_addresses()
-        yield from _paused_mails()
-
-
-def _bad_addresses() -> Iterator[PendingItem]:
+def _bad_addresses(_actor: Actor, _today: date) -> Iterator[PendingItem]:
     [(count, first_address)] = fetch_rows(_count_bad_addresses())
     if not count:
         return
@@ -42,7 +36,7 @@ def _count_bad_addresses() -> Select[int, str]:
     return select(func.count(distinct(Mail.to)), func.min(Mail.to)).where(is_undelivered())
 
 
-def _paused_mails() -> Iterator[PendingItem]:
+def _paused_mails(_actor: Actor, _today: date) -> Iterator[PendingItem]:
     [(count, all_wait)] = fetch_rows(_count_paused_mails())
     if not count:
         return
@@ -62,3 +56,9 @@ def _paused_mails() -> Iterator[PendingItem]:
 @build_once
 def _count_paused_mails() -> Select[int, bool]:
     return select(func.count(Mail.id), is_paused()).where(waits_in_pause())
+
+
+MAIL_TROUBLE = {
+    BAD_ADDRESSES.name: RareItems(lambda actor: actor.is_staff, exists().where(is_undelivered()), _bad_addresses),
+    MAIL_PAUSED.name: RareItems(lambda actor: actor.is_staff, exists().where(waits_in_pause()), _paused_mails),
+}
