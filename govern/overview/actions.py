@@ -17,6 +17,7 @@ from govern.people.members.models import Member
 from govern.people.members.rules.status import MemberStatus, check_real
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
+from govern.tasks.actions.following import drop_parts_of
 from govern.tasks.actions.leavers import announce_takeovers
 
 
@@ -29,6 +30,7 @@ def end_as_mistake(actor: Actor, member: Member, *, reason: str) -> None:
         raise RuleBrokenError(_("This member cannot be marked as entered by mistake."))
     # First, so that the credit notes still reach those who got the invoices.
     cancel_dues(actor, member.id, reason=reason)
+    drop_parts_of(actor, member.id, reason=reason)
     mark_mistaken(actor, member, reason=reason)
     announce_takeovers(today_here())
 

@@ -14,9 +14,10 @@ from govern.people.members.models import Member
 from govern.people.members.queries.payers import list_payers
 from govern.people.members.queries.register import list_roll
 from govern.services.notifications.models import Mail
+from govern.tasks.models import Task
 from govern.voting.votes.models import Vote
 from govern.voting.votes.rules.lifecycle import Choice
-from tests.support import cases, dues, meetings, votes
+from tests.support import cases, dues, meetings, tasks, votes
 from tests.support.moving_in import faults_of_check, found_cluster, mails_after_work, stored
 from tests.support.pages import leads_to, refusal, text_in
 
@@ -162,3 +163,10 @@ def test_somebody_whose_seat_was_counted_in_a_vote_stays(app):
 @pytest.mark.parametrize("thing", ["/people/4", "/bodies/1", "/members/categories/1"])
 def test_the_secretary_the_only_assembly_and_a_category_with_members_stay(app, thing):
     assert "is in use and cannot be deleted" in refusal(found_cluster(app).post(f"{thing}/delete"))
+
+
+def test_a_mistake_loses_its_part_of_a_shared_task(app):
+    house = meetings.found()
+    tasks.share(house)
+    dues.browse(app, house.people["petra"]).post("/members/3/mistake", data=REASON)
+    assert [task.state for task in stored(Task) if task.member_id] == ["open", "open", "cancelled"]

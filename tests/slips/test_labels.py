@@ -16,6 +16,7 @@ from govern.kernel.actor import SYSTEM
 from govern.overview.queries.bundle import build_bundle
 from govern.overview.rules.verification.bundle import verify
 from govern.people.accounts.models import Appointment
+from govern.people.bodies.actions import rename_body
 from govern.people.members.models import Member
 from govern.services.audit.actions import record
 from govern.services.audit.queries.payloads import find_last_payload
@@ -24,6 +25,7 @@ from govern.tasks.actions.series import catch_up
 from govern.tasks.models import Task, TaskSeries
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.queries.decisions import get_decision_by_number
+from tests.support import meetings, tasks
 from tests.support.audit import seal_all
 from tests.support.edits import opened, save
 from tests.support.moving_in import faults_of_check, found_cluster, stored
@@ -117,3 +119,10 @@ def test_a_task_repeats_as_edited(secretary, before, after, given_until, later_d
     assert secretary.post("/tasks/1/edit", data={"title": "Reports", "due_on": "2026-12-31"}).status_code == 303
     catch_up(stored(TaskSeries)[0], date(2027, 5, 15))
     assert [str(task.due_on) for task in stored(Task)[1:]] == later_days
+
+
+def test_a_task_for_each_person_in_a_body_follows_its_name(lite_app, at_d):
+    house = meetings.found()
+    task = tasks.share(house, circle=f"seats:{house.board.id}")
+    rename_body(house["staff"], house.board, name="Council")
+    assert task.circle_name == "Each person in: Council"

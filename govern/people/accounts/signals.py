@@ -24,6 +24,8 @@ became_reachable: Signal[[User, Sequence[Appointment]], None] = Signal()
 """Emails about these appointments have not reached the person until now: send what is still waiting for them."""
 address_corrected: Signal[[Actor, User, str], None] = Signal()
 """The secretariat has replaced this wrong address of a person."""
+merged: Signal[[User, User], None] = Signal()
+"""The first was a second entry of the other person, who now has its appointments."""
 renamed: Signal[[User, str], None] = Signal()
 """A person had this name until now."""
 closed: Signal[[int], None] = Signal()

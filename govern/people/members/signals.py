@@ -7,7 +7,7 @@ from typing import Any
 
 from govern.hooks import Signal, Slot
 from govern.kernel.actor import Actor
-from govern.people.members.models import Restriction, StatusChange
+from govern.people.members.models import Category, Restriction, StatusChange
 from govern.people.members.rules.admission import AdmissionMotion
 from govern.people.members.rules.composition import ShortfallAlert
 
@@ -31,6 +31,8 @@ shortfall: Signal[[Actor, ShortfallAlert], object] = Signal()
 """The composition has fallen below a minimum."""
 standing_changed: Signal[[int], None] = Signal()
 """The status or a licence of a member (by key) has changed."""
+category_renamed: Signal[[Category, str], None] = Signal()
+"""A category has a new name; the old one is given."""
 sanctioned: Signal[[StatusChange | Restriction], None] = Signal()
 """A member is suspended or excluded, or its vote is restricted."""
 merger_changed: Signal[[Actor, int, int, date], None] = Signal()

@@ -2,6 +2,7 @@
 
 from govern.extensions import db
 from govern.kernel.actor import Actor
+from govern.people.members import signals
 from govern.people.members.actions.editing import change_and_record, refuse_taken_code
 from govern.people.members.models import Category, College
 from govern.services.audit.actions import record
@@ -39,4 +40,7 @@ def add_category(actor: Actor, *, code: str, name: str, unit: str = "", college:
 def change_category(actor: Actor, category: Category, *, name: str, unit: str, college: College | None) -> None:
     """Change a category. Where the cluster votes in colleges, one without a college gives its members no vote."""
     college_id = college.id if college else None
+    old_name = category.name
     change_and_record(actor, "category.changed", category, {"name": name, "unit": unit, "college_id": college_id})
+    if name != old_name:
+        signals.category_renamed.send(category, old_name)
