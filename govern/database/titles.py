@@ -32,6 +32,13 @@ class CorrectableTitle:
     def title_note(self) -> str:
         return describe_title_correction(self.title, self.title_corrected_on)
 
+    @property
+    def correction_note(self) -> str:
+        """The note for where the stored title is printed, as in the minutes."""
+        if self.title_corrected_on is None:
+            return ""
+        return str(_("Title corrected on %(day)s to “%(title)s”.", day=self.title_corrected_on, title=self.shown_title))
+
     @validates("title")
     def _drop_outdated_correction(self, _name: str, title: str) -> str:
         # A motion can be reworded until its vote opens. The correction of its old title must not hide the new one.

@@ -8,8 +8,11 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
-from govern.meetings.actions.titles import correct_vote_title
+from govern.meetings.actions.item_votes import attach_vote
+from govern.meetings.actions.titles import correct_item_title, correct_vote_title
 from govern.meetings.models import AgendaItem, Meeting
+from govern.meetings.queries.meetings import list_items
+from govern.meetings.rules.lifecycle import ItemKind
 from govern.overview.queries.bundle import build_bundle
 from govern.overview.rules.verification.bundle import verify
 from govern.people.accounts.models import User
@@ -19,7 +22,7 @@ from govern.voting.votes.actions.declaring import declare_due
 from govern.voting.votes.models import Decision, Motion, Vote
 from govern.voting.votes.queries.decisions import get_decision_by_number
 from govern.voting.votes.queries.votes import get_motion
-from tests.support import factories, paper
+from tests.support import factories, meetings, paper
 from tests.support import votes as story
 from tests.support.audit import seal_all
 from tests.support.moving_in import faults_of_check
@@ -110,3 +113,16 @@ def test_rewording_a_motion_drops_the_correction_of_its_old_title(lite_app):
     assert motion.shown_title == "Zebra"
     motion.title = "Pelican"
     assert motion.shown_title == "Pelican"
+
+
+def test_a_motion_with_the_words_of_a_corrected_item_gets_its_correction(lite_app, at_d):
+    house = meetings.found()
+    vote = meetings.vote_on(house, opened=False)
+    motion = get_motion(vote.motion_id)
+    meeting = meetings.hold(house, agenda=[(motion.title, ItemKind.DECISION, "Decide.")])
+    [item] = list_items(meeting.id)
+    correct_item_title(house["staff"], item, "Zebra strategy")
+    attach_vote(house["staff"], item, vote.id)
+    assert (motion.title, motion.shown_title) == (item.title, "Zebra strategy")
+    minutes = f"/meetings/{meeting.id}/minutes"
+    assert "to “Zebra strategy”" in lite_app.test_client().as_user(house.people["petra"]).get(minutes).text

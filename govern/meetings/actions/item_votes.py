@@ -7,6 +7,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.meetings.actions.titles import correct_vote_title
 from govern.meetings.models import AgendaItem, ItemVote
 from govern.meetings.queries.hidden_items import SOURCE
 from govern.meetings.queries.votes import find_link, is_confidential, is_repeatable, is_taken, list_votes
@@ -78,6 +79,9 @@ def link_vote(actor: Actor, item: AgendaItem, vote: Vote, position: int | None =
     db.session.flush()
     align_confidentiality(actor, item)
     record(actor, "agenda_item.vote_attached", "agenda_item", item.id, after={"vote": vote.id})
+    # A motion from the agenda has the words of the notice, so it has the same typo.
+    if item.corrected_title and get_motion(vote.motion_id).shown_title == item.title:
+        correct_vote_title(actor, vote, item.corrected_title)
 
 
 def follow_matter(actor: Actor, vote: Vote, earlier: Vote) -> None:
@@ -172,8 +176,8 @@ def hide_item_from_tasks(vote: Vote) -> None:
 
 def source_label(item: AgendaItem) -> str:
     """Name the item as the owner of a task may know it, who need not belong to the body."""
-    title = in_cluster_language(_("Closed item")) if is_confidential(item) else item.title
-    return f"{item.meeting.title}, {item.position}. {title}"
+    title = in_cluster_language(_("Closed item")) if is_confidential(item) else item.shown_title
+    return f"{item.meeting.shown_title}, {item.position}. {title}"
 
 
 def _links(item: AgendaItem) -> list[ItemVote]:

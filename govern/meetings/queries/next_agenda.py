@@ -40,7 +40,7 @@ def first_items(last: Meeting) -> list[ItemText]:
             items.append(ItemText(tasks_title(), _tasks_purpose(), minutes_planned=10, kind=ItemKind.INFORMATION))
     for item in list_left_over(last):
         again = ItemText(
-            title=item.title,
+            title=item.shown_title,
             purpose=item.purpose,
             minutes_planned=item.minutes_planned,
             kind=item.kind,

@@ -161,7 +161,7 @@ def list_left_out(actor: Actor, body: Body, day: date) -> list[str]:
         return [member.name for member in list_roll(day) if member.id not in reached]
     holders = list_participants(actor, body, day)
     accepted = split_audience(holders).accepted
-    return [holder.organisation for holder in holders if holder not in accepted]
+    return [f"{holder.name}, {holder.organisation}" for holder in holders if holder not in accepted]
 
 
 def _awaits_acceptance(day: date) -> ColumnElement[bool]:
