@@ -31,8 +31,8 @@ from govern.tasks.actions.tasks import assign_task
 from tests.support import dues, factories, meetings
 from tests.support.edits import opened, save
 from tests.support.mailbox import Mailbox
-from tests.support.moving_in import stored
-from tests.support.pages import flashed, has, leads_to
+from tests.support.moving_in import faults_of_check, stored
+from tests.support.pages import flashed, has, leads_to, refusal
 
 WRONG = "mira@cedrabay.example"
 RIGHT = "mira@cedarbay.example"
@@ -200,3 +200,30 @@ def test_home_offers_the_invitations_while_the_cluster_is_still_moving_in(lite_a
     home = house.secretary.get("/")
     assert has(home, "checklist")
     assert leads_to(home, "/members/invitations", "setup")
+
+
+@pytest.mark.parametrize("has_password", [True, False])
+def test_somebody_who_is_also_registered_at_the_right_address_becomes_one_person(house, has_password):
+    chair = get_user(house.people["irene"])
+    chair.name = "Mira Holt"
+    chair.email = RIGHT
+    chair.password_hash = "hash" if has_password else None
+    form = invite_mira(house)
+    assign_task(house["staff"], title="Count the beds", due_on=today_here(), member_id=house.member_id)
+    Mailbox().take()
+    assert edit(house, form, email=RIGHT).location == f"/people/{house.people['irene']}"
+    post = stored(Appointment)[-1]
+    assert (post.user_id, post.awaits) == (house.people["irene"], Awaits.PERSON)
+    assert stored(Member)[-1].email == RIGHT
+    assert not stored(User)[-1].active
+    box = Mailbox()
+    assert {mail.kind for mail in box.take(to=RIGHT)} == {"accept" if has_password else "invitation", "task-reminder"}
+    assert box.one("address-withdrawn").to == WRONG
+    assert faults_of_check() == []
+
+
+def test_a_correction_gives_nobody_the_votes_of_two_members(house):
+    form = invite_mira(house)
+    answer = edit(house, form, name="Grace", email=get_user(house.people["grace"]).email)
+    assert "two members" in refusal(answer)
+    assert addresses() == (WRONG, WRONG)

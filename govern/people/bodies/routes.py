@@ -52,7 +52,8 @@ def index() -> Response:
 @bp.route("/new", methods=["GET", "POST"])
 @allow(rules.may_change_bodies)
 def new() -> Response:
-    form = BodyForm()
+    has_assembly = any(body.kind is BodyKind.ASSEMBLY for body in queries.list_bodies())
+    form = prefilled(BodyForm, kind=BodyKind.COMMITTEE if has_assembly else BodyKind.ASSEMBLY)
 
     def act() -> Body:
         kind = BodyKind(form.kind.data)

@@ -6,7 +6,8 @@ An address is the key to its person's offices, so correcting it is checked and a
 from collections.abc import Sequence
 
 from govern.extensions import db
-from govern.kernel.actor import Actor, Capacity
+from govern.kernel import clock
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts import signals
@@ -18,11 +19,19 @@ from govern.people.accounts.actions.identity import rename
 from govern.people.accounts.actions.inviting import send_invitation
 from govern.people.accounts.actions.login import end_links
 from govern.people.accounts.actions.mailboxes import tell_apart
+from govern.people.accounts.actions.people import ask_or_tell, check_mandate, check_seat_owner, has_signed_in
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.invited import list_invitations_of
-from govern.people.accounts.queries.mailboxes import choose_person, has_used_address, list_people_at, was_written_to
+from govern.people.accounts.queries.mailboxes import (
+    choose_person,
+    find_person,
+    has_used_address,
+    list_people_at,
+    was_written_to,
+)
 from govern.people.accounts.queries.people import list_held, list_staff
-from govern.people.accounts.rules.appointments import Awaits, roles_to_give
+from govern.people.accounts.queries.signed_in import capacity_of
+from govern.people.accounts.rules.appointments import CASTS_VOTES, Awaits, check_other, roles_to_give
 from govern.people.accounts.rules.erasure import pseudonym
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
@@ -40,7 +49,9 @@ def edit_person(actor: Actor, user: User, *, name: str, phone: str) -> None:
         rename(user, name, confirmed=True)
         record(actor, "user.changed", "user", user.id, before={"name": old_name}, after={"name": name})
         if user.active and user.id != actor.user_id and has_used_address(user):
-            mails.account_changed(user, _("Your name is now %(name)s.", name=name))
+            mails.account_changed(
+                user, _("%(actor)s has changed your name to %(name)s.", actor=actor.signature, name=name), by_other=True
+            )
     if phone != user.phone:
         user.phone = phone
         # The number stays out of the log, from which nothing can be erased.
@@ -48,34 +59,88 @@ def edit_person(actor: Actor, user: User, *, name: str, phone: str) -> None:
     db.session.flush()
 
 
-def correct_address(actor: Actor, user: User, email: str) -> None:
-    """Replace an address that its person has never used, end its links, and send again what is waiting."""
+def correct_address(actor: Actor, user: User, email: str) -> User:
+    """Replace an address that its person has never used, end its links, and send again what is waiting.
+
+    Return the person. If they are registered with the right address too, that entry takes over the appointments.
+    """
     email = email.strip().lower()
     db.session.refresh(user, with_for_update=True)
     old_email = user.email
     if email == old_email:
-        return
+        return user
     # Before the check, because this waits for anybody who is following one of the links just now.
     end_links(user.id)
     posts = [post for post, _label in list_held(user.id, today_here())]
     _check_correction(actor, user, email, posts)
 
-    user.email = email
-    db.session.flush()
     record(actor, "user.address_corrected", "user", user.id, before={"email": old_email}, after={"email": email})
     drop_unsent(user.id)
-    choose_mails(user.id, list(MailKind))  # a stranger may have switched some off
-    if not user.active:
-        return  # nobody has invited this person, so nobody has heard of the address either
-    if was_written_to(old_email):
+    was_invited = user.active
+    if was_invited and was_written_to(old_email):
         mails.address_withdrawn(user, old_email)
-    tell_apart(actor, user)
-    _ask_again(actor, user, posts)
-    tell_corrected_address(actor, user, old_email, posts)
-    if invitations := list_invitations_of(user.id):
+    if same_person := find_person(email, user.name):
+        _hand_over(actor, user, same_person, posts)
+        user = same_person
+    else:
+        user.email = email
+        choose_mails(user.id, list(MailKind))  # a stranger may have switched some off
+    # Otherwise nobody has heard of the address, and nothing has gone to it.
+    if was_invited:
+        _ask_again(actor, user, posts)
+        tell_corrected_address(actor, user, old_email, posts)
+        _send_again(actor, user, posts)
+        signals.address_corrected.send(actor, user, old_email)
+    return user
+
+
+def _hand_over(actor: Actor, duplicate: User, person: User, posts: Sequence[Appointment]) -> None:
+    """Move the appointments of a second entry to the person, each checked like a new one, and close that entry."""
+    today = today_here()
+    held = {(capacity_of(post), post.role) for post, _label in list_held(person.id, today)}
+    for post in posts:
+        if (capacity_of(post), post.role) in held:
+            raise RuleBrokenError(
+                _("%(name)s already has this role at the right address. End it here.", name=person.name)
+            )
+        check_other(post.role, actor, person.id)
+        if post.member_id is not None and post.role in CASTS_VOTES:
+            # As a deputy, because this very appointment would count as the member's delegate.
+            check_mandate(person, Role.ALTERNATE, post.member_id, (post.valid_from, post.valid_to))
+        if post.seat_id is not None:
+            check_seat_owner(person, post.seat_id, max(today, post.valid_from))
+            signals.seat_term.get()(person.id, post.seat_id, max(today, post.valid_from))
+        post.user_id = person.id
+        post.recorded_at = clock.now()  # waiting times start again
+        db.session.flush()
+        db.session.expire(post, ["user"])
+        record(
+            actor,
+            "appointment.corrected",
+            "appointment",
+            post.id,
+            before={"user": duplicate.id},
+            after={"user": person.id},
+        )
+    if duplicate.active and not person.active and posts:
+        person.active = True
+        record(actor, "account.opened", "user", person.id)
+    duplicate.active = False
+    signals.merged.send(duplicate, person)
+    note_change()
+
+
+def _send_again(actor: Actor, user: User, posts: Sequence[Appointment]) -> None:
+    invitations = [post for post in list_invitations_of(user.id) if post in posts]
+    if not invitations:
+        return
+    if has_signed_in(user):
+        for post in invitations:
+            ask_or_tell(actor, user, post)
+    else:
+        tell_apart(actor, user)
         send_invitation(actor, user, invitations[0], again=True)
-        signals.became_reachable.send(user, invitations)
-    signals.address_corrected.send(actor, user, old_email)
+    signals.became_reachable.send(user, invitations)
 
 
 def _check_correction(actor: Actor, user: User, email: str, posts: Sequence[Appointment]) -> None:
@@ -84,7 +149,6 @@ def _check_correction(actor: Actor, user: User, email: str, posts: Sequence[Appo
         raise RuleBrokenError(explain_fixed_address(user))
     if any(post.role not in roles_to_give(actor) for post in posts):
         raise RuleBrokenError(_("Only a system administrator can correct the address of another one."))
-    _check_no_namesake(user, email, user.name)
     is_staff_mailbox = not list_staff().isdisjoint(other.id for other in list_people_at(email))
     if is_staff_mailbox and any(post.kind is not Capacity.STAFF for post in posts):
         raise RuleBrokenError(_("This address belongs to the secretariat. Enter the person's own address."))

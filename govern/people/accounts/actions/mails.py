@@ -53,7 +53,7 @@ PASSWORD_NEEDED = messages.gettext("Choose a password, because other people also
 
 def post_text(held: Appointment) -> str:
     """Say for whom and in which role somebody acts: "Sorriso Dental Centre (delegate)"."""
-    label = get_appointment_label(held)
+    label = full_label(held)
     if held.seat_id and held.role is Role.CHAIR:
         # The seat is often just called "Chair", which does not say of what.
         label = db.session.get_one(Seat, held.seat_id).body.name
@@ -66,7 +66,7 @@ def full_label(held: Appointment) -> str:
     if held.seat_id is None:
         return label
     body_name = db.session.get_one(Seat, held.seat_id).body.name
-    return ", ".join(dict.fromkeys([label, body_name]))
+    return label if body_name in label else f"{label}, {body_name}"
 
 
 def span(held: Appointment) -> str:
@@ -164,7 +164,7 @@ def open_votes(user: User, held: Appointment) -> None:
     with written_for(user):
         if ballots := list_ballots(user, held):
             queue_mail(
-                key=f"accept:{held.id}",
+                key=f"accept:{held.id}:{user.id}",
                 to=user.email,
                 subject=_("Open votes for %(label)s", label=full_label(held)),
                 text=[link_accepts(held), *ballots],
@@ -177,7 +177,7 @@ def new_capacity(actor: Actor, user: User, held: Appointment, label: str) -> Non
     with written_for(user):
         ballots = list_ballots(user, held)
         queue_mail(
-            key=f"accept:{held.id}",
+            key=f"accept:{held.id}:{user.id}",
             to=user.email,
             subject=_("Do you accept the role of %(role)s (%(target)s)?", role=ROLE_NAMES[held.role], target=label),
             text=_(
@@ -261,15 +261,19 @@ def appointed(user: User, appointment: Appointment, label: str, *, again: bool =
         )
 
 
-def account_changed(user: User, what: str) -> None:
+def account_changed(user: User, what: str, *, by_other: bool = False) -> None:
     """Tell the owner that a way in has changed, in case it was somebody else. ``what``: one message."""
     with written_for(user) as cluster:
+        help_address = cluster.help_email or cluster.name
+        advice = _("If this was not you, write to %(help)s at once.", help=help_address)
+        if by_other:
+            advice = _("If this is wrong, write to %(help)s.", help=help_address)
         queue_mail(
             key=f"account:{user.id}:{clock.now().isoformat()}",
             to=user.email,
             subject=_("Your account at %(cluster)s has been changed", cluster=cluster.name),
             text=what,
-            more=_("If this was not you, write to %(help)s at once.", help=cluster.help_email or cluster.name),
+            more=advice,
             user_id=user.id,
         )
 

@@ -10,7 +10,7 @@ from govern.database import fetch
 from govern.extensions import Model, db
 from govern.people.accounts import signals
 from govern.people.accounts.models import Appointment, Erasure, User
-from govern.people.accounts.queries.validity import valid_on
+from govern.people.accounts.queries.validity import in_office_on
 from govern.services.notifications.rules.mail import WIPED_COLUMNS
 
 SECRETS = frozenset(
@@ -98,7 +98,7 @@ def still_acts(user_id: int, day: date) -> bool:
     """Tell whether the person acts for anybody on ``day`` or later. Roles for a member that has left are over."""
     later = Appointment.valid_from > day
     statement = select(
-        exists().where(Appointment.user_id == user_id, Appointment.ended_at.is_(None), or_(valid_on(day), later))
+        exists().where(Appointment.user_id == user_id, Appointment.ended_at.is_(None), or_(in_office_on(day), later))
     )
     return bool(db.session.scalar(statement))
 

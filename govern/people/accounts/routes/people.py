@@ -52,7 +52,7 @@ def index() -> Response:
         role_names=ROLE_NAMES,
         awaited=AWAITED,
         may_end=may_end,
-        invited=len(list_invited_by(actor())),
+        invited=len({user.id for _post, user in list_invited_by(actor())}),
         manages=actor().is_staff,
         idle=idle,
         unreachable=unreachable,

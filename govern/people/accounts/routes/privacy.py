@@ -14,12 +14,13 @@ from govern.people.accounts.forms import ErasureForm
 from govern.people.accounts.models import Erasure, User
 from govern.people.accounts.queries.mailboxes import shares_mailbox
 from govern.people.accounts.queries.people import get_user
-from govern.people.accounts.queries.privacy import collect, get_erasure, list_erasures
+from govern.people.accounts.queries.privacy import collect, get_erasure, list_erasures, still_acts
 from govern.people.accounts.routes.blueprint import bp, people_bp
 from govern.people.accounts.rules.access import is_signed_in, may_manage_personal_data
 from govern.people.accounts.rules.erasure import pseudonym
 from govern.people.accounts.second_person import describe_erasure
 from govern.second_person import describe_ending
+from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, submitted, text_value
 from govern.web.pages import page
@@ -74,6 +75,7 @@ def _erasure_page(user: User, form: ErasureForm) -> Response:
         user=user,
         waiting=[(erasure, describe_erasure(erasure)) for erasure in list_erasures(user.id)],
         shared=shared,
+        still_acts=still_acts(user.id, today_here()),
         erased=user.email == pseudonym(user.id)[1],
     )
 

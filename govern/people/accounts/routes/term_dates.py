@@ -18,8 +18,9 @@ from govern.people.accounts.routes.blueprint import people_bp
 from govern.people.accounts.rules.term_dates import TermDates, may_answer_term_request, may_correct_term
 from govern.people.accounts.second_person import describe_term_request
 from govern.second_person import describe_ending
+from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
-from govern.web.forms import date_value, editing, run_and_flash, submitted, text_value
+from govern.web.forms import date_value, editing, flash_message, run_and_flash, submitted, text_value
 from govern.web.pages import page
 
 
@@ -39,6 +40,14 @@ def correct_term(appointment: Appointment) -> Response:
     if submitted(form, act, _("A second person must now agree.") if elected else _("Term of office corrected")):
         if elected:
             return _to_request(appointment)
+        today = today_here()
+        has_stopped = not appointment.valid_from <= today <= (appointment.valid_to or today)
+        if dates.first <= today <= dates.end and has_stopped:
+            text = _(
+                "With these dates %(name)s is not in office today. If that is wrong, correct them again.",
+                name=appointment.user.name,
+            )
+            flash_message(text, kind="warn")
         return redirect(url_for("people.show", user_id=appointment.user_id), code=303)
     return page(
         "accounts/term_dates.html",

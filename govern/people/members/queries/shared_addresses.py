@@ -22,10 +22,10 @@ def list_members_sharing(person: User | Contact) -> Sequence[Member]:
     return db.session.scalars(select(Member).where(is_theirs, has_same, Member.email != "").order_by(Member.id)).all()
 
 
-def list_people_sharing(member: Member) -> list[User | Contact]:
-    """Return the member's people, invited or not, whose address is the same as its own."""
-    if not member.email:
+def list_people_sharing(member: Member, email: str) -> list[User | Contact]:
+    """Return the member's people, invited or not, who have this address."""
+    if not email:
         return []
     appointed = [user for _post, user in list_representatives(member.id, today_here(), awaited=True)]
     people: list[User | Contact] = [*dict.fromkeys(appointed), *list_contacts(member.id)]
-    return [person for person in people if person.email.lower() == member.email.lower()]
+    return [person for person in people if person.email.lower() == email.lower()]

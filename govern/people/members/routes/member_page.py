@@ -9,6 +9,7 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.people.accounts.actions.consent import AWAITED
+from govern.people.accounts.models import User
 from govern.people.accounts.queries.mailboxes import has_used_address
 from govern.people.accounts.queries.people import list_representatives
 from govern.people.accounts.queries.terms import list_terms
@@ -163,8 +164,13 @@ def edit(member: Card) -> Response:
     form = editing(EditMemberForm, data=stored | {"category": member.category.code, "with_people": True})
     form.offer(list_categories(), member.member.country)
     old_email = member.member.email
-    sharing = list_people_sharing(member.member)
+    sharing = list_people_sharing(member.member, old_email)
     correctable = [person for person in sharing if isinstance(person, Contact) or not has_used_address(person)]
+
+    def unchanged() -> list[User | Contact]:
+        if member.member.email.lower() == old_email.lower():
+            return []
+        return list_people_sharing(member.member, old_email)
 
     def act() -> None:
         category = get_category(text_value(form.category))
@@ -174,7 +180,7 @@ def edit(member: Card) -> Response:
                 change_address(actor(), person, member.member.email)
 
     if submitted(form, act, _("Saved.")):
-        if names := ", ".join(person.name for person in sharing if person.email.lower() != member.member.email.lower()):
+        if names := ", ".join(person.name for person in unchanged()):
             flash_message(_("Emails for %(names)s still go to %(email)s.", names=names, email=old_email), kind="warn")
         return to_member(member.member.id)
     return page("members/edit.html", form=form, card=member, sharing=[person.name for person in correctable])

@@ -6,7 +6,7 @@ from werkzeug.wrappers import Response
 
 from govern.people.accounts.actions.corrections import explain_fixed_address
 from govern.people.accounts.models import User
-from govern.people.accounts.queries.mailboxes import has_used_address
+from govern.people.accounts.queries.mailboxes import find_person, has_used_address
 from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.rules.access import may_manage_personal_data
 from govern.people.accounts.rules.names import NO_ADDRESS
@@ -17,7 +17,7 @@ from govern.people.members.queries.contacts import get_contact
 from govern.people.members.queries.shared_addresses import list_members_sharing
 from govern.people.members.routes.blueprint import bp
 from govern.web.access import actor, allow
-from govern.web.forms import editing, submitted, text_value
+from govern.web.forms import editing, flash_message, submitted, text_value
 from govern.web.pages import page
 
 
@@ -49,6 +49,13 @@ def _edit(person: User | Contact, *, back: str, why_fixed: str = "", is_invited:
     if has_new_address and is_invited:
         done = _("Saved. What is waiting will be sent again to %(email)s.", email=email)
     if submitted(form, act, done):
+        if isinstance(person, User) and has_new_address:
+            kept = find_person(email, person.name) or person
+            if kept is not person:
+                flash_message(
+                    _("%(name)s was registered twice. This entry now has all the appointments.", name=kept.name)
+                )
+                return redirect(url_for("people.show", user_id=kept.id), code=303)
         return redirect(back, code=303)
     return page(
         "members/person_details.html",
