@@ -271,3 +271,7 @@ def parse_rule(data: dict[str, Any], file: str = "rule") -> Rule:
     rule = Rule.read(Node(data, "rule", faults))
     faults.check()
     return rule
+
+
+Asked = VotersRule
+"""The name under which it was released."""
