@@ -6,8 +6,8 @@ delegate. An item holds *votes* in order. They are the same votes as those held 
 
 One *register* records who is in the room; ``queries.presence`` counts it with proxies and the roll whenever it is
 asked. A meeting that lacks its quorum may be opened on *second call*, if its notice announced that. A *roll call*
-fixes the count at the opening and at the second call, for the minutes. The *floor* are the people of the body in the
-room: they nominate, and ask for a secret ballot.
+fixes who could vote at the opening, whose time the secretariat states, and at the second call. The *floor* are the
+people of the body in the room: they nominate, and ask for a secret ballot.
 
 Words about prices, market shares or customers of competitors block an item until the secretariat or the auditor
 *releases* them. A *confidential* item (pages say "closed") stays within the body: see ``queries.hidden_items``.

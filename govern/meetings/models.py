@@ -48,8 +48,11 @@ class Meeting(CorrectableTitle, Model):
     mode: Mapped[Mode] = mapped_column(choice_type(Mode), default=Mode.HYBRID)
     starts_at: Mapped[datetime] = mapped_column(Instant, index=True)
     ends_at: Mapped[datetime] = mapped_column(Instant)
-    # When it really ended; ``ends_at`` is the plan.
+    # When it really opened and ended, if somebody has said so; ``starts_at`` and ``ends_at`` are the plan.
+    opened_at: Mapped[datetime | None] = mapped_column(Instant)
     ended_at: Mapped[datetime | None] = mapped_column(Instant)
+    # The last day on which one of these two was changed in circulated minutes.
+    times_corrected_on: Mapped[date | None]
     created_at: Mapped[datetime] = mapped_column(Instant)
     called_at: Mapped[datetime | None] = mapped_column(Instant)
     called_by: Mapped[str] = mapped_column(default="")
@@ -106,6 +109,11 @@ class Meeting(CorrectableTitle, Model):
     @property
     def called(self) -> bool:
         return self.called_at is not None
+
+    @property
+    def opening_time(self) -> datetime:
+        """When it was opened: at the time for which it was called, unless somebody has stated another."""
+        return self.opened_at or self.starts_at
 
     @property
     def was_approved_before(self) -> bool:
@@ -344,16 +352,17 @@ class Movement(Model):
 
 @certified()
 class RollCall(Model):
-    """Who was in the room, and who could vote, when a meeting opened (``call`` 1) or went to its second call (2)."""
+    """Who could vote when a meeting opened (``call`` 1) or went to its second call (2)."""
 
     __tablename__ = "roll_call"
 
     meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), primary_key=True, autoincrement=False)
     call: Mapped[int] = mapped_column(primary_key=True, autoincrement=False)
     taken_at: Mapped[datetime] = mapped_column(Instant)
-    # People are still being ticked off until then, so each change in the register takes it again.
+    # When the row was first written. Proxies entered by then count, whatever time of opening is stated.
     open_until: Mapped[datetime] = mapped_column(Instant)
-    # JSON: a ``rules.presence.Electorate``, and the keys of the lines of the attendance list.
+    # JSON: a ``rules.roll_calls.Electorate``, and the keys of the attendance lines that were ticked off at the second
+    # call. Who was there at the opening follows from its time, which can be corrected.
     electorate: Mapped[str]
     present: Mapped[str]
 

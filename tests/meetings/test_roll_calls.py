@@ -14,12 +14,14 @@ from govern.kernel import clock
 from govern.meetings.actions.approval import approve
 from govern.meetings.actions.attendance import end_meeting, give_duty, mark_rest
 from govern.meetings.actions.minutes import circulate, write_minute
+from govern.meetings.actions.proxies import give_proxy
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.seal import check_minutes
 from govern.meetings.rules.lifecycle import Duty, Mark, Presence
 from govern.people.accounts.queries.people import get_user
 from govern.people.members.models import Member
 from govern.people.members.rules.status import MemberStatus
+from govern.services.cluster.queries import get_cluster
 from tests.support.assembly import NAMES, Assembly
 from tests.support.meetings import START, mails
 
@@ -45,7 +47,7 @@ def decide(hall, position):
     hall.adopt_by_hands(hall.press(hall.block(position), "Put to the vote"))
 
 
-def seal(hall):
+def send_out(hall):
     staff = hall.house["staff"]
     with hall.at():
         mark_rest(staff, hall.meeting, Presence.ABSENT)
@@ -53,8 +55,13 @@ def seal(hall):
             write_minute(staff, hall.item(position), "Noted.")
         end_meeting(staff, hall.meeting)
         circulate(staff, hall.meeting)
+    db.session.commit()
+
+
+def seal(hall):
+    send_out(hall)
     with hall.at(11 * 24 * 60):
-        approve(staff, hall.meeting)
+        approve(hall.house["staff"], hall.meeting)
     db.session.commit()
 
 
@@ -92,13 +99,57 @@ def test_a_vote_gained_during_the_meeting_does_not_change_its_opening(hall):
     assert figures(hall) == [(5, 8)]
 
 
-def test_people_settle_in_for_ten_minutes_but_not_beyond_the_first_vote(hall):
-    hall.mark(*NAMES[:4])
-    hall.at(3)
-    hall.mark(NAMES[4])
+def hour(minutes):
+    return f"{(START + timedelta(minutes=minutes)).astimezone(clock.zone_of(get_cluster().zone)):%H:%M}"
+
+
+def test_a_meeting_that_starts_late_is_counted_when_it_is_opened(hall):
+    hall.mark(*NAMES[:2])
+    hall.at(15)
+    hall.mark(*NAMES[2:6])
+    assert figures(hall) == [(2, 9)]
+    assert "4 voters were ticked off after the opening" in hall.get("~/circulate").text
+    hall.post("~/open")
+    hall.at(1)
+    hall.mark(NAMES[6])
+    hall.post("~/open")
+    assert figures(hall) == [(6, 9)], "a second press changes nothing"
+    minutes = hall.get("~/minutes").text
+    assert f"called for {hour(0)} and opened at {hour(16)}" in minutes
+    assert minutes.count("arrived at") == 1
+    assert "ticked off after the opening" not in hall.get("~/circulate").text
+
+
+@pytest.mark.slow
+def test_the_time_of_opening_can_be_corrected_until_approval_and_counts_the_proxies_of_that_time(hall):
+    staff = hall.house["staff"]
+    hall.mark(*NAMES[:2])
+    with hall.at(15):
+        holder = get_user(hall.house.people["hana"])
+        give_proxy(staff, hall.meeting, member_id=hall.house["jon"].member_id, holder=holder, paper="Letter")
+    hall.mark(*NAMES[2:6])
+    hall.at(5)
     decide(hall, 2)
-    hall.mark(NAMES[5])
-    assert hall.now < START + timedelta(minutes=10)
+    for impossible in (hour(23), hour(-90), hour(300), "soon"):
+        assert hall.post("~/times", opened=impossible).status_code == 422
+    assert hall.post("~/times", opened=hour(14), ended=hour(16)).status_code == 422
+    hall.post("~/times", opened=hour(14), from_start=line_of(hall, NAMES[2]).id)
+    assert figures(hall) == [(3, 9)]
+    send_out(hall)
+    hall.post("~/times", opened=hour(15))
+    with hall.at(11 * 24 * 60):
+        approve(staff, hall.meeting)
+    db.session.commit()
+    assert hall.post("~/times", opened=hour(0)).status_code == 422
+    assert figures(hall) == [(7, 9)]
+    assert 'id="times-corrected"' in hall.get("~/minutes/extract?item=2&form=print").text
+    assert check_minutes().faults == ()
+
+
+def test_somebody_entered_days_later_was_there_from_the_start(hall):
+    hall.mark(*NAMES[:4])
+    hall.at(3 * 24 * 60)
+    hall.mark(NAMES[4])
     assert figures(hall) == [(5, 9)]
 
 
@@ -107,7 +158,7 @@ def test_a_list_that_is_begun_late_says_so(hall):
     hall.at(40)
     hall.mark(*NAMES[:6])
     assert figures(hall) == [(6, 9)]
-    assert "first taken at" in hall.get("~/minutes").text
+    assert "all or part of the meeting" in hall.get("~/minutes").text
 
 
 def test_a_wrong_tick_and_a_forgotten_one_can_be_corrected(hall):
@@ -152,11 +203,3 @@ def test_a_delegate_who_wrote_the_minutes_is_asked_to_sign_them(hall):
     assert hall.post("~/writers-signature", dora).status_code == 303
     assert "Dora, who wrote the minutes, signed them" in hall.get("~/minutes/print").text
     assert "Sign the minutes: Annual assembly" not in hall.get("/", dora).text
-
-
-def test_nobody_who_counts_for_the_opening_is_minuted_as_late(hall):
-    hall.at(40)
-    hall.mark(*NAMES[:6])
-    hall.at(20)
-    hall.mark(NAMES[6])
-    assert hall.get("~/minutes").text.count("arrived at") == 1

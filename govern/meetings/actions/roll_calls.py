@@ -1,69 +1,105 @@
-"""Recording who is there when a meeting opens, and when it goes to its second call."""
+"""Stating when a meeting opened, and fixing who could vote then and at its second call."""
 
-from json import loads
+from dataclasses import replace
+from datetime import datetime
 
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text
-from govern.meetings.models import Attendance, Meeting, RollCall
+from govern.kernel.errors import InputError, RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.meetings.models import Meeting, RollCall
 from govern.meetings.queries.attendance import vote_of
 from govern.meetings.queries.presence import get_electorate, list_here
-from govern.meetings.queries.roll_calls import find_opening, list_roll_calls
-from govern.meetings.rules.lifecycle import is_running
-from govern.meetings.rules.register import is_arrival_time
-from govern.meetings.rules.roll_calls import OPENING, SECOND_CALL, end_of_opening, write_electorate
+from govern.meetings.queries.roll_calls import find_opening, is_written_up, list_proxies_at
+from govern.meetings.queries.votes import find_open_vote, list_meeting_votes
+from govern.meetings.rules.lifecycle import MeetingState, MinutesState, is_running
+from govern.meetings.rules.register import ARRIVAL_TIME, is_arrival_time
+from govern.meetings.rules.roll_calls import (
+    OPENING,
+    SECOND_CALL,
+    check_times,
+    end_of_minute,
+    read_electorate,
+    write_electorate,
+)
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import today_here
 
 
-def update_opening(meeting: Meeting) -> RollCall | None:
-    """Take the attendance of the opening again while people settle in, and return it. The meeting must be locked."""
+def open_meeting(actor: Actor, meeting: Meeting) -> None:
+    """Note that the chair opens the meeting now."""
+    db.session.refresh(meeting, with_for_update=True)
+    if meeting.opened_at is not None or not is_running(meeting, clock.now()):
+        raise RuleBrokenError(_("The meeting is not waiting to be opened. Reload the page."))
+    state_times(actor, meeting, opened_at=clock.now())
+
+
+def state_times(actor: Actor, meeting: Meeting, *, opened_at: datetime, ended_at: datetime | None = None) -> None:
+    """Store when the meeting opened and, if given, when it ended. Circulated minutes then show a dated note."""
+    db.session.refresh(meeting, with_for_update=True)
+    if meeting.state is not MeetingState.HELD or meeting.minutes_state is MinutesState.APPROVED:
+        raise RuleBrokenError(
+            _("The times can be entered from the start of the meeting until its minutes are approved.")
+        )
+    if ended_at is not None and find_open_vote(meeting.id):
+        raise RuleBrokenError(_("A vote is still open. Close it or withdraw it before you enter the end."))
+    ended_at = ended_at or meeting.ended_at
+    before = {"opened_at": meeting.opened_at, "ended_at": meeting.ended_at}
+    after = {"opened_at": opened_at, "ended_at": ended_at}
+    if after == before:
+        return
+    earliest = meeting.starts_at - ARRIVAL_TIME
+    check_times(opened_at, ended_at, earliest=earliest, now=clock.now(), business=_list_business(meeting))
+    if ended_at is None and opened_at >= meeting.ends_at and not is_running(meeting, clock.now()):
+        raise InputError(_("The meeting must end after it opened."))
+    meeting.opened_at = opened_at
+    meeting.ended_at = ended_at
+    if meeting.minutes_state is MinutesState.CIRCULATED:
+        meeting.times_corrected_on = today_here()
+    meeting.changes += 1
+    update_opening(meeting)
+    if opening := find_opening(meeting.id):
+        proxies = list_proxies_at(meeting, end_of_minute(max(opened_at, opening.open_until)))
+        opening.electorate = write_electorate(replace(read_electorate(opening.electorate), proxies=proxies))
+    db.session.flush()
+    record(actor, "meeting.opened", "meeting", meeting.id, before=before, after=after)
+
+
+def _list_business(meeting: Meeting) -> list[datetime]:
+    """Return when the votes in the room and the second call were opened."""
+    moments = [row.Vote.opens_at for row in list_meeting_votes(meeting.id) if row.Vote.room is not None]
+    return [moment for moment in (*moments, meeting.second_call_at) if moment is not None]
+
+
+def update_opening(meeting: Meeting) -> None:
+    """Fix who can vote at the opening, anew with each change until then. The meeting must be locked."""
     now = clock.now()
+    # From the second call on, the electorate has the lower quorum.
+    if meeting.second_call_at or not (is_running(meeting, now) or is_arrival_time(meeting, now)):
+        return
     opening = find_opening(meeting.id)
-    if not is_running(meeting, now) and not is_arrival_time(meeting, now):
-        return opening
-    # A meeting can be moved after the first people were ticked off.
-    is_before_start = now < meeting.starts_at
-    if opening is not None and not is_before_start and now >= opening.open_until:
-        return opening
-
-    present = list_here(meeting)
     if opening is None:
-        # A list that is begun after the planned end is filled in from memory, and tells nothing of the opening.
-        if now >= meeting.ends_at:
-            return None
-        # An apology, or the secretary's own line, does not begin the count.
-        if all(vote_of(meeting.body_kind, line) is None for line in present):
-            return None
-        opening = RollCall(meeting_id=meeting.id, call=OPENING, open_until=end_of_opening(meeting.starts_at, now))
-    elif is_before_start:
-        opening.open_until = end_of_opening(meeting.starts_at, now)
-    _take(meeting, opening, [line.id for line in present])
-    return opening
-
-
-def close_opening(meeting: Meeting) -> None:
-    """Fix the attendance of the opening, because the meeting is about to decide something."""
-    opening = update_opening(meeting)
-    if opening is not None:
-        opening.open_until = min(opening.open_until, clock.now())
+        # An apology, or the secretary's own line, does not begin the list.
+        has_voter = any(vote_of(meeting.body_kind, line) is not None for line in list_here(meeting))
+        if not has_voter or is_written_up(meeting):
+            return
+        opening = RollCall(meeting_id=meeting.id, call=OPENING, open_until=now)
+    elif now > end_of_minute(meeting.opening_time):
+        return
+    _take(meeting, opening, min(now, meeting.opening_time), [])
 
 
 def take_second_call(meeting: Meeting) -> None:
     """Fix the attendance of the second call, which has just been opened."""
     second = RollCall(meeting_id=meeting.id, call=SECOND_CALL, open_until=clock.now())
-    _take(meeting, second, [line.id for line in list_here(meeting)])
+    _take(meeting, second, clock.now(), [line.id for line in list_here(meeting)])
 
 
-def count_from_start(line: Attendance) -> None:
-    """Count a person at the opening and at the second call, who was there and was not ticked off in time."""
-    for roll_call in list_roll_calls(line.meeting_id):
-        has_left = any(not step.here and step.at < roll_call.taken_at for step in line.movements)
-        if not has_left:
-            roll_call.present = canonical_text(sorted({*loads(roll_call.present), line.id}))
-
-
-def _take(meeting: Meeting, roll_call: RollCall, line_ids: list[int]) -> None:
+def _take(meeting: Meeting, roll_call: RollCall, at: datetime, line_ids: list[int]) -> None:
     roll_call.electorate = write_electorate(get_electorate(meeting))
     roll_call.present = canonical_text(sorted(line_ids))
-    roll_call.taken_at = clock.now()
+    roll_call.taken_at = at
     db.session.add(roll_call)
     db.session.flush()

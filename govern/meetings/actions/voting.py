@@ -12,7 +12,7 @@ from govern.meetings.actions.agenda import note_outcome
 from govern.meetings.actions.attendance import refresh_open_pages
 from govern.meetings.actions.competition import release_item
 from govern.meetings.actions.item_votes import align_confidentiality, link_vote
-from govern.meetings.actions.roll_calls import close_opening, take_second_call
+from govern.meetings.actions.roll_calls import take_second_call
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.bylaws import second_call_after
 from govern.meetings.queries.votes import find_open_vote, find_undecided, is_repeatable, list_meeting_votes, list_votes
@@ -69,7 +69,6 @@ def open_second_call(actor: Actor, meeting: Meeting) -> None:
     opened = meeting.second_call_at is not None
     check_second_call(meeting, clock.now(), after_minutes=minutes, opened=opened)
     _check_none_open(meeting)
-    close_opening(meeting)
     meeting.second_call_at = clock.now()
     take_second_call(meeting)
     refresh_open_pages(meeting)
@@ -110,7 +109,6 @@ def put_to_vote(  # noqa: PLR0913 - what is said when a vote opens
         # The key holders of a secret vote must set their passphrases first, so it stays prepared.
         return vote
 
-    close_opening(meeting)
     since_start = None
     if meeting.second_call_at:
         # A rule grants its second call only so long after the start.

@@ -5,9 +5,10 @@ from typing import Any
 
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
-from wtforms import SelectField, StringField
+from wtforms import SelectField, SelectMultipleField, StringField, TimeField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
-from wtforms.validators import Length, NumberRange
+from wtforms.validators import Length, NumberRange, Optional
+from wtforms.widgets import CheckboxInput
 
 from govern.meetings.forms.limits import LONGEST_TITLE
 from govern.meetings.rules.lifecycle import PRESENCES, Presence
@@ -17,6 +18,14 @@ from govern.web.forms import EditForm, Required
 class NameForm(EditForm):
     name = StringField(_l("Name"), validators=[Required(), Length(max=LONGEST_TITLE)])
     organisation = StringField(_l("Organisation"), validators=[Length(max=LONGEST_TITLE)])
+
+
+class TimesForm(EditForm):
+    opened = TimeField(_l("Opened at"), validators=[Required()])
+    ended = TimeField(_l("Ended at"), validators=[Optional()])
+    from_start = SelectMultipleField(
+        _l("Who was there from the start, but was ticked off later"), coerce=int, option_widget=CheckboxInput()
+    )
 
 
 class GuestForm(FlaskForm):

@@ -2,17 +2,20 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import datetime
 from json import loads
 
-from sqlalchemy import select
+from sqlalchemy import or_, select
 
 from govern.extensions import db
+from govern.kernel import clock
 from govern.meetings.models import Attendance, Meeting, RollCall
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.presence import count_present, list_proxies
-from govern.meetings.rules.lifecycle import CAME
+from govern.meetings.rules.lifecycle import CAME, is_running
 from govern.meetings.rules.presence import MeetingProxy, Quorum
-from govern.meetings.rules.roll_calls import OPENING, read_electorate
+from govern.meetings.rules.roll_calls import OPENING, end_of_minute, read_electorate, was_there
+from govern.voting.votes.models import Proxy
 
 
 def list_roll_calls(meeting_id: int) -> Sequence[RollCall]:
@@ -23,22 +26,65 @@ def find_opening(meeting_id: int) -> RollCall | None:
     return db.session.get(RollCall, (meeting_id, OPENING))
 
 
-def is_counted(roll_call: RollCall, line: Attendance) -> bool:
-    return line.id in loads(roll_call.present)
+def is_written_up(meeting: Meeting) -> bool:
+    """Return whether the list is being filled in from memory, so that the time of a tick is no time of arrival."""
+    now = clock.now()
+    if now < meeting.starts_at:
+        return False
+    if not is_running(meeting, now):
+        return True
+    # A meeting may overrun, but then somebody was ticked off before its planned end.
+    return now >= meeting.ends_at and find_opening(meeting.id) is None
+
+
+def list_latecomers(meeting: Meeting, lines: Sequence[Attendance]) -> list[Attendance]:
+    """Return those who were first ticked off after the opening. ``lines`` need their movements."""
+    opened = end_of_minute(meeting.opening_time)
+    return [line for line in lines if line.movements and line.movements[0].here and line.movements[0].at > opened]
+
+
+def list_proxies_at(meeting: Meeting, moment: datetime) -> list[MeetingProxy]:
+    """Return, without names, the proxies that had been accepted and not revoked at that moment."""
+    in_force = [proxy.proxy_id for proxy in list_proxies(meeting, day_of_meeting(meeting))]
+    statement = (
+        select(Proxy)
+        .where(Proxy.meeting_id == meeting.id, Proxy.accepted_at <= moment)
+        .where(or_(Proxy.id.in_(in_force), Proxy.revoked_at > moment))
+        .order_by(Proxy.accepted_at, Proxy.id)
+    )
+    return [
+        MeetingProxy(proxy.id, proxy.member_id, "", proxy.holder_id, "", accepted=True)
+        for proxy in db.session.scalars(statement)
+    ]
+
+
+def time_of(meeting: Meeting, roll_call: RollCall) -> datetime:
+    """Return the time for which the minutes give the figures of a roll call."""
+    if roll_call.call != OPENING:
+        return roll_call.taken_at
+    # Only 0.3.0 took an opening after the called time without being told. Its minutes keep their figures.
+    return meeting.opened_at or max(meeting.starts_at, roll_call.taken_at)
 
 
 def count_roll_call(meeting: Meeting, roll_call: RollCall, lines: Sequence[Attendance]) -> list[Quorum]:
-    """Return the quorums of that moment. ``lines`` is the meeting's attendance list."""
-    ticked = set(loads(roll_call.present))
+    """Return the quorums of that moment. ``lines`` is the meeting's attendance list, with its movements."""
+    moment = time_of(meeting, roll_call)
+    ticked = set()
+    if roll_call.call == OPENING:
+        moment = end_of_minute(moment)
+    else:
+        ticked = set(loads(roll_call.present))
     # Whoever is on the list as absent by now was ticked off by mistake.
-    present = [line for line in lines if line.id in ticked and line.presence in CAME]
+    came = [line for line in lines if line.presence in CAME]
+    present = [line for line in came if line.id in ticked or was_there(line.movements, moment)]
     quorums, _proxies = count_present(meeting, read_electorate(roll_call.electorate), present)
     return quorums
 
 
-def list_used_proxies(meeting: Meeting, roll_call: RollCall, lines: Sequence[Attendance]) -> list[MeetingProxy]:
-    """Return the proxies of voters of that moment who never came, and whose holders did."""
+def count_everybody(
+    meeting: Meeting, roll_call: RollCall, lines: Sequence[Attendance]
+) -> tuple[list[Quorum], list[MeetingProxy]]:
+    """Return the quorums and proxies of all who came at any time, among the voters of that moment."""
     # A proxy may have been handed in later on.
     electorate = replace(read_electorate(roll_call.electorate), proxies=list_proxies(meeting, day_of_meeting(meeting)))
-    _quorums, proxies = count_present(meeting, electorate, [line for line in lines if line.presence in CAME])
-    return [proxy for proxy in proxies if proxy.in_use]
+    return count_present(meeting, electorate, [line for line in lines if line.presence in CAME])

@@ -1,6 +1,7 @@
 """What is sealed of approved minutes, and whether they still match their hash."""
 
 from collections.abc import Sequence
+from datetime import datetime
 from json import loads
 from typing import Any
 
@@ -17,9 +18,10 @@ from govern.meetings.queries.minutes import Minutes, list_corrections
 from govern.meetings.queries.objections import objections_of
 from govern.meetings.queries.particulars import list_particulars
 from govern.meetings.queries.presence import count_came
-from govern.meetings.queries.roll_calls import count_roll_call, list_roll_calls, list_used_proxies
+from govern.meetings.queries.roll_calls import count_everybody, count_roll_call, list_roll_calls, time_of
 from govern.meetings.rules import seal
 from govern.meetings.rules.lifecycle import MinutesState, Outcome
+from govern.meetings.rules.roll_calls import end_of_minute
 from govern.services.audit.queries.payloads import compare_with_entries
 from govern.services.cluster.queries import get_cluster
 from govern.voting.bylaws.rules.calls import NO_QUORUM
@@ -89,25 +91,28 @@ def facts_of(minutes: Minutes) -> dict[str, Any]:
 def _count_attendance(meeting: Meeting, attendance: Sequence[Attendance]) -> dict[str, Any]:
     """Return who was represented, and the figures of the opening and of the second call."""
     roll_calls = list_roll_calls(meeting.id)
-    overall = []
     if roll_calls:
-        proxies = list_used_proxies(meeting, roll_calls[-1], attendance)
+        overall, proxies = count_everybody(meeting, roll_calls[-1], attendance)
     else:
-        # The list was filled in after the meeting, so all that is known is who took part.
         count = count_came(meeting, attendance)
-        overall = [list(quorum) for quorum in count.quorums]
-        proxies = [proxy for proxy in count.proxies if proxy.in_use]
+        overall, proxies = list(count.quorums), list(count.proxies)
 
-    moments = []
+    moments: list[dict[str, Any]] = []
     for roll_call in roll_calls:
-        quorums = [list(quorum) for quorum in count_roll_call(meeting, roll_call, attendance)]
-        moments.append({"call": roll_call.call, "at": roll_call.taken_at.isoformat(), "quorum": quorums})
+        quorums = count_roll_call(meeting, roll_call, attendance)
+        # No meeting opens with nobody there: the list was begun later, and tells nothing of that moment.
+        if quorums[0].here:
+            at = time_of(meeting, roll_call).isoformat()
+            moments.append({"call": roll_call.call, "at": at, "quorum": [list(quorum) for quorum in quorums]})
     proxies.sort(key=lambda proxy: proxy.member)
-    represented = [[proxy.member_id, proxy.member, proxy.holder] for proxy in proxies]
-    facts: dict[str, Any] = {"quorum": overall, "represented": represented, "roll_calls": moments}
-    if roll_calls:
-        # Late is whoever the first count missed. Minutes that were sealed without this key keep their words.
-        facts["late_after"] = roll_calls[0].taken_at.isoformat()
+    represented = [[proxy.member_id, proxy.member, proxy.holder] for proxy in proxies if proxy.in_use]
+    # Late is whoever the first count missed. Minutes that were sealed without this key keep their words.
+    facts: dict[str, Any] = {"quorum": [], "represented": represented, "roll_calls": moments, "late_after": None}
+    if moments:
+        facts["late_after"] = end_of_minute(datetime.fromisoformat(moments[0]["at"])).isoformat()
+    else:
+        # All that is known is who took part.
+        facts["quorum"] = [list(quorum) for quorum in overall]
     return facts
 
 
@@ -237,6 +242,10 @@ def _head(meeting: Meeting) -> dict[str, object]:
     # The earliest minutes had none of the following. They appear only where set, so that those keep their hash.
     if meeting.statement_read_at:
         head |= _plain(meeting, ("statement", "statement_read_at"))
+    if meeting.opened_at is not None:
+        head["opened_at"] = meeting.opened_at
+    if meeting.times_corrected_on is not None:
+        head["times_corrected_on"] = meeting.times_corrected_on
     if meeting.ended_at is not None:
         head["ended_at"] = meeting.ended_at
     if meeting.approved_in_id is not None:

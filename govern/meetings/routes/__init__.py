@@ -21,6 +21,7 @@ from govern.meetings.routes import (
     recording,
     replies,
     signatures,
+    times,
     voting,
     writing,
 )

@@ -27,7 +27,7 @@ from govern.meetings.queries.bylaws import second_call_after
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.minutes import has_attendance_correction
 from govern.meetings.queries.presence import Headcount, count_for_mark, count_register
-from govern.meetings.queries.roll_calls import find_opening, is_counted
+from govern.meetings.queries.roll_calls import list_latecomers
 from govern.meetings.routes import labels
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.routes.proxies import takes_proxies
@@ -237,8 +237,7 @@ def _describe_quorum(meeting: Meeting, count: Headcount) -> dict[str, Any]:
 
 def _show_attendee(attendance: Attendance, form: NameForm) -> Response:
     person = get_with_movements(attendance)
-    opening = find_opening(attendance.meeting_id)
-    came_late = person.presence in lifecycle.CAME and opening is not None and not is_counted(opening, person)
+    came_late = bool(list_latecomers(attendance.meeting, [person]))
     return page(
         "meetings/attendee.html",
         form=form,

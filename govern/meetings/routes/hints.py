@@ -1,20 +1,23 @@
 """Contradictions in the minutes, put into words for the secretariat before it circulates them."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
 from typing import Any
 
 from flask_babel import gettext as _
+from flask_babel import ngettext
 from sqlalchemy import Row
 
 from govern.meetings.models import Attendance, Meeting
 from govern.meetings.queries.attendance import vote_of
 from govern.meetings.queries.item_lines import ItemLine, VoteLine
 from govern.meetings.queries.minutes import list_set_aside
+from govern.meetings.queries.roll_calls import list_latecomers
 from govern.meetings.rules.approval import find_chair
 from govern.meetings.rules.competition import sensitive_words
 from govern.meetings.rules.hints import Doubt, Hint, ListedPerson, MinutedItem, find_hints
 from govern.meetings.rules.lifecycle import CAME
+from govern.meetings.rules.presence import Quorum
 from govern.voting.votes.queries.room import list_voters
 from govern.web import formats
 
@@ -52,7 +55,29 @@ def hints_of(meeting: Meeting, lines: Sequence[ItemLine], people: Sequence[Atten
         )
         for item, who in list_set_aside([line.item for line in lines])
     ]
-    return [*(_describe_hint(hint) for hint in find_hints(listed, items)), *_describe_sensitive(lines), *unused]
+    contradictions = [_describe_hint(hint) for hint in find_hints(listed, items)]
+    return [*contradictions, *_describe_sensitive(lines), *unused]
+
+
+def describe_opening_doubts(meeting: Meeting, facts: Mapping[str, Any], people: Sequence[Attendance]) -> list[str]:
+    """Warn where the minutes call people late, and the time was never stated or leaves the opening without quorum."""
+    if meeting.opening_time >= (meeting.ended_at or meeting.ends_at):
+        return [_("The meeting opened after its planned end. Enter its end under “Correct the times”.")]
+    late = [line for line in list_latecomers(meeting, people) if vote_of(meeting.body_kind, line) is not None]
+    if not late or not facts.get("roll_calls"):
+        return []
+    had_quorum = all(Quorum(*quorum).holds for quorum in facts["roll_calls"][0]["quorum"])
+    if meeting.opened_at and had_quorum:
+        return []
+    doubt = ngettext(
+        "%(num)s voter was ticked off after the opening at %(hour)s, and does not count for its quorum. If that is "
+        "wrong, go back and select “Correct the times”.",
+        "%(num)s voters were ticked off after the opening at %(hour)s, and do not count for its quorum. If that is "
+        "wrong, go back and select “Correct the times”.",
+        len(late),
+        hour=formats.current().hour(meeting.opening_time),
+    )
+    return [doubt]
 
 
 def _describe_sensitive(lines: Sequence[ItemLine]) -> list[str]:

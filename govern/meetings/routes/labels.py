@@ -216,7 +216,7 @@ def by_presence(
     return groups
 
 
-def moves(found: Minutes, late_after: datetime) -> list[tuple[str, str]]:
+def moves(found: Minutes, late_after: datetime | None) -> list[tuple[str, str]]:
     """Return the name and movements, in words, of everybody who came late or left while the meeting ran."""
     described = []
     for line in found.attendance:
@@ -224,7 +224,7 @@ def moves(found: Minutes, late_after: datetime) -> list[tuple[str, str]]:
         away = False
         for step in _lasting(line.movements):
             # A first arrival is worth a mention only if it was after the opening. Every leaving and return is.
-            late = not steps and step.here and step.at > late_after
+            late = not steps and step.here and late_after is not None and step.at > late_after
             if late or away or not step.here:
                 steps.append(_step(step, back=away))
             away = not step.here

@@ -18,7 +18,7 @@ from govern.meetings.queries.participants import list_left_out
 from govern.meetings.routes import labels
 from govern.meetings.routes.ballots import ballot_of
 from govern.meetings.routes.blueprint import bp
-from govern.meetings.routes.hints import hints_of
+from govern.meetings.routes.hints import describe_opening_doubts, hints_of
 from govern.meetings.routes.minutes_text import describe_minutes
 from govern.meetings.routes.papers import may_upload
 from govern.meetings.rules.access import may_ask_correction, may_manage_meetings, may_oversee_meeting, may_read_minutes
@@ -118,11 +118,15 @@ def circulate(meeting: Meeting) -> Response:
         return redirect(url_for(".minutes", meeting_id=meeting.id), code=303)
     document = document_of(meeting)
     found = document["minutes"]
+    hints = []
+    if meeting.minutes_state is MinutesState.DRAFT:
+        hints += describe_opening_doubts(meeting, document["facts"], found.attendance)
+        hints += hints_of(meeting, found.lines, found.attendance)
     return page(
         "meetings/circulate.html",
         form=form,
         until=last_day_for_corrections(today_here()),
-        hints=hints_of(meeting, found.lines, found.attendance) if meeting.minutes_state == MinutesState.DRAFT else [],
+        hints=hints,
         left_out=list_left_out(actor(), meeting.body, today_here()),
         lacking=None if form.errors else _lacking(meeting),
         **document,

@@ -1,6 +1,6 @@
 """What the templates of the minutes need, on their page and on paper."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
@@ -15,7 +15,7 @@ from govern.meetings.routes.ballots import Ballot, first_sentence
 from govern.meetings.routes.procedure import describe_procedure, describe_quorums, describe_seats
 from govern.meetings.rules.approval import find_chair
 from govern.meetings.rules.lifecycle import Duty, Outcome, is_running
-from govern.meetings.rules.roll_calls import SETTLING_IN
+from govern.meetings.rules.roll_calls import OLD_SETTLING_IN
 from govern.services.cluster.queries import day_here
 from govern.voting.votes.rules.lifecycle import VoteState
 
@@ -33,9 +33,6 @@ def describe_minutes(found: Minutes, describe_vote: Callable[[VoteLine], Ballot]
     notice_given = None
     if meeting.called_at:
         notice_given = (day_of_meeting(meeting) - day_here(meeting.called_at)).days
-    late_after = meeting.starts_at + SETTLING_IN
-    if "late_after" in facts:
-        late_after = datetime.fromisoformat(facts["late_after"])
     ballots = {}
     for line in found.lines:
         ballots[line.item.id] = [describe_vote(vote) for vote in list_minuted(meeting, line)]
@@ -53,13 +50,20 @@ def describe_minutes(found: Minutes, describe_vote: Callable[[VoteLine], Ballot]
         "minutes": found,
         "ballots": ballots,
         "groups": labels.by_presence(meeting, found.attendance, represented),
-        "moves": labels.moves(found, late_after),
+        "moves": labels.moves(found, _late_after(meeting, facts)),
         "presided": find_chair(found.attendance),
         "altered": is_altered(found),
         "addenda": list_addenda(found, found.lines),
         # Corrections to a confidential item would give its words away.
         "asked": [row for row in found.corrections if not row.addendum and row.item_id not in closed],
     }
+
+
+def _late_after(meeting: Meeting, facts: Mapping[str, Any]) -> datetime | None:
+    """Return after when an arrival is a late one, or None if the list cannot tell."""
+    if "late_after" not in facts:
+        return meeting.starts_at + OLD_SETTLING_IN
+    return datetime.fromisoformat(facts["late_after"]) if facts["late_after"] else None
 
 
 def list_addenda(found: Minutes, lines: Sequence[ItemLine]) -> list[Correction]:

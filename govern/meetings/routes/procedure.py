@@ -11,7 +11,7 @@ from flask_babel import ngettext
 from govern.meetings.models import Meeting
 from govern.meetings.routes.labels import took_part_words
 from govern.meetings.rules.presence import Quorum
-from govern.meetings.rules.roll_calls import SECOND_CALL, SETTLING_IN
+from govern.meetings.rules.roll_calls import OLD_SETTLING_IN, SECOND_CALL
 from govern.voting.elections.rules.particulars import Candidate, seat_words
 from govern.web import formats
 
@@ -34,6 +34,8 @@ def describe_quorums(meeting: Meeting, facts: Mapping[str, Any]) -> list[str]:
         return paragraphs
 
     sentences = []
+    if meeting.opened_at:
+        sentences.append(_describe_opening(meeting))
     if meeting.second_call_at:
         sentences.append(_describe_second_call(meeting.second_call_at))
     # Minutes that an earlier release sealed have no such key, and keep their words.
@@ -48,9 +50,17 @@ def _name_moment(meeting: Meeting, roll_call: Mapping[str, Any]) -> str:
     if roll_call["call"] == SECOND_CALL:
         return _describe_second_call(taken_at)
     hour = formats.current().hour(taken_at)
-    if taken_at > meeting.starts_at + SETTLING_IN:
+    if meeting.opened_at:
+        return _describe_opening(meeting)
+    if taken_at > meeting.starts_at + OLD_SETTLING_IN:
         return str(_("Attendance was first taken at %(hour)s.", hour=hour))
     return str(_("Attendance for the opening was taken at %(hour)s.", hour=hour))
+
+
+def _describe_opening(meeting: Meeting) -> str:
+    called = formats.current().hour(meeting.starts_at)
+    opened = formats.current().hour(meeting.opening_time)
+    return str(_("The meeting was called for %(called)s and opened at %(opened)s.", called=called, opened=opened))
 
 
 def _describe_second_call(at: datetime) -> str:

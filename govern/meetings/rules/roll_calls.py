@@ -1,24 +1,61 @@
-"""The count of a meeting at its opening and at its second call, which nothing that happens later may change."""
+"""The count of a meeting at its opening and at its second call."""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from json import loads
+from typing import Protocol
 
 from govern.counting.electors import Group
 from govern.counting.rule import Rule, parse_rule
 from govern.kernel.canonical import canonical_text
+from govern.kernel.errors import InputError
+from govern.kernel.messages import gettext as _
 from govern.meetings.rules.presence import MeetingProxy, Quorum, count_quorums, group_voters, use_proxies
 
 OPENING = 1
 SECOND_CALL = 2
-SETTLING_IN = timedelta(minutes=10)
-"""Whoever is ticked off within this time was there from the beginning."""
+OLD_SETTLING_IN = timedelta(minutes=10)
+"""Minutes sealed by 0.3.0 or earlier are worded by this allowance, and keep their words. Nothing else uses it."""
 
 
-def end_of_opening(starts_at: datetime, first_ticked_at: datetime) -> datetime:
-    """Return until when people still count for the opening. A list that is begun late gets the same time."""
-    return max(starts_at, first_ticked_at) + SETTLING_IN
+class Step(Protocol):
+    """Somebody came into the room (``here``) or left it."""
+
+    at: datetime
+    here: bool
+
+
+def end_of_minute(moment: datetime) -> datetime:
+    """Return the last instant of a minute. Whoever arrived at 16:16 was there for an opening at 16:16."""
+    return moment.replace(second=59, microsecond=999_999)
+
+
+def was_there(steps: Sequence[Step], moment: datetime) -> bool:
+    """Return whether somebody who attended was in the room just before ``moment``."""
+    earlier = [step for step in steps if step.at < moment]
+    if earlier:
+        return earlier[-1].here
+    # Whoever has no time of arrival came before the start, or was entered afterwards.
+    return not steps or not steps[0].here
+
+
+def check_times(
+    opened_at: datetime, ended_at: datetime | None, *, earliest: datetime, now: datetime, business: Collection[datetime]
+) -> None:
+    """Refuse times that cannot be true. ``business`` is when the second call and the votes in the room were opened."""
+    if opened_at < earliest:
+        raise InputError(_("The meeting cannot have opened before %(moment)s.", moment=earliest))
+    if max(opened_at, ended_at or opened_at) > now:
+        raise InputError(_("This time is in the future. Enter it once it has passed."))
+    if ended_at is not None and ended_at <= opened_at:
+        raise InputError(_("The meeting must end after it opened."))
+    for moment in sorted(business):
+        is_after_end = ended_at is not None and moment > end_of_minute(ended_at)
+        if moment < opened_at or is_after_end:
+            raise InputError(
+                _("A vote or the second call began on %(moment)s. The meeting must have been open then.", moment=moment)
+            )
 
 
 @dataclass(frozen=True, slots=True)

@@ -256,6 +256,7 @@ ACTIONS = {
     "meeting.list_followed": _("List of participants updated"),
     "meeting.minutes": _("Minute taker appointed"),
     "meeting.moved": _("Meeting moved"),
+    "meeting.opened": _("Times of a meeting entered"),
     "meeting.planned": _("Meeting planned"),
     "meeting.recorded": _("Past meeting recorded"),
     "meeting.second_call": _("Meeting opened on second call"),
