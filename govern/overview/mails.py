@@ -43,6 +43,7 @@ from govern.voting.votes.actions.declaring import ADOPTED
 from govern.voting.votes.actions.mails import list_invited_for
 from govern.voting.votes.models import Decision, Elector, Vote
 from govern.voting.votes.queries.access import find_ground, guarded_votes, seat_holder
+from govern.voting.votes.queries.documents import MotionDocument, list_documents, name_documents
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.queries.wording import readable_motion
 from govern.voting.votes.routes.labels import OUTCOMES
@@ -70,6 +71,7 @@ class Result:
     vote: Vote
     words: str
     """The text that was voted on."""
+    documents: Sequence[MotionDocument]
     consequences: Sequence[str]
     guarded: bool
     """Somebody may have a conflict of interest in it."""
@@ -107,7 +109,8 @@ def tell_results() -> None:
         # The text is in the cluster's language, so the totals and levels that are written into it must be too.
         with translated_for():
             words = plain(readable_motion(vote.text, vote.motion_id)).strip()
-        result = Result(decision, vote, words, consequences, guarded=vote.id in guarded_vote_ids)
+        documents = list_documents(vote.motion_id)
+        result = Result(decision, vote, words, documents, consequences, guarded=vote.id in guarded_vote_ids)
         for user, invitation in _readers(vote, all_members=concerns_all_members).items():
             results_by_reader[user].append(replace(result, invitation=invitation))
 
@@ -196,7 +199,7 @@ def _describe(user: User, result: Result, most_characters: int) -> tuple[Outcome
         details.append(winners)
     tone, word, _icon = OUTCOMES[decision.outcome]
     outcome = Outcome(f"{word}: {decision.shown_title} ({decision.number})", "\n".join(details), GOOD.get(tone))
-    return outcome, [*_quote_words(result, most_characters), *result.consequences]
+    return outcome, [*_quote_words(result, most_characters), *name_documents(result.documents), *result.consequences]
 
 
 def _quote_words(result: Result, most_characters: int) -> list[Part]:

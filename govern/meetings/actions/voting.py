@@ -36,6 +36,7 @@ from govern.voting.votes.actions.preparing import prepare_vote, set_secret
 from govern.voting.votes.actions.proposals import repeat_vote
 from govern.voting.votes.actions.room import close_in_room, open_in_room
 from govern.voting.votes.models import Decision, Vote
+from govern.voting.votes.queries.documents import find_last_document_change
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion, get_vote_detail, lock_vote, terms_of_vote
 from govern.voting.votes.rules.lifecycle import Choice, Room, VoteKind, VoteState, state_of
@@ -149,6 +150,9 @@ def _is_covered_by_call(item: AgendaItem, vote: Vote) -> bool:
         # Whoever has notice of a motion must expect it to be amended. The motion itself is checked when it opens.
         return True
     motion = get_motion(vote.motion_id)
+    if find_last_document_change(motion.id) is not None:
+        # The words of the agenda say nothing of a document that has come, changed or gone since.
+        return False
     # An agenda names no options or candidates, and no subjects such as a tariff.
     has_only_words = vote.kind is VoteKind.MOTION and not subjects_of(motion.id)
     return has_only_words and is_agenda_wording(item.title, item.purpose, motion.title, motion.text)

@@ -11,6 +11,7 @@ from govern.services.cluster.queries import day_here
 from govern.voting.elections.queries.particulars import describe_elections
 from govern.voting.votes import signals
 from govern.voting.votes.models import Vote
+from govern.voting.votes.queries.documents import documents_by_motion
 from govern.voting.votes.queries.manner import list_manners
 from govern.voting.votes.rules.lifecycle import VoteKind
 
@@ -24,6 +25,7 @@ def list_particulars(meeting: Meeting, votes: Sequence[Vote]) -> dict[str, dict[
     if amendments := signals.amendments.find():
         amending = amendments.proposed_at(in_room)
     elections = describe_elections([vote.id for vote in votes if vote.kind is VoteKind.OPTIONS])
+    documents = documents_by_motion([vote.motion_id for vote in votes])
 
     particulars = {}
     for vote in votes:
@@ -36,4 +38,6 @@ def list_particulars(meeting: Meeting, votes: Sequence[Vote]) -> dict[str, dict[
         }
         if vote.id in amending and amending[vote.id] < meeting.starts_at:
             particulars[str(vote.id)] |= {"from_floor": False, "proposed_on": day_here(amending[vote.id]).isoformat()}
+        if documents[vote.motion_id]:
+            particulars[str(vote.id)]["documents"] = documents[vote.motion_id]
     return particulars

@@ -42,6 +42,7 @@ def describe_minutes(found: Minutes, describe_vote: Callable[[VoteLine], Ballot]
         "quorums": describe_quorums(meeting, facts),
         "procedures": {int(key): describe_procedure(vote) for key, vote in facts.get("votes", {}).items()},
         "elections": {int(key): vote["election"] for key, vote in facts.get("votes", {}).items()},
+        "documents": {int(key): vote.get("documents", ()) for key, vote in facts.get("votes", {}).items()},
         "describe_seats": describe_seats,
         "annulled_for": {int(key): vote["annulled_for"] for key, vote in facts.get("votes", {}).items()},
         "writer": facts.get("writer") or next((row.name for row in found.attendance if row.duty is Duty.MINUTES), ""),

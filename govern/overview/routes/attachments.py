@@ -16,9 +16,11 @@ from govern.tasks.models import Task
 from govern.tasks.queries.access import is_readable
 from govern.tasks.queries.tasks import get_task
 from govern.tasks.rules import TaskState
+from govern.voting.votes.actions.notice import changing_documents
 from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail, lock_motion, votes_of
 from govern.voting.votes.rules.access import may_manage_votes, may_see_vote
+from govern.voting.votes.rules.lifecycle import VoteState
 
 
 def _find_motion(motion_id: int) -> Sequence[VoteDetail]:
@@ -48,6 +50,18 @@ def _why_motion_fixed(details: Sequence[VoteDetail]) -> str:
     # The document of a recorded decision may turn up later.
     if any(detail.opened and not detail.vote.recorded for detail in details):
         return _("The vote has opened, and the documents form part of what is being voted on.")
+    return ""
+
+
+def _warn_of_notice(details: Sequence[VoteDetail]) -> str:
+    latest = details[-1]
+    if latest.differs_from_notice:
+        return _(
+            "You have changed the vote, so the notice no longer applies. Give notice again, or "
+            "restore the wording that was sent out."
+        )
+    if latest.announced and latest.state is VoteState.PREPARED:
+        return _("The documents are part of the motion. If you add, replace or remove one, you must give notice again.")
     return ""
 
 
@@ -94,6 +108,8 @@ HOLDERS = {
         name=lambda details: str(details[-1].motion.title),
         href=lambda details: url_for("votes.show", vote_id=details[-1].vote.id),
         readers=lambda details: "body" if details[-1].confidential else "decision",
+        changing=lambda details: changing_documents(details[-1].vote),
+        warning=_warn_of_notice,
     ),
     "task": Holder(
         find=get_task,

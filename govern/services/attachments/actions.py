@@ -68,7 +68,8 @@ def add_papers(actor: Actor, place: Place, files: Sequence[Upload], *, title: st
         except InputError as refusal:
             result.refused.extend(refusal.faults)
             continue
-        paper = _store(actor, place, title, None, put_file(actor, checked))
+        with place.holder.changing(place.thing):
+            paper = _store(actor, place, title, None, put_file(actor, checked))
         present[paper.sha256] = paper
         result.papers.append(paper)
     if not result.papers:
@@ -99,9 +100,11 @@ def replace_paper(actor: Actor, place: Place, file: Upload | None, *, title: str
     if file is None:
         if title.strip() in {"", paper.title}:
             raise InputError(_("Choose the new file or enter a different title."))
-        return _store(actor, place, title, paper, get_file(paper.file_id))
-    checked = _check_new(file, _papers_by_hash(place))
-    return _store(actor, place, title or paper.title, paper, put_file(actor, checked))
+        stored = get_file(paper.file_id)
+    else:
+        stored = put_file(actor, _check_new(file, _papers_by_hash(place)))
+    with place.holder.changing(place.thing):
+        return _store(actor, place, title or paper.title, paper, stored)
 
 
 def _papers_by_hash(place: Place) -> dict[str, Attachment]:
@@ -123,11 +126,12 @@ def take_away(actor: Actor, place: Place, *, reason: str) -> None:
     versions = (paper, *by_newest_id[paper.id].earlier)
     # A set, because versions that differ only in their title share one file.
     file_ids = {version.file_id for version in versions if version.file_id is not None}
-    for version in versions:
-        version.file_id = None
-    paper.taken_at = clock.now()
-    paper.taken_by = actor.signature
-    paper.taken_why = reason.strip()
+    with place.holder.changing(place.thing):
+        for version in versions:
+            version.file_id = None
+        paper.taken_at = clock.now()
+        paper.taken_by = actor.signature
+        paper.taken_why = reason.strip()
     db.session.flush()
     for file_id in sorted(file_ids):
         drop_file(get_file(file_id))

@@ -1,6 +1,7 @@
 """What papers are attached to, and who may read and change them there."""
 
 from collections.abc import Callable
+from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -21,6 +22,7 @@ class Holder:
     while they can. ``name`` and ``href``: its title and its page. ``readers``: who reads them, as a circle of the macro
     ``ui.read_by``; "" where the page does not say. ``booked_on``: the day of the entry in the books that they
     prove, if they prove one. ``on_first_paper`` is called when a thing that had none gets papers.
+    ``changing`` is entered around each change that somebody makes to its papers. ``warning``: what to know before one.
     """
 
     find: Callable[[int], Any]
@@ -33,6 +35,8 @@ class Holder:
     readers: Callable[[Any], str] = lambda _thing: ""
     booked_on: Callable[[Any], date] | None = None
     on_first_paper: Callable[[Any], None] = lambda _thing: None
+    changing: Callable[[Any], AbstractContextManager[object]] = nullcontext
+    warning: Callable[[Any], str] = lambda _thing: ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,6 +68,10 @@ class Place:
     def fixed(self) -> str:
         """Say why its papers can no longer change; "" while they can."""
         return self.holder.why_fixed(self.thing)
+
+    @property
+    def warning(self) -> str:
+        return self.holder.warning(self.thing)
 
 
 def may_read_papers(actor: Actor, place: Place) -> bool:

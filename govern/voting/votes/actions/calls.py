@@ -7,6 +7,7 @@ from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.members.actions.applications import hand_on_application
+from govern.services.attachments.actions import carry_papers
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, in_cluster_language
 from govern.services.jobs.actions.periodic import do_each
@@ -20,6 +21,7 @@ from govern.voting.votes.actions.opening import add_call, open_vote
 from govern.voting.votes.actions.recusals import mail_proposed_recusals
 from govern.voting.votes.models import Motion, Vote, VoteCall
 from govern.voting.votes.queries.calls import find_call, list_waiting_calls
+from govern.voting.votes.queries.documents import has_other_documents
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion, get_vote
 from govern.voting.votes.rules.figures import describe_subjects_for_log
@@ -60,6 +62,7 @@ def plan_next_call(vote: Vote) -> Vote | None:
     subjects = subjects_of(motion.id)
     store_subjects(repeated_motion, subjects)
     further = _add_further_vote(vote, repeated_motion)
+    carry_papers(SYSTEM, "motion", motion.id, repeated_motion.id)
     call = add_call(further, vote.id, number, vote.text_hash)
     call.opens_at = next_call_at(terms.second_call, vote.closes_at, get_cluster().zone)
     db.session.flush()
@@ -142,6 +145,8 @@ def _why_no_further_call(call: VoteCall, vote: Vote) -> str:
     """Say how the question has changed since the earlier call; return "" if it is the same."""
     if sha256_hex(get_motion(vote.motion_id).text.encode()) != call.text_hash:
         return _("The text has changed, so this counts as a new first vote. Open it manually when it is ready.")
+    if has_other_documents(vote.motion_id, get_vote(call.earlier_id).motion_id):
+        return _("The documents have changed, so this counts as a new first vote. Open it manually when it is ready.")
     kind = signals.vote_kinds.find(vote.kind)
     if kind and not kind.repeats(kind.get(vote), call.earlier_id):
         return _("The options have changed, so this counts as a new first vote. Open it manually when it is ready.")

@@ -1,17 +1,26 @@
 """Notice belongs to what went out: it lapses with a change, and holds again when that is undone."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from govern.extensions import db
 from govern.kernel.canonical import digest, sha256_hex
 from govern.voting.bylaws.queries.profiles import get_profile
 from govern.voting.votes import signals
 from govern.voting.votes.models import Vote
+from govern.voting.votes.queries.documents import find_last_document_change, identify_documents
 from govern.voting.votes.queries.subjects import subjects_of
-from govern.voting.votes.queries.votes import get_motion
+from govern.voting.votes.queries.votes import get_motion, lock_vote
 from govern.voting.votes.rules.figures import describe_subjects_for_log
 from govern.voting.votes.rules.lifecycle import VoteKind
 
 
 def hash_question(vote: Vote) -> str:
     """Return a hash of everything about a prepared vote that cannot change without new notice. It is stored."""
+    return digest(_describe_question(vote) | {"documents": identify_documents(vote.motion_id)})
+
+
+def _describe_question(vote: Vote) -> dict[str, object]:
     motion = get_motion(vote.motion_id)
     question: dict[str, object] = {
         "title": motion.title,
@@ -24,7 +33,7 @@ def hash_question(vote: Vote) -> str:
     }
     if vote.kind is not VoteKind.MOTION:
         question["asked"] = signals.vote_kinds.get(vote.kind).describe_for_notice(vote)
-    return digest(question)
+    return question
 
 
 def update_notice(vote: Vote, hash_before: str) -> None:
@@ -36,5 +45,25 @@ def update_notice(vote: Vote, hash_before: str) -> None:
         vote.lapsed_notice_at = vote.announced_at
         vote.lapsed_notice_of = hash_before
         vote.announced_at = None
-    elif vote.lapsed_notice_of == hash_now:
+    elif vote.lapsed_notice_of == hash_now or _matches_old_hash(vote):
         vote.announced_at = vote.lapsed_notice_at
+
+
+def _matches_old_hash(vote: Vote) -> bool:
+    """Compare with a notice that lapsed before 0.4.0, whose hash does not cover the documents."""
+    if vote.lapsed_notice_at is None or vote.lapsed_notice_of != digest(_describe_question(vote)):
+        return False
+    changed_at = find_last_document_change(vote.motion_id)
+    return changed_at is None or changed_at <= vote.lapsed_notice_at
+
+
+@contextmanager
+def changing_documents(vote: Vote) -> Iterator[None]:
+    """Treat what the block does to the documents of the vote's motion as a change of its words."""
+    vote = lock_vote(vote.id)
+    hash_before = hash_question(vote)
+    yield
+    # The papers of a recorded decision may turn up after it was taken.
+    if vote.opens_at is None:
+        update_notice(vote, hash_before)
+        db.session.flush()

@@ -15,6 +15,7 @@ from govern.voting.votes.actions import mails
 from govern.voting.votes.actions.notice import hash_question, update_notice
 from govern.voting.votes.actions.recusals import mail_proposed_recusals
 from govern.voting.votes.models import Motion, Vote
+from govern.voting.votes.queries.documents import list_documents, name_documents
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion, get_vote, lock_motion, lock_vote, votes_of
 from govern.voting.votes.queries.wording import check_subjects_allowed, check_wording
@@ -144,13 +145,15 @@ def announce_vote(
     if with_agenda or not by_mail:
         return
 
+    documents = list_documents(motion.id)
+
     def write() -> mails.Letter:
         message = _("A vote has been announced. You will get an email when it opens.")
         if vote.kind is VoteKind.OPTIONS:
             button_text = _("See the options")
         else:
             button_text = _("Read and discuss the text")
-        return mails.Letter(_("Notice of a vote"), message, button_text)
+        return mails.Letter(_("Notice of a vote"), message, button_text, inside=name_documents(documents))
 
     # The key holds the time, because a changed motion needs a second notice.
     mails.tell_expected(vote, f"announced-{now:%Y%m%d%H%M%S}", write)

@@ -14,6 +14,7 @@ from govern.voting.votes import signals
 from govern.voting.votes.models import Decision, Elector, Vote
 from govern.voting.votes.queries.calls import find_call, list_mandates
 from govern.voting.votes.queries.counting import verdict_of
+from govern.voting.votes.queries.documents import list_documents
 from govern.voting.votes.queries.kinds import Verdict
 from govern.voting.votes.queries.notes import list_carriers
 from govern.voting.votes.queries.votes import VoteDetail, bylaw_of_vote, get_vote_detail, list_extensions
@@ -51,8 +52,12 @@ def certificate_document(decision: Decision, *, declared_as: str) -> dict[str, o
     # A meeting's second call is no further vote, but the same one with another quorum in its frozen rule.
     has_lower_quorum = vote.room is not None and call is None and vote.rule != detail.profile.rule
     second_call = {"second_call": True} if has_lower_quorum else {}
+    # Without titles, as the text is there only as a hash: somebody who was recused gets this document too.
+    hashes = [document["sha256"] for document in list_documents(vote.motion_id)]
+    documents = {"document_hashes": hashes} if hashes else {}
     return {
         **fields_of_kind,
+        **documents,
         **waiver,
         **second_call,
         "format": FORMAT,

@@ -11,6 +11,7 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.voting.votes.models import Annulment, Ballot, BallotReceipt, Decision, Elector, OptionBallot, TextVersion
 from govern.voting.votes.queries.ballots import ballots_of
+from govern.voting.votes.queries.documents import MotionDocument, list_documents
 from govern.voting.votes.queries.electors import is_own_elector
 from govern.voting.votes.queries.motions import list_versions_of
 from govern.voting.votes.queries.subjects import SubjectLine, list_subject_lines
@@ -49,6 +50,7 @@ class DossierContents:
     motion_id: int | None = None
     subjects: Sequence[SubjectLine] = ()
     versions: Sequence[TextVersion] = ()
+    documents: Sequence[MotionDocument] = ()
     own: RollEntry | None = None
     roll: Sequence[RollEntry] = ()
     more: bool = False
@@ -78,6 +80,8 @@ def read_dossier_contents(actor: Actor, detail: VoteDetail, decision: Decision, 
         motion_id=detail.motion.id,
         subjects=list_subject_lines(detail.motion.id),
         versions=list_versions_of(detail.motion),
+        # What is attached to a recorded decision is its proof, which the page lists apart.
+        documents=() if decision.recorded else list_documents(detail.motion.id),
         own=own_entry,
         roll=roll[:electors],
         more=len(roll) > electors,

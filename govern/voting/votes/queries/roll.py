@@ -31,10 +31,11 @@ from govern.voting.bylaws.rules.terms import Terms, rule_of_call
 from govern.voting.votes import signals
 from govern.voting.votes.models import Motion, Vote
 from govern.voting.votes.queries.calls import find_earlier_call
+from govern.voting.votes.queries.documents import has_other_documents
 from govern.voting.votes.queries.proposals import check_proposal
 from govern.voting.votes.queries.recusals import list_proposals
 from govern.voting.votes.queries.subjects import subjects_of
-from govern.voting.votes.queries.votes import VoteDetail, get_motion, terms_for_opening, votes_of
+from govern.voting.votes.queries.votes import VoteDetail, get_motion, get_vote, terms_for_opening, votes_of
 from govern.voting.votes.queries.wording import check_wording
 from govern.voting.votes.rules.lifecycle import Room, VoteKind, VoteState, check_opening, last_day, state_of
 from govern.voting.votes.rules.recusals import resolve_elector_codes, settle_recusals
@@ -115,6 +116,8 @@ def plan_opening(
     roll_rules.check_method(terms, asks_motion=vote.kind is VoteKind.MOTION)
     # If the same words lacked their quorum before, this is a further call, with a quorum of its own.
     earlier = find_earlier_call(motion, profile.code, before=vote.id)
+    if earlier and has_other_documents(motion.id, get_vote(earlier.vote_id).motion_id):
+        earlier = None
     roll = _draw_roll_with_recusals(vote, profile, day, recusals)
 
     question = None

@@ -16,6 +16,7 @@ from govern.voting.votes import signals
 from govern.voting.votes.models import Certificate, Decision
 from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.certificates import translate_sentences
+from govern.voting.votes.queries.documents import list_documents
 from govern.voting.votes.queries.subjects import list_subject_lines
 from govern.voting.votes.queries.votes import (
     VoteDetail,
@@ -55,6 +56,7 @@ def describe_certificate(detail: VoteDetail, decision: Decision, certificate: Ce
         "tallies": figures,
         "turnout": turnout_in_words(stored),
         "subjects": detail.beside(list_subject_lines(detail.motion.id)),
+        "documents": list_documents(detail.motion.id),
         "currency": get_cluster().currency,
     }
 

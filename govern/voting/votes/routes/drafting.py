@@ -11,6 +11,7 @@ from werkzeug.wrappers import Response
 from govern.finance.dues.models import TariffDraft
 from govern.finance.dues.queries.declarations import get_draft
 from govern.kernel.errors import InputError
+from govern.services.attachments.actions import carry_papers
 from govern.services.cluster.queries import list_departments, today_here
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import find_profile_in_force, list_in_force, terms_of
@@ -226,7 +227,7 @@ def chosen_rule(code: str) -> RuleProfile:
 
 def _draft_from_form(form: MotionForm, earlier: VoteDetail | None) -> Vote:
     """Create the motion and its vote from the validated form. ``earlier`` is the vote whose matter it takes up."""
-    # Only a vote that decided nothing hands on its conflicts of interest and its confidentiality.
+    # Only a vote that decided nothing hands on its conflicts of interest, its confidentiality and its documents.
     follows = None
     if earlier and (not earlier.decision or earlier.vote.annulled_at or earlier.decision.outcome == NO_QUORUM):
         follows = earlier.vote
@@ -245,6 +246,8 @@ def _draft_from_form(form: MotionForm, earlier: VoteDetail | None) -> Vote:
             follows=earlier.motion if earlier else None,
         )
         vote = prepare_vote(actor(), motion, rule, follows=follows)
+    if follows is not None and not follows.recorded:
+        carry_papers(actor(), "motion", follows.motion_id, vote.motion_id)
     set_confidential(actor(), vote, confidential=form.confidential.data)
     return vote
 
