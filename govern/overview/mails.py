@@ -84,6 +84,14 @@ def note_result(decision: Decision, *_rest: object) -> None:
     db.session.add(UntoldResult(decision_id=decision.id))
 
 
+def hold_back_result(decision: Decision) -> bool:
+    """Keep a miscounted result from being sent. Return False if it has gone out already."""
+    untold = db.session.get(UntoldResult, decision.id, with_for_update=True)
+    if untold is not None:
+        db.session.delete(untold)
+    return untold is not None
+
+
 def tell_results() -> None:
     """Queue the emails about new decisions. The worker calls this after it has sealed the log."""
     # The checkpoint in the email must cover the decision, so one that is not sealed yet waits for the next round.

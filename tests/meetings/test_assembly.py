@@ -177,11 +177,10 @@ def test_from_the_second_call_to_an_extract_that_verifies(hall):
     hall.press(hall.block(4), "Put to the vote", "Show of hands", "Close and count")
     assert get_vote(statutes).inquorate, "its rule has no second call"
     assert "/ballot?" not in hall.block(5)
-    assert [(number[-1], title[:12]) for number, title, _outcome in decisions()] == [
+    assert [(number[-1], title[:12]) for number, title, _outcome in decisions() if number[0].isdigit()] == [
         ("1", "Approval of "),
         ("2", "Discharge of"),
-        ("3", "Amendment 1 "),
-        ("4", "Hours of the"),
+        ("3", "Hours of the"),
     ]
     with hall.at():
         open_vote(hall.house["staff"], get_vote(election), closes_at=clock.now() + timedelta(minutes=1))
@@ -194,9 +193,9 @@ def test_from_the_second_call_to_an_extract_that_verifies(hall):
 
     minutes = hall.get("~/minutes", hall.client("jon")).text
     assert all(
-        words in part(minutes, f"vote-{hours}") for words in ("2026-004", "It closes at six.", "1 for, 0 against")
+        words in part(minutes, f"vote-{hours}") for words in ("2026-003", "It closes at six.", "1 for, 0 against")
     )
-    assert all(words in part(minutes, f"vote-{election}") for words in ("2026-005", "Ada Reis: 3", "Bo Lind: 2"))
+    assert all(words in part(minutes, f"vote-{election}") for words in ("2026-004", "Ada Reis: 3", "Bo Lind: 2"))
     assert part(minutes, "represented").endswith("Clinic M03, represented by Hana; Clinic M04, represented by Owen.")
     assert ("Grace" in minutes, "Emil" in minutes, "10 given, 7 required" in part(minutes, "notice")) == (
         False,

@@ -4,6 +4,7 @@ from datetime import date, timedelta
 
 import lxml.html
 
+from govern import texts
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
@@ -14,10 +15,14 @@ from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.meetings import get_item, get_meeting, list_items
 from govern.meetings.queries.votes import list_votes
 from govern.meetings.rules.lifecycle import ItemKind, Mark
+from govern.overview.mails import tell_results
 from govern.people.members.models import Member
+from govern.services.audit.actions import seal
 from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
 from govern.voting.bylaws.queries.profiles import get_profile
 from govern.voting.bylaws.rules.terms import SecondCall, Terms
+from govern.voting.discussion.actions.amendments import propose_amendment
+from govern.voting.discussion.queries.forum import get_forum
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.preparing import prepare_vote
 from tests.support import factories as make
@@ -146,3 +151,23 @@ class Assembly:
     def adopt_by_hands(self, block):
         """From the form that opens a vote to its result."""
         return self.press(block, "Show of hands", "Everybody else: For", "Close and count")
+
+    def amend(self, vote_id, place, words):
+        """Propose other words for the clause at this place, counted from 0."""
+        forum = get_forum(vote_id)
+        clause = texts.split(forum.motion.text)[place]
+        with self.at():
+            propose_amendment(self.house["hana"], forum, clause_key=clause.key, new_text=words, reason="Better.")
+        db.session.commit()
+
+    def count(self, position, button, yes, no, **typed):
+        """Press a button under an item, and close the show of hands with these totals."""
+        counting = self.press(self.block(position), button, "Show of hands", **typed)
+        return self.press(counting, "Close with these totals", yes=yes, no=no, abstain=0)
+
+    def work(self):
+        """What the worker does about results."""
+        with self.at():
+            seal()
+            tell_results()
+        db.session.commit()

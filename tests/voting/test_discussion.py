@@ -172,7 +172,7 @@ def test_the_furthest_is_voted_first_and_its_words_are_taken_over(house):
         decision = declare(house.staff, vote)
         db.session.expire_all()
         assert far.state is AmendmentState.ADOPTED
-        assert decision.number in far.outcome
+        assert (decision.numbered, far.state) == (False, "adopted")
         assert near.state is AmendmentState.FALLEN
         assert "whenever a member asks" in forum.motion.text
 

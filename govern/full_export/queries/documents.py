@@ -35,7 +35,7 @@ from govern.voting.votes.rules.decisions import NOT_COUNTED
 def list_decisions() -> Iterator[Download]:
     """Yield each decision with its certificate, its count and the certificates of its reviews."""
     statement = select(Decision.id, Decision.number, Decision.title, Decision.year, Decision.vote_id, Vote.recorded)
-    statement = statement.join(Vote, Vote.id == Decision.vote_id)
+    statement = statement.join(Vote, Vote.id == Decision.vote_id).where(Decision.numbered)
     for row in db.session.execute(statement.order_by(Decision.decided_at, Decision.id)):
         folder = f"decisions/{row.year}"
         title = f"{row.number} {row.title}"

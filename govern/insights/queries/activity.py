@@ -40,7 +40,7 @@ def _title() -> ColumnElement[str]:
 def read_decisions(day: date) -> Sequence[Row[int, str, str]]:
     """Return (vote id, number, title) of the decisions of the year that were not annulled."""
     statement = select(Decision.vote_id, Decision.number, _title()).join(Vote, Vote.id == Decision.vote_id)
-    counts = in_the_year(Decision.decided_at, day), Vote.annulled_at.is_(None)
+    counts = in_the_year(Decision.decided_at, day), Vote.annulled_at.is_(None), Vote.amends_id.is_(None)
     return db.session.execute(statement.where(*counts).order_by(Decision.id.desc())).all()
 
 
@@ -56,7 +56,7 @@ def list_turnout(day: date) -> Sequence[Item]:
         .join(Body, Body.id == Vote.body_id)
         .join(Elector, Elector.vote_id == Vote.id)
         .where(Body.kind == BodyKind.ASSEMBLY, Vote.room.is_(None), Elector.entitled, Elector.recused.is_(False))
-        .where(in_the_year(Decision.decided_at, day))
+        .where(Decision.numbered, in_the_year(Decision.decided_at, day))
         .group_by(Decision.id, Decision.number, Decision.title, Vote.confidential)
         .order_by(Decision.id.desc())
     )

@@ -87,6 +87,10 @@ def link_vote(actor: Actor, item: AgendaItem, vote: Vote, position: int | None =
 def follow_matter(actor: Actor, vote: Vote, earlier: Vote) -> None:
     """Put a new vote under the same agenda item as the ``earlier`` one that it amends or repeats."""
     link = find_link(earlier.id)
+    if earlier.amends_id is not None and (link is None or link.item.meeting.is_over):
+        # The first try at an amendment was held elsewhere, and the second goes where its motion is now.
+        earlier = get_vote(earlier.amends_id)
+        link = find_link(earlier.id)
     # There is nothing to join unless the earlier vote is on the agenda of a meeting of this body that is not over.
     if link is None or link.item.meeting.is_over or vote.body_id != earlier.body_id:
         return

@@ -64,7 +64,7 @@ def _list_decisions(lines: Sequence[ItemLine]) -> tuple[Listing, str]:
     decisions = []
     for line in lines:
         for vote in line.held:
-            if vote.detail.decision and not vote.vote.annulled_at:
+            if vote.detail.decision and not vote.vote.annulled_at and vote.vote.amends_id is None:
                 decisions.append(vote.detail.decision)
 
     items = []

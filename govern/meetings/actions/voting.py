@@ -38,7 +38,7 @@ from govern.voting.votes.actions.room import close_in_room, open_in_room
 from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.queries.documents import find_last_document_change
 from govern.voting.votes.queries.subjects import subjects_of
-from govern.voting.votes.queries.votes import get_motion, get_vote_detail, lock_vote, terms_of_vote
+from govern.voting.votes.queries.votes import get_motion, get_vote, get_vote_detail, lock_vote, terms_of_vote
 from govern.voting.votes.rules.lifecycle import Choice, Room, VoteKind, VoteState, state_of
 from govern.voting.votes.rules.room import InMeeting, Numbers
 
@@ -145,8 +145,7 @@ def _is_covered_by_call(item: AgendaItem, vote: Vote) -> bool:
     if item.agreed_by:
         # It was added in the meeting.
         return False
-    amendments = signals.amendments.find()
-    if amendments is not None and vote.id in amendments.proposed_at([vote.id]):
+    if vote.amends_id is not None:
         # Whoever has notice of a motion must expect it to be amended. The motion itself is checked when it opens.
         return True
     motion = get_motion(vote.motion_id)
@@ -268,5 +267,7 @@ def _vote_to_open(actor: Actor, item: AgendaItem, vote: Vote, miscount: str) -> 
     if miscount.strip():
         # The certificate quotes a rule that may allow no annulment, so it must say why this one is different.
         miscount = in_cluster_language(_("Miscounted in the meeting and recounted: %(why)s", why=miscount.strip()))
-    annul(actor, detail.decision, reason=miscount)
+    annul(actor, detail.decision, reason=miscount, miscounted=True)
+    if vote.amends_id is not None and vote.amendment_id is not None:
+        return prepare_amendment(actor, item, get_vote(vote.amends_id), vote.amendment_id)
     return repeat_vote(actor, detail)

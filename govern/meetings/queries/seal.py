@@ -198,7 +198,7 @@ def _vote(meeting: Meeting, line: VoteLine) -> dict[str, object]:
         sealed["notice_waived"] = True
     decision = line.detail.decision
     if decision is not None:
-        sealed["number"] = decision.number
+        sealed["number"] = line.detail.number
         sealed["outcome"] = decision.outcome
         sealed["result"] = decision.result
         sealed["result_hash"] = decision.result_hash

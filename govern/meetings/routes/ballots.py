@@ -56,6 +56,10 @@ class Ballot:
     remarks: Sequence[str] = ()
 
     @property
+    def declared(self) -> bool:
+        return self.line.detail.decision is not None
+
+    @property
     def title(self) -> str:
         return self.line.detail.motion.title
 
@@ -65,11 +69,11 @@ def ballot_of(line: VoteLine) -> Ballot:
     ballot = ballot_in_words(line)
     if may_see_vote(actor(), line.detail):
         ballot = replace(ballot, href=url_for("votes.show", vote_id=line.vote.id))
-    # Only a declared result has a decision number, and pages for its count and its decision.
+    if ballot.declared and ballot.href:
+        ballot = replace(ballot, counted=url_for("votes.count", vote_id=line.vote.id))
     if ballot.number is None:
         return ballot
-    counted = url_for("votes.count", vote_id=line.vote.id) if ballot.href else None
-    return replace(ballot, counted=counted, decision_href=url_for("overview.decision", decision_id=ballot.number))
+    return replace(ballot, decision_href=url_for("overview.decision", decision_id=ballot.number))
 
 
 def ballot_in_words(line: VoteLine) -> Ballot:
@@ -94,7 +98,7 @@ def ballot_in_words(line: VoteLine) -> Ballot:
         text=text,
         options=options,
         turnout=turnout_in_words(stored),
-        number=decision.number,
+        number=vote.number,
     )
     if vote.vote.kind is VoteKind.OPTIONS:
         if not had_quorum:
@@ -255,7 +259,7 @@ def _button_text(meeting: Meeting, line: ItemLine, vote: VoteLine, *, running: b
         return str(_("Vote again"))
     # A declared result can be counted again only until the meeting moves on.
     is_current_item = meeting.current_item_id == line.item.id
-    if is_current_item and may_count_again(vote.vote, [other.vote for other in line.held]):
+    if (is_current_item or vote.vote.amends_id) and may_count_again(vote.vote, [other.vote for other in line.held]):
         return str(_("Miscounted?"))
     return ""
 
@@ -263,7 +267,8 @@ def _button_text(meeting: Meeting, line: ItemLine, vote: VoteLine, *, running: b
 def awaits_repeat(line: ItemLine, vote: VoteLine) -> bool:
     """Return whether the vote was withdrawn and no other vote under the item has taken its place."""
     repeated = any(other.detail.motion.follows_id == vote.vote.motion_id for other in line.votes)
-    return vote.detail.state is VoteState.WITHDRAWN and not repeated
+    # An amendment waits under its motion again, and is put to the vote from there.
+    return vote.detail.state is VoteState.WITHDRAWN and not repeated and vote.vote.amends_id is None
 
 
 def describe_sensitive_words(vote: VoteDetail) -> dict[str, Any]:

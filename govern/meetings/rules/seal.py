@@ -81,6 +81,8 @@ def describe_extract(extract: Mapping[str, Any]) -> Iterator[str]:
 def _describe_vote(vote: Mapping[str, Any]) -> Iterator[str]:
     """Yield the lines that say what an extract of minutes holds of one vote: its decision, then its text."""
     number = f"Decision {vote['number']}" if vote["number"] else "No decision"
+    if vote.get("amendment") and not vote["number"]:
+        number = "Step of a motion"
     outcome = "annulled" if vote["annulled"] else vote["outcome"]
     if vote["winners"]:
         outcome += ": " + "; ".join(vote["winners"])

@@ -21,12 +21,12 @@ PURPOSES = {
 class CountedVote(Protocol):
     """The facts of a vote that decide whether it can be counted again.
 
-    ``follows_id`` is the vote that it amends or repeats.
+    ``amends_id`` is the vote on the motion that it amends.
     """
 
     id: int
     room: Room | None
-    follows_id: int | None
+    amends_id: int | None
     opens_at: datetime | None
     declared_at: datetime | None
     annulled_at: datetime | None
@@ -59,15 +59,10 @@ def may_count_again(vote: CountedVote, others: Sequence[CountedVote]) -> bool:
     counted_by_people = vote.room in {Room.HANDS, Room.NUMBERS, Room.PAPER}
     if not counted_by_people or vote.declared_at is None or vote.annulled_at is not None:
         return False
-    for other in others:
-        if other.opens_at is None:
-            # A vote that follows one still waiting is an amendment to it, and has already changed that motion.
-            if other.id == vote.follows_id:
-                return False
-        elif other.opens_at > vote.declared_at:
-            # The meeting has moved on to the next vote.
-            return False
-    return True
+    if vote.amends_id is not None:
+        return any(other.id == vote.amends_id and other.opens_at is None for other in others)
+    # Not once the meeting has moved on to the next vote.
+    return not any(other.opens_at is not None and other.opens_at > vote.declared_at for other in others)
 
 
 def propose_wording(title: str, purpose: str, decided: int) -> tuple[str, str]:

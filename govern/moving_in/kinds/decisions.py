@@ -175,7 +175,7 @@ def follow_paper_vote(actor: Actor, paper_vote: PaperVote) -> None:
 
 def list_decision_rows(actor: Actor) -> Iterator[Cells]:
     today = today_here()
-    readable_ids = select(Decision.id).where(Decision.vote_id.not_in(barred_for(actor).votes))
+    readable_ids = select(Decision.id).where(Decision.numbered, Decision.vote_id.not_in(barred_for(actor).votes))
     for decision_id in db.session.scalars(readable_ids.order_by(Decision.decided_at, Decision.id)).all():
         # One at a time, because the text of a standard is long.
         statement = select(Decision, Vote, Body.name).join_from(Decision, Vote).join(Body)

@@ -34,6 +34,7 @@ from govern.voting.secret_ballots.queries.counting import list_opened
 from govern.voting.secret_ballots.queries.receipts import list_receipts
 from govern.voting.votes.models import Certificate, Decision
 from govern.voting.votes.queries.counting import count_bytes, count_file
+from govern.voting.votes.queries.decisions import list_amendment_results
 from govern.voting.votes.queries.exports import (
     list_blocks,
     list_frozen_roll,
@@ -87,6 +88,9 @@ def build_bundle(decisions: Sequence[Decision], *, in_folders: bool, paper: Prin
         detail = get_vote_detail(decision.vote_id)
         for name, content in _files_of(decision, detail, objects).items():
             files[folder + name] = content
+        for step in list_amendment_results(detail.vote):
+            for name, content in _files_of(step, get_vote_detail(step.vote_id), objects).items():
+                files[f"{folder}{step.number}/{name}"] = content
         pdf = paper(detail) if paper else None
         if pdf is not None:
             files[f"{folder}dossier.pdf"] = pdf

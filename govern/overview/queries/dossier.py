@@ -61,7 +61,7 @@ class DeclaredVote:
 
 def get_decision_head(number: str) -> DeclaredVote:
     """Return the vote that led to the decision with this number, and its notes; or raise NotFoundError."""
-    statement = with_corrections(select_details()).where(Decision.number == number)
+    statement = with_corrections(select_details()).where(Decision.number == number, Decision.numbered)
     row = db.session.execute(statement).one_or_none()
     if row is None:
         raise NotFoundError

@@ -14,7 +14,7 @@ from govern.reviews.queries.effects import effect_is, states_of
 from govern.reviews.rules.effects import Effect
 from govern.services.search.queries import DOCUMENT
 from govern.services.search.rules import words_of
-from govern.voting.votes.models import Decision
+from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.queries.access import Barred, barred_by_role, barred_in_all
 from govern.voting.votes.queries.decisions import RegisterFilter, list_newest, numbered_like, register_statement
 from govern.voting.votes.queries.recounts import with_corrections
@@ -71,6 +71,8 @@ def _in_state(state: DecisionState, day: date) -> ColumnElement[bool]:
     """Return the condition that a decision is in this state. It is ``decision_state_of`` for the database."""
     if state is DecisionState.ANNULLED:
         return is_annulled()
+    if state is DecisionState.STEP:
+        return Vote.amends_id.is_not(None) & ~is_annulled()
     if state is DecisionState.NONE:
         return without_effect()
     for act_kind, state_after_act in BY_ACT.items():
@@ -90,7 +92,11 @@ def states_on(decisions: Sequence[Decision], day: date) -> Mapping[int, tuple[De
         status = statuses[decision.id]
         effect = effects[decision.id]
         state = decision_state_of(
-            decision.outcome, annulled=status.annulled, act=status.kind, effect=effect.overall.state
+            decision.outcome,
+            annulled=status.annulled,
+            act=status.kind,
+            effect=effect.overall.state,
+            amends=status.amends,
         )
         states[decision.id] = (state, effect)
     return states

@@ -199,7 +199,7 @@ def _texts(words: list[str], readable: Sequence[ColumnElement[bool]]) -> Select[
     """Select the indexed texts with these words. The text of a vote leads to its decision once there is one."""
     hit = hits_with_corrections(words)
     of_vote = DOCUMENT.kind.in_(["vote", "papers"])
-    of_decision = and_(of_vote, Decision.id.is_not(None))
+    of_decision = and_(of_vote, Decision.numbered)
     kind = case((of_decision, "decision"), (of_vote, "vote"), else_=DOCUMENT.kind)
     key = case(
         (of_decision, Decision.number),
@@ -271,7 +271,7 @@ def _numbers(words: str, barred: Barred) -> Select[*tuple[Any, ...]]:
         )
         .join_from(Decision, Vote, Vote.id == Decision.vote_id)
         .join(Body, Body.id == Vote.body_id)
-        .where(Decision.number.contains(words, autoescape=True))
+        .where(Decision.numbered, Decision.number.contains(words, autoescape=True))
     )
 
 

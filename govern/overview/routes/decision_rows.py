@@ -31,6 +31,7 @@ EFFECTS = {
     DecisionState.SUPERSEDED: Tag("mute", lazy("Replaced")),
     DecisionState.RESCINDED: Tag("mute", lazy("Revoked")),
     DecisionState.ANNULLED: Tag("bad", lazy("Annulled")),
+    DecisionState.STEP: Tag("mute", lazy("Step of a motion")),
     DecisionState.NONE: Tag("mute", lazy("No effect")),
 }
 

@@ -161,7 +161,10 @@ class DossierPrinter:
 
 def decision_href(decision_id: int) -> str:
     """Return the address of the decision with this id, or raise NotFoundError."""
-    return url_for("overview.decision", decision_id=get_decision(decision_id).number)
+    found = get_decision(decision_id)
+    if not found.numbered:
+        return url_for("votes.show", vote_id=found.vote_id)
+    return url_for("overview.decision", decision_id=found.number)
 
 
 def _on_paper(declared: DeclaredVote, reader: Actor, *, official: bool = False) -> dict[str, Any]:

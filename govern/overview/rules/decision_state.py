@@ -16,6 +16,7 @@ class DecisionState(StrEnum):
     SUPERSEDED = "superseded"
     RESCINDED = "rescinded"
     ANNULLED = "annulled"
+    STEP = "amendment"
     NONE = "none"
 
 
@@ -32,10 +33,14 @@ BY_REVIEW = {
 }
 
 
-def decision_state_of(outcome: str, *, annulled: bool, act: ActKind | None, effect: EffectState) -> DecisionState:
+def decision_state_of(
+    outcome: str, *, annulled: bool, act: ActKind | None, effect: EffectState, amends: bool = False
+) -> DecisionState:
     """Return the state of a decision. ``act`` is the entry of the register in force, ``effect`` what reviews say."""
     if annulled:
         return DecisionState.ANNULLED
+    if amends:
+        return DecisionState.STEP
     if outcome not in TAKES_EFFECT:
         return DecisionState.NONE
     # A decision that was revoked, replaced or suspended does not apply, whatever the departments answered.

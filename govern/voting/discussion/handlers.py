@@ -19,7 +19,10 @@ from govern.voting.votes.queries.room import Amendments, WaitingAmendment
 def _list_waiting(motion_ids: Collection[int]) -> list[WaitingAmendment]:
     statement = select(Amendment).where(Amendment.motion_id.in_(motion_ids), Amendment.state == AmendmentState.PROPOSED)
     in_turn = furthest_first(db.session.scalars(statement))
-    return [WaitingAmendment(amendment.id, amendment.motion_id, amendment.organisation) for amendment in in_turn]
+    return [
+        WaitingAmendment(amendment.id, amendment.number, amendment.motion_id, amendment.organisation)
+        for amendment in in_turn
+    ]
 
 
 def _prepare(actor: Actor, vote_id: int, number: int) -> Vote:
@@ -30,8 +33,8 @@ def _prepare(actor: Actor, vote_id: int, number: int) -> Vote:
 def _list_proposed_at(vote_ids: Collection[int]) -> dict[int, datetime]:
     if not vote_ids:
         return {}
-    statement = select(Amendment.vote_id, Amendment.proposed_at).where(Amendment.vote_id.in_(vote_ids))
-    return {row.vote_id: row.proposed_at for row in db.session.execute(statement)}
+    statement = select(Vote.id, Amendment.proposed_at).join(Amendment, Amendment.id == Vote.amendment_id)
+    return {row.id: row.proposed_at for row in db.session.execute(statement.where(Vote.id.in_(vote_ids)))}
 
 
 AMENDMENTS = Amendments(

@@ -84,6 +84,8 @@ class Amendment(Model):
 
     id: Mapped[int] = mapped_column(primary_key=True)
     motion_id: Mapped[int] = mapped_column(ForeignKey("motion.id"))
+    # What people call it: its place among the amendments to its motion. Addresses have the key.
+    number: Mapped[int] = mapped_column(server_default="0")
     version: Mapped[int]
     clause_key: Mapped[str]
     old_hash: Mapped[str]

@@ -5,7 +5,8 @@ from flask import Flask
 from govern.pending import pending_items
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
-from govern.voting.discussion.actions.amendments import explain_annulment, reopen_amendment, settle_by_vote
+from govern.voting.discussion.actions.amendments import reopen_amendment, settle_by_vote
+from govern.voting.discussion.actions.annulling import undo_amendment
 from govern.voting.discussion.actions.consultation import tell_departments
 from govern.voting.discussion.actions.rewording import follow_text
 from govern.voting.discussion.handlers import AMENDMENTS
@@ -19,12 +20,12 @@ from govern.voting.discussion.routes.summaries import describe_discussion, descr
 from govern.voting.votes.queries.dossiers import DossierSection
 from govern.voting.votes.routes.page_parts import PagePart
 from govern.voting.votes.signals import (
+    amendment_decided,
     amendments,
     announced,
     annulled,
     before_opening,
     before_vote,
-    declared,
     exporting,
     opening_parts,
     reworded,
@@ -43,8 +44,8 @@ def register(app: Flask) -> None:
     withdrawn.connect(app, reopen_amendment)
     before_opening.connect(app, check_discussed)
     amendments.fill(app, AMENDMENTS)
-    declared.connect(app, settle_by_vote)
-    annulled.connect(app, explain_annulment)
+    amendment_decided.connect(app, settle_by_vote)
+    annulled.connect(app, undo_amendment)
     title_links.fill(app, {"discussion": PagePart("discussion/link.html")})
     opening_parts.fill(app, {"discussion": PagePart("discussion/unanswered.html", describe_unanswered)})
     before_vote.fill(

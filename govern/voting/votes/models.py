@@ -3,6 +3,7 @@
 from datetime import date, datetime
 
 from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, UniqueConstraint, false, text, true
+from sqlalchemy.ext.hybrid import hybrid_property
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.database import Instant, choice_type
@@ -174,6 +175,9 @@ class Vote(Model):
     room: Mapped[Room | None] = mapped_column(choice_type(Room))
     confidential: Mapped[bool] = mapped_column(default=False, server_default=false())
     follows_id: Mapped[int | None] = mapped_column(ForeignKey("vote.id"))
+    # For the vote on an amendment: that amendment, and the vote on the motion of which it is a step.
+    amendment_id: Mapped[int | None]
+    amends_id: Mapped[int | None]
     # Who confirmed, on opening it, that it concerns nothing that competitors must decide alone.
     competition_confirmed_by: Mapped[str | None]
     # Its words lacked the notice that its rule asks for, but every voter was present and agreed to decide.
@@ -315,6 +319,9 @@ class Decision(CorrectableTitle, Model):
     """A declared result in the register: gapless number per year, the computed result, the hashes.
 
     A recorded decision keeps its own number and has no count. Its ``sequence`` is negative: it is outside the series.
+
+    The result of an amendment is stored here too, so that it is checked like any count, but it is not ``numbered``:
+    its ``year`` is 0, its ``number`` only a key for the log, and the register leaves it out.
     """
 
     __tablename__ = "decision"
@@ -334,6 +341,11 @@ class Decision(CorrectableTitle, Model):
     declared_by: Mapped[str] = mapped_column(default="")
 
     acts: Mapped[list["RegisterAct"]] = relationship(foreign_keys="RegisterAct.decision_id", viewonly=True)
+
+    @hybrid_property
+    def numbered(self) -> bool:
+        """Whether it is in the register. So are the amendments that were decided under 0.3.0 or earlier."""
+        return self.year > 0
 
     @property
     def recorded(self) -> bool:

@@ -56,7 +56,11 @@ before_opening: Signal[[Vote, Opening], None] = Signal()
 opened: Signal[[Actor, Vote, Opening, str], None] = Signal()
 """A vote has opened, with this hash of its roll, and nobody can have voted yet."""
 declared: Signal[[Decision, Vote, RuleProfile, Sequence[SubjectDraft]], object] = Signal()
-"""A result is declared."""
+"""A result is declared, and is a decision."""
+amendment_decided: Signal[[Decision, Vote], None] = Signal()
+"""The result of the vote on an amendment is declared."""
+miscounted: Signal[[Decision], bool] = Signal()
+"""A result is about to be counted again; a receiver returns True if it has kept that result from being emailed."""
 annulled: Signal[[Actor, Decision, str], Sequence[str]] = Signal()
 """A decision is annulled, for this reason; a receiver returns what it did, in sentences."""
 vote_kinds: KeyedSlot[VoteKind, Kind] = KeyedSlot()

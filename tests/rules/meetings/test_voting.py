@@ -14,7 +14,7 @@ SHARES = "We discuss market shares"
 
 
 def vote(key=1, **changes):
-    usual = {"room": Room.HANDS, "follows_id": None, "opens_at": START, "declared_at": END, "annulled_at": None}
+    usual = {"room": Room.HANDS, "amends_id": None, "opens_at": START, "declared_at": END, "annulled_at": None}
     return SimpleNamespace(id=key, **usual | changes)
 
 
@@ -28,8 +28,8 @@ def vote(key=1, **changes):
         pytest.param({"room": None}, {}, False, id="not held in the room"),
         pytest.param({"declared_at": None}, {}, False, id="not declared"),
         pytest.param({"annulled_at": END}, {}, False, id="annulled already"),
-        pytest.param({"follows_id": 2}, {"opens_at": None}, False, id="an amendment, whose motion still waits"),
-        pytest.param({"follows_id": 2}, {}, True, id="the repeat of an earlier count"),
+        pytest.param({"amends_id": 2}, {"opens_at": None}, True, id="an amendment, whose motion still waits"),
+        pytest.param({"amends_id": 2}, {}, False, id="an amendment, whose motion has opened"),
         pytest.param({}, {"opens_at": None}, True, id="another vote waits"),
         pytest.param({}, {"opens_at": END}, True, id="nothing has opened since"),
         pytest.param({}, {"opens_at": END + SECOND}, False, id="the next vote has opened"),

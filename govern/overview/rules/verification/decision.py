@@ -39,11 +39,21 @@ def _read_log(files: Files) -> list[dict[str, Any]]:
     return [json.loads(b64decode(entry["payload"])) for entry in entries]
 
 
-def check_decision(report: Report, files: Files, folder: str) -> None:
-    """Check the decision in ``folder``: its certificate, its papers, its reviews, and the count itself."""
+def check_decision(report: Report, files: Files, folder: str, *, step: str = "") -> None:
+    """Check the decision in ``folder``: its certificate, its papers, its reviews, and the count itself.
+
+    ``step`` is the key of the vote on an amendment, if that is what the folder must hold.
+    """
     decision = load_json(files, f"{folder}decision.json")
     logged = _read_log(files)
     name = f"Decision {decision['number']}"
+    if step:
+        name = f"Vote {decision['vote']} on an amendment"
+        report.need(decision["number"] == step, f"{folder}decision.json: it is not the vote that the log names.")
+    declared = dict(entries_about(logged, "decision", decision["id"])).get("decision.declared", {})
+    for key in declared.get("amendments", ()):
+        if report.need(f"{folder}{key}/decision.json" in files, f"{folder}{key}: its count is missing."):
+            check_decision(report, files, f"{folder}{key}/", step=key)
 
     checked, faults = check_certificate(files, folder, decision, logged)
     report.faults.extend(faults)

@@ -27,6 +27,7 @@ ACTIONS = {
     "amendment.proposed": _("Amendment proposed"),
     "amendment.put_to_vote": _("Amendment put to the vote"),
     "amendment.rejected": _("Amendment rejected"),
+    "amendment.reopened": _("Amendment undecided again"),
     "amendment.voting": _("Amendment put to the vote"),
     "amendment.withdrawn": _("Amendment withdrawn"),
     "application.answered": _("Application answered"),

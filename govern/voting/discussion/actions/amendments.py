@@ -1,7 +1,5 @@
 """Proposing amendments, and deciding them: the mover accepts one, or it is put to a vote of its own."""
 
-from collections.abc import Sequence
-
 from govern import texts
 from govern.extensions import db
 from govern.kernel import clock
@@ -12,9 +10,10 @@ from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import find_profile_for, terms_of
+from govern.voting.bylaws.rules.calls import NO_QUORUM
 from govern.voting.discussion.actions.settling import settle
 from govern.voting.discussion.models import Amendment
-from govern.voting.discussion.queries.amendments import find_amendment_of, is_undecided, list_amendments
+from govern.voting.discussion.queries.amendments import find_amendment_of, find_last_try, is_undecided, list_amendments
 from govern.voting.discussion.queries.forum import Forum
 from govern.voting.discussion.rules.access import may_accept_amendment
 from govern.voting.discussion.rules.amendments import (
@@ -35,11 +34,10 @@ from govern.voting.votes.models import Decision, Motion, Vote
 from govern.voting.votes.queries.motions import count_versions
 from govern.voting.votes.queries.proposals import check_free_words
 from govern.voting.votes.queries.subjects import subjects_of
-from govern.voting.votes.queries.votes import get_motion, lock_motion, lock_vote, votes_of
+from govern.voting.votes.queries.votes import lock_motion, lock_vote, votes_of
 from govern.voting.votes.queries.wording import check_amended, check_subjects_allowed, read_text, tidy_amounts
 from govern.voting.votes.rules import figures
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
-from govern.voting.votes.rules.subjects import SubjectDraft
 
 
 def reopen_amendment(vote: Vote) -> None:
@@ -77,8 +75,10 @@ def propose_amendment(  # noqa: PLR0913 - the fields of an amendment
     organisation = actor.label
     if actor.is_staff and mover.strip():
         organisation = mover.strip()
+    last = max((other.number for other in list_amendments(motion.id, limit=None)), default=0)
     amendment = Amendment(
         motion_id=motion.id,
+        number=last + 1,
         version=count_versions(motion),
         clause_key=clause.key,
         old_hash=clause.hash,
@@ -140,10 +140,17 @@ def put_amendment_to_vote(actor: Actor, forum: Forum, amendment: Amendment) -> V
     check_undecided(amendment)
     check_turn(amendment, list_amendments(motion.id))
     profile = _choose_profile(forum.profile)
-    title = in_cluster_language(_("Amendment %(number)s to %(title)s", number=str(amendment.id), title=motion.title))
+    title = in_cluster_language(
+        _("Amendment %(number)s to %(title)s", number=str(amendment.number), title=motion.title)
+    )
     question = in_cluster_language(_write_question(amendment))
     drafted = draft_motion(actor, title=title[:200], text=question, mover=amendment.organisation, subjects=[])
-    vote = prepare_vote(actor, drafted, profile, follows=forum.vote)
+    # A second try keeps the conflicts of interest and the secrecy of the first.
+    earlier = find_last_try(amendment)
+    vote = prepare_vote(actor, drafted, profile, follows=earlier or forum.vote)
+    vote.made_secret = earlier is not None and earlier.made_secret
+    vote.amendment_id = amendment.id
+    vote.amends_id = forum.vote.id
     amendment.state = AmendmentState.VOTING
     amendment.vote_id = vote.id
     db.session.flush()
@@ -163,27 +170,21 @@ def _choose_profile(of_motion: RuleProfile) -> RuleProfile:
     return profile or of_motion
 
 
-def settle_by_vote(decision: Decision, vote: Vote, _profile: RuleProfile, _subjects: Sequence[SubjectDraft]) -> None:
+def settle_by_vote(decision: Decision, vote: Vote) -> None:
     """When the vote on an amendment is declared, put its words into the motion or record that it was rejected."""
     amendment = find_amendment_of(vote.id)
     if amendment is None or amendment.state is not AmendmentState.VOTING:
         return
+    if decision.outcome == NO_QUORUM:
+        reopen_amendment(vote)
+        return
     if decision.outcome != "adopted":
-        settle(SYSTEM, amendment, AmendmentState.REJECTED, _("Decision %(number)s", number=decision.number))
+        settle(SYSTEM, amendment, AmendmentState.REJECTED, _("Decided by a vote."))
         return
     motion = lock_motion(amendment.motion_id)
     if any(on_motion.opens_at is not None for on_motion in votes_of(motion.id)):
         raise AssertionError("a motion opens only behind its amendments")
-    _adopt(SYSTEM, motion, amendment, _("Adopted by decision %(number)s.", number=decision.number))
-
-
-def explain_annulment(_actor: Actor, decision: Decision, _reason: str) -> list[str]:
-    """Return the warning that annulling the vote on an adopted amendment does not take its words out again."""
-    amendment = find_amendment_of(decision.vote_id)
-    if amendment is None or decision.outcome != "adopted":
-        return []
-    title = get_motion(amendment.motion_id).title
-    return [_("Its wording is part of the text of: %(title)s. The mover must revise it or move it again.", title=title)]
+    _adopt(SYSTEM, motion, amendment, _("Adopted by a vote."))
 
 
 def _lock_motion(forum: Forum, amendment: Amendment) -> Motion:
@@ -213,7 +214,7 @@ def _adopt(actor: Actor, motion: Motion, amendment: Amendment, how: str) -> None
         settle(actor, amendment, AmendmentState.FALLEN, why)
         return
     settle(actor, amendment, AmendmentState.ADOPTED, how)
-    reason = in_cluster_language(_("Amendment %(number)s", number=str(amendment.id)))
+    reason = in_cluster_language(_("Amendment %(number)s", number=str(amendment.number)))
     adopt_text(actor, motion, text, subjects, rewritten=clause, reason=reason)
     for vote in votes_of(motion.id):
         mail_proposed_recusals(vote)

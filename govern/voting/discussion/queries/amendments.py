@@ -10,6 +10,7 @@ from govern.kernel.errors import NotFoundError
 from govern.voting.discussion.models import Amendment
 from govern.voting.discussion.queries.comments import MOST_SHOWN
 from govern.voting.discussion.rules.amendments import AmendmentState
+from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
 
@@ -37,3 +38,9 @@ def is_undecided(amendment: Amendment) -> bool:
 def find_amendment_of(vote_id: int) -> Amendment | None:
     """Return the amendment that this vote decides, or None if the vote is on something else."""
     return db.session.scalar(select(Amendment).where(Amendment.vote_id == vote_id))
+
+
+def find_last_try(amendment: Amendment) -> Vote | None:
+    """Return the last vote on an amendment that was opened, or None."""
+    statement = select(Vote).where(Vote.amendment_id == amendment.id, Vote.opens_at.is_not(None))
+    return db.session.scalar(statement.order_by(Vote.id.desc()).limit(1))

@@ -72,6 +72,7 @@ def _export_amendments(amendments: Sequence[Amendment]) -> list[dict[str, object
     return [
         {
             "id": amendment.id,
+            "number": amendment.number,
             "version": amendment.version,
             "clause": amendment.clause_key,
             "old_text": amendment.old_text,

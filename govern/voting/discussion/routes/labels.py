@@ -54,13 +54,13 @@ class Remark:
 
 @dataclass(frozen=True, slots=True)
 class ComparedAmendment:
-    """An amendment with its words compared; ``conflicts``: numbers of others that change the same words."""
+    """An amendment with its words compared; ``conflicts``: the others that change the same words."""
 
     amendment: Amendment
     place: str
     parts: list[Part]
     state: Tag
-    conflicts: list[int]
+    conflicts: list[Amendment]
 
 
 @dataclass(frozen=True, slots=True)
@@ -187,7 +187,7 @@ def proposals_of(clauses: Sequence[Clause], amendments: Sequence[Amendment]) -> 
             place=place_or_gone(clause_of(clauses, amendment)),
             parts=wording.diff_words(amendment.old_text, amendment.new_text),
             state=STATES[amendment.state],
-            conflicts=rivals[amendment.id],
+            conflicts=[other for other in amendments if other.id in rivals[amendment.id]],
         )
         for amendment in in_order
     ]

@@ -30,6 +30,7 @@ class StoredAmendment(Protocol):
     """What the rules need of an amendment. ``distance`` says how far it goes from the text."""
 
     id: int
+    number: int
     user_id: int
     clause_key: str
     old_text: str
@@ -83,7 +84,10 @@ def check_turn(amendment: StoredAmendment, others: Iterable[StoredAmendment]) ->
     first, *_later = furthest_first([amendment, *rivals])
     if first.id != amendment.id:
         raise RuleBrokenError(
-            _("Amendment %(id)s makes wider changes to the same wording. It must be decided first.", id=str(first.id))
+            _(
+                "Amendment %(id)s makes wider changes to the same wording. It must be decided first.",
+                id=str(first.number),
+            )
         )
 
 

@@ -33,7 +33,7 @@ def annul_decision(actor: Actor, decision: Decision, *, reason: str) -> Annulmen
     return annul(actor, decision, reason=reason)
 
 
-def annul(actor: Actor, decision: Decision, *, reason: str) -> Annulment:
+def annul(actor: Actor, decision: Decision, *, reason: str, miscounted: bool = False) -> Annulment:
     """Annul a result and undo what it brought into force. The caller has locked the vote and checked the actor."""
     vote = get_vote(decision.vote_id)
     reason = reason.strip()
@@ -58,6 +58,10 @@ def annul(actor: Actor, decision: Decision, *, reason: str) -> Annulment:
     db.session.flush()
     after = {"number": decision.number, "reason": reason, "effects": stored_effects}
     record(actor, "decision.annulled", "decision", decision.id, after=after)
+
+    # Nobody has been emailed the result of an amendment, or a miscount that is put right before the meeting ends.
+    if not decision.numbered or (miscounted and any(signals.miscounted.send(decision))):
+        return annulment
 
     def write() -> mails.Letter:
         outcome = Outcome(_("Decision %(number)s has been annulled.", number=decision.number), good=False)

@@ -22,7 +22,7 @@ from govern.voting.votes.actions.calls import plan_next_call
 from govern.voting.votes.models import Ballot, BallotReason, Certificate, Decision, Vote
 from govern.voting.votes.queries.certificates import certificate_document, hash_verdict
 from govern.voting.votes.queries.counting import verdict_of
-from govern.voting.votes.queries.decisions import find_decision_of, find_highest_in_use
+from govern.voting.votes.queries.decisions import find_decision_of, find_highest_in_use, list_amendment_results
 from govern.voting.votes.queries.lists import list_undeclared
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion, get_vote, lock_vote
@@ -89,8 +89,14 @@ def declare(actor: Actor, vote: Vote, *, seen: str = "") -> Decision:
         "result_hash": decision.result_hash,
         "vote": vote.id,
     }
+    if steps := list_amendment_results(vote):
+        # So that no bundle of this decision can leave their counts out.
+        after["amendments"] = [step.number for step in steps]
     record(actor, "decision.declared", "decision", decision.id, after=after)
     _forget_replaced_reasons(vote)
+    if vote.amends_id is not None:
+        signals.amendment_decided.send(decision, vote)
+        return decision
     certify(actor, decision)
 
     further_call = None
@@ -129,11 +135,18 @@ def _create_decision(actor: Actor, vote: Vote) -> Decision:
     zone = get_cluster().zone
     # The closing dates a decision, not the declaring: a vote until 31 December, 24:00 belongs to the old year.
     decided_at = last_moment(vote.closes_at, zone)
-    year = clock.local_day(decided_at, zone).year
-    sequence = draw_number(SERIES, year)
+    if vote.amends_id is None:
+        year = clock.local_day(decided_at, zone).year
+        sequence = draw_number(SERIES, year)
+        number = decision_number(year, sequence)
+    else:
+        # A step of its motion takes no place in the series.
+        year = 0
+        sequence = vote.id
+        number = f"amendment-vote-{vote.id}"
     motion = get_motion(vote.motion_id)
     decision = Decision(
-        number=decision_number(year, sequence),
+        number=number,
         year=year,
         sequence=sequence,
         vote_id=vote.id,

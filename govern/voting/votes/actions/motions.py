@@ -66,7 +66,7 @@ def keep_version(actor: Actor, motion: Motion, text: str, *, reason: str, rewrit
 
 
 def adopt_text(  # noqa: PLR0913 - a text with its figures
-    actor: Actor, motion: Motion, text: str, subjects: Sequence[SubjectDraft], *, rewritten: Clause, reason: str
+    actor: Actor, motion: Motion, text: str, subjects: Sequence[SubjectDraft], *, rewritten: Clause | None, reason: str
 ) -> None:
     """Give a motion the text and subjects that result from an adopted amendment to its clause ``rewritten``.
 

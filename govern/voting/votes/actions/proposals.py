@@ -86,6 +86,8 @@ def repeat_proposal(
 
     ``follows`` is the vote whose conflicts of interest the new one inherits, if any.
     """
+    if earlier.vote.amends_id is not None:
+        raise RuleBrokenError(_("This was the vote on an amendment. Put it to the vote again from its motion."))
     motion = lock_motion(earlier.motion.id)
     repeating_motions = db.select(Motion.id).where(Motion.follows_id == motion.id)
     repeating_ids = db.session.scalars(

@@ -31,6 +31,8 @@ def enter_act(  # noqa: PLR0913 - the fields of an act
     RuleBrokenError or InputError when that cannot be; a second act of the same kind is refused while the first stands.
     """
     vote = lock_vote(decision.vote_id)
+    if vote.amends_id is not None:
+        raise RuleBrokenError(_("This decision was never in force."))
     zone = get_cluster().zone
     check_act(
         kind,

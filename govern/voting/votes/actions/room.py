@@ -24,7 +24,7 @@ from govern.voting.votes.queries.counting import turnout_of, verdict_of
 from govern.voting.votes.queries.lists import is_sealed
 from govern.voting.votes.queries.roll import profile_for_opening
 from govern.voting.votes.queries.room import Voice, list_voices, waits_for_key
-from govern.voting.votes.queries.votes import get_vote, get_vote_detail, lock_vote, terms_for_opening
+from govern.voting.votes.queries.votes import get_vote_detail, lock_vote, terms_for_opening
 from govern.voting.votes.rules.casting import FIRST, PROXY
 from govern.voting.votes.rules.lifecycle import BY_NUMBERS, TICK, Choice, Room, VoteKind, VoteState, state_of
 from govern.voting.votes.rules.room import (
@@ -148,9 +148,8 @@ def _conclude(actor: Actor, vote: Vote) -> Decision | None:
     # Ballots that are still sealed here had no quorum, and are never opened.
     if not is_sealed(vote) and verdict_of(vote).outcome != NO_QUORUM:
         return declare(actor, vote)
-    # An amendment follows a vote that has not opened. It gets no call of its own, but waits with its motion.
-    is_amendment = vote.follows_id is not None and get_vote(vote.follows_id).opens_at is None
-    if not is_amendment:
+    # An amendment gets no call of its own, but waits with its motion.
+    if vote.amends_id is None:
         plan_next_call(vote)
     end_undecided(actor, vote, in_cluster_language(_("There was no quorum.")))
     return None

@@ -66,7 +66,8 @@ def is_to_repeat() -> ColumnElement[bool]:
     its_motion = aliased(Motion)
     asked_again = exists().where(its_motion.follows_id == Vote.motion_id, again.motion_id == its_motion.id)
     too_few = exists().where(Decision.vote_id == Vote.id, Decision.outcome == NO_QUORUM).correlate(Vote)
-    return and_(or_(in_state(VoteState.WITHDRAWN), too_few), ~asked_again)
+    # An amendment that decided nothing waits under its motion again.
+    return and_(or_(in_state(VoteState.WITHDRAWN), too_few), ~asked_again, Vote.amends_id.is_(None))
 
 
 def list_waiting_calls() -> Sequence[VoteCall]:

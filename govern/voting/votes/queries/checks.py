@@ -217,7 +217,7 @@ def check_blocks() -> Finding:
 
 def check_numbers() -> Finding:
     """Verify that the decisions of each year are numbered without a gap, but for numbers given outside Govern."""
-    drawn = select(Decision.year, Decision.sequence).where(Decision.sequence > 0)
+    drawn = select(Decision.year, Decision.sequence).where(Decision.numbered, Decision.sequence > 0)
     rows = db.session.execute(drawn.order_by(Decision.year, Decision.sequence)).all()
     given_outside = list_given_outside(SERIES)
     faults = []

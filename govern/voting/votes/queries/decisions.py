@@ -29,7 +29,7 @@ def get_decision(decision_id: int) -> Decision:
 
 def get_decision_by_number(number: str) -> Decision:
     """The decision ``2026-014``, or NotFoundError."""
-    found = db.session.scalar(select(Decision).where(Decision.number == number))
+    found = db.session.scalar(select(Decision).where(Decision.number == number, Decision.numbered))
     if found is None:
         raise NotFoundError
     return found
@@ -39,6 +39,19 @@ def find_decision_of(vote_id: int) -> Decision | None:
     return db.session.scalar(select(Decision).where(Decision.vote_id == vote_id))
 
 
+def list_amendment_results(vote: Vote) -> Sequence[Decision]:
+    """Return the unnumbered results of the amendments to a vote's words, also from before it was started again."""
+    vote_ids = [vote.id]
+    earlier = vote
+    while earlier.follows_id is not None:
+        earlier = db.session.get_one(Vote, earlier.follows_id)
+        if earlier.text_hash != vote.text_hash:
+            break
+        vote_ids.append(earlier.id)
+    statement = select(Decision).join(Vote).where(Vote.amends_id.in_(vote_ids), ~Decision.numbered)
+    return db.session.scalars(statement.order_by(Decision.id)).all()
+
+
 def decisions_statement() -> Select[*tuple[Any, ...]]:
     """The register, newest first: Decision, and body_name, motion_id, mover of each."""
     return (
@@ -46,6 +59,7 @@ def decisions_statement() -> Select[*tuple[Any, ...]]:
         .join(Vote, Vote.id == Decision.vote_id)
         .join(Motion, Motion.id == Vote.motion_id)
         .join(Body, Body.id == Vote.body_id)
+        .where(Decision.numbered)
         .order_by(*NEWEST_FIRST)
     )
 
@@ -59,7 +73,7 @@ def list_newest(actor: Actor, limit: int) -> Sequence[Row[Decision, str, bool]]:
     """Return the newest decisions, each with ``body_name`` and whether it is ``closed`` to the actor."""
     statement = select(Decision, Body.name.label("body_name"), closed_to(actor).label("closed"))
     statement = statement.join(Vote, Vote.id == Decision.vote_id).join(Body, Body.id == Vote.body_id)
-    return db.session.execute(statement.order_by(*NEWEST_FIRST).limit(limit)).all()
+    return db.session.execute(statement.where(Decision.numbered).order_by(*NEWEST_FIRST).limit(limit)).all()
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,7 +111,9 @@ def register_statement(chosen: RegisterFilter) -> Select[*tuple[Any, ...]]:
 
 def list_years() -> Sequence[int]:
     """Years that have decisions, the newest first."""
-    return db.session.scalars(select(Decision.year).distinct().order_by(Decision.year.desc())).all()
+    return db.session.scalars(
+        select(Decision.year).where(Decision.numbered).distinct().order_by(Decision.year.desc())
+    ).all()
 
 
 def numbered_like(words: str) -> ColumnElement[bool]:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, and_, exists, false, func, or_, select, true
+from sqlalchemy import ColumnElement, Select, and_, case, exists, false, func, or_, select, true
 
 from govern.database import at_this_instant, holds_text
 from govern.database.roles import in_any_role
@@ -128,7 +128,7 @@ def votes_statement(actor: Actor, chosen: VoteFilter) -> Select[*tuple[Any, ...]
             Motion.shown_title.label("title"),
             Body.name.label("body_name"),
             Decision.outcome.label("outcome"),
-            Decision.number.label("number"),
+            case((Decision.numbered, Decision.number)).label("number"),
             Elector,
             func.coalesce(Ballot.cast_at, OptionBallot.cast_at, BallotReceipt.cast_at).label("ballot_at"),
             Motion.title.label("original_title"),

@@ -75,6 +75,7 @@ def list_chain(motion: Motion) -> list[RelatedDecision]:
         .select_from(Decision)
         .join(Vote, Vote.id == Decision.vote_id)
         .join(Motion, Motion.id == Vote.motion_id)
+        .where(Decision.numbered)
         .where(Vote.annulled_at.is_(None), or_(Motion.id == motion.follows_id, Motion.follows_id == motion.id))
     )
     return sorted(RelatedDecision(*row) for row in db.session.execute(statement))

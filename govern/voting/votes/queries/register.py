@@ -65,6 +65,7 @@ class RegisterStatus:
     annulled: bool
     act: RegisterAct | None
     replaced: bool
+    amends: bool
 
     @property
     def kind(self) -> ActKind | None:
@@ -78,7 +79,7 @@ class RegisterStatus:
 def statuses_of(decision_ids: Collection[int], day: date) -> dict[int, RegisterStatus]:
     """Return what the register says of each of these decisions on ``day``."""
     statement = (
-        select(Decision, is_annulled(), is_replaced(day))
+        select(Decision, is_annulled(), is_replaced(day), Vote.amends_id.is_not(None))
         .join(Vote, Vote.id == Decision.vote_id)
         .where(Decision.id.in_(decision_ids))
         .options(joinedload(Decision.acts))
@@ -86,8 +87,8 @@ def statuses_of(decision_ids: Collection[int], day: date) -> dict[int, RegisterS
         .execution_options(populate_existing=True)
     )
     statuses = {}
-    for decision, annulled, replaced in db.session.execute(statement).unique():
-        statuses[decision.id] = RegisterStatus(annulled, standing_act(decision.acts, day), replaced)
+    for decision, annulled, replaced, amends in db.session.execute(statement).unique():
+        statuses[decision.id] = RegisterStatus(annulled, standing_act(decision.acts, day), replaced, amends)
     return statuses
 
 
@@ -148,7 +149,7 @@ def is_in_force(day: date) -> ColumnElement[bool]:
 
 def took_effect() -> ColumnElement[bool]:
     """Return the condition on Decision and Vote that it adopted or chose something and is not annulled."""
-    return and_(Decision.outcome.in_(sorted(TAKES_EFFECT)), Vote.annulled_at.is_(None))
+    return and_(Decision.outcome.in_(sorted(TAKES_EFFECT)), Vote.annulled_at.is_(None), Vote.amends_id.is_(None))
 
 
 def is_annulled() -> ColumnElement[bool]:
@@ -158,7 +159,7 @@ def is_annulled() -> ColumnElement[bool]:
 
 def without_effect() -> ColumnElement[bool]:
     """Return the condition on Decision and Vote that it adopted or chose nothing and is not annulled."""
-    return and_(Decision.outcome.not_in(sorted(TAKES_EFFECT)), Vote.annulled_at.is_(None))
+    return and_(Decision.outcome.not_in(sorted(TAKES_EFFECT)), Vote.annulled_at.is_(None), Vote.amends_id.is_(None))
 
 
 _ACT_AND_END = aliased(RegisterAct), aliased(RegisterAct)

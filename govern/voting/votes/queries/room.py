@@ -34,6 +34,7 @@ class WaitingAmendment(NamedTuple):
     """An amendment that is neither decided nor put to the vote yet."""
 
     id: int
+    number: int
     motion_id: int
     organisation: str
 

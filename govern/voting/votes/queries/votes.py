@@ -49,6 +49,11 @@ class VoteDetail:
         return [self.motion.title, self.text]
 
     @property
+    def number(self) -> str | None:
+        """The number of its decision in the register, which an amendment does not get."""
+        return self.decision.number if self.decision and self.decision.numbered else None
+
+    @property
     def body_name(self) -> str:
         return self.body.name
 

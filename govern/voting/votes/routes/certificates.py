@@ -86,7 +86,7 @@ def tell_annulment(decision_id: int, *, with_reason: bool) -> list[Addition]:
 def certificate(vote: VoteDetail) -> Response:
     """Show the signed certificate of a declared decision, to read and to print."""
     decision = vote.decision
-    if decision is None:
+    if decision is None or not decision.numbered:
         raise NotFoundError
     values: dict[str, Any] = {
         "vote": vote,

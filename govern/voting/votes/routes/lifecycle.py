@@ -151,7 +151,8 @@ def withdraw(vote: VoteDetail) -> Response:
 def declare(vote: VoteDetail) -> Response:
     """Declare the result, which has been computed and shown since the closing."""
     decision = declaring.declare(actor(), vote.vote, seen=request.form.get("seen", ""))
-    flash_message(_("Decision %(number)s is in the register.", number=decision.number))
+    if decision.numbered:
+        flash_message(_("Decision %(number)s is in the register.", number=decision.number))
     return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
 
 

@@ -65,7 +65,8 @@ def declared_values(vote: VoteDetail) -> dict[str, Any]:
     annulment = None
     decision_href = None
     if vote.decision:
-        decision_href = url_for("overview.decision", decision_id=vote.decision.number)
+        if vote.number:
+            decision_href = url_for("overview.decision", decision_id=vote.decision.number)
         if vote.vote.annulled_at:
             annulment = find_annulment(vote.decision.id)
     may_annul = may_propose_annulling(actor(), vote) and terms_of_vote(vote).annulling != "nobody"

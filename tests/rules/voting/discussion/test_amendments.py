@@ -19,7 +19,9 @@ LINE = "- Budget line L2, Spring fair: own share EUR 100.00"
 
 def amendment(number, new_text, old_text=CLAUSE, state="proposed", **changes):
     fields = {"clause_key": "/1", "distance": 1} | changes
-    return SimpleNamespace(id=number, old_text=old_text, new_text=new_text, state=AmendmentState(state), **fields)
+    return SimpleNamespace(
+        id=number, number=number, old_text=old_text, new_text=new_text, state=AmendmentState(state), **fields
+    )
 
 
 @pytest.mark.parametrize(
