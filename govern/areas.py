@@ -120,6 +120,7 @@ UNDER = {
     "overview.decision": "votes",
     "bylaws": "votes",
     "paper_votes": "votes",
+    "meeting_decisions": "meetings",
     "secret_ballots": "votes",
     "elections": "votes",
     "discussion": "votes",

@@ -129,6 +129,7 @@ PAGE_ROLES: Mapping[str, Sequence[HasPart]] = {
     "proxies": (_member, *KEEPERS),
     "bylaws": (_staff,),
     "paper_votes": (_any,),
+    "meeting_decisions": (_staff, chairs_meeting, _any),
     "meetings": OF_MEETINGS,
     "meetings.proposals": (_any,),
     "meetings.proxies": (_any,),

@@ -136,6 +136,10 @@ def tie_accused(subjects: Sequence[SubjectDraft]) -> list[Tie]:
     return [Tie(("member", case.party.id), case.party.name, *what, case.number.lower(), "") for case in cases]
 
 
+def is_exclusion(subjects: Sequence[SubjectDraft]) -> bool:
+    return any(_before_assembly(subjects))
+
+
 def follow_decision(decision: Decision, vote: Vote, _profile: object, subjects: Sequence[SubjectDraft]) -> None:
     """Note in a case that the assembly has adopted the exclusion, which the secretariat then carries out."""
     if decision.outcome != "adopted":

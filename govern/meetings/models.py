@@ -1,6 +1,7 @@
 """Meetings, agenda, attendance, minutes."""
 
 from datetime import date, datetime
+from json import loads
 
 from sqlalchemy import CheckConstraint, ForeignKey, Index, UniqueConstraint, false
 from sqlalchemy.orm import Mapped, mapped_column, relationship
@@ -27,6 +28,8 @@ from govern.meetings.rules.place import without_access
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.services.audit.models import certified
+from govern.voting.votes.models import Decision, Vote
+from govern.voting.votes.rules.minuted import StatedResult, read_stated_result
 
 
 @certified(without=("changes", "current_item_id", "dial_in"))
@@ -395,6 +398,52 @@ class ActionItem(Model):
     due_on: Mapped[date]
 
     item: Mapped[AgendaItem] = relationship(viewonly=True)
+
+
+@certified(without=("asked",))
+class ItemDecision(Model):
+    """A decision as it is written under an item: a draft until it is confirmed, and has its ``decision``."""
+
+    __tablename__ = "item_decision"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    item_id: Mapped[int] = mapped_column(ForeignKey("agenda_item.id"), index=True)
+    title: Mapped[str]
+    text: Mapped[str]
+    mover: Mapped[str]
+    # JSON: a ``StatedResult``.
+    stated: Mapped[str]
+    # The writer says that the quorum was lacking at that point, whoever attended on the whole.
+    inquorate: Mapped[bool]
+    profile_id: Mapped[int] = mapped_column(ForeignKey("rule_profile.id"))
+    # The prepared vote that it settles or, once it is confirmed, the vote behind its decision.
+    vote_id: Mapped[int | None] = mapped_column(ForeignKey("vote.id"), unique=True)
+    # JSON: the accounts of all who typed or edited it. The next three columns are about the last of them.
+    writers: Mapped[str]
+    written_by_id: Mapped[int]
+    written_by: Mapped[str]
+    written_at: Mapped[datetime] = mapped_column(Instant)
+    decision_id: Mapped[int | None] = mapped_column(ForeignKey("decision.id"), index=True)
+    # JSON: the accounts that were last asked to confirm it. This is for Home, and gives no right.
+    asked: Mapped[str] = mapped_column(default="[]")
+    # JSON: the lines of the attendance list that counted as present when it was confirmed.
+    attended: Mapped[str] = mapped_column(default="[]")
+
+    item: Mapped[AgendaItem] = relationship(viewonly=True)
+    vote: Mapped[Vote | None] = relationship(lazy="joined", viewonly=True)
+    decision: Mapped[Decision | None] = relationship(lazy="joined", viewonly=True)
+
+    @property
+    def result(self) -> StatedResult:
+        return read_stated_result(self.stated)
+
+    @property
+    def writer_ids(self) -> list[int]:
+        return list(loads(self.writers))
+
+    @property
+    def annulled_at(self) -> datetime | None:
+        return self.vote.annulled_at if self.vote and self.decision else None
 
 
 @certified()

@@ -5,6 +5,7 @@ from flask import Flask
 from govern.holdings import member_holdings
 from govern.meetings.actions.agreed import forget_mistake
 from govern.meetings.actions.calendar import INVITED, NOT_AWAITED, invitation, not_awaited
+from govern.meetings.actions.decided import ask_again
 from govern.meetings.actions.invited import follow_appointments, follow_name, send_missed_notices
 from govern.meetings.actions.item_votes import follow_matter, hide_item_from_tasks, note_withdrawal
 from govern.meetings.actions.missed_goals import update_missed_goals_item
@@ -48,7 +49,12 @@ def register(app: Flask) -> None:
     app.register_blueprint(bp)
     jobs.fill(app, {CHANGED_JOB: follow_appointments})
     daily_jobs.fill(
-        app, {"meetings.follow_appointments": follow_appointments, "meetings.warn_of_quorum": warn_of_quorum}
+        app,
+        {
+            "meetings.follow_appointments": follow_appointments,
+            "meetings.warn_of_quorum": warn_of_quorum,
+            "meetings.ask_again": ask_again,
+        },
     )
     enclosures.fill(app, {INVITED: invitation, NOT_AWAITED: not_awaited})
     holders.fill(app, {"agenda_item": PAPERS, OLD_MINUTES: OLD_PAPERS})

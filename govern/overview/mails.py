@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 from fractions import Fraction
 from json import loads
+from typing import Any
 
 from sqlalchemy import delete, select
 
@@ -36,6 +37,8 @@ from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.mail import MailKind
 from govern.services.notifications.rules.shape import Outcome, Part, Quote
 from govern.texts import plain
+from govern.voting.bylaws.actions.paper_votes import list_people_to_tell
+from govern.voting.bylaws.queries.profiles import get_profile
 from govern.voting.bylaws.rules.calls import NO_QUORUM
 from govern.voting.elections.queries.particulars import describe_elections
 from govern.voting.elections.rules.particulars import seat_words
@@ -44,9 +47,11 @@ from govern.voting.votes.actions.mails import list_invited_for
 from govern.voting.votes.models import Decision, Elector, Vote
 from govern.voting.votes.queries.access import find_ground, guarded_votes, seat_holder
 from govern.voting.votes.queries.documents import MotionDocument, list_documents, name_documents
+from govern.voting.votes.queries.roll import roll_of_prepared
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.queries.wording import readable_motion
 from govern.voting.votes.routes.labels import OUTCOMES
+from govern.voting.votes.rules.decisions import NOT_COUNTED
 from govern.voting.votes.rules.results import winners_of
 
 LONGEST_WAIT = timedelta(hours=12)
@@ -119,13 +124,21 @@ def tell_results() -> None:
             words = plain(readable_motion(vote.text, vote.motion_id)).strip()
         documents = list_documents(vote.motion_id)
         result = Result(decision, vote, words, documents, consequences, guarded=vote.id in guarded_vote_ids)
-        for user, invitation in _readers(vote, all_members=concerns_all_members).items():
+        readers = _readers(vote, all_members=concerns_all_members)
+        if _must_reach_members(decision):
+            readers = dict(list_people_to_tell(None)) | readers
+        for user, invitation in readers.items():
             results_by_reader[user].append(replace(result, invitation=invitation))
 
     checkpoint, key = sign_checkpoint(find_latest_head())
     for user, results in results_by_reader.items():
         with translated_for(user):
             _queue_results(user, results, f"{checkpoint}\n{key}")
+
+
+def _must_reach_members(decision: Decision) -> bool:
+    """Return whether it binds the members on the word of two people, so that each must be able to object."""
+    return decision.stated is not None and decision.stated.binds_members
 
 
 def _list_untold() -> Sequence[Decision]:
@@ -157,7 +170,11 @@ def _list_untold() -> Sequence[Decision]:
 def _readers(vote: Vote, *, all_members: bool) -> dict[User, Appointment | None]:
     """Return who is told the result. For somebody who is only invited, the value is that invitation."""
     today = today_here()
-    roll = db.session.execute(select(Elector.member_id, Elector.seat_id).where(Elector.vote_id == vote.id)).all()
+    roll: Sequence[Any]
+    if vote.recorded:
+        roll = roll_of_prepared(vote, get_profile(vote.profile_id), today)
+    else:
+        roll = db.session.execute(select(Elector.member_id, Elector.seat_id).where(Elector.vote_id == vote.id)).all()
     member_ids = [elector.member_id for elector in roll if elector.member_id and not elector.seat_id]
     seat_ids = [elector.seat_id for elector in roll if elector.seat_id]
     roles = {Role.AUDITOR, Role.LIAISON}
@@ -166,7 +183,7 @@ def _readers(vote: Vote, *, all_members: bool) -> dict[User, Appointment | None]
 
     readers: dict[User, Appointment | None] = {}
     # Backwards, so that a person's first invitation is the one that stays.
-    for invitation, user in reversed(list_invited_for(roll)):
+    for invitation, user in reversed(list_invited_for((line.member_id, line.seat_id) for line in roll)):
         readers[user] = invitation
     # Somebody who already has a role reads the email in that role, whatever else they are invited to.
     for _post, user in list_voting_posts(member_ids, seat_ids, today):
@@ -202,8 +219,9 @@ def _describe(user: User, result: Result, most_characters: int) -> tuple[Outcome
     if criteria and decision.outcome != NO_QUORUM:
         # The first criterion is the main majority. The page of the decision has the others.
         details.append(_figures(criteria[0]))
-    winners = ", ".join(winners_of(count))
-    if winners:
+    if stated := decision.stated:
+        details += [stated.headline, *stated.remarks, f"{NOT_COUNTED}."]
+    elif winners := ", ".join(winners_of(count)):
         details.append(winners)
     tone, word, _icon = OUTCOMES[decision.outcome]
     outcome = Outcome(f"{word}: {decision.shown_title} ({decision.number})", "\n".join(details), GOOD.get(tone))
@@ -262,6 +280,6 @@ def _queue_results(user: User, results: Sequence[Result], checkpoint: str) -> No
         small=keep,
         proof=checkpoint,
         user_id=user.id,
-        kind=MailKind.RESULTS,
+        kind=None if any(_must_reach_members(result.decision) for result in results) else MailKind.RESULTS,
         secret=invitation is not None,
     )

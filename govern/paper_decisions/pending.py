@@ -1,14 +1,19 @@
-"""The to-do item of a vote on paper that nobody can confirm yet, because its minutes are missing."""
+"""To-do items: a vote on paper that lacks its minutes, and the unconfirmed decisions of a meeting."""
 
 from collections.abc import Iterator
 from datetime import date
+from json import loads
 
-from sqlalchemy import select
+from sqlalchemy import exists, select
 
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
+from govern.meetings.models import AgendaItem, ItemDecision, Meeting
+from govern.meetings.queries.access import readable_meetings
+from govern.meetings.queries.decided import IS_DRAFT
+from govern.meetings.rules.access import may_propose_items
 from govern.paper_decisions.queries import LACKS_MINUTES
 from govern.pending import PendingItem, PendingKind, RareItems
 from govern.voting.bylaws.models import PaperVote
@@ -25,3 +30,29 @@ def _list_missing(_actor: Actor, _today: date) -> Iterator[PendingItem]:
 
 
 MINUTES_TO_ADD = RareItems(may_write_bylaws, select(PaperVote.id).where(LACKS_MINUTES).exists(), _list_missing)
+
+
+UNCONFIRMED = PendingKind(
+    name="meeting_decisions", menu_entry="meetings", icon="gavel", action=_("See the decisions"), personal=True
+)
+
+
+def _list_unconfirmed(actor: Actor, _today: date) -> Iterator[PendingItem]:
+    """Ask those who can confirm; and the secretariat, if something stands in their way."""
+    statement = select(Meeting, ItemDecision.asked).select_from(ItemDecision).join(AgendaItem).join(Meeting)
+    statement = statement.where(IS_DRAFT, Meeting.id.in_(readable_meetings(actor).correlate(None))).order_by(Meeting.id)
+    asked_by_meeting: dict[Meeting, list[list[int]]] = {}
+    for meeting, asked in db.session.execute(statement):
+        asked_by_meeting.setdefault(meeting, []).append(loads(asked))
+    for meeting, asked_for_each in asked_by_meeting.items():
+        if any(actor.user_id in user_ids for user_ids in asked_for_each):
+            headline = _("Confirm the decisions: %(title)s", title=meeting.shown_title)
+        elif actor.is_staff and not all(asked_for_each):
+            headline = _("A decision cannot be confirmed yet: %(title)s", title=meeting.shown_title)
+        else:
+            continue
+        link = link_to("meeting_decisions.confirm", meeting_id=meeting.id)
+        yield PendingItem(UNCONFIRMED, headline, link)
+
+
+DECISIONS_TO_CONFIRM = RareItems(may_propose_items, exists().where(IS_DRAFT), _list_unconfirmed)

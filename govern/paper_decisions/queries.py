@@ -3,26 +3,23 @@
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import fields
-from datetime import date
 
 from sqlalchemy import exists, func, or_, select
 
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor
-from govern.kernel.errors import NotFoundError, RuleBrokenError
-from govern.kernel.messages import gettext as _
+from govern.kernel.errors import NotFoundError
 from govern.paper_decisions.rules import NewDecision, Numbers
 from govern.paper_decisions.signals import DraftKind, draft_kinds
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.reviews.models import Review
 from govern.services.attachments.models import Attachment
-from govern.services.cluster.queries import day_here
 from govern.tasks.models import Task
 from govern.voting.bylaws.actions.paper_votes import MINUTES
 from govern.voting.bylaws.models import PaperVote
-from govern.voting.votes.models import Decision, Motion, PaperDecision, RegisterAct, Vote
+from govern.voting.votes.models import Decision, Motion, PaperDecision, RegisterAct
 from govern.voting.votes.queries.lists import is_outside_body
 
 _WAITS = PaperVote.settled_at.is_(None)
@@ -69,7 +66,7 @@ def load_numbers() -> Numbers:
     """Return the numbers of the register, and of the entries that wait to go into it."""
     columns = [getattr(PaperDecision, field.name) for field in fields(NewDecision)]
     entered = select(*columns).join(PaperVote).where(_WAITS | PaperDecision.decision_id.is_not(None))
-    counted = select(Decision.number).join(Vote).where(~Vote.recorded)
+    counted = select(Decision.number).where(Decision.sequence > 0)
     return Numbers([NewDecision(*row) for row in db.session.execute(entered)], db.session.scalars(counted))
 
 
@@ -100,18 +97,6 @@ def find_relied_on(paper_vote: PaperVote) -> str | None:
     )
     statement = select(Decision.number).join(PaperDecision).where(PaperDecision.paper_vote_id == paper_vote.id)
     return db.session.scalar(statement.where(is_relied_on).limit(1))
-
-
-def check_not_older(decided_on: date, in_force: Decision | None) -> None:
-    """Refuse to let a decision of this day replace ``in_force``, if that was taken later."""
-    if in_force is not None and day_here(in_force.decided_at) > decided_on:
-        raise RuleBrokenError(
-            _(
-                "Decision %(number)s of %(day)s has since settled this. An older decision cannot replace it.",
-                number=in_force.number,
-                day=day_here(in_force.decided_at),
-            )
-        )
 
 
 def find_entry_of(kind: str, draft_id: int) -> PaperDecision | None:

@@ -4,8 +4,8 @@ from flask import Flask
 
 from govern.paper_decisions.handlers.tariffs import TARIFF_DRAFT
 from govern.paper_decisions.handlers.voting_rules import VOTING_RULE
-from govern.paper_decisions.pending import MINUTES_TO_ADD
-from govern.paper_decisions.routes.blueprint import bp
+from govern.paper_decisions.pending import DECISIONS_TO_CONFIRM, MINUTES_TO_ADD
+from govern.paper_decisions.routes.blueprint import bp, meetings_bp
 from govern.paper_decisions.routes.confirming import MINUTES
 from govern.paper_decisions.second_person import PAPER_UNDO, PAPER_VOTE
 from govern.paper_decisions.signals import draft_kinds
@@ -16,7 +16,8 @@ from govern.services.attachments.signals import holders
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
+    app.register_blueprint(meetings_bp)
     holders.fill(app, {"paper_vote": MINUTES})
     draft_kinds.fill(app, {"rule": VOTING_RULE, "tariff": TARIFF_DRAFT})
-    rare_items.fill(app, {"paper_minutes": MINUTES_TO_ADD})
+    rare_items.fill(app, {"paper_minutes": MINUTES_TO_ADD, "meeting_decisions": DECISIONS_TO_CONFIRM})
     add_request_kinds(app, PAPER_VOTE, PAPER_UNDO)

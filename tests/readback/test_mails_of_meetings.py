@@ -13,6 +13,7 @@ from govern.meetings.actions.agreed import assign_task
 from govern.meetings.actions.approval import approve
 from govern.meetings.actions.calling import call_meeting, cancel_meeting, move_meeting
 from govern.meetings.actions.corrections import answer_correction, ask_correction
+from govern.meetings.actions.decided import DecidedDraft, add_decided, ask_to_confirm
 from govern.meetings.actions.invited import follow_appointments
 from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.actions.proposals import join_demand, propose_item, take_over, turn_down
@@ -36,6 +37,7 @@ from govern.tasks.rules import Owner, Terms
 from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.rules.minuted import StatedOutcome, StatedResult
 from tests.conftest import D
 from tests.support import factories
 from tests.support.mailbox import Mailbox
@@ -217,3 +219,17 @@ def test_a_shared_task_that_is_edited_and_reminded_of(house):
     mail = box.one("task-event", to=hana)
     assert mail.subject == "Reminder: Send licence 10"
     assert mail.facts == {"Owner": "Clinic M01", "By": "Petra Lund, Secretariat", "Last day": "Fri 11 Dec 2026"}
+
+
+@pytest.mark.reads_back("mail:decisions-to-confirm")
+def test_decisions_to_confirm(house):
+    meeting = hold(house)
+    with clock.frozen_at(START + timedelta(days=1)):
+        vote_on(house, opened=False)  # gives the board a rule
+        minute(house, meeting)
+        for item in list_items(meeting.id):
+            add_decided(house["staff"], item, DecidedDraft(StatedResult(StatedOutcome.UNANIMOUS), "We agree."))
+            ask_to_confirm(meeting)
+        mail = Mailbox().one("decisions-to-confirm")
+    assert mail.to == house.to["irene"]
+    assert mail.facts == {"Meeting": "Board meeting", "Day": "Mon 30 Nov 2026"}

@@ -27,7 +27,9 @@ STEPS = {
     "invoices": "billing order",
     "ledger": """ask_reopen_create close_account close_fund delete_fund delete_promise deliver edit_account
         edit_fund edit_promise refuse_reopening reopen reverse undo_delivery""",
+    "meeting_decisions": "confirm",
     "meetings": """add_alternate answer_correction answer_from_floor approve cancel circulate close_ballot delete
+        delete_decided edit_decided
         demand_secrecy edit edit_agreed edit_item edit_old_minutes edit_vote end floor give_duty
         mark_from_start move_item note_outcome note_statement object_to_item open_meeting correct_times order_secrecy
         prepare_amendment record_attendance release remove_agreed remove_attendee remove_item

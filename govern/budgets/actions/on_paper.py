@@ -12,9 +12,9 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.paper_decisions.queries import check_not_older
 from govern.paper_decisions.signals import DraftKind, Wording
 from govern.voting.votes.models import Decision, Motion, PaperDecision, Vote
+from govern.voting.votes.queries.decisions import check_not_older
 from govern.voting.votes.queries.register import took_effect
 from govern.voting.votes.queries.votes import get_motion, lock_motion, votes_of
 

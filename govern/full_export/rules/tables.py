@@ -54,7 +54,7 @@ AREAS = (
         "meetings",
         may_manage_meetings,
         """meeting agenda_item item_vote item_proposal demand action_item attendance movement objection correction
-        minute_version old_minutes roll_call secrecy_demand""",
+        item_decision minute_version old_minutes roll_call secrecy_demand""",
     ),
     Area("tasks", may_read_all_tasks, "task task_series task_event goal"),
     Area(

@@ -10,6 +10,7 @@ from govern.meetings.actions.competition import reset_competition_release
 from govern.meetings.actions.item_votes import align_confidentiality, attach_vote, take_votes_off
 from govern.meetings.actions.locks import lock_minutable, lock_prepared
 from govern.meetings.models import AgendaItem, Meeting, Proposal
+from govern.meetings.queries.decided import decided_by_item
 from govern.meetings.queries.meetings import list_items
 from govern.meetings.queries.votes import is_confidential, list_votes
 from govern.meetings.rules.competition import blocking_words
@@ -169,7 +170,7 @@ def note_outcome(actor: Actor, item: AgendaItem, outcome: Outcome | None) -> Non
     if item.outcome is outcome:
         return
     # Minutes or an opened vote prove that the item was reached, so the page that was sent is out of date.
-    if outcome is Outcome.NOT_REACHED and (item.minute or any(vote.opens_at for vote in list_votes(item))):
+    if outcome is Outcome.NOT_REACHED and _was_reached(item):
         raise RuleBrokenError(
             _(
                 "Item %(position)s has already been discussed: it has minutes or a vote. Reload the page.",
@@ -180,3 +181,8 @@ def note_outcome(actor: Actor, item: AgendaItem, outcome: Outcome | None) -> Non
     item.outcome = outcome
     db.session.flush()
     record(actor, "agenda_item.outcome", "agenda_item", item.id, before={"outcome": before}, after={"outcome": outcome})
+
+
+def _was_reached(item: AgendaItem) -> bool:
+    has_voted = any(vote.opens_at for vote in list_votes(item))
+    return bool(item.minute) or has_voted or item.id in decided_by_item(item.meeting_id)

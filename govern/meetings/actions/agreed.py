@@ -7,11 +7,11 @@ from typing import Unpack
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
+from govern.meetings.actions.corrections import list_as_correction
 from govern.meetings.actions.item_votes import source_label
-from govern.meetings.models import ActionItem, AgendaItem, Correction, Meeting
+from govern.meetings.models import ActionItem, AgendaItem
 from govern.meetings.queries.hidden_items import SOURCE
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.meetings.rules.minutes import check_tasks
@@ -56,7 +56,7 @@ def change_agreed(actor: Actor, line: ActionItem, *, title: str, due_on: date, o
 
     ``owner`` is None for a task that is shared or repeats, whose owners stay.
     """
-    meeting = _lock_for_tasks(line.item)
+    _lock_for_tasks(line.item)
     before = _agreed_text(line)
     task = get_task(line.task_id)
     title = title.strip()
@@ -72,12 +72,13 @@ def change_agreed(actor: Actor, line: ActionItem, *, title: str, due_on: date, o
         line.owner = owner_name
     line.title = title
     line.due_on = due_on
-    _record_change(actor, meeting, line, before, _agreed_text(line))
+    _record_change(actor, line, before, _agreed_text(line))
 
 
 def take_out(actor: Actor, line: ActionItem) -> None:
     """Remove a task that was never agreed from the minutes, and cancel it."""
-    _strike(actor, _lock_for_tasks(line.item), line)
+    _lock_for_tasks(line.item)
+    _strike(actor, line)
     drop_task(actor, get_task(line.task_id), reason=_("Entered by mistake."))
 
 
@@ -90,47 +91,31 @@ def forget_mistake(actor: Actor, task: Task) -> None:
     meeting = line.item.meeting
     db.session.refresh(meeting, with_for_update=True)
     if meeting.minutes_state is not MinutesState.APPROVED:
-        _strike(actor, meeting, line)
+        _strike(actor, line)
 
 
-def _strike(actor: Actor, meeting: Meeting, line: ActionItem) -> None:
-    _record_change(actor, meeting, line, _agreed_text(line), "")
+def _strike(actor: Actor, line: ActionItem) -> None:
+    _record_change(actor, line, _agreed_text(line), "")
     db.session.delete(line)
     db.session.flush()
 
 
-def _record_change(actor: Actor, meeting: Meeting, line: ActionItem, before: str, after: str) -> None:
+def _record_change(actor: Actor, line: ActionItem, before: str, after: str) -> None:
     """Log a change to an agreed task; ``before`` and ``after`` are its wording, "" for a task that is struck out.
 
     If the minutes are circulated, also list the change as an accepted correction, where their readers find it.
     """
     if before == after:
         return
-    if meeting.minutes_state is MinutesState.CIRCULATED:
-        now = clock.now()
-        db.session.add(
-            Correction(
-                meeting_id=meeting.id,
-                item_id=line.item_id,
-                by=actor.signature,
-                text=in_cluster_language(_("What was agreed")),
-                at=now,
-                accepted=True,
-                answered_by=actor.signature,
-                answered_at=now,
-                text_before=before,
-                text_after=after,
-            )
-        )
+    list_as_correction(actor, line.item, _("What was agreed"), before, after)
     db.session.flush()
     record(actor, "agreed.corrected", "agenda_item", line.item_id, before={"agreed": before}, after={"agreed": after})
 
 
-def _lock_for_tasks(item: AgendaItem) -> Meeting:
+def _lock_for_tasks(item: AgendaItem) -> None:
     meeting = item.meeting
     db.session.refresh(meeting, with_for_update=True)
     check_tasks(meeting.state, meeting.minutes_state)
-    return meeting
 
 
 def _agreed_text(line: ActionItem) -> str:

@@ -13,6 +13,7 @@ from govern.meetings.actions.minutes import write_minute
 from govern.meetings.models import AgendaItem, Correction, Meeting
 from govern.meetings.queries.approval import count_unanswered, find_writer, get_signing, list_undeclared_items
 from govern.meetings.queries.attendance import list_attendance
+from govern.meetings.queries.decided_checks import check_decisions_confirmed
 from govern.meetings.queries.meetings import list_items
 from govern.meetings.queries.next_agenda import approval_title, meeting_day_text
 from govern.meetings.queries.seal import facts_of, hash_of, parts_of, read_whole
@@ -51,6 +52,7 @@ def approve(actor: Actor, meeting: Meeting, *, decided_in: Meeting | None = None
         unanswered=count_unanswered(meeting.id),
         undeclared=list_undeclared_items(meeting.id),
     )
+    check_decisions_confirmed(meeting)
     attendance = list_attendance(meeting.id)
     presided = find_chair(attendance)
     if presided is not None and presided.duty is None:

@@ -24,7 +24,7 @@ from govern.meetings.rules.corrections import (
     check_list_change,
     check_unchanged,
 )
-from govern.meetings.rules.lifecycle import PRESENCES, Presence
+from govern.meetings.rules.lifecycle import PRESENCES, MinutesState, Presence
 from govern.people.accounts.queries.people import get_user
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here
@@ -143,3 +143,24 @@ def _change_list(actor: Actor, meeting: Meeting, wanted: ListChange | None) -> t
 def _attendee_text(line: Attendance) -> str:
     who = f"{line.name} ({line.organisation})" if line.organisation else line.name
     return f"{who}: {in_cluster_language(PRESENCES[line.presence])}"
+
+
+def list_as_correction(actor: Actor, item: AgendaItem, what: str, before: str, after: str) -> None:
+    """Once minutes are circulated, list a change to a task or a decision where their readers find it."""
+    if item.minutes_state is not MinutesState.CIRCULATED:
+        return
+    now = clock.now()
+    correction = Correction(
+        meeting_id=item.meeting_id,
+        item_id=item.id,
+        by=actor.signature,
+        text=in_cluster_language(what),
+        at=now,
+        accepted=True,
+        answered_by=actor.signature,
+        answered_at=now,
+        text_before=before,
+        text_after=after,
+    )
+    db.session.add(correction)
+    db.session.flush()

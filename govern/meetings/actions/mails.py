@@ -6,7 +6,7 @@ from json import loads
 from flask_babel import gettext as _
 from flask_babel import ngettext
 
-from govern.kernel.actor import Capacity, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.messages import shown
 from govern.meetings.models import Correction, Meeting
 from govern.meetings.queries.item_lines import ItemLine
@@ -66,6 +66,7 @@ def _list_decisions(lines: Sequence[ItemLine]) -> tuple[Listing, str]:
         for vote in line.held:
             if vote.detail.decision and not vote.vote.annulled_at and vote.vote.amends_id is None:
                 decisions.append(vote.detail.decision)
+        decisions += [decided.decision for decided in line.decided if decided.decision and not decided.annulled_at]
 
     items = []
     for decision in decisions[:MOST_DECISIONS]:
@@ -134,6 +135,22 @@ def send_correction_answered(meeting: Meeting, correction: Correction, reader: U
             subject=subject,
             text=[subject, *parts],
             button=(_("Read the minutes"), link(f"/meetings/{meeting.id}/minutes", correction.role)),
+            user_id=reader.id,
+        )
+
+
+def send_request_to_confirm(meeting: Meeting, reader: User, role: Actor, *, first_id: int) -> None:
+    """Ask somebody to confirm decisions. ``first_id`` is the first that waits: adding more sends no second email."""
+    with translated_for(reader):
+        queue_mail(
+            key=f"decisions-to-confirm:{meeting.id}:{first_id}:{reader.id}",
+            to=reader.email,
+            subject=_("Confirm the decisions: %(title)s", title=meeting.shown_title),
+            text=[
+                _("The decisions of this meeting have been written down. They take effect once you confirm them."),
+                Facts([Fact(_("Meeting"), meeting.shown_title, wraps=True), Fact(_("Day"), meeting_day_text(meeting))]),
+            ],
+            button=(_("See the decisions"), link(f"/meetings/{meeting.id}/decisions", role.capacity_key)),
             user_id=reader.id,
         )
 

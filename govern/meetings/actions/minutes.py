@@ -8,9 +8,11 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions import mails
+from govern.meetings.actions.decided import ask_to_confirm
 from govern.meetings.actions.locks import lock_minutable
 from govern.meetings.models import AgendaItem, Meeting, MinuteVersion
 from govern.meetings.queries.attendance import list_attendance, list_attending_voters
+from govern.meetings.queries.decided import decided_by_item
 from govern.meetings.queries.item_lines import list_item_lines
 from govern.meetings.queries.meetings import list_items
 from govern.meetings.queries.participants import list_participants, split_audience
@@ -100,6 +102,7 @@ def circulate(actor: Actor, meeting: Meeting) -> None:
     audience = split_audience(list_participants(actor, meeting.body, today))
     readers = [*list_attending_voters(meeting, today), *audience.accepted]
     mails.send_circulated(meeting, readers, lines)
+    ask_to_confirm(meeting)
     after = {"corrections_until": meeting.corrections_until, "minutes": {str(i.position): i.minute for i in items}}
     record(actor, "minutes.circulated", "meeting", meeting.id, after=after)
 
@@ -107,5 +110,6 @@ def circulate(actor: Actor, meeting: Meeting) -> None:
 def check_complete(meeting: Meeting) -> None:
     """Refuse minutes that cannot go out yet. An item with a vote needs no text: the result speaks for it."""
     voted = {row.AgendaItem.id for row in list_meeting_votes(meeting.id)}
+    voted |= set(decided_by_item(meeting.id))
     items = [item for item in list_items(meeting.id) if item.id not in voted]
     check_circulating(meeting, clock.now(), items, [line.presence for line in list_attendance(meeting.id)])

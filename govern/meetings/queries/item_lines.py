@@ -5,12 +5,13 @@ from dataclasses import dataclass, replace
 from typing import Any, NamedTuple
 
 from flask_babel import gettext as _
-from sqlalchemy import ColumnElement, Row, Select, bindparam, select
+from sqlalchemy import ColumnElement, Row, Select, bindparam, exists, select
 
 from govern.database.statements import build_once
 from govern.extensions import db
 from govern.kernel.actor import Actor
-from govern.meetings.models import ActionItem, AgendaItem, ItemVote
+from govern.meetings.models import ActionItem, AgendaItem, ItemDecision, ItemVote
+from govern.meetings.queries.decided import IS_SETTLED, decided_by_item
 from govern.meetings.queries.hidden_items import SOURCE, closed_items, hidden_items
 from govern.services.attachments.queries import PaperVersions as PaperLine
 from govern.services.attachments.queries import group_versions, with_papers
@@ -68,6 +69,7 @@ class ItemLine:
     cancelled: frozenset[int] = frozenset()
     papers: Sequence[PaperLine] = ()
     closed: bool = False
+    decided: Sequence[ItemDecision] = ()
 
     @property
     def title(self) -> str:
@@ -84,8 +86,12 @@ class ItemLine:
         return [each for each in self.votes if not each.moved]
 
     @property
+    def has_draft_decision(self) -> bool:
+        return any(decided.decision is None for decided in self.decided)
+
+    @property
     def voted(self) -> bool:
-        return any(each.detail.opened for each in self.held)
+        return bool(self.decided) or any(each.detail.opened for each in self.held)
 
 
 def list_item_lines(actor: Actor, meeting_id: int, *, with_tasks: bool = False) -> list[ItemLine]:
@@ -104,10 +110,13 @@ def _read_lines(actor: Actor, which: ColumnElement[bool], key: int, *, with_task
     item_ids = [item.id for item in details_of]
     votes = votes_by_item(item_ids)
     tasks = tasks_by_item(item_ids) if with_tasks else {}
+    deciding = next((item for item, details in details_of.items() if details.has_decided), None)
+    decided = decided_by_item(deciding.meeting_id) if deciding else {}
     lines = []
     for item, details in details_of.items():
         own_votes = [_for_reader(actor, barred, vote) for vote in votes.get(item.id, ())]
-        lines.append(_build_line(item, own_votes, tasks.get(item.id, ()), details))
+        line = _build_line(item, own_votes, tasks.get(item.id, ()), details)
+        lines.append(replace(line, decided=decided.get(item.id, ())))
     return lines
 
 
@@ -128,6 +137,8 @@ def _select_item_votes() -> Select[ItemVote]:
         select(ItemVote)
         .join(Vote, Vote.id == ItemVote.vote_id)
         .where(ItemVote.item_id.in_(bindparam("item_ids", expanding=True)))
+        # Its written decision stands for such a vote.
+        .where(~(IS_SETTLED & (Vote.recorded | Vote.opens_at.is_(None))) | ItemVote.moved)
         .order_by(Vote.opens_at.nulls_last(), ItemVote.position)
     )
 
@@ -143,6 +154,7 @@ class ItemDetails(NamedTuple):
     papers: Sequence[PaperLine]
     hidden: bool
     closed: bool
+    has_decided: bool
 
 
 def _read_items(actor: Actor, barred: Barred, which: ColumnElement[bool], key: int) -> dict[AgendaItem, ItemDetails]:
@@ -159,10 +171,14 @@ def _read_items(actor: Actor, barred: Barred, which: ColumnElement[bool], key: i
     rows = db.session.execute(statement, {"key": key}).all()
     papers = group_versions(dict.fromkeys(paper for *_others, paper in rows))
     found: dict[AgendaItem, ItemDetails] = {}
-    for item, agreed, state, hidden, closed, _paper in rows:
+    for item, agreed, state, hidden, closed, has_decided, _paper in rows:
         if item not in found:
             found[item] = ItemDetails(
-                agreed={}, papers=papers.get(item.id, ()), hidden=bool(hidden), closed=bool(closed)
+                agreed={},
+                papers=papers.get(item.id, ()),
+                hidden=bool(hidden),
+                closed=bool(closed),
+                has_decided=has_decided,
             )
         if agreed is not None:
             found[item].agreed[agreed] = state
@@ -176,6 +192,7 @@ def _select_items(
     barred = Barred(dict.fromkeys(conflicts, ""), closed)
     statement = (
         select(AgendaItem, ActionItem, STATES.c.state, hidden_items(reader, barred), closed_items(reader, barred))
+        .add_columns(exists().where(ItemDecision.item_id == AgendaItem.id))
         .select_from(AgendaItem)
         .outerjoin(ActionItem, ActionItem.item_id == AgendaItem.id)
         .outerjoin(STATES, STATES.c.id == ActionItem.task_id)

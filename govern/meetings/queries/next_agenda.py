@@ -10,6 +10,7 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.messages import shown
 from govern.meetings.models import AgendaItem, Meeting
+from govern.meetings.queries.decided import IS_SETTLED
 from govern.meetings.queries.hidden_items import SOURCE, guarded_tasks
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.votes import is_confidential, select_votes
@@ -109,7 +110,7 @@ def list_left_over(meeting: Meeting) -> Sequence[AgendaItem]:
     """Return the items that the meeting did not reach or whose vote decided nothing; all items if it was cancelled."""
     statement = select(AgendaItem).where(AgendaItem.meeting_id == meeting.id)
     if meeting.cancelled_at is None:
-        left = select_votes().where(or_(in_state(VoteState.PREPARED), is_to_repeat())).order_by(None)
+        left = select_votes().where(or_(in_state(VoteState.PREPARED), is_to_repeat()), ~IS_SETTLED).order_by(None)
         undecided = AgendaItem.id.in_(left.with_only_columns(AgendaItem.id).correlate(None))
         statement = statement.where(or_(AgendaItem.outcome == Outcome.NOT_REACHED, undecided))
     return db.session.scalars(statement.order_by(AgendaItem.position)).all()

@@ -9,9 +9,10 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel.findings import Finding, of_certified_rows
-from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, Meeting
+from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, ItemDecision, Meeting
 from govern.meetings.queries.approval import find_writer
 from govern.meetings.queries.attendance import list_with_movements
+from govern.meetings.queries.decided import decided_by_item
 from govern.meetings.queries.item_lines import ItemLine, VoteLine, agreed_by_item, votes_by_item
 from govern.meetings.queries.meetings import list_items
 from govern.meetings.queries.minutes import Minutes, list_corrections
@@ -52,9 +53,19 @@ def read_whole(meeting: Meeting) -> Minutes:
     item_ids = [item.id for item in items]
     agreed = agreed_by_item(item_ids)
     votes = votes_by_item(item_ids)
+    decided = decided_by_item(meeting.id)
     return Minutes(
         meeting=meeting,
-        lines=[ItemLine(item, votes.get(item.id, ()), hidden=False, agreed=agreed.get(item.id, ())) for item in items],
+        lines=[
+            ItemLine(
+                item,
+                votes.get(item.id, ()),
+                hidden=False,
+                agreed=agreed.get(item.id, ()),
+                decided=decided.get(item.id, ()),
+            )
+            for item in items
+        ],
         attendance=list_with_movements(meeting.id),
         corrections=list_corrections(meeting.id),
         objections=objections_of(item_ids),
@@ -278,7 +289,23 @@ def _item(minutes: Minutes, line: ItemLine) -> dict[str, object]:
         sealed["agreed_by"] = item.agreed_by
     if item.outcome:
         sealed["outcome"] = item.outcome
+    if line.decided:
+        sealed["decided"] = [_decided(decided) for decided in line.decided]
     return sealed
+
+
+def _decided(decided: ItemDecision) -> dict[str, object]:
+    """Return what is sealed of a recorded decision. After the approval it can no longer be undone."""
+    decision = decided.decision
+    return {
+        "number": decision.number if decision else None,
+        "title": decided.title,
+        "text": decided.text,
+        "mover": decided.mover,
+        "result": decided.stated,
+        "confirmed_by": decision.declared_by if decision else None,
+        "annulled": decided.annulled_at is not None,
+    }
 
 
 def _corrections(found: Minutes) -> list[dict[str, object]]:

@@ -9,6 +9,7 @@ from govern.kernel import clock
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.models import AgendaItem, ItemVote, Meeting
+from govern.meetings.queries.decided import IS_DRAFT, IS_SETTLED, list_decided
 from govern.meetings.rules.competition import check_released
 from govern.voting.bylaws.queries.profiles import get_profile, terms_of
 from govern.voting.votes.models import Motion, Vote
@@ -48,10 +49,12 @@ def list_prepared(meeting_id: int) -> Sequence[Row[Vote, AgendaItem, Motion]]:
 
 
 def words_to_vote(meeting_id: int) -> dict[int, list[str]]:
-    """Return the titles and texts of the prepared votes under each item, for the competition guard."""
+    """Return the words of the prepared votes and draft decisions under each item, for the competition guard."""
     found: dict[int, list[str]] = {}
     for _vote, item, motion in list_prepared(meeting_id):
         found.setdefault(item.id, []).extend((motion.title, motion.text))
+    for decided in list_decided(meeting_id, IS_DRAFT):
+        found.setdefault(decided.item_id, []).extend((decided.title, decided.text))
     return found
 
 
@@ -98,7 +101,7 @@ def is_repeatable(vote: Vote) -> bool:
 def _select_taken() -> Select[int]:
     """Select the keys of the votes that belong to an item. A vote is free again if its meeting did not get to it."""
     meeting_is_over = Meeting.ended_at.is_not(None) | Meeting.circulated_at.is_not(None)
-    never_opened = Vote.opens_at.is_(None) & meeting_is_over
+    never_opened = Vote.opens_at.is_(None) & meeting_is_over & ~IS_SETTLED
     cancelled = Meeting.cancelled_at.is_not(None)
     not_reached = AgendaItem.outcome.is_not(None)
     return (

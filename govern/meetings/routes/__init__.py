@@ -8,6 +8,7 @@ from govern.meetings.routes import (
     calling,
     competition,
     corrections,
+    decided,
     floor,
     meetings,
     minutes,

@@ -13,6 +13,7 @@ from govern.kernel import clock
 from govern.kernel.errors import InputError, NotFoundError
 from govern.meetings.actions import attendance as attendance_actions
 from govern.meetings.actions.attendance import add_attendee, end_meeting, mark_attendee, mark_rest, take_minutes
+from govern.meetings.actions.decided import ask_to_confirm
 from govern.meetings.forms.attendance import GuestForm, NameForm
 from govern.meetings.models import Attendance, Meeting
 from govern.meetings.queries.attendance import (
@@ -66,6 +67,7 @@ def record_attendance(meeting: Meeting) -> Response:
         _record_whole_list(meeting)
     elif rest := request.form.get("rest"):
         mark_rest(actor(), meeting, _choice(Presence, rest))
+        ask_to_confirm(meeting)
     else:
         key, _space, button = request.form.get("mark", "").partition(" ")
         # No line has the key 0, so a malformed one ends as "not found".
@@ -73,6 +75,8 @@ def record_attendance(meeting: Meeting) -> Response:
         if line.meeting_id != meeting.id:
             raise NotFoundError
         mark_attendee(actor(), line, _choice(Mark, button))
+        if meeting.is_over:
+            ask_to_confirm(meeting)
         # ``seen`` begins with the meeting's change counter as the page knows it. If this press is the only change
         # that the page lacks, one row is enough.
         was_up_to_date = request.form.get("seen", "").startswith(f"{meeting.changes - 1}-")
@@ -164,6 +168,7 @@ def rename_attendee(attendance: Attendance) -> Response:
 def give_duty(attendance: Attendance) -> Response:
     """This person presides, or takes the minutes."""
     attendance_actions.give_duty(actor(), attendance, _choice(Duty, request.form.get("duty", "")))
+    ask_to_confirm(attendance.meeting)
     return _back_to_register(attendance.meeting_id)
 
 
@@ -192,6 +197,7 @@ def end(meeting: Meeting) -> Response:
     """End the meeting, so that the minutes can be circulated. With ``over`` "no" it continues after all."""
     over = request.form.get("over") != "no"
     end_meeting(actor(), meeting, over=over)
+    ask_to_confirm(meeting)
     flash_message(_("Meeting ended") if over else _("The meeting has resumed."))
     return _back_to_register(meeting.id)
 

@@ -7,6 +7,7 @@ from werkzeug.wrappers import Response
 from govern.kernel.errors import InputError
 from govern.meetings.actions import competition
 from govern.meetings.actions.competition import release_item, take_back_objection
+from govern.meetings.actions.decided import ask_to_confirm
 from govern.meetings.forms.planning import ReasonForm
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.attendance import get_attendee
@@ -33,6 +34,7 @@ def release(agenda_item: AgendaItem) -> Response:
         lambda: release_item(actor(), agenda_item, reason=form.reason.data or ""),
         _("The item has been released."),
     ):
+        ask_to_confirm(agenda_item.meeting)
         # An auditor can release an item of a meeting that is not called yet, and may not read that meeting.
         if not may_read_meeting(actor(), agenda_item):
             return redirect(url_for(".index"), code=303)

@@ -115,6 +115,14 @@ def may_oversee_meeting(actor: Actor, meeting: MeetingHead) -> bool:
     return actor.is_staff or chairs_meeting(actor, meeting)
 
 
+def may_check_decisions(actor: Actor, meeting: MeetingHead) -> bool:
+    """The secretariat and chairs may see the unconfirmed decisions of a meeting, and people of the body those that
+    they are asked to confirm.
+    """
+    is_of_the_body = meeting.called and belongs_to_body(actor, meeting.body_id, meeting.body_kind)
+    return is_of_the_body or may_oversee_meeting(actor, meeting)
+
+
 def check_may_ask_correction(actor: Actor, meeting: MeetingHead) -> None:
     """Raise NotAllowedError unless the actor may ask for a correction to these minutes."""
     if not may_ask_correction(actor, meeting):

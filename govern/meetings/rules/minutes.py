@@ -40,6 +40,12 @@ def check_tasks(state: MeetingState, minutes: MinutesState) -> None:
         raise RuleBrokenError(_("The minutes have been approved. Assign the task under Tasks instead."))
 
 
+def check_decisions_writable(state: MeetingState, minutes: MinutesState) -> None:
+    """Refuse to write decisions before the meeting or after the approval."""
+    if minutes is not MinutesState.CIRCULATED:
+        check_minutable(state, minutes)
+
+
 def check_circulating(
     meeting: MeetingTimes, now: datetime, items: Sequence[Minuted], presences: Sequence[Presence]
 ) -> None:

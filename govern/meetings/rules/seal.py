@@ -9,6 +9,7 @@ from typing import Any
 
 from govern.kernel.canonical import digest, sha256_hex
 from govern.voting.elections.rules.particulars import Candidate, seat_words
+from govern.voting.votes.rules.minuted import read_stated_result
 
 FIRST = "govern-minutes/1"
 FORMAT = "govern-minutes/2"
@@ -76,6 +77,20 @@ def describe_extract(extract: Mapping[str, Any]) -> Iterator[str]:
         yield f"Item {item['position']}: {item['title']}"
         for vote in item["votes"]:
             yield from _describe_vote(vote)
+        for decided in item.get("decided", ()):
+            yield from _describe_decided(decided)
+
+
+def _describe_decided(decided: Mapping[str, Any]) -> Iterator[str]:
+    result = read_stated_result(decided["result"])
+    outcome = "annulled" if decided["annulled"] else " ".join([result.headline, *result.remarks])
+    yield f"  Decision {decided['number']}, {decided['title']}: {outcome}"
+    yield f"  Recorded, not counted by Govern. Confirmed by {decided['confirmed_by']}."
+    for line in decided["text"].splitlines():
+        if line.strip():
+            yield f"    {line}"
+    for document in result.documents:
+        yield f"    Document: {document['title']} (SHA-256 {document['sha256']})"
 
 
 def _describe_vote(vote: Mapping[str, Any]) -> Iterator[str]:

@@ -48,7 +48,7 @@ def _reads_motion(actor: Actor, details: Sequence[VoteDetail]) -> bool:
 
 def _why_motion_fixed(details: Sequence[VoteDetail]) -> str:
     # The document of a recorded decision may turn up later.
-    if any(detail.opened and not detail.vote.recorded for detail in details):
+    if any(detail.vote.minuted or (detail.opened and not detail.vote.recorded) for detail in details):
         return _("The vote has opened, and the documents form part of what is being voted on.")
     return ""
 

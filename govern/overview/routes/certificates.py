@@ -44,7 +44,8 @@ PARTS = ("result", WORDS, "certified", "annex")
 
 
 def fix_certificate(decision: Decision, *_declared: object) -> None:
-    fix_documents(CERTIFICATE_DOCUMENT, [decision.id])
+    if not decision.recorded:
+        fix_documents(CERTIFICATE_DOCUMENT, [decision.id])
 
 
 def draft_certificates(decision_ids: Sequence[int]) -> dict[int, Wording]:

@@ -53,6 +53,8 @@ class DecisionRow:
 
 
 def note_of(decision: Any) -> str:
+    if decision.stated and decision.stated.warnings:
+        return " ".join([f"{NOT_COUNTED}.", *decision.stated.warnings])
     return str(NOT_COUNTED) if decision.recorded else ""
 
 
@@ -88,7 +90,7 @@ def _closed_row(decision: Any, body: str) -> DecisionRow:
         body=body,
         decided_at=decision.decided_at,
         sub=f"{formats.current().day(decision.decided_at)}, {body}",
-        note=note_of(decision),
+        note=str(NOT_COUNTED) if decision.recorded else "",
     )
 
 
@@ -100,7 +102,7 @@ def decision_row(decision: Any, body: str, state: DecisionState, effect: Effect)
     if state is not DecisionState.NONE:
         sub += f" · {in_force.word}"
     if decision.recorded:
-        sub += f" · {NOT_COUNTED}"
+        sub += f" · {note_of(decision)}"
     return DecisionRow(
         number=decision.number,
         title=decision.shown_title,

@@ -30,7 +30,7 @@ def add_to_register(actor: Actor, entry: PaperDecision, profile_id: int) -> Deci
     if decision is None:
         decision = _create_decision(actor, entry, _create_vote([entry], profile_id))
         entry.decision_id = decision.id
-    elif decision.recorded:
+    elif decision.sequence < 0:
         entry.decision_id = decision.id
         _renew_vote(decision, profile_id)
     else:

@@ -5,6 +5,9 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.meetings.models import ItemDecision
+from govern.meetings.queries.decided import find_decided
+from govern.meetings.rules.lifecycle import MinutesState
 from govern.paper_decisions.actions.confirming import check_reads_all
 from govern.paper_decisions.actions.entering import lock_numbers
 from govern.paper_decisions.actions.register import remove_from_register
@@ -12,6 +15,7 @@ from govern.paper_decisions.queries import find_keeping_body, find_relied_on, ge
 from govern.paper_decisions.second_person import describe_paper_request
 from govern.paper_decisions.signals import taken_back
 from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_refusal
+from govern.people.bodies.rules import BodyKind
 from govern.second_person import check_asked, check_second_person
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, translated_for
@@ -20,7 +24,9 @@ from govern.services.notifications.rules.shape import Outcome
 from govern.voting.bylaws.actions.paper_votes import list_people_to_tell
 from govern.voting.bylaws.models import PaperVote
 from govern.voting.bylaws.queries.paper_votes import lock_paper_vote
+from govern.voting.votes.actions.annulling import annul
 from govern.voting.votes.models import PaperDecision
+from govern.voting.votes.queries.votes import lock_vote
 
 
 def ask_to_undo(actor: Actor, paper_vote: PaperVote) -> None:
@@ -67,18 +73,33 @@ def undo(actor: Actor, paper_vote: PaperVote) -> None:
     paper_vote = _lock_standing(actor, paper_vote)
     check_second_person(actor.user_id, paper_vote.undo_asked_by_id)
     _check_nothing_rests_on(paper_vote)
-    entries = list_entries(paper_vote)
-    for entry in entries:
-        if entry.draft_kind:
-            get_draft_kind(entry.draft_kind).undo(actor, entry)
-        remove_from_register(entry)
+    decided = _find_in_minutes(paper_vote)
+    if decided and decided.decision:
+        # Its number is one of the series and stands in the minutes, so it stays taken.
+        lock_vote(decided.decision.vote_id)
+        annul(actor, decided.decision, reason=in_cluster_language(_("Entered by mistake.")))
+    else:
+        _remove_entries(actor, paper_vote)
     paper_vote.undone_at = clock.now()
     paper_vote.undone_by = actor.signature
     db.session.flush()
     record(actor, "paper_vote.undone", "paper_vote", paper_vote.id, after={"title": paper_vote.title})
     taken_back.send(actor, paper_vote)
-    if not paper_vote.earlier:
+    # An annulment tells the body itself.
+    only_body_knew = decided and (not decided.result.binds_members or decided.item.body_kind is BodyKind.ASSEMBLY)
+    if not paper_vote.earlier and not only_body_knew:
         _tell_members(paper_vote)
+
+
+def _remove_entries(actor: Actor, paper_vote: PaperVote) -> None:
+    for entry in list_entries(paper_vote):
+        if entry.draft_kind:
+            get_draft_kind(entry.draft_kind).undo(actor, entry)
+        remove_from_register(entry)
+
+
+def _find_in_minutes(paper_vote: PaperVote) -> ItemDecision | None:
+    return find_decided(list_entries(paper_vote)[0].decision_id)
 
 
 def _lock_standing(actor: Actor, paper_vote: PaperVote) -> PaperVote:
@@ -91,6 +112,12 @@ def _lock_standing(actor: Actor, paper_vote: PaperVote) -> PaperVote:
 
 
 def _check_nothing_rests_on(paper_vote: PaperVote) -> None:
+    if decided := _find_in_minutes(paper_vote):
+        db.session.refresh(decided.item.meeting, with_for_update=True)
+        if decided.item.minutes_state is MinutesState.APPROVED:
+            raise RuleBrokenError(_("This decision is in approved minutes. Only a new decision can revoke it."))
+        # Annulling it also ends what followed from it.
+        return
     if number := find_relied_on(paper_vote):
         raise RuleBrokenError(
             _(

@@ -11,11 +11,11 @@ from govern.finance.dues.queries.tariff_wording import text_of_draft
 from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.paper_decisions.queries import check_not_older
 from govern.paper_decisions.signals import DraftKind, Wording
 from govern.services.cluster.queries import in_cluster_language
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.models import Decision, Motion, PaperDecision, Subject, Vote
+from govern.voting.votes.queries.decisions import check_not_older
 from govern.voting.votes.queries.register import took_effect
 from govern.voting.votes.rules.subjects import SubjectDraft
 

@@ -6,7 +6,6 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.paper_decisions.queries import check_not_older
 from govern.paper_decisions.signals import DraftKind, Wording
 from govern.services.cluster.queries import in_cluster_language
 from govern.voting.bylaws.actions.paper_votes import check_latest
@@ -17,6 +16,7 @@ from govern.voting.bylaws.queries.profiles import get_profile, terms_of, text_of
 from govern.voting.bylaws.rules.choices import ProfileStatus
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.models import Decision, Motion, PaperDecision, Vote
+from govern.voting.votes.queries.decisions import check_not_older
 
 
 def _describe(profile_id: int) -> Wording:

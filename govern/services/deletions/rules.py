@@ -11,6 +11,7 @@ MEETINGS = _("Meetings")
 DOCUMENTS = _("Documents")
 USES = {
     "action_item": _("Tasks"),
+    "item_decision": _("Decisions"),
     "amendment": _("Amendments"),
     "application": _("Applications"),
     "appointment": _("Appointments"),

@@ -7,7 +7,6 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.paper_decisions.queries import check_not_older
 from govern.paper_decisions.signals import DraftKind, Wording
 from govern.services.cluster.queries import today_here
 from govern.standards.actions.editions import check_ready, move_edition, title_of_motion
@@ -17,6 +16,7 @@ from govern.standards.queries.editions import list_courses
 from govern.standards.rules.blocks import without_asides
 from govern.standards.signals import edition_cited
 from govern.voting.votes.models import Motion, PaperDecision
+from govern.voting.votes.queries.decisions import check_not_older
 
 
 def _describe(edition_id: int) -> Wording:

@@ -15,6 +15,7 @@ from govern.voting.bylaws.models import PaperVote
 from govern.voting.bylaws.rules.roll import ElectorKind
 from govern.voting.votes.rules.decisions import ActKind
 from govern.voting.votes.rules.lifecycle import BY_NUMBERS, Choice, Room, VoteKind
+from govern.voting.votes.rules.minuted import StatedResult, read_stated_result
 from govern.voting.votes.rules.reminders import ReminderStage
 
 
@@ -191,6 +192,11 @@ class Vote(Model):
     recorded: Mapped[bool] = mapped_column(default=False, server_default=false())
 
     @property
+    def minuted(self) -> bool:
+        """Whether it was recorded in the minutes of a meeting, so that its conflicts and documents are known."""
+        return self.recorded and self.record_date is not None
+
+    @property
     def unnamed(self) -> bool:
         """Whether nobody can say how an elector voted: sealed ballots, or hands and papers counted by numbers."""
         return self.secret or self.room in BY_NUMBERS
@@ -318,7 +324,7 @@ class Ballot(CastBallot, Model):
 class Decision(CorrectableTitle, Model):
     """A declared result in the register: gapless number per year, the computed result, the hashes.
 
-    A recorded decision keeps its own number and has no count. Its ``sequence`` is negative: it is outside the series.
+    A recorded decision has no count. One that came with its own number has a negative ``sequence``, outside the series.
 
     The result of an amendment is stored here too, so that it is checked like any count, but it is not ``numbered``:
     its ``year`` is 0, its ``number`` only a key for the log, and the register leaves it out.
@@ -350,7 +356,14 @@ class Decision(CorrectableTitle, Model):
     @property
     def recorded(self) -> bool:
         """Whether it was taken outside Govern, which has not counted it."""
-        return self.sequence < 0
+        return not self.result_hash
+
+    @property
+    def stated(self) -> StatedResult | None:
+        """The result as the minutes of a meeting in Govern state it, if the decision was recorded there."""
+        if self.recorded and self.sequence > 0:
+            return read_stated_result(self.result)
+        return None
 
 
 @certified()

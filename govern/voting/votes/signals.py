@@ -39,6 +39,9 @@ before_notice: Signal[[Motion], Sequence[str]] = Signal()
 """Asks for the faults of a text, one sentence for each; notice and opening wait until there are none."""
 undeclared_ties: Signal[[Sequence[SubjectDraft]], Sequence[Tie]] = Signal()
 """Asks who has a conflict of interest in these subjects without having declared it."""
+needs_count: Signal[[Sequence[SubjectDraft]], bool] = Signal()
+"""Asks whether a motion on these subjects must be counted by Govern, so that minutes alone cannot settle it."""
+
 announced: Signal[[Vote, bool], None] = Signal()
 """Notice of a vote is given, and whether by mail."""
 reworded: Signal[[Actor, Motion, Rewording], None] = Signal()
@@ -56,7 +59,7 @@ before_opening: Signal[[Vote, Opening], None] = Signal()
 opened: Signal[[Actor, Vote, Opening, str], None] = Signal()
 """A vote has opened, with this hash of its roll, and nobody can have voted yet."""
 declared: Signal[[Decision, Vote, RuleProfile, Sequence[SubjectDraft]], object] = Signal()
-"""A result is declared, and is a decision."""
+"""A decision is declared, or confirmed in the minutes of a meeting (``decision.recorded``)."""
 amendment_decided: Signal[[Decision, Vote], None] = Signal()
 """The result of the vote on an amendment is declared."""
 miscounted: Signal[[Decision], bool] = Signal()

@@ -18,8 +18,10 @@ from govern.full_export.rules.access import KIND
 from govern.insights.models import Engagement
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
+from govern.meetings.actions.decided import DecidedDraft, add_decided
 from govern.meetings.actions.old_minutes import file_old_minutes
 from govern.meetings.models import Meeting, Proposal
+from govern.meetings.queries.meetings import list_items
 from govern.meetings.rules.old_minutes import Readers
 from govern.moving_in.actions import upload_table
 from govern.moving_in.kinds.minutes import upload_minutes
@@ -65,6 +67,7 @@ from govern.voting.votes.actions.register import enter_act
 from govern.voting.votes.models import Decision, Proxy, Recount, Vote
 from govern.voting.votes.rules.decisions import ActKind
 from govern.voting.votes.rules.lifecycle import VoteKind
+from govern.voting.votes.rules.minuted import StatedOutcome, StatedResult
 from tests.arch.access_table._secret_votes import secret_votes
 from tests.arch.access_table._spending import spending
 
@@ -157,6 +160,9 @@ def make_objects():
         "waiting_minutes": upload_minutes([Upload("AGM 2019-05-14.txt", b"The door opened.")]),
         "old_minutes": file_old_minutes(
             staff, Upload("AGM.txt", b"It shut."), body_id=1, held_on=day, readers=Readers.USUAL
+        ),
+        "decided": add_decided(
+            staff, list_items(3)[0], DecidedDraft(StatedResult(StatedOutcome.UNANIMOUS), "It opens.")
         ),
         "waiting_import": runs[0],
         "written_import": runs[1],

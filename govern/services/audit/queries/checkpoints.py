@@ -66,7 +66,7 @@ def _certifying(decision_id: int) -> Select[int, bytes]:
         .where(
             AuditEntry.object_kind == "decision",
             AuditEntry.object_id == str(decision_id),
-            AuditEntry.action.in_(("decision.declared", "decision.certified")),
+            AuditEntry.action.in_(("decision.declared", "decision.certified", "decision.recorded")),
         )
         .order_by(AuditSeal.position.desc())
         .limit(1)

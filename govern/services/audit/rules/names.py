@@ -135,6 +135,8 @@ ACTIONS = {
     "decision.certified": _("Decision certificate created"),
     "decision.declared": _("Decision declared"),
     "decision.ended": _("Note on a decision no longer applies"),
+    "decision.recorded": _("Decision in the minutes confirmed"),
+    "decided.written": _("Decision in the minutes written or changed"),
     "decision.rescinded": _("Decision rescinded"),
     "decision.result_confirmed": _("Result of a decision confirmed"),
     "decision.stayed": _("Decision stayed"),

@@ -127,6 +127,10 @@ def closing_of(vote: Vote) -> str:
 
 def tell_roll(vote: Vote, what: str, write: Writer) -> None:
     """Write to everybody who may vote in an opened vote, or is invited to. ``what`` is part of the mail's key."""
+    if vote.recorded:
+        # It has no roll of its own.
+        tell_expected(vote, what, write)
+        return
     statement = select(Elector.member_id, Elector.seat_id).where(Elector.vote_id == vote.id, Elector.entitled.is_(True))
     electors = db.session.execute(statement).all()
     tell(vote, _list_readers(electors), f"vote-{vote.id}-{what}", write, list_invited_for(electors))

@@ -45,7 +45,7 @@ def prepare_vote(
     db.session.flush()
     after = {"motion": motion.id, "rule": profile.code, "version": profile.version}
     record(actor, "vote.prepared", "vote", vote.id, after=after)
-    if follows is not None and follows.recorded:
+    if follows is not None and follows.recorded and not follows.minuted:
         # Govern knows no conflicts of interest of a vote on paper, and no discussion.
         set_confidential(actor, vote, confidential=follows.confidential)
     elif follows is not None:

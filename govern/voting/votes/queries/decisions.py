@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from datetime import date
 from typing import Any
 
 from sqlalchemy import ColumnElement, Row, Select, and_, exists, or_, select
@@ -10,8 +11,10 @@ from sqlalchemy.orm import InstrumentedAttribute
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor
-from govern.kernel.errors import NotFoundError
+from govern.kernel.errors import NotFoundError, RuleBrokenError
+from govern.kernel.messages import gettext as _
 from govern.people.bodies.models import Body
+from govern.services.cluster.queries import day_here
 from govern.voting.votes.models import Decision, Motion, PaperDecision, Subject, SubjectShare, Vote
 from govern.voting.votes.queries.lists import closed_to, visible_to
 from govern.voting.votes.rules.decisions import place_in_series
@@ -138,3 +141,15 @@ def list_entries_behind(decision_id: int) -> Sequence[PaperDecision]:
     """Return what was entered for a recorded decision: first its own words, then the draft that it puts in force."""
     statement = select(PaperDecision).where(PaperDecision.decision_id == decision_id)
     return db.session.scalars(statement.order_by(PaperDecision.draft_id)).all()
+
+
+def check_not_older(decided_on: date, in_force: Decision | None) -> None:
+    """Refuse to let a decision of this day replace ``in_force``, if that was taken later."""
+    if in_force is not None and day_here(in_force.decided_at) > decided_on:
+        raise RuleBrokenError(
+            _(
+                "Decision %(number)s of %(day)s has since settled this. An older decision cannot replace it.",
+                number=in_force.number,
+                day=day_here(in_force.decided_at),
+            )
+        )

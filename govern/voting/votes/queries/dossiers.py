@@ -81,7 +81,7 @@ def read_dossier_contents(actor: Actor, detail: VoteDetail, decision: Decision, 
         subjects=list_subject_lines(detail.motion.id),
         versions=list_versions_of(detail.motion),
         # What is attached to a recorded decision is its proof, which the page lists apart.
-        documents=() if decision.recorded else list_documents(detail.motion.id),
+        documents=() if decision.recorded and not detail.vote.minuted else list_documents(detail.motion.id),
         own=own_entry,
         roll=roll[:electors],
         more=len(roll) > electors,

@@ -18,12 +18,12 @@ from govern.people.members.queries.applications import competitors
 from govern.people.members.queries.register import list_roll
 from govern.people.members.rules.admission import SUBJECT
 from govern.services.cluster.queries import today_here
-from govern.voting.bylaws.rules.roll import ElectorKind, RollLine
+from govern.voting.bylaws.rules.roll import ElectorKind, RollLine, recuse
 from govern.voting.votes import signals
 from govern.voting.votes.models import Conflict, Elector, RecusalContest, ToldRecusal, Vote
 from govern.voting.votes.queries.access import read_grounds
 from govern.voting.votes.queries.subjects import subjects_of
-from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
+from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail, get_vote_detail
 from govern.voting.votes.rules import recusals
 from govern.voting.votes.rules.lifecycle import VoteState
 from govern.voting.votes.rules.recusals import Holder, ProposedRecusal, Tie
@@ -66,6 +66,20 @@ def list_conflicts(vote: Vote, roll: Sequence[RollLine], day: date) -> dict[int,
     return recusals.find_conflicts_off_roll(roll, grounds, _list_holders_by_seat(roll, day))
 
 
+def inherit_conflicts(
+    vote_ids: Sequence[int], roll: list[RollLine], day: date
+) -> tuple[list[RollLine], dict[int, str]]:
+    """Recuse whoever has a conflict of interest in one of these votes. Also return the conflicts off the roll."""
+    grounds: dict[Holder, str] = {}
+    for vote_id in vote_ids:
+        grounds |= _find_inherited_grounds(get_any_vote_detail(vote_id), day)
+    if not grounds:
+        return roll, {}
+    holders = _list_holders_by_seat(roll, day)
+    recused = {proposal.code: proposal.ground for proposal in recusals.propose(roll, grounds, holders)}
+    return recuse(roll, recused), recusals.find_conflicts_off_roll(roll, grounds, holders)
+
+
 def has_conflicts(detail: VoteDetail) -> bool:
     """Whether anybody is tied today to what a prepared vote touches."""
     return bool(_find_grounds(detail.vote, today_here()))
@@ -95,7 +109,7 @@ def _find_grounds(vote: Vote, day: date) -> dict[Holder, str]:
     """
     grounds = {}
     if vote.follows_id:
-        grounds = _find_inherited_grounds(get_vote_detail(vote.follows_id), day)
+        grounds = _find_inherited_grounds(get_any_vote_detail(vote.follows_id), day)
     if subjects := subjects_of(vote.motion_id):
         ties = [Tie(*row) for row in list_interests_on(day)]
         ties += _list_applicants_competitors(subjects, day)

@@ -1,0 +1,185 @@
+"""Write a decision under an item, change it while it is a draft, and ask for its confirmation."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Actor
+from govern.kernel.canonical import canonical_text
+from govern.kernel.errors import InputError, RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.meetings.actions import mails
+from govern.meetings.actions.agenda import note_outcome
+from govern.meetings.actions.corrections import list_as_correction
+from govern.meetings.actions.item_votes import align_confidentiality, link_vote
+from govern.meetings.models import AgendaItem, ItemDecision, Meeting
+from govern.meetings.queries.confirmers import list_waiting_decisions
+from govern.meetings.queries.decided import IS_DRAFT
+from govern.meetings.queries.decided_checks import DecisionChecker, check_settleable
+from govern.meetings.queries.votes import is_taken, list_votes
+from govern.meetings.rules.lifecycle import Outcome, is_running
+from govern.meetings.rules.minutes import check_decisions_writable
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import translated_for
+from govern.voting.votes.actions.preparing import follow
+from govern.voting.votes.models import Vote
+from govern.voting.votes.queries.votes import get_motion, lock_vote
+from govern.voting.votes.rules.minuted import StatedResult, check_stated_result
+
+MOST_ASKED = 5
+"""How many are emailed where any voter could confirm. The others find it on Home."""
+
+
+@dataclass(frozen=True, slots=True)
+class DecidedDraft:
+    """What the writer says. With ``vote_id`` the words and the rule are those of that prepared vote."""
+
+    result: StatedResult
+    text: str = ""
+    title: str = ""
+    mover: str = ""
+    profile_id: int | None = None
+    vote_id: int | None = None
+    inquorate: bool = False
+
+
+def add_decided(actor: Actor, item: AgendaItem, draft: DecidedDraft) -> ItemDecision:
+    _lock(item)
+    if item.outcome is Outcome.NOT_REACHED:
+        note_outcome(actor, item, None)
+    decided = ItemDecision(item_id=item.id, writers="[]")
+    _write(actor, item, decided, _to_columns(actor, item, decided, draft), before="")
+    return decided
+
+
+def edit_decided(actor: Actor, decided: ItemDecision, draft: DecidedDraft) -> None:
+    _lock_draft(decided)
+    columns = _to_columns(actor, decided.item, decided, draft)
+    # A chair who only looked at the form and saved it can still confirm.
+    if any(getattr(decided, name) != value for name, value in columns.items()):
+        _write(actor, decided.item, decided, columns, before=_in_words(decided))
+
+
+def delete_decided(actor: Actor, decided: ItemDecision) -> None:
+    _lock_draft(decided)
+    _record_change(actor, decided.item, _in_words(decided), "")
+    db.session.delete(decided)
+    db.session.flush()
+
+
+def close_item(actor: Actor, item: AgendaItem, *, closed: bool) -> None:
+    """Keep an item and its decisions to the body or, as long as it has no vote, undo that."""
+    _lock(item)
+    if item.confidential == closed:
+        return
+    if not closed and list_votes(item):
+        raise RuleBrokenError(_("This item has a vote or a confirmed decision, so it stays closed to others."))
+    item.confidential = closed
+    align_confidentiality(actor, item)
+    record(actor, "agenda_item.changed", "agenda_item", item.id, after={"closed": closed})
+
+
+def ask_to_confirm(meeting: Meeting) -> None:
+    """Ask those who can confirm decisions now: on Home and, once the meeting is over, by email."""
+    emailed = set()
+    for waiting in list_waiting_decisions(meeting):
+        decided = waiting.checked.decided
+        confirmers = [] if waiting.obstacle else waiting.confirmers
+        decided.asked = canonical_text([confirmer.user.id for confirmer in confirmers])
+        for user, role in confirmers[:MOST_ASKED]:
+            if user not in emailed and not is_running(meeting, clock.now()):
+                emailed.add(user)
+                mails.send_request_to_confirm(meeting, user, role, first_id=decided.id)
+    db.session.flush()
+
+
+def ask_again(_arguments: object = None) -> None:
+    """Daily job: a meeting may have run out, or its chair may have accepted an invitation or left office."""
+    with_drafts = select(AgendaItem.meeting_id).join(ItemDecision).where(IS_DRAFT)
+    for meeting in db.session.scalars(select(Meeting).where(Meeting.id.in_(with_drafts))).all():
+        ask_to_confirm(meeting)
+
+
+def _to_columns(actor: Actor, item: AgendaItem, decided: ItemDecision, draft: DecidedDraft) -> dict[str, object]:
+    columns: dict[str, object] = {
+        "stated": draft.result.to_text(),
+        "inquorate": draft.inquorate,
+        "vote_id": draft.vote_id,
+    }
+    if draft.vote_id is not None:
+        vote = _take_vote(actor, item, decided, draft.vote_id)
+        motion = get_motion(vote.motion_id)
+        words = {"title": motion.shown_title, "text": motion.text, "mover": motion.mover}
+        return columns | words | {"profile_id": vote.profile_id}
+
+    text = draft.text.replace("\r\n", "\n").strip()
+    if not text:
+        raise InputError(_("Enter what was decided."))
+    offered = DecisionChecker(item.meeting).list_offered_rules()
+    rule = next((rule for rule in offered if draft.profile_id in {None, rule.id}), None)
+    if rule is None:
+        raise RuleBrokenError(_("No voting rule for this decision is in force. Adopt one first."))
+    title = " ".join(draft.title.split()) or item.shown_title
+    return columns | {"title": title, "text": text, "mover": draft.mover.strip(), "profile_id": rule.id}
+
+
+def _take_vote(actor: Actor, item: AgendaItem, decided: ItemDecision, vote_id: int) -> Vote:
+    """Return the prepared vote that the decision settles, which from now on stands under this item."""
+    vote = lock_vote(vote_id)
+    check_settleable(vote, item.meeting)
+    if db.session.scalar(select(ItemDecision).filter_by(vote_id=vote_id)) not in {None, decided}:
+        raise RuleBrokenError(_("This decision has already been entered."))
+    if vote not in list_votes(item) and is_taken(vote_id):
+        raise RuleBrokenError(_("This vote belongs to another agenda item. Choose another vote."))
+    if item.earlier_vote_id is not None:
+        follow(vote, item.earlier_vote_id)
+    link_vote(actor, item, vote)
+    return vote
+
+
+def _write(actor: Actor, item: AgendaItem, decided: ItemDecision, columns: Mapping[str, object], before: str) -> None:
+    for name, value in columns.items():
+        setattr(decided, name, value)
+    decided.writers = canonical_text(sorted({*decided.writer_ids, actor.user_id}))
+    decided.written_by_id = actor.user_id
+    decided.written_by = actor.signature
+    decided.written_at = clock.now()
+    db.session.add(decided)
+    db.session.flush()
+    db.session.refresh(decided)
+    checked = DecisionChecker(item.meeting).read(decided)
+    check_stated_result(checked.result, checked.rule, checked.voters)
+    _record_change(actor, item, before, _in_words(decided))
+
+
+def _record_change(actor: Actor, item: AgendaItem, before: str, after: str) -> None:
+    if before != after:
+        list_as_correction(actor, item, _("What was decided"), before, after)
+    record(actor, "decided.written", "agenda_item", item.id, before={"text": before}, after={"text": after})
+
+
+def _in_words(decided: ItemDecision) -> str:
+    with translated_for():
+        lines = [decided.title, decided.text, decided.mover, decided.result.headline, *decided.result.remarks]
+    return "\n".join(filter(None, lines))
+
+
+def _lock(item: AgendaItem) -> None:
+    db.session.refresh(item.meeting, with_for_update=True)
+    check_decisions_writable(item.state, item.minutes_state)
+
+
+def _lock_draft(decided: ItemDecision) -> None:
+    _lock(decided.item)
+    db.session.refresh(decided)
+    check_unconfirmed(decided)
+
+
+def check_unconfirmed(decided: ItemDecision) -> None:
+    if decided.decision_id is not None:
+        raise RuleBrokenError(
+            _("This decision has been confirmed. Two people can undo it from its page in the register.")
+        )

@@ -1,0 +1,66 @@
+"""The form for a decision under an agenda item."""
+
+from flask_babel import lazy_gettext as _l
+from wtforms import BooleanField, IntegerField, RadioField, SelectField, StringField, TextAreaField
+from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
+from wtforms.validators import InputRequired, Length, NumberRange, Optional
+
+from govern.kernel.errors import InputError
+from govern.kernel.messages import gettext as _
+from govern.meetings.actions.decided import DecidedDraft
+from govern.meetings.forms.limits import LONGEST_TEXT, LONGEST_TITLE
+from govern.voting.votes.rules.minuted import STATED_OUTCOMES, StatedOutcome, StatedResult
+from govern.voting.votes.rules.room import Numbers
+from govern.web.forms import EditForm, text_value
+
+MOST_VOTES = 10**12
+
+
+def figure_field(label: str) -> IntegerField:
+    return IntegerField(label, [Optional(), NumberRange(0, MOST_VOTES, message=_l("Enter numbers of 0 or more."))])
+
+
+def read_figures(yes: int | None, no: int | None, abstain: int | None) -> Numbers | None:
+    """Return the figures, in which an empty field is 0, or None if none was entered."""
+    if yes is None and no is None and abstain is None:
+        return None
+    if yes is None:
+        raise InputError(_("Enter how many voted for it, or leave all the figures empty."))
+    return Numbers(yes, no or 0, abstain or 0)
+
+
+class DecidedForm(EditForm):
+    text = TextAreaField(_l("What was decided"), [Length(max=LONGEST_TEXT)])
+    outcome = RadioField(
+        _l("Outcome"),
+        [InputRequired(_l("Choose the outcome."))],
+        choices=[SelectChoice(outcome.value, name) for outcome, name in STATED_OUTCOMES.items()],
+    )
+    yes = figure_field(_l("For"))
+    no = figure_field(_l("Against"))
+    abstain = figure_field(_l("Abstained"))
+    weighted = BooleanField(_l("The figures are weighted votes, not voters"))
+    title = StringField(_l("Title"), [Length(max=LONGEST_TITLE)])
+    mover = StringField(_l("Proposed by"), [Length(max=LONGEST_TITLE)])
+    rule = SelectField(_l("Rule"), [Optional()], coerce=int)
+    secret = BooleanField(_l("It was a secret ballot on paper"))
+    inquorate = BooleanField(_l("There was no quorum at that point in the meeting"))
+    confidential = BooleanField(_l("Close this item to others"))
+
+    def to_draft(self, vote_id: int | None) -> DecidedDraft:
+        figures = read_figures(self.yes.data, self.no.data, self.abstain.data)
+        result = StatedResult(
+            outcome=StatedOutcome(self.outcome.data),
+            figures=figures,
+            weighted=bool(figures and self.weighted.data),
+            secret=bool(self.secret.data),
+        )
+        return DecidedDraft(
+            result=result,
+            text=text_value(self.text),
+            title=text_value(self.title),
+            mover=text_value(self.mover),
+            profile_id=self.rule.data,
+            vote_id=vote_id,
+            inquorate=bool(self.inquorate.data),
+        )

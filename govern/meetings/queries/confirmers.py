@@ -1,0 +1,100 @@
+"""Who confirms the decisions that are written under the items of a meeting."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from sqlalchemy import or_, select
+
+from govern.extensions import db
+from govern.kernel.actor import Actor, Capacity, Role
+from govern.meetings.models import Meeting
+from govern.meetings.queries.attendance import vote_of
+from govern.meetings.queries.decided import IS_DRAFT, list_decided
+from govern.meetings.queries.decided_checks import CheckedDecision, DecisionChecker
+from govern.meetings.rules.access import chairs_meeting, may_check_decisions
+from govern.meetings.rules.lifecycle import Duty
+from govern.meetings.rules.presence import voter_key
+from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.signed_in import capacity_of
+from govern.people.accounts.queries.validity import valid_on
+from govern.people.accounts.rules.appointments import capacity_key
+from govern.people.bodies.models import Seat
+from govern.people.bodies.queries import list_chair_seats
+from govern.people.bodies.rules import BodyKind
+from govern.services.cluster.queries import today_here
+
+
+class Confirmer(NamedTuple):
+    user: User
+    role: Actor
+
+
+class WaitingDecision(NamedTuple):
+    checked: CheckedDecision
+    confirmers: Sequence[Confirmer]
+    obstacle: str
+
+    def waits_for(self, user_id: int) -> bool:
+        return not self.obstacle and any(confirmer.user.id == user_id for confirmer in self.confirmers)
+
+
+def list_waiting_decisions(meeting: Meeting) -> list[WaitingDecision]:
+    drafts = list_decided(meeting.id, IS_DRAFT)
+    if not drafts:
+        return []
+    checker = DecisionChecker(meeting)
+    people = _list_people(checker)
+    waiting = []
+    for draft in drafts:
+        checked = checker.read(draft)
+        waiting.append(WaitingDecision(checked, _choose(checker, checked, people), checker.find_obstacle(checked)))
+    return waiting
+
+
+def _list_people(checker: DecisionChecker) -> list[Confirmer]:
+    """Return the chairs and those who came, once for each role that they hold today."""
+    attended = Appointment.user_id.in_([line.user_id for line in checker.came if line.user_id])
+    statement = (
+        select(User, Appointment, Seat.body_id)
+        .join_from(Appointment, Appointment.user)
+        .outerjoin(Seat, Seat.id == Appointment.seat_id)
+        .where(or_(attended, Appointment.role == Role.CHAIR), valid_on(today_here()), User.active)
+        .order_by(Appointment.id)
+    )
+    people = []
+    for user, post, body_id in db.session.execute(statement):
+        role = Actor(user.id, user.name, post.kind, capacity_of(post), roles=frozenset({post.role}), body_id=body_id)
+        if may_check_decisions(role, checker.meeting):
+            people.append(Confirmer(user, role))
+    return people
+
+
+def _choose(checker: DecisionChecker, checked: CheckedDecision, people: Sequence[Confirmer]) -> list[Confirmer]:
+    """Return whoever chaired, or else the body's chairs; if they wrote it or have a conflict, the voters who came."""
+    meeting = checker.meeting
+    presided = {line.user_id for line in checker.came if line.duty is Duty.CHAIR}
+    chairs = [person for person in people if person.user.id in presided]
+    if not chairs:
+        chairs = [person for person in people if chairs_meeting(person.role, meeting)]
+        if meeting.body_kind is BodyKind.ASSEMBLY:
+            # The chair of a committee may oversee the assembly, but is not its chair.
+            own_seats = {capacity_key(Capacity.SEAT, seat_id) for seat_id in list_chair_seats()}
+            chairs = [person for person in chairs if person.role.capacity_key in own_seats]
+    if impartial := _keep_impartial(chairs, checked):
+        return impartial
+
+    with_vote = {voter_key(line) for line in checked.roll if line.entitled and not line.recused}
+    voters = {line.user_id for line in checker.came if vote_of(meeting.body_kind, line) in with_vote}
+    return _keep_impartial([person for person in people if person.user.id in voters], checked)
+
+
+def _keep_impartial(people: Sequence[Confirmer], checked: CheckedDecision) -> list[Confirmer]:
+    """Return each person once, without those who wrote the decision or have a conflict of interest in it."""
+    excluded = set(checked.decided.writer_ids)
+    recused = [line for line in checked.roll if line.recused]
+    if recused or checked.conflicts:
+        member_ids = [*checked.conflicts, *(line.member_id for line in recused if not line.seat_id)]
+        seat_ids = [line.seat_id for line in recused if line.seat_id]
+        is_tied = or_(Appointment.member_id.in_(member_ids), Appointment.seat_id.in_(seat_ids))
+        excluded.update(db.session.scalars(select(Appointment.user_id).where(is_tied, valid_on(today_here()))))
+    return list({person.user.id: person for person in people if person.user.id not in excluded}.values())

@@ -1,0 +1,43 @@
+"""The decisions that are written under agenda items."""
+
+from collections.abc import Sequence
+
+from sqlalchemy import ColumnElement, exists, select
+from sqlalchemy.orm import contains_eager
+
+from govern.database import fetch
+from govern.extensions import db
+from govern.meetings.models import AgendaItem, ItemDecision
+from govern.voting.votes.models import Vote
+
+IS_DRAFT = ItemDecision.decision_id.is_(None)
+IS_SETTLED = exists().where(ItemDecision.vote_id == Vote.id)
+"""Condition on Vote: some minutes give its outcome."""
+
+
+def get_decided(decided_id: int) -> ItemDecision:
+    return fetch(ItemDecision, decided_id)
+
+
+def list_decided(meeting_id: int, *conditions: ColumnElement[bool]) -> Sequence[ItemDecision]:
+    """Return those of a meeting in the order of its agenda."""
+    statement = (
+        select(ItemDecision)
+        .join(ItemDecision.item)
+        .options(contains_eager(ItemDecision.item))
+        .where(AgendaItem.meeting_id == meeting_id, *conditions)
+        .order_by(AgendaItem.position, ItemDecision.id)
+    )
+    return db.session.scalars(statement).all()
+
+
+def decided_by_item(meeting_id: int) -> dict[int, list[ItemDecision]]:
+    found: dict[int, list[ItemDecision]] = {}
+    for decided in list_decided(meeting_id):
+        found.setdefault(decided.item_id, []).append(decided)
+    return found
+
+
+def find_decided(decision_id: int | None) -> ItemDecision | None:
+    """Return the line of the minutes from which a decision in the register comes, if it comes from one."""
+    return db.session.scalar(select(ItemDecision).where(ItemDecision.decision_id == decision_id, ~IS_DRAFT))

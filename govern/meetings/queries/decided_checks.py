@@ -1,0 +1,344 @@
+"""Hold a decision that is written under an item against its rule, the notice and the attendance list."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from json import loads
+
+from sqlalchemy import ColumnElement, select
+
+from govern.counting.electors import Group
+from govern.counting.rule import Rule
+from govern.extensions import db
+from govern.finance.dues.handlers.decisions import TARIFF
+from govern.kernel import clock
+from govern.kernel.canonical import digest
+from govern.kernel.errors import InputError, RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.meetings.models import ItemDecision, Meeting
+from govern.meetings.queries.attendance import list_attendance, vote_of
+from govern.meetings.queries.bylaws import ORDINARY, list_rules
+from govern.meetings.queries.decided import list_decided
+from govern.meetings.queries.meetings import day_of_meeting
+from govern.meetings.queries.presence import list_proxies
+from govern.meetings.queries.votes import list_meeting_votes
+from govern.meetings.rules.competition import check_released, names_no_subject
+from govern.meetings.rules.lifecycle import CAME, Presence, is_running
+from govern.meetings.rules.presence import count_quorums, list_voters, use_proxies, voter_key
+from govern.meetings.rules.voting import is_agenda_wording
+from govern.people.members.rules.admission import SUBJECT
+from govern.services.cluster.queries import day_here, find_stage, today_here
+from govern.services.cluster.rules.stages import Stage, check_binding
+from govern.voting.bylaws.models import RuleProfile
+from govern.voting.bylaws.queries.profiles import choose_for, find_draft, get_profile, read_rule, terms_of
+from govern.voting.bylaws.queries.roll import draw_up_roll
+from govern.voting.bylaws.rules.days import check_notice
+from govern.voting.bylaws.rules.roll import RollLine
+from govern.voting.bylaws.rules.terms import rule_of_call
+from govern.voting.votes import signals
+from govern.voting.votes.models import Decision, Subject, Vote
+from govern.voting.votes.queries.decisions import check_not_older
+from govern.voting.votes.queries.documents import list_documents
+from govern.voting.votes.queries.proposals import check_proposal
+from govern.voting.votes.queries.recusals import inherit_conflicts, list_proposals
+from govern.voting.votes.queries.register import took_effect
+from govern.voting.votes.queries.roll import Opening, holidays_between
+from govern.voting.votes.queries.subjects import subjects_of
+from govern.voting.votes.queries.votes import get_motion
+from govern.voting.votes.queries.wording import check_wording
+from govern.voting.votes.rules.figures import BUDGET_LINE
+from govern.voting.votes.rules.lifecycle import Room, VoteKind, VoteState, state_of
+from govern.voting.votes.rules.minuted import Shortfall, StatedOutcome, StatedResult, check_stated_result
+from govern.voting.votes.rules.recusals import settle_recusals
+from govern.voting.votes.rules.room import is_second_call, why_not_in_room
+from govern.voting.votes.rules.subjects import SubjectDraft, check_confidential
+
+BINDING_PURPOSES = frozenset({"statutes", "budget", "standard"})
+BINDING_SUBJECTS = frozenset({TARIFF, BUDGET_LINE, "standard"})
+COUNTED_PURPOSES = frozenset({"election", "admission", "sanction"})
+
+
+@dataclass(frozen=True, slots=True)
+class CheckedDecision:
+    """A written decision with all that confirming it would fix."""
+
+    decided: ItemDecision
+    profile: RuleProfile
+    rule: Rule
+    roll: list[RollLine]
+    conflicts: Mapping[int, str]
+    """The ground, by member, of those with a conflict of interest but no vote."""
+    voters: Sequence[Group]
+    result: StatedResult
+    confidential: bool
+
+    @property
+    def attended(self) -> int:
+        return sum(voter.present for voter in self.voters)
+
+    @property
+    def mark(self) -> str:
+        """A hash of what the confirming person reads."""
+        words = [self.decided.title, self.decided.text, self.decided.mover]
+        return digest([self.decided.id, words, self.profile.id, self.result.to_text(), self.confidential])
+
+
+class DecisionChecker:
+    """Checks the decisions of one meeting, and reads what they share only once."""
+
+    def __init__(self, meeting: Meeting) -> None:
+        self.meeting = meeting
+        self.day = day_of_meeting(meeting)
+        self.lines = list_attendance(meeting.id)
+        self.came = [line for line in self.lines if line.presence in CAME]
+        # A meeting that is recorded afterwards may be older than every rule in Govern.
+        self.rules = list_rules(meeting) or list_rules(meeting, today_here())
+        self._proxies = list_proxies(meeting, self.day)
+        self._votes = list_meeting_votes(meeting.id)
+        self._rolls: dict[int, list[RollLine]] = {}
+
+    @property
+    def lacks_attendance(self) -> bool:
+        if is_running(self.meeting, clock.now()):
+            return not self.came
+        return any(line.presence is Presence.INVITED for line in self.lines)
+
+    def list_offered_rules(self) -> list[RuleProfile]:
+        """Return the rules under which a decision can be written, the ordinary one first."""
+        ordinary = choose_for(ORDINARY, self.rules)
+        offered: list[RuleProfile] = []
+        for rule in self.rules:
+            terms = terms_of(rule)
+            if rule is ordinary:
+                offered.insert(0, rule)
+            elif terms.method == "motion" and terms.purpose not in COUNTED_PURPOSES:
+                offered.append(rule)
+        return offered
+
+    def read(self, decided: ItemDecision) -> CheckedDecision:
+        """Work out what confirming would fix. This refuses nothing."""
+        vote = decided.vote
+        written_under = get_profile(vote.profile_id if vote else decided.profile_id)
+        profile = next((rule for rule in self.rules if rule.code == written_under.code), written_under)
+        terms = terms_of(profile)
+        rule = read_rule(profile.rule)
+        second_call_at = self.meeting.second_call_at
+        if second_call_at and is_second_call(terms, second_call_at - self.meeting.starts_at):
+            rule = rule_of_call(rule, terms, call=2)
+
+        item_votes = [row.Vote for row in self._votes if row.AgendaItem.id == decided.item_id]
+        roll, conflicts = inherit_conflicts(_list_matters(decided, item_votes), self._get_roll(profile), self.day)
+        voters = self._list_voters(roll, terms.proxies)
+        binds_members = _binds_members(vote, profile)
+        shortfalls = [
+            self._judge_notice(decided, profile, binds_members=binds_members),
+            self._judge_quorum(decided, rule, voters),
+        ]
+        result = replace(
+            decided.result,
+            shortfalls=[shortfall for shortfall in shortfalls if shortfall],
+            recused=[line.label for line in roll if line.recused],
+            documents=list_documents(vote.motion_id) if vote else [],
+            binds_members=binds_members,
+        )
+        confidential = decided.item.confidential or any(each.confidential for each in item_votes)
+        return CheckedDecision(decided, profile, rule, roll, conflicts, voters, result, confidential)
+
+    def _get_roll(self, profile: RuleProfile) -> list[RollLine]:
+        if profile.id not in self._rolls:
+            self._rolls[profile.id] = draw_up_roll(self.meeting.body, profile.counting, terms_of(profile), self.day)
+        return self._rolls[profile.id]
+
+    def _list_voters(self, roll: Sequence[RollLine], most_proxies: int) -> list[Group]:
+        """Return who may vote, each marked as present if they came or were represented."""
+        voters = list_voters(line for line in roll if not line.recused)
+        if self.lacks_attendance:
+            return list(voters.values())
+        kind = self.meeting.body_kind
+        recused = {voter_key(line) for line in roll if line.recused}
+        here = {vote_of(kind, line) for line in self.came}
+        # Whoever has a conflict of interest casts nobody else's vote either.
+        carriers = {line.user_id for line in self.came if line.user_id and vote_of(kind, line) not in recused}
+        proxies = use_proxies(self._proxies, set(voters) - here, carriers, most_proxies)
+        here |= {proxy.member_id for proxy in proxies if proxy.counts}
+        return [voter._replace(present=key in here) for key, voter in voters.items()]
+
+    def _judge_quorum(self, decided: ItemDecision, rule: Rule, voters: Sequence[Group]) -> Shortfall | None:
+        if decided.inquorate:
+            return Shortfall.QUORUM
+        if not any(voter.present for voter in voters):
+            return Shortfall.QUORUM_UNKNOWN
+        quorums = count_quorums(replace(rule, silence="none"), voters)
+        return None if all(quorum.holds for quorum in quorums) else Shortfall.QUORUM
+
+    def _judge_notice(self, decided: ItemDecision, profile: RuleProfile, *, binds_members: bool) -> Shortfall | None:
+        meeting = self.meeting
+        item = decided.item
+        if item.agreed_by or names_no_subject(item.title):
+            return Shortfall.NOTICE
+        called_at = None if meeting.recorded else meeting.called_at
+        if called_at is None and not (decided.vote and decided.vote.announced_at):
+            return Shortfall.NOTICE_UNKNOWN
+
+        # For ordinary business it is enough that the agenda named the matter. Otherwise the words must have gone out.
+        announced_at = called_at
+        if decided.vote and (decided.vote.announced_at or decided.vote.lapsed_notice_at or binds_members):
+            announced_at = decided.vote.announced_at
+        elif binds_members and not is_agenda_wording(item.title, item.purpose, item.title, decided.text):
+            announced_at = None
+        if announced_at is None or announced_at > meeting.starts_at:
+            return Shortfall.NOTICE
+
+        announced_on = day_here(announced_at)
+        terms = terms_of(profile)
+        holidays = holidays_between(announced_on, self.day) if terms.day_kind == "working" else ()
+        try:
+            check_notice(terms, announced_on, self.day, holidays)
+        except RuleBrokenError:
+            return Shortfall.NOTICE
+        days_given = (self.day - day_here(called_at or announced_at)).days
+        days_asked = meeting.body.notice_days if meeting.notice_days is None else meeting.notice_days
+        return Shortfall.NOTICE if days_given < days_asked else None
+
+    def find_obstacle(self, checked: CheckedDecision) -> str:
+        """Return why the decision cannot be confirmed as it is, or ""."""
+        try:
+            self._check(checked)
+        except InputError as refused:
+            return " ".join(map(str, refused.faults))
+        except RuleBrokenError as refused:
+            return str(refused)
+        return ""
+
+    def _check(self, checked: CheckedDecision) -> None:
+        decided = checked.decided
+        result = checked.result
+        # The register may not reach back to a meeting that is recorded afterwards.
+        may_be_unknown = self.meeting.recorded and (checked.rule.can_tie or result.outcome != StatedOutcome.ADOPTED)
+        if self.lacks_attendance or not (checked.attended or may_be_unknown):
+            raise RuleBrokenError(_("The secretariat must first record which voters attended."))
+        check_stated_result(result, checked.rule, checked.voters)
+        check_released(decided.item, decided.title, decided.text)
+        terms = terms_of(checked.profile)
+        check_binding(self._stage, binding=terms.binding)
+        if why := why_not_in_room(terms):
+            raise RuleBrokenError(why)
+        if result.binds_members and result.shortfalls:
+            needs = _("A rule, tariff, standard or budget needs both notice and a quorum. Put it to a new vote.")
+            raise RuleBrokenError(*result.warnings, needs)
+        if result.binds_members and checked.confidential:
+            raise RuleBrokenError(_("A rule, tariff, standard or budget cannot be decided under a closed item."))
+        if decided.vote:
+            self._check_prepared(checked, decided.vote)
+
+    @cached_property
+    def _stage(self) -> Stage | None:
+        reached = find_stage(self.day)
+        return reached.stage if reached else None
+
+    def _check_prepared(self, checked: CheckedDecision, vote: Vote) -> None:
+        """Refuse what would also have kept the prepared vote from opening."""
+        check_settleable(vote, self.meeting)
+        motion = get_motion(vote.motion_id)
+        if (motion.shown_title, motion.text) != (checked.decided.title, checked.decided.text):
+            raise RuleBrokenError(_("The motion has changed since this was written. Edit the decision, or delete it."))
+        subjects = subjects_of(motion.id)
+        if checked.confidential:
+            check_confidential(subjects)
+        settle_recusals(list_proposals(vote, checked.roll, self.day), {})
+        check_wording(motion)
+        check_proposal(motion, subjects, checked.profile, self.day)
+        self._check_not_overtaken(subjects)
+        planned = Opening(
+            motion=motion,
+            subjects=subjects,
+            profile=checked.profile,
+            day=self.day,
+            closes_at=self.meeting.starts_at,
+            roll=checked.roll,
+            terms=terms_of(checked.profile),
+            room=Room.PAPER,
+        )
+        signals.before_opening.send(vote, planned)
+
+    def _check_not_overtaken(self, subjects: Sequence[SubjectDraft]) -> None:
+        """Refuse a decision that is confirmed so late that it would replace a newer one."""
+        same_subject: ColumnElement[bool] = Subject.code.in_(
+            [subject.code for subject in subjects if subject.kind == BUDGET_LINE]
+        )
+        if any(subject.kind == TARIFF for subject in subjects):
+            same_subject |= Subject.kind == TARIFF
+        decisions = select(Decision).join(Vote).join(Subject, Subject.motion_id == Vote.motion_id)
+        newest = decisions.where(same_subject, took_effect()).order_by(Decision.decided_at.desc()).limit(1)
+        check_not_older(self.day, db.session.scalar(newest))
+
+
+def _list_matters(decided: ItemDecision, item_votes: Sequence[Vote]) -> list[int]:
+    """Return the ids of the votes whose conflicts of interest the decision takes over."""
+    if decided.vote_id:
+        return [decided.vote_id]
+    vote_ids = [vote.id for vote in item_votes]
+    if decided.item.earlier_vote_id and not any(vote.opens_at for vote in item_votes):
+        vote_ids.append(decided.item.earlier_vote_id)
+    return vote_ids
+
+
+def _binds_members(vote: Vote | None, profile: RuleProfile) -> bool:
+    """Return whether it is about a rule, a tariff, a standard or a budget."""
+    if terms_of(profile).purpose in BINDING_PURPOSES:
+        return True
+    if vote is None:
+        return False
+    has_binding_subject = any(subject.kind in BINDING_SUBJECTS for subject in subjects_of(vote.motion_id))
+    return has_binding_subject or find_draft(vote.motion_id) is not None
+
+
+def check_settleable(vote: Vote, meeting: Meeting) -> None:
+    """Refuse a vote whose outcome cannot simply be written into the minutes of this meeting."""
+    if vote.body_id != meeting.body_id or state_of(vote, clock.now()) is not VoteState.PREPARED:
+        raise RuleBrokenError(_("This vote has already been opened or withdrawn."))
+    subjects = subjects_of(vote.motion_id)
+    amendments = signals.amendments.find()
+    must_be_counted = (
+        vote.kind is not VoteKind.MOTION
+        or any(subject.kind == SUBJECT for subject in subjects)
+        or any(signals.needs_count.send(subjects))
+        or (amendments is not None and vote.id in amendments.proposed_at([vote.id]))
+    )
+    if must_be_counted:
+        raise RuleBrokenError(_("Elections, admissions, exclusions and amendments need a vote in Govern."))
+
+
+def check_decisions_confirmed(meeting: Meeting) -> None:
+    """Refuse to approve minutes while a decision waits, or a corrected attendance list no longer bears one out."""
+    written = list_decided(meeting.id)
+    if waiting := sorted({decided.item.position for decided in written if decided.decision is None}):
+        raise RuleBrokenError(
+            _("The decisions must be confirmed first. Items still waiting: %(items)s.", items=waiting)
+        )
+    if not written:
+        return
+    checker = DecisionChecker(meeting)
+    came = {line.id for line in checker.came}
+    for decided in written:
+        if decided.annulled_at or came.issuperset(loads(decided.attended)):
+            continue
+        if not _still_holds(checker.read(decided)):
+            raise RuleBrokenError(
+                _(
+                    "The attendance has changed, and no longer supports the decision under item %(item)s. Undo that"
+                    " decision and enter it again.",
+                    item=decided.item.position,
+                )
+            )
+
+
+def _still_holds(checked: CheckedDecision) -> bool:
+    new_shortfalls = set(checked.result.shortfalls) - set(checked.decided.result.shortfalls)
+    if new_shortfalls & {Shortfall.QUORUM, Shortfall.QUORUM_UNKNOWN}:
+        return False
+    try:
+        check_stated_result(checked.result, checked.rule, checked.voters)
+    except InputError:
+        return False
+    return True

@@ -1,0 +1,135 @@
+"""Writing, editing and deleting a decision under an agenda item."""
+
+from dataclasses import asdict
+
+from flask import redirect, request, url_for
+from flask_babel import gettext as _
+from werkzeug.wrappers import Response
+from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
+
+from govern.extensions import db
+from govern.kernel.actor import Actor
+from govern.kernel.errors import RuleBrokenError
+from govern.meetings.actions import decided as actions
+from govern.meetings.forms.decided import DecidedForm
+from govern.meetings.models import AgendaItem, ItemDecision
+from govern.meetings.queries.decided import IS_SETTLED, get_decided
+from govern.meetings.queries.decided_checks import DecisionChecker
+from govern.meetings.queries.meetings import get_item
+from govern.meetings.queries.papers import may_read_papers
+from govern.meetings.queries.votes import list_free_votes, list_votes
+from govern.meetings.routes.blueprint import bp
+from govern.meetings.routes.writing import back_to_item
+from govern.meetings.rules.access import may_manage_meetings, may_oversee_meeting
+from govern.meetings.rules.minutes import check_decisions_writable
+from govern.voting.bylaws.models import RuleProfile
+from govern.voting.votes.models import Vote
+from govern.voting.votes.queries.lists import in_state
+from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail, select_details
+from govern.voting.votes.rules.lifecycle import VoteKind, VoteState
+from govern.web.access import actor, allow
+from govern.web.forms import editing, flash_message, submitted
+from govern.web.pages import page
+
+
+def may_edit_decided(reader: Actor, decided: ItemDecision) -> bool:
+    """The secretariat and chairs may edit a decision in the minutes until it is confirmed."""
+    return may_oversee_meeting(reader, decided.item) and may_read_papers(reader, decided.item)
+
+
+@bp.route("/items/<int:agenda_item_id>/decided", methods=["GET", "POST"])
+@allow(may_manage_meetings, agenda_item=get_item)
+def new_decided(agenda_item: AgendaItem) -> Response:
+    """Write a decision. ``?vote=`` names the prepared vote that it settles."""
+    item = agenda_item
+    prepared = _list_prepared(item)
+    vote = None
+    if "vote" in request.args:
+        vote = next((each for each in prepared if str(each.vote.id) == request.args["vote"]), None)
+        if vote is None:
+            raise RuleBrokenError(_("This vote has already been opened or withdrawn."))
+    form = DecidedForm()
+    rules = _offer_rules(form, item)
+
+    def act() -> None:
+        if form.confidential.data:
+            actions.close_item(actor(), item, closed=True)
+        actions.add_decided(actor(), item, form.to_draft(vote.vote.id if vote else None))
+        actions.ask_to_confirm(item.meeting)
+
+    if submitted(form, act, _("The decision has been saved. It takes effect once it is confirmed.")):
+        return back_to_item(item)
+    if not form.errors:
+        check_decisions_writable(item.state, item.minutes_state)
+    return page(
+        "meetings/edit_decided.html", form=form, item=item, vote=vote, prepared=prepared, rules=rules, decided=None
+    )
+
+
+@bp.route("/decided/<int:decided_id>/edit", methods=["GET", "POST"])
+@allow(may_edit_decided, decided=get_decided)
+def edit_decided(decided: ItemDecision) -> Response:
+    item = decided.item
+    form = editing(DecidedForm, **_to_fields(decided))
+    rules = _offer_rules(form, item)
+
+    def act() -> None:
+        actions.edit_decided(actor(), decided, form.to_draft(decided.vote_id))
+        actions.close_item(actor(), item, closed=bool(form.confidential.data))
+        actions.ask_to_confirm(item.meeting)
+
+    if submitted(form, act, _("The decision has been saved. It takes effect once it is confirmed.")):
+        return _go_back(item)
+    if not form.errors:
+        actions.check_unconfirmed(decided)
+    vote = get_any_vote_detail(decided.vote_id) if decided.vote_id else None
+    return page(
+        "meetings/edit_decided.html", form=form, item=item, vote=vote, prepared=(), rules=rules, decided=decided
+    )
+
+
+@bp.post("/decided/<int:decided_id>/delete")
+@allow(may_edit_decided, decided=get_decided)
+def delete_decided(decided: ItemDecision) -> Response:
+    item = decided.item
+    actions.delete_decided(actor(), decided)
+    flash_message(_("The decision has been deleted from the minutes."))
+    return _go_back(item)
+
+
+def _go_back(item: AgendaItem) -> Response:
+    if may_manage_meetings(actor()):
+        return back_to_item(item)
+    return redirect(url_for("meeting_decisions.confirm", meeting_id=item.meeting_id), code=303)
+
+
+def _offer_rules(form: DecidedForm, item: AgendaItem) -> list[RuleProfile]:
+    rules = DecisionChecker(item.meeting).list_offered_rules()
+    form.rule.choices = [SelectChoice(rule.id, rule.name) for rule in rules]
+    return rules
+
+
+def _list_prepared(item: AgendaItem) -> list[VoteDetail]:
+    """Return the prepared motions of the item, and those of the body that are on no agenda."""
+    vote_ids = [vote.id for vote in list_votes(item)]
+    vote_ids += [vote_id for vote_id, _title in list_free_votes(item.meeting)]
+    statement = select_details().where(
+        Vote.id.in_(vote_ids), Vote.kind == VoteKind.MOTION, in_state(VoteState.PREPARED), ~IS_SETTLED
+    )
+    return [VoteDetail.of(row) for row in db.session.execute(statement.order_by(Vote.id))]
+
+
+def _to_fields(decided: ItemDecision) -> dict[str, object]:
+    result = decided.result
+    values: dict[str, object] = {
+        "outcome": result.outcome.value,
+        "weighted": result.weighted,
+        "secret": result.secret,
+        "inquorate": decided.inquorate,
+        "confidential": decided.item.confidential,
+    }
+    if decided.vote_id is None:
+        values |= {"text": decided.text, "title": decided.title, "mover": decided.mover, "rule": decided.profile_id}
+    if result.figures:
+        values |= asdict(result.figures)
+    return values

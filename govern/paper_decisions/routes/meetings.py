@@ -1,0 +1,50 @@
+"""The page on which the chair confirms the decisions in the minutes of a meeting."""
+
+from flask import redirect, request, url_for
+from flask_babel import gettext as _
+from flask_wtf import FlaskForm
+from werkzeug.wrappers import Response
+
+from govern.extensions import db
+from govern.meetings.models import AgendaItem, Meeting
+from govern.meetings.queries.access import readable_items
+from govern.meetings.queries.attendance import list_with_movements
+from govern.meetings.queries.confirmers import list_waiting_decisions
+from govern.meetings.queries.meetings import get_meeting
+from govern.meetings.rules.access import may_check_decisions, may_oversee_meeting, may_release_items
+from govern.meetings.rules.competition import blocking_sentences
+from govern.meetings.rules.voting import find_named_purpose
+from govern.paper_decisions.actions.meetings import confirm_decisions
+from govern.paper_decisions.routes.blueprint import meetings_bp
+from govern.voting.votes.queries.access import barred_for
+from govern.web.access import actor, allow
+from govern.web.forms import submitted
+from govern.web.pages import page
+
+
+@meetings_bp.route("/<int:meeting_id>/decisions", methods=["GET", "POST"])
+@allow(may_check_decisions, meeting=get_meeting)
+def confirm(meeting: Meeting) -> Response:
+    form = FlaskForm()
+    seen = request.form.get("seen", "").split()
+    if submitted(form, lambda: confirm_decisions(actor(), meeting, seen), _("Confirmed and added to the register.")):
+        return redirect(url_for("overview.decisions"), code=303)
+
+    items = readable_items(actor(), barred_for(actor())).where(AgendaItem.meeting_id == meeting.id)
+    readable = set(db.session.scalars(items))
+    waiting = [each for each in list_waiting_decisions(meeting) if each.checked.decided.item_id in readable]
+    own = [each for each in waiting if each.waits_for(actor().user_id)]
+    oversees = may_oversee_meeting(actor(), meeting)
+    return page(
+        "paper_decisions/meeting.html",
+        form=form,
+        meeting=meeting,
+        # Being asked to confirm opens no other part of the draft.
+        waiting=waiting if oversees else own,
+        own=own,
+        somebody_left=any(line.out_since for line in list_with_movements(meeting.id)),
+        oversees=oversees,
+        may_release=may_release_items(actor()),
+        blocking_sentences=blocking_sentences,
+        find_named_purpose=find_named_purpose,
+    )

@@ -1,0 +1,282 @@
+"""Decisions that are written under an item days later, and confirmed by the chair."""
+
+import json
+from datetime import date, timedelta
+from types import SimpleNamespace
+
+import pytest
+
+from govern.budgets.queries.plans import list_lines
+from govern.extensions import db
+from govern.finance.dues.actions import tariffs
+from govern.finance.dues.models import Tariff
+from govern.kernel import clock
+from govern.kernel.actor import SYSTEM
+from govern.kernel.errors import RuleBrokenError
+from govern.meetings.actions.approval import approve
+from govern.meetings.actions.attendance import give_duty, record_attendance
+from govern.meetings.actions.calling import call_meeting
+from govern.meetings.actions.item_votes import attach_vote
+from govern.meetings.actions.minutes import circulate
+from govern.meetings.queries.attendance import list_attendance
+from govern.meetings.queries.confirmers import list_waiting_decisions
+from govern.meetings.queries.meetings import get_item, get_meeting, list_items
+from govern.meetings.queries.seal import parts_of, read_whole
+from govern.meetings.rules import seal
+from govern.meetings.rules.lifecycle import Duty, ItemKind, Presence
+from govern.overview.mails import tell_results
+from govern.people.accounts.models import User
+from govern.people.bodies.queries import get_body_by_id
+from govern.people.members.rules.admission import SUBJECT
+from govern.reviews.models import Review
+from govern.services.search.actions import index_pending
+from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
+from govern.voting.bylaws.queries.profiles import find_profile_in_force
+from govern.voting.votes.actions.motions import draft_motion
+from govern.voting.votes.actions.preparing import prepare_vote
+from govern.voting.votes.actions.proposals import draft_with_motion, propose_tariff
+from govern.voting.votes.models import Decision, Vote
+from govern.voting.votes.rules.subjects import SubjectDraft
+from tests.support import factories as make
+from tests.support.audit import seal_all
+from tests.support.budgets import line
+from tests.support.decided import WORDS, confirm, offered, write
+from tests.support.mailbox import Mailbox
+from tests.support.meetings import START, found, hold, minute, plan, vote_on
+from tests.support.moving_in import faults_of_check, stored
+from tests.support.pages import refusal, text_in, to_do
+from tests.support.paper import undo
+from tests.support.votes import simple
+
+HALF = [{"count": "heads", "share": "1/2", "comparison": "more_than"}]
+
+
+def rule_draft(body, code, rule):
+    usual = {"counting": "heads", "opening_days": 7, "review_days": 15, "in_force_from": date(2020, 1, 1)}
+    return ProfileDraft(code=code, name=code, body=body, rule=rule, source="Article 1", **usual)
+
+
+@pytest.fixture
+def house(app, at_d):
+    with clock.frozen_at(START + timedelta(days=2)):
+        made = found()
+        store_version(made["staff"], rule_draft(made.board, "ordinary-board", simple(quorum=HALF)))
+        store_version(made["staff"], rule_draft(made.assembly, "ordinary", simple(quorum=HALF)))
+        yield made
+
+
+@pytest.fixture
+def people(app, house):
+    return SimpleNamespace(**{name: app.test_client().as_user(key) for name, key in house.people.items()})
+
+
+def held(house, **given):
+    meeting = hold(house, **given)
+    minute(house, meeting)
+    return meeting.id, list_items(meeting.id)[0].id
+
+
+def stay_away(house, meeting, *names):
+    marks = {row.id: Presence.ABSENT for row in list_attendance(meeting) if row.name in names}
+    record_attendance(house["staff"], get_meeting(meeting), marks)
+
+
+def results():
+    db.session.commit()
+    seal_all()
+    tell_results()
+    names = {user.email: user.name.lower() for user in stored(User)}
+    return {names[mail.to]: mail for mail in Mailbox().take("results")}
+
+
+def approve_later(house, meeting):
+    with clock.frozen_at(START + timedelta(days=20)):
+        approve(house["staff"], get_meeting(meeting))
+
+
+def test_from_draft_to_register_email_and_extract(house, people):
+    meeting, item = held(house)
+    assert write(people.petra, item, outcome="adopted", yes=2, no=1, mover="Owen").status_code == 303
+    circulate(house["staff"], get_meeting(meeting))
+    assert stored(Decision) == []
+    assert "Confirm the decisions: Board meeting" in to_do(people.irene.get("/")).values()
+    assert (offered(people.petra, meeting), offered(people.hana, meeting)) == ("", "")
+    with pytest.raises(RuleBrokenError, match="confirmed first"):
+        approve_later(house, meeting)
+
+    assert confirm(people.irene, meeting).status_code == 303
+    page = people.grace.get("/decisions/2026-001")
+    assert "Adopted: 2 for, 1 against, 0 abstained." in text_in(page, "result")
+    assert "without" not in text_in(page, "result")
+    assert WORDS in text_in(page, "text")
+    assert "Minutes of Room" not in page.text
+    assert people.grace.get(f"/meetings/{meeting}/minutes").status_code == 403
+    told = results()
+    assert set(told) == {"irene", "hana", "owen"}
+    told["hana"].says(WORDS, "2 for, 1 against", "not counted by Govern", "in force")
+
+    approve_later(house, meeting)
+    extract = seal.extract_of(parts_of(read_whole(get_meeting(meeting))), [1])
+    assert extract["minutes_hash"] == get_meeting(meeting).minutes_hash
+    assert f"    {WORDS}" in seal.describe_extract(extract)
+    assert "approved" in refusal(write(people.petra, item))
+    assert "approved minutes" in undo(people.petra, people.irene, "/votes/on-paper/1")
+    assert faults_of_check() == []
+
+
+def test_only_the_words_that_were_shown_are_confirmed_and_never_by_a_writer(app, house, people):
+    meeting, item = held(house)
+    write(people.petra, item)
+    seen = offered(people.irene, meeting)
+    assert "Somebody else" in refusal(confirm(people.petra, meeting, seen))
+    people.irene.post("/meetings/decided/1/edit", data={"text": "We buy it.", "outcome": "unanimous"})
+    assert "have changed" in refusal(confirm(people.irene, meeting, seen))
+
+    # A later edit by somebody else does not make the chair a stranger to the words.
+    people.petra.post("/meetings/decided/1/edit", data={"text": "We buy it now.", "outcome": "unanimous"})
+    stay_away(house, meeting, "Owen")
+    assert offered(people.owen, meeting) == ""
+    seen = offered(people.hana, meeting)
+    assert "Somebody else" in refusal(confirm(people.irene, meeting, seen))
+    hana = app.test_client().as_user(house.people["hana"], f"seat:{house.seats['hana_seat']}")
+    assert confirm(hana, meeting).status_code == 303
+    assert "has been confirmed" in refusal(people.petra.post("/meetings/decided/1/edit", data={"outcome": "rejected"}))
+
+
+def test_whoever_chaired_confirms_and_not_the_absent_chair(house, people):
+    meeting, item = held(house)
+    stay_away(house, meeting, "Irene")
+    give_duty(house["staff"], next(row for row in list_attendance(meeting) if row.name == "Owen"), Duty.CHAIR)
+    write(people.petra, item)
+    assert [bool(offered(each, meeting)) for each in (people.owen, people.irene, people.hana)] == [True, False, False]
+
+
+def test_wrong_figures_and_prices_are_stopped(house, people):
+    meeting, item = held(house)
+    refused = write(people.petra, item, outcome="adopted", yes=1, no=2)
+    assert "do not match" in refusal(refused)
+    assert WORDS in refused.text
+    assert "only 3" in refusal(write(people.petra, item, outcome="adopted", yes=4, no=1))
+    write(people.petra, item, text="All members charge a minimum price of 900 euros.")
+    assert offered(people.irene, meeting) == ""
+    assert "A decision cannot be confirmed yet: Board meeting" in to_do(people.petra.get("/")).values()
+    people.petra.post(f"/meetings/items/{item}/release", data={"reason": "Cleared by counsel."})
+    assert confirm(people.irene, meeting).status_code == 303
+
+
+def test_lacking_notice_and_quorum_are_said_everywhere(house, people):
+    meeting, item = held(house, agenda=[("Any other business", ItemKind.INFORMATION, "")])
+    stay_away(house, meeting, "Hana", "Owen")
+    write(people.petra, item)
+    said = "It was decided without the required notice. It was decided without a quorum."
+    assert said in text_in(people.irene.get(f"/meetings/{meeting}/decisions"), "decided-1")
+    confirm(people.irene, meeting)
+    for address in (f"/meetings/{meeting}/minutes", "/decisions/2026-001", "/decisions"):
+        assert said in people.petra.get(address).text
+
+
+def test_a_quorum_that_a_corrected_list_takes_away_stops_the_approval_until_undone(house, people):
+    meeting, item = held(house)
+    write(people.petra, item)
+    confirm(people.irene, meeting)
+    stay_away(house, meeting, "Hana", "Owen")
+    circulate(house["staff"], get_meeting(meeting))
+    with pytest.raises(RuleBrokenError, match="no longer supports"):
+        approve_later(house, meeting)
+    assert undo(people.petra, people.irene, "/votes/on-paper/1") == ""
+    write(people.petra, item)
+    confirm(people.irene, meeting)
+    approve_later(house, meeting)
+    minutes = people.petra.get(f"/meetings/{meeting}/minutes")
+    assert "was annulled" in text_in(minutes, "decided-1")
+    assert "Decision 2026-002" in text_in(minutes, "decided-2")
+    assert faults_of_check() == []
+
+
+def test_it_inherits_conflicts_and_closure(house, people):
+    meeting, item = held(house)
+    vote = vote_on(house, recusals={f"S{house.seats['hana_seat']}": "landlord"})
+    attach_vote(house["staff"], get_item(item), vote.id)
+    write(people.petra, item)
+    write(people.petra, item + 1, text="The clerk is dismissed.", confidential="y")
+    confirm(people.irene, meeting)
+    circulate(house["staff"], get_meeting(meeting))
+    index_pending()
+    for address in ("/decisions/2026-001", f"/meetings/{meeting}", f"/meetings/{meeting}/minutes", "/search?q=rent"):
+        assert "Heron" in people.owen.get(address).text
+        assert "Heron" not in people.hana.get(address).text
+    assert "dismissed" in people.hana.get("/decisions/2026-002").text
+    assert "dismissed" not in people.grace.get("/decisions/2026-002").text
+    results()["hana"].never_says("Heron")
+    assert faults_of_check() == []
+
+
+def prepare_budget(house):
+    subjects = [line("L1", 100, {make.department().id: 50}), line("L2", 70)]
+    motion = draft_motion(house["staff"], title="Budget 2026", text="As follows.", mover="", subjects=subjects)
+    return prepare_vote(house["staff"], motion, find_profile_in_force("ordinary-board", START.date()))
+
+
+def prepare_tariff(house):
+    document = {"format": "govern-tariff/1", "name": "Dues", "currency": "EUR"}
+    document["rules"] = [{"name": "Members", "components": [1200]}]
+    return propose_tariff(house["staff"], tariffs.save_draft(SYSTEM, json.dumps(document), from_year=2027))
+
+
+def prepare_rule(house):
+    draft_with_motion(house["staff"], rule_draft(house.assembly, "ordinary", simple("2/3")), START.date())
+    return stored(Vote)[-1]
+
+
+def held_with(house, prepare):
+    with clock.frozen_at(START - timedelta(days=10)):
+        vote = prepare(house)
+        meeting = plan(house, body=get_body_by_id(vote.body_id))
+        item = list_items(meeting.id)[0]
+        attach_vote(house["staff"], item, vote.id)
+        call_meeting(house["staff"], meeting)
+    minute(house, meeting)
+    return meeting.id, item.id, vote.id
+
+
+@pytest.mark.parametrize(
+    ("prepare", "effect", "expected"),
+    [
+        (
+            prepare_budget,
+            lambda: ([each.usable for each in list_lines(2026, START.date())], len(stored(Review))),
+            ([0, 7000], 1),
+        ),
+        (prepare_tariff, lambda: [tariff.adopted_by for tariff in stored(Tariff)], ["2026-001"]),
+        (prepare_rule, lambda: find_profile_in_force("ordinary", START.date()).version, 2),
+    ],
+    ids=["budget", "tariff", "rule"],
+)
+def test_a_prepared_vote_takes_effect_and_every_member_hears(house, people, prepare, effect, expected):
+    meeting, item, vote = held_with(house, prepare)
+    assert write(people.petra, item, vote=vote).status_code == 303
+    assert effect() != expected
+    assert confirm(people.irene, meeting).status_code == 303
+    assert effect() == expected
+    results()["grace"].never_says(WORDS)
+    assert "not held" not in people.petra.get(f"/meetings/{meeting}/minutes").text
+    assert faults_of_check() == []
+
+
+def test_a_budget_needs_notice_and_quorum(house, people):
+    meeting, item = held(house)
+    stay_away(house, meeting, "Hana", "Owen")
+    write(people.petra, item, vote=prepare_budget(house).id)
+    shown = text_in(people.irene.get(f"/meetings/{meeting}/decisions"), "decided-1")
+    assert "without the required notice. It was decided without a quorum. A rule, tariff" in shown
+    [waiting] = list_waiting_decisions(get_meeting(meeting))
+    assert "needs both" in refusal(confirm(people.irene, meeting, waiting.checked.mark))
+
+
+def test_an_admission_keeps_its_vote(house, people):
+    _meeting, item = held(house)
+    motion = draft_motion(
+        house["staff"], title="Admit", text="Admit.", mover="", subjects=[SubjectDraft(SUBJECT, "A-1", "X")]
+    )
+    vote = prepare_vote(house["staff"], motion, find_profile_in_force("ordinary-board", START.date()))
+    assert "need a vote in Govern" in refusal(write(people.petra, item, vote=vote.id))

@@ -1,0 +1,21 @@
+"""Write decisions under agenda items and confirm them, through the pages."""
+
+from lxml import html
+
+WORDS = "We rent the room in Heron Street."
+
+
+def write(client, item_id, *, vote=None, **fields):
+    address = f"/meetings/items/{item_id}/decided" + (f"?vote={vote}" if vote else "")
+    return client.post(address, data={"text": WORDS, "outcome": "unanimous"} | fields)
+
+
+def offered(client, meeting_id):
+    """The marks that this person's button would confirm, or "" if they have no button."""
+    page = html.fromstring(client.get(f"/meetings/{meeting_id}/decisions").text)
+    return " ".join(page.xpath("//input[@name='seen']/@value"))
+
+
+def confirm(client, meeting_id, seen=None):
+    seen = seen or offered(client, meeting_id)
+    return client.post(f"/meetings/{meeting_id}/decisions", data={"seen": seen})
