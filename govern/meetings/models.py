@@ -65,6 +65,8 @@ class Meeting(CorrectableTitle, Model):
     recorded: Mapped[bool] = mapped_column(default=False, server_default=false())
     # How often it was moved after the call.
     moves: Mapped[int] = mapped_column(default=0, server_default="0")
+    # How many of those moves left it on its day, so that its days of notice still hold.
+    same_day_moves: Mapped[int] = mapped_column(default=0, server_default="0")
     # The competition statement as it read at the call.
     statement: Mapped[str] = mapped_column(default="", server_default="")
     statement_read_at: Mapped[datetime | None] = mapped_column(Instant)

@@ -9,7 +9,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from fractions import Fraction
-from json import loads
 from typing import Any
 
 from sqlalchemy import delete, select
@@ -213,7 +212,7 @@ def _describe(user: User, result: Result, most_characters: int) -> tuple[Outcome
     if _is_kept_from(user, result):
         return Outcome(str(_("Decision %(number)s has been taken", number=decision.number))), []
 
-    count = loads(decision.result)
+    count = decision.shown_result
     details = []
     criteria = count.get("criteria", [])
     if criteria and decision.outcome != NO_QUORUM:

@@ -239,3 +239,13 @@ def test_online_the_limit_a_withdrawal_an_early_end_and_a_declined_seat(hall, tm
     places = plan_seats(get_vote_detail(vote).decision, get_contest(vote), hall.now.date())
     assert [(place.label, place.sits_already) for place in places] == [("dora", True), ("fay", True)]
     assert results(hall, tmp_path, [vote]) == [("elected", ["dora", "emil"])]
+
+
+@pytest.mark.slow
+def test_a_corrected_count_cannot_change_who_is_in_the_run_off(hall):
+    vote = prepare(hall, ["Ada", "Bo", "Cy"], Terms(**STATUTES))
+    meet(hall, vote)
+    totals = {"marks1": 3, "marks2": 2, "marks3": 1, "blank": 1}
+    hall.press(hall.block(3), "Put to the vote", "Show of hands", "Close with these totals", **totals)
+    assert hall.correct(3, vote, marks2=1, marks3=2).status_code == 422
+    assert hall.correct(3, vote, marks1=2, marks2=3).status_code == 303

@@ -1,5 +1,6 @@
 """What the loser's lawyer looks for in minutes, certificates and emails."""
 
+import re
 from dataclasses import replace
 from datetime import timedelta
 
@@ -11,10 +12,11 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.meetings.actions.attendance import add_attendee, end_meeting, mark_rest
+from govern.meetings.actions.calling import move_meeting
 from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.actions.minutes import circulate, write_minute
 from govern.meetings.actions.proxies import give_proxy
-from govern.meetings.rules.lifecycle import Presence
+from govern.meetings.rules.lifecycle import Mark, Presence
 from govern.people.accounts.queries.people import get_user
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Member
@@ -28,6 +30,7 @@ from tests.support import factories as make
 from tests.support.assembly import NAMES, ORDINARY, Assembly
 from tests.support.meetings import mails
 from tests.support.pages import has
+from tests.support.room import SWAP
 
 
 @pytest.fixture
@@ -54,10 +57,6 @@ def hall(app, at_d):
     return made
 
 
-def read(hall, address):
-    return " ".join(lxml.html.fromstring(hall.get(address).text).text_content().split())
-
-
 def count(hall, step, dora, nora):
     hall.press(step, "Close with these totals", marks1=dora, marks2=nora, blank="1")
 
@@ -68,14 +67,14 @@ def test_minutes_and_certificate_give_the_proxy_the_blank_the_term_and_a_decline
     assert "Nora has no account" in step
     count(hall, hall.press(step, "Show of hands"), "4", "1")
     for address in ("~/minutes", "/decisions/2026-001/certificate"):
-        paper = read(hall, address)
+        paper = hall.read(address)
         assert "The term of Dora runs from Mon 30 Nov 2026 to Wed 29 Nov 2028." in paper
         assert "Ballots: 5 valid, 1 blank, 0 invalid." in paper
-        assert "By proxy: Clinic M09" in paper
-    assert "totals." not in read(hall, f"/votes/{hall.election}/certificate")
+        assert paper.count("Clinic M09") == 1
+    assert "totals." not in hall.read(f"/votes/{hall.election}/certificate")
     hall.post(f"/votes/{hall.election}/seats", declines="Dora")
     for address in ("~/minutes", "/decisions/2026-001/certificate"):
-        assert "Dora declined the seat." in read(hall, address)
+        assert "Dora declined the seat." in hall.read(address)
 
 
 @pytest.mark.slow
@@ -83,7 +82,7 @@ def test_the_true_winner_of_a_miscount_is_invited_and_the_minutes_tell_the_whole
     step = hall.press(hall.block(3), "Put to the vote", "Show of hands", "Withdraw the vote")
     count(hall, hall.press(step, "Vote again", "Show of hands"), "4", "1")
     count(hall, hall.press(hall.block(3), "Miscounted?", "Show of hands", miscount="Swapped."), "1", "4")
-    minutes = read(hall, "~/minutes")
+    minutes = hall.read("~/minutes")
     assert minutes.count("was stopped, and its ballots were not counted") == 1
     assert "Miscounted in the meeting and recounted: Swapped." in minutes
     assert "The term of Nora runs" in minutes
@@ -143,3 +142,47 @@ def test_the_list_of_hands_names_the_delegate_where_a_deputy_came_too(hall):
     hands = hall.press(hall.block(2), "Put to the vote", "Show of hands")
     named = lxml.html.fromstring(hands).xpath("//small/bdi/text()")
     assert ("Dora" in named, "Alex" in named) == (True, False)
+
+
+@pytest.mark.slow
+def test_those_online_and_their_proxies_get_no_paper_and_the_minutes_say_so(hall):
+    hall.mark("dora", made=Mark.ONLINE)
+    step = hall.press(hall.block(3), "Put to the vote")
+    assert "unable to vote on paper: Dora." in step
+    step = hall.press(step, "On paper")
+    assert "Hand out 4 ballot papers" in step
+    assert "Hand out 4 ballot papers" in hall.get(f"/meetings/items/{hall.items[2]}/ballot/count", headers=SWAP).text
+    rest = {"marks2": 1, "blank": 0, "invalid": 0, "teller": "Tom", "second_teller": "Tia"}
+    assert "You counted 6 ballots" in hall.press(step, "Close with these totals", marks1=5, **rest)
+    hall.press(step, "Close with these totals", marks1=3, **rest)
+    hall.mark("dora")
+    assert "You counted 5 ballots" in hall.correct(3, hall.election, marks1=4).text
+    assert "would change the outcome" in hall.correct(3, hall.election, marks1=1, marks2=3).text
+    hall.correct(3, hall.election, marks2=0, invalid=1)
+    minutes = hall.read("~/minutes")
+    assert "in the room: 4. Online, and so without a ballot paper: Clinic M04; Clinic M09." in minutes
+    assert "Ballots: 3 valid, 0 blank, 1 invalid." in minutes
+    assert "to “Dora: 3; Nora: 0;" in hall.read("/decisions/2026-001/certificate")
+
+
+@pytest.mark.slow
+def test_the_minutes_give_the_mover_every_absent_member_the_notice_and_each_quorum_once(app, at_d):
+    hall = Assembly(app)
+    make.member(db.session.get_one(Member, hall.house.members["M01"]).category, "M10", "Clinic without a delegate")
+    hall.prepare(3, "Hours", "We open at eight.")
+    hall.call()
+    same = {name: getattr(hall.meeting, name) for name in ("starts_at", "ends_at", "mode")}
+    with clock.frozen_at(hall.now - timedelta(days=1)):
+        move_meeting(hall.house["staff"], hall.meeting, place="Room 9", **same)
+    moved = mails("meeting-moved")[0]
+    assert moved.subject == "New details: Annual assembly"
+    assert re.findall(r"Previous\w* \w+", moved.text) == ["Previous place"]
+    hall.mark(*NAMES[:7])
+    hall.count(3, "Put to the vote", 6, 1)
+    hall.circulate()
+    hall.approve()
+    minutes = hall.read("~/minutes")
+    for words in ("Proposed by Board.", "Absent (4)", "Clinic without a delegate.", "10 given, 7 required"):
+        assert words in minutes
+    assert minutes.count("7 of 10") == 1
+    assert "7 of 10 were present or represented" in hall.read("/decisions/2026-001/certificate")

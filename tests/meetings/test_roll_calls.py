@@ -11,13 +11,11 @@ import pytest
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.meetings.actions.approval import approve
-from govern.meetings.actions.attendance import end_meeting, give_duty, mark_rest
-from govern.meetings.actions.minutes import circulate, write_minute
+from govern.meetings.actions.attendance import give_duty
 from govern.meetings.actions.proxies import give_proxy
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.seal import check_minutes
-from govern.meetings.rules.lifecycle import Duty, Mark, Presence
+from govern.meetings.rules.lifecycle import Duty, Mark
 from govern.people.accounts.queries.people import get_user
 from govern.people.members.models import Member
 from govern.people.members.rules.status import MemberStatus
@@ -47,22 +45,9 @@ def decide(hall, position):
     hall.adopt_by_hands(hall.press(hall.block(position), "Put to the vote"))
 
 
-def send_out(hall):
-    staff = hall.house["staff"]
-    with hall.at():
-        mark_rest(staff, hall.meeting, Presence.ABSENT)
-        for position in range(1, 6):
-            write_minute(staff, hall.item(position), "Noted.")
-        end_meeting(staff, hall.meeting)
-        circulate(staff, hall.meeting)
-    db.session.commit()
-
-
 def seal(hall):
-    send_out(hall)
-    with hall.at(11 * 24 * 60):
-        approve(hall.house["staff"], hall.meeting)
-    db.session.commit()
+    hall.circulate()
+    hall.approve()
 
 
 @pytest.mark.slow
@@ -135,11 +120,9 @@ def test_the_time_of_opening_can_be_corrected_until_approval_and_counts_the_prox
     assert hall.post("~/times", opened=hour(14), ended=hour(16)).status_code == 422
     hall.post("~/times", opened=hour(14), from_start=line_of(hall, NAMES[2]).id)
     assert figures(hall) == [(3, 9)]
-    send_out(hall)
+    hall.circulate()
     hall.post("~/times", opened=hour(15))
-    with hall.at(11 * 24 * 60):
-        approve(staff, hall.meeting)
-    db.session.commit()
+    hall.approve()
     assert hall.post("~/times", opened=hour(0)).status_code == 422
     assert figures(hall) == [(7, 9)]
     assert 'id="times-corrected"' in hall.get("~/minutes/extract?item=2&form=print").text

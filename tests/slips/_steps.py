@@ -31,7 +31,8 @@ STEPS = {
     "meetings": """add_alternate answer_correction answer_from_floor approve cancel circulate close_ballot delete
         delete_decided edit_decided
         demand_secrecy edit edit_agreed edit_item edit_old_minutes edit_vote end floor give_duty
-        mark_from_start move_item note_outcome note_statement object_to_item open_meeting correct_times order_secrecy
+        mark_from_start move_item note_outcome note_statement object_to_item open_meeting correct_count correct_times
+        order_secrecy
         prepare_amendment record_attendance release remove_agreed remove_attendee remove_item
         remove_vote rename_attendee save_typed second_call sign_as_writer take_back take_over take_up
         turn_down upload_signed withdraw_ballot withdraw_candidate withdraw_signed write_minute""",

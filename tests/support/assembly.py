@@ -8,13 +8,15 @@ from govern import texts
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
-from govern.meetings.actions.attendance import mark_attendee
+from govern.meetings.actions.approval import approve
+from govern.meetings.actions.attendance import end_meeting, mark_attendee, mark_rest
 from govern.meetings.actions.calling import call_meeting
 from govern.meetings.actions.item_votes import attach_vote
+from govern.meetings.actions.minutes import circulate, write_minute
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.meetings import get_item, get_meeting, list_items
 from govern.meetings.queries.votes import list_votes
-from govern.meetings.rules.lifecycle import ItemKind, Mark
+from govern.meetings.rules.lifecycle import ItemKind, Mark, Presence
 from govern.overview.mails import tell_results
 from govern.people.members.models import Member
 from govern.services.audit.actions import seal
@@ -170,4 +172,33 @@ class Assembly:
         with self.at():
             seal()
             tell_results()
+        db.session.commit()
+
+    def read(self, address, client=None):
+        """The words of a page."""
+        page = self.get(address, client)
+        assert page.status_code == 200, address
+        return " ".join(lxml.html.fromstring(page.text).text_content().split())
+
+    def correct(self, position, vote_id, **typed):
+        """Send the form that corrects a count, as it was shown but for ``typed``."""
+        address = f"/meetings/items/{self.items[position - 1]}/ballot/correction?vote={vote_id}"
+        forms = lxml.html.fromstring(self.get(address).text).forms
+        shown = next((dict(form.form_values()) for form in forms if form.action == address), {})
+        return self.post(address, **shown | {"reason": "A hand was missed."} | typed)
+
+    def circulate(self):
+        staff = self.house["staff"]
+        with self.at():
+            mark_rest(staff, self.meeting, Presence.ABSENT)
+            for position in range(1, 6):
+                write_minute(staff, self.item(position), "Noted.")
+            if not self.meeting.is_over:
+                end_meeting(staff, self.meeting)
+            circulate(staff, self.meeting)
+        db.session.commit()
+
+    def approve(self):
+        with self.at(11 * 24 * 60):
+            approve(self.house["staff"], self.meeting)
         db.session.commit()

@@ -115,6 +115,7 @@ def move_meeting(  # noqa: PLR0913 - what can move
         raise RuleBrokenError(_("This time has passed. Choose a later one."))
     before = _time_and_place(meeting)
     old_start = meeting.starts_at
+    old_place = meeting.place
     meeting.starts_at = starts_at
     meeting.ends_at = ends_at
     meeting.place = place.strip()
@@ -124,8 +125,10 @@ def move_meeting(  # noqa: PLR0913 - what can move
         return
     meeting.dial_in = dial_in.strip()
     meeting.moves += 1
-    # Another day is a new notice, so the reason for a short one is replaced too.
-    if not same_day:
+    if same_day:
+        meeting.same_day_moves += 1
+    else:
+        # Another day is a new notice, so the reason for a short one is replaced too.
         meeting.short_notice = short_notice.strip() if days_given < days_required else ""
     # The answers were given for the old time, so everybody answers again.
     if starts_at != old_start:
@@ -135,7 +138,9 @@ def move_meeting(  # noqa: PLR0913 - what can move
             if line.presence not in CAME:  # Whoever has already arrived stays present.
                 line.presence = Presence.INVITED
     db.session.flush()
-    invitations.send_move(meeting, list_invited(meeting.id), _list_unlisted_members(meeting), was=old_start)
+    invitations.send_move(
+        meeting, list_invited(meeting.id), _list_unlisted_members(meeting), was=old_start, old_place=old_place
+    )
     record(actor, "meeting.moved", "meeting", meeting.id, before=before, after=after | {"reason": short_notice.strip()})
 
 

@@ -81,7 +81,7 @@ class HandsForm(FlaskForm):
         return bool(super().validate(extra_validators))
 
 
-def hands_form(voices: Sequence[Voice], *, phones: bool) -> HandsForm:
+def hands_form(voices: Sequence[Voice], *, phones: bool, **given: Any) -> HandsForm:
     """Build the form for a show of hands, with one field for each voter in the room who can raise a hand.
 
     If people vote on ``phones``, "No vote" is preselected, and only those who raise a hand instead are marked.
@@ -99,7 +99,7 @@ def hands_form(voices: Sequence[Voice], *, phones: bool) -> HandsForm:
         if voice.can_raise
     }
     # WTForms takes its fields from the class, so a class is made for this list of voters.
-    form: HandsForm = type("HandsInRoomForm", (HandsForm,), fields)()
+    form: HandsForm = type("HandsInRoomForm", (HandsForm,), fields)(**given)
     return form
 
 
@@ -111,3 +111,10 @@ class NumbersForm(FlaskForm):
     @property
     def numbers(self) -> Numbers:
         return Numbers(self.yes.data or 0, self.no.data or 0, self.abstain.data or 0)
+
+
+class SlipForm(FlaskForm):
+    """What goes with a corrected count. ``seen``: how many corrections the page knew of."""
+
+    reason = StringField(_l("What went wrong"), validators=[Required(), Length(max=LONGEST_NOTE)])
+    seen = HiddenField()

@@ -12,8 +12,9 @@ from govern.voting.elections.queries.particulars import describe_elections
 from govern.voting.votes import signals
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.documents import documents_by_motion
-from govern.voting.votes.queries.manner import list_manners
-from govern.voting.votes.rules.lifecycle import VoteKind
+from govern.voting.votes.queries.manner import list_manners, list_without_paper
+from govern.voting.votes.queries.votes import get_motion
+from govern.voting.votes.rules.lifecycle import Room, VoteKind
 
 
 def list_particulars(meeting: Meeting, votes: Sequence[Vote]) -> dict[str, dict[str, Any]]:
@@ -26,6 +27,8 @@ def list_particulars(meeting: Meeting, votes: Sequence[Vote]) -> dict[str, dict[
         amending = amendments.proposed_at(in_room)
     elections = describe_elections([vote.id for vote in votes if vote.kind is VoteKind.OPTIONS])
     documents = documents_by_motion([vote.motion_id for vote in votes])
+
+    without_paper = list_without_paper([vote.id for vote in votes if vote.room is Room.PAPER])
 
     particulars = {}
     for vote in votes:
@@ -40,4 +43,8 @@ def list_particulars(meeting: Meeting, votes: Sequence[Vote]) -> dict[str, dict[
             particulars[str(vote.id)] |= {"from_floor": False, "proposed_on": day_here(amending[vote.id]).isoformat()}
         if documents[vote.motion_id]:
             particulars[str(vote.id)]["documents"] = documents[vote.motion_id]
+        if mover := get_motion(vote.motion_id).mover:
+            particulars[str(vote.id)]["mover"] = mover
+        if vote.id in without_paper:
+            particulars[str(vote.id)]["without_paper"] = without_paper[vote.id]
     return particulars

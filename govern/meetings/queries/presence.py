@@ -15,7 +15,7 @@ from govern.meetings.queries.attendance import list_lines, vote_of
 from govern.meetings.queries.bylaws import ORDINARY, list_rules, most_proxies
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.votes import find_open_vote
-from govern.meetings.rules.lifecycle import CAME, Answer, is_running
+from govern.meetings.rules.lifecycle import CAME, Answer, Presence, is_running
 from govern.meetings.rules.presence import MeetingProxy, Quorum, count_quorums, list_voters, voter_key
 from govern.meetings.rules.roll_calls import Electorate
 from govern.people.bodies.rules import BodyKind
@@ -57,6 +57,7 @@ PEOPLE_HERE = (
         Attendance.seat_id,
         Attendance.user_id,
         _is_in_room().label("is_listening"),
+        (Attendance.presence == Presence.ONLINE).label("is_online"),
     )
     .join(AgendaItem, AgendaItem.id == ItemVote.item_id)
     .join(Attendance, Attendance.meeting_id == AgendaItem.meeting_id)

@@ -9,12 +9,17 @@ from sqlalchemy import or_, select
 
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.texts import fold
 from govern.meetings.models import Attendance, Meeting, RollCall
+from govern.meetings.queries.attendance import vote_of
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.presence import count_present, list_proxies
 from govern.meetings.rules.lifecycle import CAME, is_running
 from govern.meetings.rules.presence import MeetingProxy, Quorum
 from govern.meetings.rules.roll_calls import OPENING, end_of_minute, read_electorate, was_there
+from govern.people.bodies.models import Seat
+from govern.people.bodies.rules import BodyKind
+from govern.people.members.models import Member
 from govern.voting.votes.models import Proxy
 
 
@@ -88,3 +93,15 @@ def count_everybody(
     # A proxy may have been handed in later on.
     electorate = replace(read_electorate(roll_call.electorate), proxies=list_proxies(meeting, day_of_meeting(meeting)))
     return count_present(meeting, electorate, [line for line in lines if line.presence in CAME])
+
+
+def name_unlisted(meeting: Meeting, voters: set[int], lines: Sequence[Attendance]) -> list[str]:
+    """Name those of these members or seats that have nobody on the attendance list, and so were absent too."""
+    keys = voters - {vote_of(meeting.body_kind, line) for line in lines}
+    if not keys:
+        return []
+    if meeting.body_kind is BodyKind.ASSEMBLY:
+        names = select(Member.name).where(Member.id.in_(keys))
+    else:
+        names = select(Seat.label).where(Seat.id.in_(keys))
+    return sorted(db.session.scalars(names), key=fold)

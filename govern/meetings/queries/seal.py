@@ -19,10 +19,11 @@ from govern.meetings.queries.minutes import Minutes, list_corrections
 from govern.meetings.queries.objections import objections_of
 from govern.meetings.queries.particulars import list_particulars
 from govern.meetings.queries.presence import count_came
-from govern.meetings.queries.roll_calls import count_everybody, count_roll_call, list_roll_calls, time_of
+from govern.meetings.queries.roll_calls import count_everybody, count_roll_call, list_roll_calls, name_unlisted, time_of
 from govern.meetings.rules import seal
 from govern.meetings.rules.lifecycle import MinutesState, Outcome
-from govern.meetings.rules.roll_calls import end_of_minute
+from govern.meetings.rules.presence import list_voters
+from govern.meetings.rules.roll_calls import end_of_minute, read_electorate
 from govern.services.audit.queries.payloads import compare_with_entries
 from govern.services.cluster.queries import get_cluster
 from govern.voting.bylaws.rules.calls import NO_QUORUM
@@ -91,6 +92,10 @@ def facts_of(minutes: Minutes) -> dict[str, Any]:
     if meeting.short_notice and not meeting.short_notice.rstrip(CLOSING_MARKS).endswith(SENTENCE_ENDS):
         # Another sentence follows the reason. Minutes that were sealed without this key keep their words.
         facts["stop_after_short_notice"] = True
+    # Quorum and proxies are not repeated under each vote. Minutes sealed without this key keep their words.
+    facts["said_once"] = True
+    if meeting.moves and meeting.moves == meeting.same_day_moves:
+        facts["kept_its_day"] = True
     # Nobody counted a meeting that was recorded afterwards.
     if not meeting.recorded:
         facts |= _count_attendance(meeting, minutes.attendance)
@@ -104,9 +109,11 @@ def _count_attendance(meeting: Meeting, attendance: Sequence[Attendance]) -> dic
     roll_calls = list_roll_calls(meeting.id)
     if roll_calls:
         overall, proxies = count_everybody(meeting, roll_calls[-1], attendance)
+        voters = set(read_electorate(roll_calls[-1].electorate).voters)
     else:
         count = count_came(meeting, attendance)
         overall, proxies = list(count.quorums), list(count.proxies)
+        voters = set(list_voters(count.roll))
 
     moments: list[dict[str, Any]] = []
     for roll_call in roll_calls:
@@ -119,6 +126,9 @@ def _count_attendance(meeting: Meeting, attendance: Sequence[Attendance]) -> dic
     represented = [[proxy.member_id, proxy.member, proxy.holder] for proxy in proxies if proxy.in_use]
     # Late is whoever the first count missed. Minutes that were sealed without this key keep their words.
     facts: dict[str, Any] = {"quorum": [], "represented": represented, "roll_calls": moments, "late_after": None}
+    voters -= {proxy.member_id for proxy in proxies if proxy.in_use}
+    if unlisted := name_unlisted(meeting, voters, attendance):
+        facts["unlisted"] = unlisted
     if moments:
         facts["late_after"] = end_of_minute(datetime.fromisoformat(moments[0]["at"])).isoformat()
     else:
@@ -168,12 +178,13 @@ def parts_of(minutes: Minutes) -> seal.Parts:
     facts = facts_of(minutes)
     salt = facts.pop("salt")
     represented = facts.pop("represented")
+    unlisted = {"unlisted": facts.pop("unlisted")} if "unlisted" in facts else {}
     # Every extract shows the head, so what is known of a vote goes with its own item.
     particulars = facts.pop("votes", {})
     duties = {row.duty.value: row.name for row in minutes.attendance if row.duty}
     parts = {
         seal.HEAD: _head(meeting) | _plain(meeting, IN_NOTICE) | facts | {"duties": duties},
-        "attendance": {"people": [_person(row) for row in minutes.attendance], "represented": represented},
+        "attendance": {"people": [_person(row) for row in minutes.attendance], "represented": represented, **unlisted},
         "corrections": {"asked": _corrections(minutes)},
     }
     for line in minutes.lines:
@@ -213,6 +224,11 @@ def _vote(meeting: Meeting, line: VoteLine) -> dict[str, object]:
         sealed["outcome"] = decision.outcome
         sealed["result"] = decision.result
         sealed["result_hash"] = decision.result_hash
+        if corrections := decision.count_corrections:
+            # Without the hands by name, because an extract goes to outsiders.
+            sealed["count_corrections"] = [
+                {"on": made["on"], "reason": made["reason"], "result": made["result"]} for made in corrections
+            ]
         if result := loads(decision.result):
             sealed["winners"] = list(winners_of(result))
     return sealed

@@ -8,6 +8,7 @@ from govern.meetings.routes import (
     calling,
     competition,
     corrections,
+    counts,
     decided,
     floor,
     meetings,

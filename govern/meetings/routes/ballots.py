@@ -16,7 +16,7 @@ from govern.meetings.queries.votes import find_link
 from govern.meetings.rules.access import may_act_from_floor, may_manage_meetings
 from govern.meetings.rules.competition import names_no_subject, sensitive_words
 from govern.meetings.rules.lifecycle import MinutesState, is_running
-from govern.meetings.rules.voting import may_count_again
+from govern.meetings.rules.voting import may_correct_count, may_count_again
 from govern.voting.bylaws.rules.calls import NO_QUORUM
 from govern.voting.elections.routes.labels import remarks
 from govern.voting.votes import signals
@@ -56,6 +56,14 @@ class Ballot:
     remarks: Sequence[str] = ()
 
     @property
+    def further_quorums(self) -> str:
+        """The quorums of a vote in the room that the number of those present does not give: by weight or college."""
+        decision = self.line.detail.decision
+        quorums = decision.shown_result["quorum"] if decision else []
+        further = [quorum for quorum in quorums if quorum["count"] != "heads" or quorum.get("within")]
+        return turnout_in_words({"quorum": further}, in_room=True)
+
+    @property
     def declared(self) -> bool:
         return self.line.detail.decision is not None
 
@@ -86,7 +94,7 @@ def ballot_in_words(line: VoteLine) -> Ballot:
         tag = vote_words.tag_of(vote.vote, None)
         return Ballot(line=line, tag=tag, headline=_describe_undeclared(vote), text=text, options=options)
 
-    stored = loads(decision.result)
+    stored = decision.shown_result
     had_quorum = decision.outcome != NO_QUORUM
     options = []
     if had_quorum:
@@ -189,6 +197,7 @@ class NextStep(NamedTuple):
     amendments: Sequence[tuple[WaitingAmendment, str]] = ()
     amend_href: str = ""
     amend_form_href: str = ""
+    correct_href: str = ""
 
 
 def steps_of(meeting: Meeting, lines: Iterable[ItemLine], *, in_room: bool) -> dict[int, list[NextStep]]:
@@ -212,6 +221,9 @@ def steps_of(meeting: Meeting, lines: Iterable[ItemLine], *, in_room: bool) -> d
             step = NextStep(ballot_of(vote))
             if in_room:
                 step = _add_button(step, _button_text(meeting, line, vote, running=running))
+            if in_room and may_correct_count(meeting, vote.vote):
+                href = url_for("meetings.correct_count", agenda_item_id=line.item.id, vote=vote.vote.id)
+                step = step._replace(correct_href=href)
             is_prepared_motion = vote.detail.state is VoteState.PREPARED and vote.vote.kind is VoteKind.MOTION
             if amending and is_prepared_motion and vote.vote.motion_id in amendable:
                 step = _add_amendments(step, amending, waiting)

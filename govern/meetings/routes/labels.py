@@ -194,7 +194,7 @@ def approve_label(window: Window) -> str:
 
 
 def by_presence(
-    meeting: Meeting, lines: Sequence[Attendance], represented: Collection[int] = ()
+    meeting: Meeting, lines: Sequence[Attendance], represented: Collection[int] = (), unlisted: Iterable[str] = ()
 ) -> list[tuple[str, list[Attendance]]]:
     """Group the attendance list under headings for the minutes: those present first, guests last, none empty."""
     # The minutes list a member that was represented by proxy as such, and do not call its people absent.
@@ -209,6 +209,9 @@ def by_presence(
     groups = []
     for presence in (Presence.PRESENT, Presence.ONLINE, Presence.EXCUSED, Presence.ABSENT, Presence.INVITED):
         people = [line for line in lines if line.presence is presence and line not in guests]
+        if presence is Presence.ABSENT:
+            # Voters with nobody on the list. These lines are only shown, never stored.
+            people += [Attendance(name=name, organisation="") for name in unlisted]
         if people:
             groups.append((str(PRESENCES[presence]), people))
     if guests:

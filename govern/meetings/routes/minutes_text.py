@@ -14,7 +14,7 @@ from govern.meetings.routes import labels
 from govern.meetings.routes.ballots import Ballot, first_sentence
 from govern.meetings.routes.procedure import describe_procedure, describe_quorums, describe_seats
 from govern.meetings.rules.approval import find_chair
-from govern.meetings.rules.lifecycle import Duty, Outcome, is_running
+from govern.meetings.rules.lifecycle import Duty, MeetingState, Outcome, is_running
 from govern.meetings.rules.roll_calls import OLD_SETTLING_IN
 from govern.services.cluster.queries import day_here
 from govern.voting.votes.rules.lifecycle import VoteState
@@ -30,6 +30,7 @@ def describe_minutes(found: Minutes, describe_vote: Callable[[VoteLine], Ballot]
     # The keys of the members for whom somebody held a proxy.
     represented = {key for key, *_names in facts["represented"]}
     closed = {line.item.id for line in found.lines if line.closed}
+    unlisted = facts.get("unlisted", ()) if meeting.state is MeetingState.HELD else ()
     notice_given = None
     if meeting.called_at:
         notice_given = (day_of_meeting(meeting) - day_here(meeting.called_at)).days
@@ -47,10 +48,11 @@ def describe_minutes(found: Minutes, describe_vote: Callable[[VoteLine], Ballot]
         "annulled_for": {int(key): vote["annulled_for"] for key, vote in facts.get("votes", {}).items()},
         "writer": facts.get("writer") or next((row.name for row in found.attendance if row.duty is Duty.MINUTES), ""),
         "notice_given": notice_given,
+        "said_proxies": [(member, holder) for _key, member, holder in facts["represented"] if facts.get("said_once")],
         "first_sentence": first_sentence,
         "minutes": found,
         "ballots": ballots,
-        "groups": labels.by_presence(meeting, found.attendance, represented),
+        "groups": labels.by_presence(meeting, found.attendance, represented, unlisted),
         "moves": labels.moves(found, _late_after(meeting, facts)),
         "presided": find_chair(found.attendance),
         "altered": is_altered(found),

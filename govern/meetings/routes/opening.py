@@ -10,7 +10,8 @@ from govern.kernel import clock
 from govern.kernel.canonical import digest
 from govern.meetings.actions import voting
 from govern.meetings.forms.voting import MotionForm, OpeningForm
-from govern.meetings.models import AgendaItem
+from govern.meetings.models import AgendaItem, Attendance
+from govern.meetings.queries.attendance import list_with_movements, vote_of
 from govern.meetings.queries.bylaws import rules_of
 from govern.meetings.queries.floor import list_secrecy_demands
 from govern.meetings.queries.item_lines import ItemLine, VoteLine
@@ -18,7 +19,7 @@ from govern.meetings.queries.votes import find_undecided
 from govern.meetings.routes.floor_block import describe_floor
 from govern.meetings.routes.vote_block import form_prefix, show_block
 from govern.meetings.rules.competition import blocking_sentences, sensitive_words
-from govern.meetings.rules.lifecycle import is_running
+from govern.meetings.rules.lifecycle import Presence, is_running
 from govern.meetings.rules.voting import find_named_purpose, propose_wording
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.queries.profiles import find_profile_for, get_profile
@@ -26,7 +27,7 @@ from govern.voting.secret_ballots.queries.boxes import key_ring_of
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.recusals import get_recusals, list_entered_recusals
 from govern.voting.votes.queries.votes import get_vote, terms_of_vote
-from govern.voting.votes.rules.lifecycle import Room
+from govern.voting.votes.rules.lifecycle import Room, VoteKind
 from govern.voting.votes.rules.recusals import ProposedRecusal
 from govern.web.access import actor
 from govern.web.forms import text_value
@@ -52,6 +53,10 @@ def show_opening(line: ItemLine, chosen: VoteLine | None, tried: OpeningForm | N
     ring = None
     if terms_of_vote(chosen.detail).secrecy == "secret":
         ring = key_ring_of(chosen.detail)
+    online = []
+    if chosen.vote.kind is VoteKind.OPTIONS:
+        attending = list_with_movements(line.item.meeting_id, Attendance.presence == Presence.ONLINE)
+        online = [person.name for person in attending if person.here and vote_of(line.item.body_kind, person)]
     floor = describe_floor(line.item, chosen)
     form.demands_seen.data = str(len(floor.demands))
     form.words_seen.data = digest(chosen.detail.title_and_text)
@@ -64,6 +69,7 @@ def show_opening(line: ItemLine, chosen: VoteLine | None, tried: OpeningForm | N
         ring=ring,
         options=chosen.options,
         floor=floor,
+        online=online,
     )
 
 

@@ -74,6 +74,8 @@ def _describe_figures(quorums: list[list[Any]]) -> str:
 def describe_procedure(particulars: Mapping[str, Any]) -> str:
     """Say where the words of a vote came from, how people voted, and how many were there."""
     sentences = []
+    if "mover" in particulars:
+        sentences.append(_("Proposed by %(name)s.", name=particulars["mover"].removesuffix(".")))
     if "proposed_on" in particulars:
         day = formats.current().day(date.fromisoformat(particulars["proposed_on"]))
         sentences.append(_("This amendment was proposed on %(day)s, and was not part of the notice.", day=day))
@@ -106,6 +108,15 @@ def describe_procedure(particulars: Mapping[str, Any]) -> str:
     if particulars["way"] != "online":
         figures = {"here": particulars["present"], "all": particulars["voters"]}
         sentences.append(_("Present or represented at this vote: %(here)s of %(all)s with a vote.", **figures))
+    if online := particulars.get("without_paper"):
+        in_room = particulars["present"] - len(online)
+        sentences.append(
+            _(
+                "Of these, in the room: %(here)s. Online, and so without a ballot paper: %(names)s.",
+                here=in_room,
+                names="; ".join(online),
+            )
+        )
     return " ".join(sentences)
 
 

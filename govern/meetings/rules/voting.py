@@ -8,7 +8,7 @@ from typing import Protocol
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.rules.competition import GuardedItem, blocking_words, names_no_subject
-from govern.meetings.rules.lifecycle import MeetingTimes, is_running
+from govern.meetings.rules.lifecycle import MeetingTimes, MinutesState, is_running
 from govern.voting.votes.rules.lifecycle import Room
 
 SUB_ITEM = re.compile(r"^\d{1,2}\.\d{1,2}[.)]?\s+(\S.*)$", re.MULTILINE)
@@ -26,6 +26,7 @@ class CountedVote(Protocol):
 
     id: int
     room: Room | None
+    secret: bool
     amends_id: int | None
     opens_at: datetime | None
     declared_at: datetime | None
@@ -63,6 +64,13 @@ def may_count_again(vote: CountedVote, others: Sequence[CountedVote]) -> bool:
         return any(other.id == vote.amends_id and other.opens_at is None for other in others)
     # Not once the meeting has moved on to the next vote.
     return not any(other.opens_at is not None and other.opens_at > vote.declared_at for other in others)
+
+
+def may_correct_count(meeting: MeetingTimes, vote: CountedVote) -> bool:
+    """Return whether a slip in what was typed of a declared result may still be corrected."""
+    stands = vote.declared_at is not None and vote.annulled_at is None
+    # Sealed ballots all came from phones.
+    return stands and vote.room is not None and not vote.secret and meeting.minutes_state is not MinutesState.APPROVED
 
 
 def propose_wording(title: str, purpose: str, decided: int) -> tuple[str, str]:

@@ -114,15 +114,16 @@ def export_register_entries(decision: Decision) -> dict[str, object]:
     """Return what became of the decision since, as a bundle holds it: its annulment and the register's entries."""
     acts = [_export_act(line) for line in acts_of(decision.id)]
     annulment = find_annulment(decision.id)
+    corrections = {"count_corrections": decision.count_corrections} if decision.corrected_counts else {}
     if annulment is None:
-        return {"annulment": None, "acts": acts}
+        return {"annulment": None, "acts": acts, **corrections}
     exported_annulment = {
         "annulled_at": annulment.annulled_at,
         "annulled_by": annulment.annulled_by,
         "reason": annulment.reason,
         "effects": annulment.effects.splitlines(),
     }
-    return {"annulment": exported_annulment, "acts": acts}
+    return {"annulment": exported_annulment, "acts": acts, **corrections}
 
 
 def _export_act(line: ActLine) -> dict[str, object]:

@@ -19,7 +19,7 @@ from govern.overview.routes.decision_rows import OUTCOMES
 from govern.overview.rules.access import may_read_dossier
 from govern.reviews.queries.reviews import reviews_of
 from govern.services.audit.queries.checkpoints import list_cosignatures, prove_witnessed
-from govern.services.cluster.queries import day_at_the_time, day_here
+from govern.services.cluster.queries import day_at_the_time, day_here, translated_for
 from govern.services.documents.actions.fixing import fix_documents
 from govern.services.documents.handlers.rendering import as_issued, draft_block, draft_wording
 from govern.services.documents.queries.issued import get_issued
@@ -34,6 +34,7 @@ from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.decisions import get_decision
 from govern.voting.votes.queries.votes import find_certificate, get_vote_detail
 from govern.voting.votes.routes.certificates import describe_certificate, tell_annulment
+from govern.voting.votes.routes.figures import describe_corrections
 from govern.voting.votes.rules.decisions import CERTIFICATE_DOCUMENT
 from govern.web.access import actor, allow
 
@@ -85,10 +86,20 @@ def get_copy(decision_id: int, *, hidden: bool = False) -> Copy:
     issued = get_issued(CERTIFICATE_DOCUMENT, decision_id)
     if hidden:
         issued = with_parts(issued, {**issued.wording.parts, WORDS: ""})
-    additions = _declined_seats(decision_id) + tell_annulment(decision_id, with_reason=not hidden)
+    additions = _corrected_counts(decision_id, with_reason=not hidden)
+    additions += _declined_seats(decision_id) + tell_annulment(decision_id, with_reason=not hidden)
     additions += _witnesses(decision_id)
     proofs = [EmbeddedFile(name, content) for name, content in prove_witnessed(decision_id).items()]
     return Copy(issued, additions, proofs, incomplete=hidden)
+
+
+def _corrected_counts(decision_id: int, *, with_reason: bool) -> list[Addition]:
+    additions = []
+    with translated_for():
+        for on, sentence, reason in describe_corrections(get_decision(decision_id)):
+            text = f"{sentence!s} {_('Reason')!s}: {reason}" if with_reason else sentence
+            additions.append(Addition(on, text, corrects=True))
+    return additions
 
 
 def _list_candidates(decision: Decision) -> list[Candidate]:

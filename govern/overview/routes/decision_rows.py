@@ -11,6 +11,7 @@ from flask_babel import lazy_gettext as lazy
 from govern.overview.rules.decision_state import DecisionState
 from govern.reviews.rules.effects import Effect
 from govern.voting.votes.routes import labels as votes
+from govern.voting.votes.routes.figures import describe_corrections
 from govern.voting.votes.rules.decisions import NOT_COUNTED
 from govern.web import formats
 
@@ -96,6 +97,7 @@ def _closed_row(decision: Any, body: str) -> DecisionRow:
 
 def decision_row(decision: Any, body: str, state: DecisionState, effect: Effect) -> DecisionRow:
     outcome = OUTCOMES[decision.outcome]
+    corrections = [str(correction.sentence) for correction in describe_corrections(decision)]
     in_force = effect_tag(state, effect)
     decided_on = formats.current().day(decision.decided_at)
     sub = _("%(outcome)s %(day)s, %(body)s", outcome=str(outcome.word), day=decided_on, body=body)
@@ -115,5 +117,5 @@ def decision_row(decision: Any, body: str, state: DecisionState, effect: Effect)
         effect=in_force.word,
         decided_at=decision.decided_at,
         sub=sub,
-        note=" · ".join(filter(None, [note_of(decision), decision.title_note])),
+        note=" · ".join(filter(None, [note_of(decision), decision.title_note, *corrections])),
     )

@@ -39,7 +39,7 @@ from govern.voting.votes.routes.labels import VOTED, why_no_vote
 from govern.voting.votes.routes.results import glance_at, own_vote
 from govern.voting.votes.rules.access import is_closed_to, may_read_why_no_vote
 from govern.voting.votes.rules.decisions import may_manage_register
-from govern.voting.votes.rules.lifecycle import VoteKind
+from govern.voting.votes.rules.lifecycle import Choice, VoteKind
 from govern.voting.votes.rules.results import steps_of
 from govern.voting.votes.signals import before_vote
 from govern.web.access import actor, allow
@@ -99,7 +99,7 @@ def decision(decision: DeclaredVote) -> Response:
     own_entry = dossier.papers.own
     mine = None
     if own_entry is not None:
-        mine = own_vote(own_entry.elector, own_entry.choice, own_entry.ballot)
+        mine = own_vote(own_entry.elector, corrected_answer(decision.detail, own_entry), own_entry.ballot)
         # The reader's own line comes first.
         values["roll"].sort(key=lambda row: row.elector != own_entry.elector)
 
@@ -216,7 +216,7 @@ def _page_values(dossier: Dossier, reader: Actor) -> dict[str, Any]:
     else:
         values["rule"] = detail.rule.sentences(voters)
         values["contest"] = None
-        values |= glance_at(detail.rule, result)._asdict()
+        values |= glance_at(detail.rule, dossier.decision.shown_result)._asdict()
 
     # Optional packages, such as the discussion, add what happened before the vote.
     sections = list(before_vote.all().values())
@@ -261,6 +261,15 @@ def _register_entries(lines: Sequence[ActLine], number: str) -> list[dict[str, A
     return entries
 
 
+def corrected_answer(detail: VoteDetail, entry: RollEntry) -> Choice | None:
+    """Return an elector's answer to a motion, after any correction of the hands."""
+    corrections = decision_of(detail).count_corrections
+    answer = entry.choice
+    if corrections and not detail.vote.unnamed:
+        answer = corrections[-1]["entered"].get(entry.elector.code, answer)
+    return Choice(answer) if answer else None
+
+
 def _roll_row(entry: RollEntry, detail: VoteDetail, question: dict[str, Any], reader: Actor) -> RollRow:
     """Word what an elector did. Of a secret ballot the roll says only that it was cast."""
     elector = entry.elector
@@ -277,7 +286,9 @@ def _roll_row(entry: RollEntry, detail: VoteDetail, question: dict[str, Any], re
         return RollRow(elector, "", _("Not recorded by name"))
     if entry.content is not None:
         return RollRow(elector, "", contest_words.content_in_one_line(entry.content, labels_of(question)))
-    if not entry.choice:
-        return did_not_vote
-    tone, word, _icon = VOTED[entry.choice]
-    return RollRow(elector, tone, str(word))
+    answer = corrected_answer(detail, entry)
+    row = did_not_vote
+    if answer:
+        tone, word, _icon = VOTED[answer]
+        row = RollRow(elector, tone, str(word))
+    return row if answer == entry.choice else row._replace(note=_("Corrected"))

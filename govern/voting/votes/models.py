@@ -1,6 +1,8 @@
 """Motions, votes with their frozen rule and roll, ballots, decisions."""
 
 from datetime import date, datetime
+from json import loads
+from typing import Any
 
 from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, UniqueConstraint, false, text, true
 from sqlalchemy.ext.hybrid import hybrid_property
@@ -13,6 +15,7 @@ from govern.people.bodies.models import Body
 from govern.services.audit.models import certified
 from govern.voting.bylaws.models import PaperVote
 from govern.voting.bylaws.rules.roll import ElectorKind
+from govern.voting.votes.rules.count_corrections import CountCorrection
 from govern.voting.votes.rules.decisions import ActKind
 from govern.voting.votes.rules.lifecycle import BY_NUMBERS, Choice, Room, VoteKind
 from govern.voting.votes.rules.minuted import StatedResult, read_stated_result
@@ -345,8 +348,21 @@ class Decision(CorrectableTitle, Model):
     decided_at: Mapped[datetime] = mapped_column(Instant, index=True)
     declared_at: Mapped[datetime] = mapped_column(Instant)
     declared_by: Mapped[str] = mapped_column(default="")
+    # JSON: the ``count_corrections``. They are only ever added to.
+    corrected_counts: Mapped[str | None]
 
     acts: Mapped[list["RegisterAct"]] = relationship(foreign_keys="RegisterAct.decision_id", viewonly=True)
+
+    @property
+    def count_corrections(self) -> list[CountCorrection]:
+        return list(loads(self.corrected_counts or "[]"))
+
+    @property
+    def shown_result(self) -> dict[str, Any]:
+        """The figures as last corrected. Whatever is hashed, signed or recounted takes ``result``."""
+        if corrections := self.count_corrections:
+            return corrections[-1]["result"]
+        return dict(loads(self.result))
 
     @hybrid_property
     def numbered(self) -> bool:
@@ -542,6 +558,8 @@ class InRoom(Model):
     block: Mapped[int]
     # Only where hands or papers were counted without names, so that no ballot says whose proxy was used.
     proxy_id: Mapped[int | None]
+    # It attended a paper ballot online, so it counts as present and could not vote.
+    without_paper: Mapped[bool] = mapped_column(default=False, server_default=false())
 
 
 @certified()

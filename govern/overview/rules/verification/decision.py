@@ -28,6 +28,7 @@ from govern.overview.rules.verification.report import Report
 from govern.overview.rules.verification.reviews import review_faults
 from govern.overview.rules.verification.room import closing_of, is_unnamed, room_faults
 from govern.overview.rules.verification.secret_ballots import answer_faults, secret_faults
+from govern.voting.votes.rules.count_corrections import CORRECTED
 from govern.voting.votes.rules.results import correction, count_of, recountable
 
 Recount = Callable[[int], Mapping[str, Any]]
@@ -50,8 +51,10 @@ def check_decision(report: Report, files: Files, folder: str, *, step: str = "")
     if step:
         name = f"Vote {decision['vote']} on an amendment"
         report.need(decision["number"] == step, f"{folder}decision.json: it is not the vote that the log names.")
-    declared = dict(entries_about(logged, "decision", decision["id"])).get("decision.declared", {})
-    for key in declared.get("amendments", ()):
+    entries = dict(entries_about(logged, "decision", decision["id"]))
+    if CORRECTED in entries:
+        report.notes.append(f"{name}: a slip in its count was corrected later. See {folder}register.json.")
+    for key in entries.get("decision.declared", {}).get("amendments", ()):
         if report.need(f"{folder}{key}/decision.json" in files, f"{folder}{key}: its count is missing."):
             check_decision(report, files, f"{folder}{key}/", step=key)
 

@@ -3,7 +3,12 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-REGISTER_ACTIONS = tuple(f"decision.{what}" for what in ("annulled", "superseded", "rescinded", "stayed", "act_ended"))
+from govern.kernel.canonical import digest
+from govern.voting.votes.rules.count_corrections import CORRECTED
+
+REGISTER_ACTIONS = tuple(
+    f"decision.{what}" for what in ("annulled", "superseded", "rescinded", "stayed", "act_ended", "count_corrected")
+)
 """What the log calls the acts that the register tells."""
 ActionAndValues = tuple[str, Mapping[str, Any]]
 """An entry of the log: its action, and the values after it."""
@@ -14,6 +19,9 @@ def register_faults(register: Any, number: str, entries: Sequence[ActionAndValue
     logged_annulment = dict(entries).get("decision.annulled")
     if _reason_of(logged_annulment) != _reason_of(register["annulment"]):
         yield "the annulment is not the one in the log."
+    logged_hashes = [after["hash"] for action, after in entries if action == CORRECTED]
+    if logged_hashes != [digest(correction) for correction in register.get("count_corrections", ())]:
+        yield "the corrections of the count are not those in the log."
     # The register also lists what this decision did to others; that is logged with them.
     registered = [_as_log_entry(act) for act in register["acts"] if act["decision"] == number]
     logged = [(action, after) for action, after in entries if "act" in after]

@@ -133,6 +133,7 @@ ACTIONS = {
     "decision.act_ended": _("Note on a decision no longer applies"),
     "decision.annulled": _("Decision annulled"),
     "decision.certified": _("Decision certificate created"),
+    "decision.count_corrected": _("Count corrected"),
     "decision.declared": _("Decision declared"),
     "decision.ended": _("Note on a decision no longer applies"),
     "decision.recorded": _("Decision in the minutes confirmed"),

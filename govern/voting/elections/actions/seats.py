@@ -1,6 +1,7 @@
 """Giving seats to those who were elected, and taking them back."""
 
 from contextlib import suppress
+from dataclasses import replace
 from datetime import date
 
 from govern.extensions import db
@@ -111,6 +112,9 @@ def decline_seat(actor: Actor, decision: Decision, label: str, *, move_up: bool)
         _drop_seating(option)
         option.declined_at = clock.now()
     if move_up:
+        if corrections := decision.count_corrections:
+            # The winners are the same, but who comes next may not be.
+            detail = replace(detail, corrected=corrections[-1]["entered"])
         option.successor = find_successor(vote, detail, label, elected)
     db.session.flush()
     record(actor, "elected.declined", "decision", decision.id, after={"name": label, "successor": option.successor})

@@ -53,6 +53,8 @@ class ContestDetail:
     particulars: Particulars = field(default_factory=dict)
     barred: Mapping[int, str] = field(default_factory=dict)
     conditions: Conditions = field(default_factory=dict)
+    # Totals that take the place of those that were typed in the room.
+    corrected: Mapping[str, Any] | None = None
 
     def with_conditions(self, terms: Terms) -> "ContestDetail":
         """Return the contest with the conditions it would open under: its by-law's, or those left by a ballot."""
@@ -80,7 +82,7 @@ class ContestDetail:
 
     def head(self, title: str = "") -> dict[str, object]:
         """Return everything in the vote's ballots file except the ballots themselves."""
-        counted = loads(self.contest.counted or "{}")
+        counted = self.corrected or loads(self.contest.counted or "{}")
         return ballots_file_head(self.frozen, title, loads(self.contest.tie_order), self.withdrawn, counted)
 
     @property

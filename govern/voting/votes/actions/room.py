@@ -23,7 +23,7 @@ from govern.voting.votes.models import Decision, Elector, HandCount, InRoom, Vot
 from govern.voting.votes.queries.counting import turnout_of, verdict_of
 from govern.voting.votes.queries.lists import is_sealed
 from govern.voting.votes.queries.roll import profile_for_opening
-from govern.voting.votes.queries.room import Voice, list_voices, waits_for_key
+from govern.voting.votes.queries.room import ONLINE, Voice, list_voices, waits_for_key
 from govern.voting.votes.queries.votes import get_vote_detail, lock_vote, terms_for_opening
 from govern.voting.votes.rules.casting import FIRST, PROXY
 from govern.voting.votes.rules.lifecycle import BY_NUMBERS, TICK, Choice, Room, VoteKind, VoteState, state_of
@@ -136,7 +136,15 @@ def _store_present(vote: Vote, voices: Sequence[Voice]) -> None:
         if voice.carrier and voice.can_raise and vote.room in BY_NUMBERS:
             proxy_id = voice.carrier.proxy_id
         elector = voice.elector
-        rows.append({"elector_id": elector.id, "vote_id": vote.id, "block": elector.block, "proxy_id": proxy_id})
+        rows.append(
+            {
+                "elector_id": elector.id,
+                "vote_id": vote.id,
+                "block": elector.block,
+                "proxy_id": proxy_id,
+                "without_paper": voice.trouble == ONLINE,
+            }
+        )
     if rows:
         db.session.execute(insert(InRoom), rows)
 

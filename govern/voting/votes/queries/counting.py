@@ -22,6 +22,7 @@ from govern.voting.votes.models import Ballot, Elector, HandCount, InRoom, Motio
 from govern.voting.votes.queries.ballots import ballots_of, check_has_closed, select_choices
 from govern.voting.votes.queries.kinds import Verdict
 from govern.voting.votes.rules.lifecycle import Choice, Room
+from govern.voting.votes.rules.room import Numbers
 from govern.voting.votes.rules.spreading import spread
 
 
@@ -95,11 +96,12 @@ def group_of(block: RollBlock, vote: str | None, number: int) -> Group:
     )
 
 
-def groups_of(vote: Vote) -> list[Group]:
+def groups_of(vote: Vote, numbers: Numbers | None = None) -> list[Group]:
     """Return the ballots of a closed motion in the form that the counting engine reads; RuleBrokenError before closing.
 
     The roll is stored in blocks of electors that are alike (in college and weight, say). Each group says how many of
-    one block gave one answer, so that even a million ballots are added up by the database.
+    one block gave one answer, so that even a million ballots are added up by the database. ``numbers`` take the place
+    of the hands that were counted without names.
     """
     check_has_closed(vote)
     if vote.secret:
@@ -130,7 +132,7 @@ def groups_of(vote: Vote) -> list[Group]:
     held_in_meeting = vote.room is not None
     if held_in_meeting:
         # Whoever was present counts for the quorum even without a ballot, so they are told from the absent.
-        return split_off_those_present(vote, groups, block_numbers)
+        return split_off_those_present(vote, groups, block_numbers, numbers)
     return groups
 
 
@@ -146,10 +148,10 @@ def count_file(vote: Vote) -> dict[str, object]:
     """
     check_has_closed(vote)
     title = db.session.scalars(select(Motion.title).where(Motion.id == vote.motion_id)).one()
-    return MotionFile(read_rule(vote.rule), tuple(_list_counted_electors(vote)), title).to_dict()
+    return MotionFile(read_rule(vote.rule), tuple(list_counted_electors(vote)), title).to_dict()
 
 
-def _list_counted_electors(vote: Vote) -> Iterable[CountedElector]:
+def list_counted_electors(vote: Vote) -> Iterable[CountedElector]:
     """Return the electors with a vote and their answers, for the file from which a motion can be recounted."""
     if vote.secret:
         # Another package stores secret ballots, and lists them without names.
@@ -177,7 +179,9 @@ def _as_counted_elector(elector: Elector, choice: Choice | None) -> CountedElect
     )
 
 
-def split_off_those_present(vote: Vote, groups: Sequence[Group], block_numbers: Sequence[int]) -> list[Group]:
+def split_off_those_present(
+    vote: Vote, groups: Sequence[Group], block_numbers: Sequence[int], numbers: Numbers | None = None
+) -> list[Group]:
     """Split each group without a ballot into those who were in the room, who count for the quorum, and the absent.
 
     ``block_numbers``: the block of the roll that each group comes from.
@@ -202,11 +206,11 @@ def split_off_those_present(vote: Vote, groups: Sequence[Group], block_numbers: 
             split_groups.append(group._replace(number=others))
     # Hands that were only counted left no ballots, so their totals are given to those present.
     if vote.room is Room.NUMBERS and (hands := db.session.get(HandCount, vote.id)):
-        return _spread_counted_hands(split_groups, hands)
+        return _spread_counted_hands(split_groups, numbers or hands)
     return split_groups
 
 
-def _spread_counted_hands(groups: Sequence[Group], hands: HandCount) -> list[Group]:
+def _spread_counted_hands(groups: Sequence[Group], hands: HandCount | Numbers) -> list[Group]:
     """Give the hands that were counted without names to those who were in the room and cast no ballot.
 
     Who gets which answer does not matter: hands are counted this way only under a rule that counts nothing but heads.

@@ -14,6 +14,7 @@ from govern.voting.votes.queries.counting import group_of
 from govern.voting.votes.queries.electors import TOOK_PART, has_frozen_conflicts, is_bound
 from govern.voting.votes.queries.exports import list_blocks
 from govern.voting.votes.queries.room import Voice, counts_in_room, find_carriers, has_attendee, list_voices
+from govern.voting.votes.rules.lifecycle import Room
 
 
 class RoomCount(NamedTuple):
@@ -46,7 +47,9 @@ def count_room(vote: Vote) -> RoomCount:
 
 def list_troubled(vote: Vote) -> list[Voice]:
     """Return those in the room who have not voted, and for whom no hand can be recorded."""
-    voices = list_voices(vote, among=_may_have_trouble(vote))
+    # On paper anybody may be online, or have a proxy who is. No phone waits for the server then.
+    among = None if vote.room is Room.PAPER else _may_have_trouble(vote)
+    voices = list_voices(vote, among=among)
     return [voice for voice in voices if voice.trouble and not voice.voted]
 
 

@@ -8,7 +8,7 @@ from sqlalchemy.orm import aliased
 
 from govern.extensions import db
 from govern.voting.bylaws.queries.profiles import terms_of
-from govern.voting.votes.models import Annulment, Ballot, Decision, InRoom, OptionBallot, RollBlock, Vote
+from govern.voting.votes.models import Annulment, Ballot, Decision, Elector, InRoom, OptionBallot, RollBlock, Vote
 from govern.voting.votes.rules.lifecycle import Room
 
 
@@ -57,6 +57,17 @@ def list_manners(vote_ids: Collection[int]) -> dict[int, Manner]:
             annulled_for=reason or "",
         )
     return manners
+
+
+def list_without_paper(vote_ids: Collection[int]) -> dict[int, list[str]]:
+    """Name, by vote, the electors that attended a paper ballot online."""
+    if not vote_ids:
+        return {}
+    statement = select(Elector).join(InRoom).where(InRoom.vote_id.in_(vote_ids), InRoom.without_paper)
+    names: dict[int, list[str]] = {}
+    for elector in db.session.scalars(statement.order_by(Elector.code)):
+        names.setdefault(elector.vote_id, []).append(elector.label)
+    return names
 
 
 def _has_own_ballots(table: Any) -> ColumnElement[bool]:

@@ -39,6 +39,9 @@ class Notes(NamedTuple):
             return self
         return self.without_grounds()
 
+    def without_proxies(self, named_already: Collection[tuple[str, str]]) -> "Notes":
+        return self._replace(proxies=tuple(proxy for proxy in self.proxies if proxy not in named_already))
+
     def without_grounds(self) -> "Notes":
         return self._replace(recused=tuple((name, "") for name, _why in self.recused))
 

@@ -18,9 +18,9 @@ from govern.people.interests.models import InterestConfirmation, InterestDuty
 from govern.people.interests.rules import is_due
 from govern.voting.bylaws.rules.roll import ElectorKind, explain_no_vote
 from govern.voting.votes import signals
-from govern.voting.votes.models import BallotMandate, Conflict, Elector, InRoom, Vote
+from govern.voting.votes.models import BallotMandate, Conflict, Elector, InRoom, Proxy, Vote
 from govern.voting.votes.queries.electors import TOOK_PART, has_frozen_conflicts, is_bound
-from govern.voting.votes.rules.lifecycle import VoteState, state_of
+from govern.voting.votes.rules.lifecycle import Room, VoteState, state_of
 
 
 class Carrier(NamedTuple):
@@ -28,6 +28,9 @@ class Carrier(NamedTuple):
 
     proxy_id: int
     holder: str
+
+
+ONLINE = _("Is taking part online.")
 
 
 class WaitingAmendment(NamedTuple):
@@ -138,6 +141,7 @@ def list_voices(vote: Vote, *, among: ColumnElement[bool] | None = None) -> list
     for row in sorted(counted, key=lambda row: not row.voted):
         votes_for.setdefault(user_for.get(_seat_or_member_id(row.Elector)), row.Elector)
 
+    with_paper = _list_within_reach(vote, carriers) if vote.room is Room.PAPER else None
     voices = []
     for row in counted:
         elector = row.Elector
@@ -146,7 +150,9 @@ def list_voices(vote: Vote, *, among: ColumnElement[bool] | None = None) -> list
         # ``trouble`` says why no hand may be recorded for the elector. Nobody has the key 0, which stands for a person
         # without an account. A new kind of trouble also belongs in ``headcount._may_have_trouble``.
         name, trouble = people.get(user_id or 0, _Person())
-        if row.mandate is not None:
+        if with_paper is not None and elector.id not in with_paper:
+            trouble = ONLINE
+        elif row.mandate is not None:
             trouble = _("Votes by a resolution of its governing body, on its own page.")
         elif user_id and votes_for[user_id] is not elector:
             trouble = _(
@@ -156,6 +162,16 @@ def list_voices(vote: Vote, *, among: ColumnElement[bool] | None = None) -> list
             )
         voices.append(Voice(elector=elector, voted=row.voted, person=name, trouble=trouble, carrier=carriers.get(key)))
     return voices
+
+
+def _list_within_reach(vote: Vote, carriers: Mapping[int, Carrier]) -> set[int]:
+    """Return the keys of the electors to whom, or to whose proxy, a ballot paper can be handed."""
+    here = signals.people_here.get().c
+    in_person = select(here.user_id).where(here.vote_id == vote.id, ~here.is_online)
+    proxy_ids = [carrier.proxy_id for carrier in carriers.values()]
+    represented = select(Proxy.member_id).where(Proxy.id.in_(proxy_ids), Proxy.holder_id.in_(in_person))
+    is_within_reach = or_(has_attendee(vote, ~here.is_online), Elector.member_id.in_(represented))
+    return set(db.session.scalars(select(Elector.id).where(Elector.vote_id == vote.id, is_within_reach)))
 
 
 def list_without_ballot(vote: Vote, voices: Sequence[Voice]) -> list[tuple[str, str]]:

@@ -54,7 +54,7 @@ def describe_certificate(detail: VoteDetail, decision: Decision, certificate: Ce
         "document": document,
         "headline": headline,
         "tallies": figures,
-        "turnout": turnout_in_words(stored),
+        "turnout": turnout_in_words(stored, in_room=detail.vote.room is not None),
         "subjects": detail.beside(list_subject_lines(detail.motion.id)),
         "documents": list_documents(detail.motion.id),
         "currency": get_cluster().currency,
@@ -105,8 +105,9 @@ def certificate(vote: VoteDetail) -> Response:
     if kind_pages is not None:
         values |= kind_pages.certified(values["document"])
         values["part"] = kind_pages.certificate
-    # After an annulment or a declined seat the PDF is a new file that says so, which no seal covers.
-    has_whole_file = not values["hidden"] and not values["annulment"] and not values.get("declined")
+    # After an annulment, a declined seat or a corrected count the PDF is a new file that says so, which no seal covers.
+    is_corrected = values["annulment"] or values.get("declined") or decision.corrected_counts
+    has_whole_file = not values["hidden"] and not is_corrected
     return page(
         "votes/certificate.html",
         cosignatures=list_cosignatures(decision.id),

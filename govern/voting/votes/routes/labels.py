@@ -299,12 +299,12 @@ def turnout_meters(turnout: Turnout, noun: str) -> list[tuple[str, int, int, int
     ]
 
 
-def needed(rule: Rule, turnout: Turnout) -> list[str]:
+def needed(rule: Rule, turnout: Turnout, body: BodyKind) -> list[str]:
     """What a vote needs, for whoever casts it: each quorum with what took part so far, and the majority."""
-    return [*(_quorum_so_far(each) for each in turnout.quorums), majority(rule)]
+    return [*(_quorum_so_far(each, body) for each in turnout.quorums), majority(rule, body)]
 
 
-def quorum_words(quorum: QuorumResult) -> str:
+def quorum_words(quorum: QuorumResult, body: BodyKind) -> str:
     """Say what a quorum needs, such as "At least 8 of 23 members must vote.", for a college or for the whole body."""
     figures = {"least": quorum.least, "all": readable(quorum.entitled)}
     if quorum.within is not None:
@@ -312,12 +312,14 @@ def quorum_words(quorum: QuorumResult) -> str:
         return str(_("College %(college)s: at least %(least)s of %(all)s must vote.", college=college, **figures))
     if quorum.count == "weight":
         return str(_("At least %(least)s of %(all)s votes must be cast.", **figures))
+    if body is not BodyKind.ASSEMBLY:
+        return str(_("At least %(least)s of %(all)s seats must vote.", **figures))
     return str(_("At least %(least)s of %(all)s members must vote.", **figures))
 
 
-def _quorum_so_far(quorum: QuorumResult) -> str:
+def _quorum_so_far(quorum: QuorumResult, body: BodyKind) -> str:
     so_far = _("So far: %(took)s.", took=readable(quorum.took_part))
-    return f"{quorum_words(quorum)} {so_far}"
+    return f"{quorum_words(quorum, body)} {so_far}"
 
 
 def secrecy_words(*, secret: bool) -> str:
@@ -327,7 +329,7 @@ def secrecy_words(*, secret: bool) -> str:
     return str(_("Not secret: members will see your vote after voting closes"))
 
 
-def majority(rule: Rule) -> str:
+def majority(rule: Rule, body: BodyKind) -> str:
     """Say in one sentence what a motion needs to pass, for its ballot.
 
     Only the rule's first condition is given, and "" if that is not about the votes in favour.
@@ -337,6 +339,8 @@ def majority(rule: Rule) -> str:
     if criterion.of != "yes":
         return ""
     if criterion.count == "heads" and criterion.base == "entitled":
+        if body is not BodyKind.ASSEMBLY:
+            return str(_("It passes if %(share)s of all seats vote in favour.", share=share))
         return str(_("It passes if %(share)s of all members vote in favour.", share=share))
     if criterion.count == "heads":
         return str(_("It passes if %(share)s of those voting are in favour.", share=share))

@@ -20,6 +20,7 @@ LATEST = timedelta(hours=3)
 """Nobody casts a ballot so long after the opening, even when the chair forgot to close."""
 WAY_OUT = _("It cannot be decided today. Give notice of it under Voting, or put it on the next agenda.")
 UNLESS_ALL_AGREE = _("The only exception is when every voter is present and agrees.")
+ON_PAPER = _("To use ballot papers, count them yourselves, then select “Add a decision” under this item.")
 ON_PHONES = _("This vote is secret. Everybody votes on a phone.")
 
 
@@ -73,9 +74,9 @@ def check_room(terms: Terms, room: Room, *, motion: bool) -> None:
     if why := why_not_in_room(terms):
         raise RuleBrokenError(why)
     if motion and terms.secrecy == "secret" and room is not Room.PHONES:
-        raise RuleBrokenError(ON_PHONES)
+        raise RuleBrokenError(ON_PHONES, ON_PAPER)
     if motion and room is Room.PAPER:
-        raise RuleBrokenError(_("Only elections can be held on paper. Choose a show of hands or phones."))
+        raise RuleBrokenError(_("Govern counts a motion by a show of hands or on phones."), ON_PAPER)
     if terms.secrecy == "secret" and room not in {Room.PHONES, Room.PAPER}:
         raise RuleBrokenError(
             _("This election is secret. Either everybody votes on a phone, or everybody votes on paper.")

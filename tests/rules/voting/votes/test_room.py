@@ -32,7 +32,7 @@ def test_the_second_call_begins_after_its_minutes(after, waited, is_second):
     [
         (Terms(), "hands", True, ""),
         (Terms(), "paper", False, ""),
-        (Terms(), "paper", True, "Only elections can be held on paper"),
+        (Terms(), "paper", True, "Govern counts a motion by a show of hands"),
         (Terms(least_days=3), "hands", True, "The rule requires this vote to be open for at least 3 days…own page."),
         (SECRET, "phones", True, ""),
         (SECRET, "hands", True, "This vote is secret"),
