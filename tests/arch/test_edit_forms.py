@@ -7,7 +7,14 @@ from tests.support.edits import forms_of, guarded, mark_of, meanwhile, opened, s
 
 WHY_UNGUARDED = {
     "it adds something new; what is filled in is a proposal": {
-        *("banking.book", "bodies.new_seat", "budgets.add_limit", "bylaws.new", "discussion.new_amendment"),
+        *(
+            "banking.book",
+            "bodies.new_seat",
+            "budgets.add_limit",
+            "bylaws.new",
+            "bylaws.retire",
+            "discussion.new_amendment",
+        ),
         *("dues.plan", "dues.recovery", "dues.refund", "dues.write_off"),
         *("dues.new_draft", "dues.new_draft_text", "dues.record_units", "elections.new", "meetings.new_item"),
         *("members.invitations", "members.new_class", "members.new_units", "members.renew_licence"),

@@ -8,7 +8,7 @@ STEPS = {
         edit_account past_columns record_past return_payment take_back undo undo_past""",
     "bodies": "delete delete_seat edit edit_seat limit notice",
     "budgets": "assign_cost draft_sums end_order held remove_limit",
-    "bylaws": "preview",
+    "bylaws": "check preview retire",
     "cluster": "delete_department edit edit_department end_department extras logo remove_holiday",
     "conduct": "by_laws show",
     "direct_debits": """book_batch end_mandate last_collection refuse_debit remake_batch renew_reference return_debit

@@ -196,7 +196,7 @@ def _first_words(drafting: Drafting) -> tuple[messages.Message, messages.Message
 def save_draft(year: int) -> Response:
     """Show the lines of a new sheet; or save the grid, and put it to the vote where that is asked and allowed."""
     drafting = _get_drafting(year)
-    form = _guard(DraftForm().offer(offered_rules()), drafting.motion)
+    form = _guard(DraftForm().offer(offered_rules({"budget"})), drafting.motion)
     content = form.new_sheet()
     if content is not None:
         return _preview(drafting, form, content)
@@ -228,7 +228,7 @@ def save_draft(year: int) -> Response:
             return _draft_page(drafting, form, grid)
         return _to_opening(vote, year)
     # A rule is stored with a vote, and a draft has none yet.
-    is_own_choice = len(offered_rules()) > 1 and form.profile.data not in {"", _usual_rule_code()}
+    is_own_choice = len(offered_rules({"budget"})) > 1 and form.profile.data not in {"", _usual_rule_code()}
     if vote is None and is_own_choice:
         flash_message(
             _("The rule is not saved with a draft. Choose it again when you put the draft to the vote."), kind="warn"
@@ -443,7 +443,7 @@ def _draft_page(
         fragment=fragment,
         status=status,
         swap=wants_fragment() and fragment == "sums",
-        form=form.offer(offered_rules()),
+        form=form.offer(offered_rules({"budget"})),
         year=drafting.year,
         motion_id=request.args.get("motion", type=int),
         grid=grid,

@@ -7,7 +7,7 @@ from govern.people.bodies.rules import BodyKind
 from govern.people.members.rules.admission import SUBJECT, AdmissionMotion
 from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.bylaws.queries.profiles import find_profile_in_force, list_in_force
+from govern.voting.bylaws.queries.profiles import choose_for, find_profile_in_force, list_in_force
 from govern.voting.bylaws.rules.roll import BY_HEADS
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.preparing import prepare_vote
@@ -31,7 +31,7 @@ def propose_admission(actor: Actor, proposal: AdmissionMotion) -> int:
 
 
 def _rule_for(proposal: AdmissionMotion) -> RuleProfile:
-    """Return the cluster's own rule for this decision, or else the first rule by heads of the body that decides.
+    """Return the cluster's own rule for this decision, or else the ordinary rule of the body that decides.
 
     The board admits members, and the assembly hears appeals.
     """
@@ -40,7 +40,10 @@ def _rule_for(proposal: AdmissionMotion) -> RuleProfile:
     if own_rule is not None:
         return own_rule
     deciding_body = BodyKind.ASSEMBLY if proposal.appeal else BodyKind.BOARD
-    fitting = [rule for rule in list_in_force(today) if rule.body.kind is deciding_body and rule.counting == BY_HEADS]
+    of_body = [rule for rule in list_in_force(today) if rule.body.kind is deciding_body]
+    if entered := choose_for("admission", of_body):
+        return entered
+    fitting = [rule for rule in of_body if rule.counting == BY_HEADS]
     if not fitting:
         raise RuleBrokenError(_("No voting rule for this decision is in force. Adopt one first."))
-    return min(fitting, key=lambda rule: rule.code)
+    return choose_for("ordinary", fitting) or min(fitting, key=lambda rule: rule.code)

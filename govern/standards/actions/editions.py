@@ -167,7 +167,7 @@ def put_to_vote(actor: Actor, standard: Standard, edition: Edition, *, without_c
     check_ready(edition, without_clauses=without_clauses)
     # Every body has an ordinary rule, and the newest may be that of a complaints panel.
     ordinary = find_assembly_profile("ordinary", today) or find_profile_for("ordinary", today)
-    rule = find_profile_in_force("standard", today) or ordinary
+    rule = find_profile_for("standard", today) or find_profile_in_force("standard", today) or ordinary
     if rule is None:
         raise RuleBrokenError(_("There is no rule for motions yet. The secretariat can add one under Voting > Rules."))
     if standard.body_id:

@@ -8,5 +8,8 @@ A version is adopted on paper, with its source, or *drafted* with a motion and i
 vote adopted, a rule or a tariff, only a vote replaces: here, or as a *paper vote* that two people enter with its
 minutes. Votes already open keep the version they froze.
 
+Each body has one *ordinary rule*, which sets the quorum of its meetings: a *default* until one is entered. A rule is
+*retired* by a last version that says so. A vote that was announced under it keeps it.
+
 Everybody reads by-laws; the secretariat records and drafts them.
 """

@@ -40,6 +40,14 @@ class RuleProfile(Model):
     status: Mapped[ProfileStatus] = mapped_column(
         choice_type(ProfileStatus), default=ProfileStatus.ADOPTED, server_default=ProfileStatus.ADOPTED.value
     )
+    is_default: Mapped[bool] = mapped_column(default=False, server_default=false())
+    """Govern gave it to a new body; nobody entered it."""
+    replaces_default: Mapped[bool] = mapped_column(default=False, server_default=false())
+    """It was entered as its body's ordinary rule. Before 0.4.0 the default stayed in force beside such a rule."""
+    retires: Mapped[bool] = mapped_column(default=False, server_default=false())
+    """This version ends the rule. It is adopted like any other, and its columns repeat those of the one before."""
+    needs_check: Mapped[bool] = mapped_column(default=False, server_default=false())
+    """It was entered before 0.4.0, in a form that hid some of its values, and nobody has said that it is meant so."""
 
     body: Mapped[Body] = relationship(viewonly=True)
     draft: Mapped["RuleDraft | None"] = relationship(lazy="raise", viewonly=True)

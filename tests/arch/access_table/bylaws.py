@@ -7,6 +7,8 @@ TABLE = {
     "bylaws.index": ("may_read_bylaws", EVERYBODY),
     "bylaws.show": ("may_read_bylaws", EVERYBODY),
     "bylaws.preview": ("may_write_bylaws", STAFF),
+    "bylaws.retire": ("may_write_bylaws", STAFF),
+    "bylaws.check": ("may_write_bylaws", STAFF),
     "bylaws.new": ("may_write_bylaws", STAFF),
     "paper_votes.enter_tariff": ("may_write_bylaws", STAFF),
     "paper_votes.new": ("may_write_bylaws", STAFF),

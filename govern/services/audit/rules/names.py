@@ -370,6 +370,7 @@ ACTIONS = {
     "review.withdrawn": _("Review withdrawn"),
     "rule.adopted": _("By-law rule adopted"),
     "rule.drafted": _("By-law rule drafted"),
+    "rule.checked": _("Voting rules confirmed as they are"),
     "rule.dropped": _("Draft by-law rule deleted"),
     "rule.in_force": _("By-law rule in force"),
     "sealed_ballot.cast": _("Secret ballot cast"),

@@ -31,7 +31,7 @@ from govern.services.notifications.rules.shape import Outcome, Quote
 from govern.voting.bylaws.actions.versions import ProfileDraft, draft_version
 from govern.voting.bylaws.models import PaperVote, RuleProfile
 from govern.voting.bylaws.queries.paper_votes import lock_paper_vote
-from govern.voting.bylaws.queries.profiles import find_profile_in_force, text_of_version
+from govern.voting.bylaws.queries.profiles import find_latest_version, text_of_version
 from govern.voting.bylaws.rules.choices import ProfileStatus
 
 MINUTES = "paper_vote"
@@ -48,7 +48,7 @@ def enter_rule(actor: Actor, draft: ProfileDraft) -> PaperVote:
 
 def check_latest(profile: RuleProfile, day: date = date.max) -> None:
     """Raise RuleBrokenError where a version that is adopted already would replace this one by ``day``."""
-    last = find_profile_in_force(profile.code, day)
+    last = find_latest_version(profile.code, day)
     if last and (last.in_force_from, last.version) > (profile.in_force_from, profile.version):
         raise RuleBrokenError(
             _(

@@ -18,7 +18,16 @@ from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.voting.bylaws.models import RuleDraft, RuleProfile
 from govern.voting.bylaws.queries.paper_votes import find_voted_rule
-from govern.voting.bylaws.queries.profiles import find_draft, find_newest_profile, list_adopted_by, rule_data, terms_of
+from govern.voting.bylaws.queries.profiles import (
+    find_draft,
+    find_newest_profile,
+    find_profile_for,
+    find_profile_in_force,
+    list_adopted_by,
+    list_profiles,
+    rule_data,
+    terms_of,
+)
 from govern.voting.bylaws.queries.roll import check_shares
 from govern.voting.bylaws.rules.choices import ProfileStatus
 from govern.voting.bylaws.rules.patterns import ORDINARY
@@ -41,6 +50,27 @@ class ProfileDraft:
     in_force_from: date
     mandate_days: int = 0
     terms: Terms = Terms()  # noqa: RUF009 - frozen
+    is_default: bool = False
+    replaces_default: bool = False
+    retires: bool = False
+
+
+def copy_version(profile: RuleProfile) -> ProfileDraft:
+    return ProfileDraft(
+        code=profile.code,
+        name=profile.name,
+        body=profile.body,
+        rule=rule_data(profile),
+        counting=profile.counting,
+        opening_days=profile.opening_days,
+        review_days=profile.review_days,
+        source=profile.source,
+        in_force_from=profile.in_force_from,
+        mandate_days=profile.mandate_days,
+        terms=terms_of(profile),
+        replaces_default=profile.replaces_default,
+        retires=profile.retires,
+    )
 
 
 def store_version(actor: Actor, draft: ProfileDraft, status: ProfileStatus = ProfileStatus.ADOPTED) -> RuleProfile:
@@ -70,11 +100,16 @@ def store_version(actor: Actor, draft: ProfileDraft, status: ProfileStatus = Pro
         in_force_from=draft.in_force_from,
         terms="{}" if draft.terms == Terms() else canonical_text(draft.terms.to_dict()),
         status=status,
+        is_default=draft.is_default,
+        replaces_default=draft.replaces_default,
+        retires=draft.retires,
     )
     db.session.add(profile)
     db.session.flush()
     after = {"code": draft.code, "version": version, "rule": profile.rule, "terms": profile.terms}
     after |= {"from": draft.in_force_from, "source": profile.source}
+    if draft.retires:
+        after["retires"] = True
     action = "rule.adopted" if status is ProfileStatus.ADOPTED else "rule.drafted"
     record(actor, action, "rule_profile", profile.id, after=after)
     return profile
@@ -92,12 +127,37 @@ def adopt_on_paper(actor: Actor, draft: ProfileDraft) -> RuleProfile:
         )
     if not draft.source.strip():
         raise InputError(_("Enter where this rule was adopted: the document and its article."))
-    check_shares(draft.body, draft.rule, draft.counting, draft.terms)
+    _check_draft(draft)
     return store_version(actor, draft)
 
 
+def _check_draft(draft: ProfileDraft) -> None:
+    """Refuse a version that today's roll would break, or that would take a body's ordinary rule away."""
+    if not draft.retires:
+        check_shares(draft.body, draft.rule, draft.counting, draft.terms)
+    day = max(draft.in_force_from, today_here())
+    current = find_profile_in_force(draft.code, day)
+    if current is None or current is not find_profile_for("ordinary", day, body_id=current.body_id):
+        return
+    if draft.retires or draft.body.id != current.body_id or not draft.terms.is_ordinary:
+        raise RuleBrokenError(
+            _(
+                "%(body)s needs a rule for ordinary decisions. Enter the rule that replaces this one first.",
+                body=current.body.name,
+            )
+        )
+
+
+def keep_rules(actor: Actor, body: Body) -> None:
+    """Note that the rules which a body got under an earlier release are meant as they are."""
+    for profile in list_profiles():
+        if profile.body_id == body.id:
+            profile.needs_check = False
+    record(actor, "rule.checked", "body", body.id)
+
+
 def adopt_ordinary(actor: Actor, body: Body) -> RuleProfile:
-    """The rule for ordinary decisions that a new body begins with; the by-laws say otherwise by a next version."""
+    """The rule for ordinary decisions that a new body begins with, until its own is entered."""
     code = f"ordinary-{body.code.lower()}"
     draft = ProfileDraft(
         code=code,
@@ -109,13 +169,14 @@ def adopt_ordinary(actor: Actor, body: Body) -> RuleProfile:
         review_days=15,
         source=in_cluster_language(_("Default rule")),
         in_force_from=today_here(),
+        is_default=True,
     )
     return store_version(actor, draft)
 
 
 def draft_version(actor: Actor, draft: ProfileDraft) -> RuleProfile:
     """Store a version that is not in force yet; RuleBrokenError as ``adopt_on_paper``."""
-    check_shares(draft.body, draft.rule, draft.counting, draft.terms)
+    _check_draft(draft)
     return store_version(actor, draft, ProfileStatus.DRAFT)
 
 
@@ -161,20 +222,7 @@ def renew_draft(actor: Actor, motion_id: int, further_id: int) -> None:
         return
     profile = draft.profile
     profile.status = ProfileStatus.DROPPED
-    again = ProfileDraft(
-        code=profile.code,
-        name=profile.name,
-        body=profile.body,
-        rule=rule_data(profile),
-        counting=profile.counting,
-        opening_days=profile.opening_days,
-        review_days=profile.review_days,
-        source=profile.source,
-        in_force_from=profile.in_force_from,
-        mandate_days=profile.mandate_days,
-        terms=terms_of(profile),
-    )
-    carry_version(draft_version(actor, again), further_id)
+    carry_version(draft_version(actor, copy_version(profile)), further_id)
 
 
 def drop_adopted_by(number: str) -> list[str]:

@@ -36,7 +36,7 @@ from govern.web.forms import Required
 LONGEST_CODE = 40
 RESERVE = "reserve_"
 CLASS = "class:"
-FIRST = frozenset({"body", "opening_days"})
+FIRST = frozenset({"body", "purpose", "opening_days", "notice_days", "secrecy", "review_days", "ends_early"})
 """Parameters asked before all others, beside the first condition and quorum."""
 TITLES = dict(
     zip(
@@ -62,15 +62,9 @@ EXTRA_OF = {
 }
 
 
-class BylawForm(FlaskForm):
-    """A version of a rule. Made by ``bylaw_form``, with a field for each parameter."""
+class AdoptionForm(FlaskForm):
+    """How a rule is changed or retired, and from when."""
 
-    code = StringField(
-        _l("Code"), description=_l("Leave empty to generate it from the name."), validators=[Length(max=LONGEST_CODE)]
-    )
-    name = StringField(_l("Name"), validators=[Required(), Length(max=LONGEST_TITLE)])
-    body = SelectField(_l("Who decides"), coerce=int)
-    electorate_class = StringField(_l("Class name"), validators=[Length(max=LONGEST_CODE)])
     adoption = SelectField(
         _l("How it is adopted"),
         choices=[
@@ -85,6 +79,17 @@ class BylawForm(FlaskForm):
         validators=[Length(max=LONGEST_TITLE)],
     )
     in_force_from = DateField(_l("In force from"), validators=[Required()])
+
+
+class BylawForm(AdoptionForm):
+    """A version of a rule. Made by ``bylaw_form``, with a field for each parameter."""
+
+    code = StringField(
+        _l("Code"), description=_l("Leave empty to generate it from the name."), validators=[Length(max=LONGEST_CODE)]
+    )
+    name = StringField(_l("Name"), validators=[Required(), Length(max=LONGEST_TITLE)])
+    body = SelectField(_l("Who decides"), coerce=int)
+    electorate_class = StringField(_l("Class name"), validators=[Length(max=LONGEST_CODE)])
     meant = StringField()
     keep = StringField()
     kept = SelectMultipleField(choices=[], validate_choice=False)
@@ -193,6 +198,8 @@ class BylawForm(FlaskForm):
 
     def terms(self) -> Terms:
         found = Terms(**read_parameters(Terms, self))
+        if found.ends_early:
+            found = replace(found, may_change=False)
         if found.electorate == CLASS:
             found = replace(found, electorate=CLASS + (self.electorate_class.data or "").strip())
         if call := found.second_call:

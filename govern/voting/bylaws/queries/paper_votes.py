@@ -11,7 +11,7 @@ from govern.people.accounts.queries.invited import list_invited_voters
 from govern.people.accounts.queries.posts import list_voting_posts
 from govern.people.members.queries.register import list_roll
 from govern.voting.bylaws.models import PaperVote, RuleDraft, RuleProfile
-from govern.voting.bylaws.queries.profiles import terms_of
+from govern.voting.bylaws.queries.profiles import purpose_of, terms_of
 from govern.voting.bylaws.rules.choices import ProfileStatus
 
 
@@ -45,7 +45,7 @@ def list_voted_rules(code: str, body_id: int, purpose: str) -> Iterator[RuleProf
     """
     voted = select(RuleProfile).join(RuleDraft, RuleDraft.profile_id == RuleProfile.id)
     for profile in db.session.scalars(voted.where(RuleProfile.status == ProfileStatus.ADOPTED)):
-        same_use = (terms_of(profile).purpose, profile.body_id) == (purpose, body_id)
+        same_use = profile.body_id == body_id and purpose in {terms_of(profile).purpose, purpose_of(profile)}
         if profile.code == code or same_use or purpose == "statutes":
             yield profile
 

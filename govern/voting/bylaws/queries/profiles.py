@@ -20,8 +20,11 @@ from govern.services.cluster.queries import in_cluster_language, uses
 from govern.services.cluster.rules.settings import Extra
 from govern.voting.bylaws.models import RuleDraft, RuleProfile
 from govern.voting.bylaws.rules.choices import ProfileStatus
-from govern.voting.bylaws.rules.sentences import Bylaw, sentences
+from govern.voting.bylaws.rules.sentences import Bylaw, sentences, sentences_alone
 from govern.voting.bylaws.rules.terms import Terms, parse_terms
+
+PURPOSE_BY_CODE = {"standard": "standard", "admission": "admission", "admission-appeal": "admission"}
+"""Before 0.4.0 these codes alone said what a rule was for."""
 
 
 class HasTerms(Protocol):
@@ -36,7 +39,12 @@ def get_profile(profile_id: int) -> RuleProfile:
 
 
 def find_profile_in_force(code: str, day: date) -> RuleProfile | None:
-    """The version of the rule that is in force on ``day``, or None before the first."""
+    """The version of the rule that is in force on ``day``; None before the first, and once the rule has ended."""
+    return next((version for version in list_in_force(day) if version.code == code), None)
+
+
+def find_latest_version(code: str, day: date) -> RuleProfile | None:
+    """Return the last adopted version that has begun by ``day``, even if the rule is no longer in force."""
     statement = (
         select(RuleProfile)
         .where(
@@ -53,7 +61,6 @@ def find_profile_in_force(code: str, day: date) -> RuleProfile | None:
 def find_profile_for(purpose: str, day: date, *, body_id: int | None = None) -> RuleProfile | None:
     """The rule for motions in force on ``day`` whose terms name this purpose; None without one.
 
-    A rule whose code begins with the purpose ("ordinary-board") goes before others, then the one adopted last.
     ``body_id``: only rules by which that body decides.
     """
     return choose_for(purpose, [profile for profile in list_in_force(day) if body_id in {None, profile.body_id}])
@@ -65,8 +72,11 @@ def find_assembly_profile(purpose: str, day: date) -> RuleProfile | None:
 
 
 def choose_for(purpose: str, profiles: Sequence[RuleProfile]) -> RuleProfile | None:
-    """Choose the rule for a purpose: one whose code begins with the purpose, then the one adopted last."""
+    """Choose the rule for a purpose. Given "ordinary" and a body's rules in force, that is its ordinary rule."""
     fitting = [profile for profile in profiles if _is_for(profile, purpose)]
+    if entered := [profile for profile in fitting if profile.replaces_default]:
+        return max(entered, key=lambda version: version.id)
+    # The order of earlier releases, so that an upgrade does not change which of their rules applies.
     return max(fitting, key=lambda version: (version.code.startswith(purpose), version.id), default=None)
 
 
@@ -82,8 +92,15 @@ def list_motion_rules(body_id: int, day: date, *, with_secret: bool = False) -> 
 
 
 def _is_for(profile: RuleProfile, purpose: str) -> bool:
+    return purpose_of(profile) == purpose and terms_of(profile).method == "motion"
+
+
+def purpose_of(profile: RuleProfile) -> str:
+    """Return what the rule is used for."""
     terms = terms_of(profile)
-    return terms.purpose == purpose and terms.method == "motion"
+    if terms.purpose == "ordinary" and not profile.replaces_default:
+        return PURPOSE_BY_CODE.get(profile.code, terms.purpose)
+    return terms.purpose
 
 
 def find_newest_profile(code: str) -> RuleProfile | None:
@@ -109,15 +126,37 @@ def _select_profiles() -> Select[RuleProfile]:
 
 def list_in_force(day: date) -> list[RuleProfile]:
     """Return the version of each rule that is in force on ``day``, by name."""
-    begun = [
-        version
-        for version in list_profiles()
-        if version.status is ProfileStatus.ADOPTED and version.in_force_from <= day
-    ]
-    latest = {
-        version.code: version for version in sorted(begun, key=lambda version: (version.in_force_from, version.version))
-    }
-    return [version for version in begun if latest[version.code] is version]
+    return filter_in_force(list_adopted(), day)
+
+
+def list_adopted() -> list[RuleProfile]:
+    return [version for version in list_profiles() if version.status is ProfileStatus.ADOPTED]
+
+
+def filter_in_force(adopted: Sequence[RuleProfile], day: date) -> list[RuleProfile]:
+    """Return those of the adopted versions that are in force on ``day``, in their order."""
+    latest: dict[str, RuleProfile] = {}
+    retired: dict[str, bool] = {}
+    for version in sorted(adopted, key=lambda version: (version.in_force_from, version.version)):
+        if version.in_force_from <= day:
+            retired[version.code] = version.retires
+            if not version.retires:
+                latest[version.code] = version
+    standing = [version for version in latest.values() if not retired[version.code]]
+    with_own_rule = {version.body_id for version in standing if version.replaces_default}
+    in_force = {version for version in standing if not (version.is_default and version.body_id in with_own_rule)}
+    # If the successor of a retired ordinary rule is annulled, the body must not be left without one.
+    with_ordinary = {version.body_id for version in in_force if _is_for(version, "ordinary")}
+    for version in latest.values():
+        if version.body_id not in with_ordinary and _is_for(version, "ordinary"):
+            in_force.add(version)
+    return [version for version in adopted if version in in_force]
+
+
+def find_last_wording(code: str, day: date) -> RuleProfile | None:
+    """Return the version in force on ``day`` or, if the rule has ended, the one that was in force last."""
+    wordings = [version for version in list_adopted() if version.code == code and not version.retires]
+    return next(iter(filter_in_force(wordings, day)), None)
 
 
 def terms_of(stored: HasTerms) -> Terms:
@@ -167,6 +206,8 @@ def find_draft(motion_id: int) -> RuleDraft | None:
 def text_of_version(profile: RuleProfile) -> str:
     """Write what a version says, in the cluster's language, with its first day as a fact."""
     begins = _("This rule is in force from %(day)s:", day=profile.in_force_from)
+    if profile.retires:
+        begins = _("From %(day)s:", day=profile.in_force_from)
     return f"{in_cluster_language(begins)}\n\n{sentences_of_version(profile)}"
 
 
@@ -175,10 +216,24 @@ def motion_for_version(profile: RuleProfile) -> str:
     begins = _(
         "This rule is in force from its adoption or from %(day)s, whichever is later:", day=profile.in_force_from
     )
+    if profile.retires:
+        begins = _("From this decision or from %(day)s, whichever is later:", day=profile.in_force_from)
     return f"{in_cluster_language(begins)}\n\n{sentences_of_version(profile)}"
 
 
+def retirement_words(profile: RuleProfile) -> str:
+    return _("The rule “%(name)s” (%(body)s) is retired.", name=profile.name, body=profile.body.name)
+
+
+def sentences_for_pages(profile: RuleProfile) -> list[str]:
+    if profile.retires:
+        return [retirement_words(profile)]
+    return sentences_alone(as_shown(bylaw_of(profile)))
+
+
 def sentences_of_version(profile: RuleProfile) -> str:
+    if profile.retires:
+        return in_cluster_language(retirement_words(profile))
     return "\n\n".join(map(in_cluster_language, sentences(bylaw_of(profile))))
 
 

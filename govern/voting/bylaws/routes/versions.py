@@ -2,10 +2,11 @@
 
 import re
 from collections.abc import Sequence
+from dataclasses import replace
 from itertools import chain, count
 from typing import Any
 
-from flask import Blueprint, redirect, request, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
@@ -20,37 +21,39 @@ from govern.services.cluster.queries import in_cluster_language, today_here, use
 from govern.services.cluster.rules.settings import Extra
 from govern.voting.bylaws import signals
 from govern.voting.bylaws.actions.paper_votes import check_latest, enter_rule
-from govern.voting.bylaws.actions.versions import ProfileDraft, adopt_on_paper, draft_version
-from govern.voting.bylaws.forms.bylaw import LONGEST_CODE, BylawForm, bylaw_form, start_data
+from govern.voting.bylaws.actions.versions import ProfileDraft, adopt_on_paper, copy_version, draft_version
+from govern.voting.bylaws.forms.bylaw import LONGEST_CODE, AdoptionForm, BylawForm, bylaw_form, start_data
 from govern.voting.bylaws.forms.parameters import read_parameters
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.paper_votes import find_voted_rule, list_paper_votes
 from govern.voting.bylaws.queries.profiles import (
     as_shown,
-    bylaw_of,
     find_newest_profile,
+    find_profile_for,
     find_profile_in_force,
     get_profile,
     list_in_force,
     list_profiles,
     list_versions,
     noun_of,
+    purpose_of,
     read_rule,
+    sentences_for_pages,
     terms_of,
 )
 from govern.voting.bylaws.queries.roll import simulate_today
+from govern.voting.bylaws.routes.blueprint import bp
 from govern.voting.bylaws.rules.access import may_read_bylaws, may_write_bylaws
 from govern.voting.bylaws.rules.choices import PURPOSES, ProfileStatus
 from govern.voting.bylaws.rules.patterns import PATTERNS, pattern_for
 from govern.voting.bylaws.rules.sentences import Bylaw, compare, sentences_alone
 from govern.voting.bylaws.rules.terms import check_method, check_terms
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, flash_message
+from govern.web.forms import attempt, date_value, flash_message, prefilled, text_value
 from govern.web.pages import form_errors, page
 from govern.web.shell import wants_fragment
 from govern.web.transaction import release
 
-bp = Blueprint("bylaws", __name__, url_prefix="/votes/rules")
 USUAL = "ordinary"
 
 
@@ -63,14 +66,22 @@ def index() -> Response:
     newest: dict[str, RuleProfile] = {}
     for profile in profiles:
         newest.setdefault(profile.code, profile)
-    shown = list((newest | current).values())
+    shown = []
+    ended = []
+    for profile in (newest | current).values():
+        has_begun = _is_adopted(profile) and profile.in_force_from <= today_here()
+        if has_begun and profile.code not in current:
+            ended.append(profile)
+        else:
+            shown.append(profile)
     return page(
         "bylaws/index.html",
         shown=shown,
+        ended=ended,
         paper_votes=list_paper_votes(),
         in_force={profile.id for profile in current.values()},
         newest=newest,
-        sentences={profile.id: _sentences_of(profile) for profile in shown},
+        sentences={profile.id: sentences_for_pages(profile) for profile in shown},
         may_manage=may_write_bylaws(actor()),
     )
 
@@ -87,9 +98,10 @@ def show(profile: RuleProfile) -> Response:
         profile=profile,
         versions=versions,
         before=before,
-        changes=compare(_sentences_of(before) if before else [], _sentences_of(profile)),
+        changes=compare(sentences_for_pages(before) if before else [], sentences_for_pages(profile)),
         in_force=in_force.id if in_force else None,
         today=today_here(),
+        may_retire=profile is in_force and profile is not _find_ordinary(profile.body_id),
         may_manage=may_write_bylaws(actor()),
     )
 
@@ -111,13 +123,48 @@ def new() -> Response:
     bodies = list_bodies()
     if newest is None:
         data = _data_of_pattern(like if like in PATTERNS else USUAL, bodies)
+        data["body"] = request.args.get("body", data["body"], type=int)
     else:
         data = _data_of_version(newest)
-        # What a vote adopted, only a vote replaces.
-        if find_voted_rule(newest.code, newest.body_id, terms_of(newest).purpose):
-            data["adoption"] = "motion"
+        data["adoption"] = _usual_adoption(newest)
     form = _make_form(bodies, data)
     return _form_page(form, _preview(form, on_roll=False), like=like or USUAL)
+
+
+@bp.route("/<int:profile_id>/retire", methods=["GET", "POST"])
+@allow(may_write_bylaws, profile=get_profile)
+def retire(profile: RuleProfile) -> Response:
+    """End a rule by a last version, which is adopted in the same ways as any other."""
+    form = prefilled(AdoptionForm, adoption=_usual_adoption(profile), in_force_from=today_here())
+
+    def act() -> str:
+        if profile is not find_profile_in_force(profile.code, today_here()):
+            raise RuleBrokenError(_("Choose a rule that is in force."))
+        begins = date_value(form.in_force_from)
+        draft = replace(copy_version(profile), retires=True, source=text_value(form.source), in_force_from=begins)
+        return _adopt(draft, form.adoption.data)
+
+    if form.validate_on_submit() and (next_url := attempt(form, act)):
+        return redirect(next_url, code=303)
+    return page(
+        "layouts/form.html",
+        form=form,
+        title=_("Retire the rule “%(name)s”", name=profile.name),
+        lead=_("It will no longer be offered. Votes that are open or announced will keep it."),
+        crumbs=[(_("Voting"), url_for("votes.index")), (_("Rules"), url_for("bylaws.index"))],
+        submit=_("Retire the rule"),
+        back=url_for("bylaws.show", profile_id=profile.id),
+    )
+
+
+def _usual_adoption(profile: RuleProfile) -> str:
+    # What a vote adopted, only a vote replaces.
+    is_voted = find_voted_rule(profile.code, profile.body_id, terms_of(profile).purpose)
+    return "motion" if is_voted else "paper"
+
+
+def _find_ordinary(body_id: int) -> RuleProfile | None:
+    return find_profile_for(USUAL, today_here(), body_id=body_id)
 
 
 def _find_version_to_copy(code: str) -> RuleProfile | None:
@@ -151,7 +198,11 @@ def _form_page(form: BylawForm, preview: dict[str, Any], like: str = "") -> Resp
     """``like``: the usual rule a new one begins with; others are offered beside it."""
     renews = find_newest_profile((form.code.data or "").strip()) is not None
     usual = [
-        {"label": PURPOSES[each], "href": url_for("bylaws.new", like=each), "current": each == like}
+        {
+            "label": PURPOSES[each],
+            "href": url_for("bylaws.new", like=each, body=request.args.get("body")),
+            "current": each == like,
+        }
         for each in PATTERNS
     ]
     return page(
@@ -162,15 +213,14 @@ def _form_page(form: BylawForm, preview: dict[str, Any], like: str = "") -> Resp
 def _make_form(bodies: Sequence[Body], data: dict[str, Any] | None = None) -> BylawForm:
     named = [(body.id, body.name) for body in bodies]
     colleges = [college.code for college in list_colleges()]
-    purpose = data["purpose"] if data else request.form.get("purpose", "")
-    usual = _data_of_pattern(purpose if purpose in PATTERNS else USUAL, bodies)
+    usual = _data_of_pattern(USUAL, bodies)
     return bylaw_form(named, colleges, [category.code for category in list_categories()], data, usual)
 
 
 def _data_of_version(newest: RuleProfile) -> dict[str, Any]:
     kept = ("code", "name", "counting", "opening_days", "review_days", "mandate_days")
     start = start_data(read_rule(newest.rule), terms_of(newest), today_here())
-    return start | {key: getattr(newest, key) for key in kept} | {"body": newest.body_id}
+    return start | {key: getattr(newest, key) for key in kept} | {"body": newest.body_id, "purpose": purpose_of(newest)}
 
 
 def _data_of_pattern(purpose: str, bodies: Sequence[Body]) -> dict[str, Any]:
@@ -178,7 +228,7 @@ def _data_of_pattern(purpose: str, bodies: Sequence[Body]) -> dict[str, Any]:
     pattern = pattern_for(purpose, by_dues=uses(Extra.WEIGHTS))
     kind = BodyKind.BOARD if pattern.by_board else BodyKind.ASSEMBLY
     start = start_data(parse_rule(dict(pattern.rule)), pattern.terms, today_here())
-    kept = {name: getattr(pattern, name) for name in ("counting", "opening_days", "review_days", "mandate_days")}
+    kept = {name: getattr(pattern, name) for name in ("counting", "opening_days", "review_days")}
     body = next((body.id for body in bodies if body.kind is kind), None)
     return start | kept | {"name": in_cluster_language(PURPOSES[purpose]), "body": body}
 
@@ -202,7 +252,11 @@ def _preview(form: BylawForm, *, on_roll: bool = True) -> dict[str, Any]:
         if on_roll:
             simulation = simulate_today(body, rule, bylaw.counting, terms)
             category_names = {category.code: category.name for category in list_categories()}
+        replaces = _find_ordinary(body.id) if terms.is_ordinary else None
+        if replaces is not None and replaces.code == form.code.data:
+            replaces = None
         return {
+            "replaces": replaces,
             "sentences": sentences_alone(as_shown(bylaw)),
             "simulation": simulation,
             "category_names": category_names,
@@ -218,7 +272,6 @@ def _preview(form: BylawForm, *, on_roll: bool = True) -> dict[str, Any]:
 
 
 def _store_version(form: BylawForm) -> str:
-    """Keep the version in the way that was chosen, and return where to go on."""
     beside = read_parameters(Bylaw, form) | {"body": get_body_by_id(form.body.data)}
     draft = ProfileDraft(
         code=(form.code.data or "").strip() or _free_code(form.name.data or ""),
@@ -227,9 +280,15 @@ def _store_version(form: BylawForm) -> str:
         source=form.source.data or "",
         in_force_from=form.in_force_from.data or today_here(),
         terms=form.terms(),
+        replaces_default=form.terms().is_ordinary,
         **beside,
     )
-    if form.adoption.data == "motion":
+    return _adopt(draft, form.adoption.data)
+
+
+def _adopt(draft: ProfileDraft, adoption: str) -> str:
+    """Keep the version in the way that was chosen, and return where to go on."""
+    if adoption == "motion":
         signals.drafter.get()(actor(), draft, today_here())
         flash_message(
             _(
@@ -238,7 +297,7 @@ def _store_version(form: BylawForm) -> str:
             )
         )
         return url_for("votes.index", view="prepared")
-    if form.adoption.data == "recorded":
+    if adoption == "recorded":
         version = draft_version(actor(), draft)
         check_latest(version)
         return url_for("paper_votes.new", kind="rule", draft=version.id)
@@ -247,7 +306,10 @@ def _store_version(form: BylawForm) -> str:
     profile = adopt_on_paper(actor(), draft)
     # Statutes of 2019 would otherwise lose, without a word, to the default rule from the day of setting up.
     check_latest(profile, max(today_here(), profile.in_force_from))
-    flash_message(_("The rule has been adopted. Votes that are already open are not affected."))
+    if draft.retires:
+        flash_message(_("Saved."))
+    else:
+        flash_message(_("The rule has been adopted. Votes that are already open are not affected."))
     return url_for("bylaws.show", profile_id=profile.id)
 
 
@@ -256,7 +318,3 @@ def _free_code(name: str) -> str:
     plain = "-".join(re.findall(r"\w+", name.casefold()))[: LONGEST_CODE - 3] or "rule"
     numbered = (f"{plain}-{number}" for number in count(2))
     return next(code for code in chain([plain], numbered) if find_newest_profile(code) is None)
-
-
-def _sentences_of(profile: RuleProfile) -> list[str]:
-    return sentences_alone(as_shown(bylaw_of(profile)))

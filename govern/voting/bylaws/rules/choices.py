@@ -26,6 +26,8 @@ PURPOSES = {
     "election": _("Elections"),
     "sanction": _("Sanctions"),
     "procedure": _("Procedure"),
+    "standard": _("Standards"),
+    "other": _("Other matters"),
 }
 COUNTING = {"heads": _("One each"), "weight": _("Weighted by the year's dues")}
 WEIGHED = {

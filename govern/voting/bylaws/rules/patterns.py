@@ -1,18 +1,15 @@
 """Usual by-laws to begin with, one for each purpose: a new cluster changes what its statutes say otherwise. Pure.
 
-The figures are those most associations use; none is in force until somebody adopts it.
+The figures are those most associations use; none is in force until somebody adopts it. A pattern sets only what
+the form shows, so that nobody adopts a value they have not seen.
 """
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
-from fractions import Fraction
 from typing import Any
 
-from govern.counting.rule import Quorum
 from govern.voting.bylaws.rules.roll import BY_HEADS, BY_WEIGHT
-from govern.voting.bylaws.rules.terms import SecondCall, Terms
-
-_THIRD = (Quorum(share=Fraction(1, 3)),)
+from govern.voting.bylaws.rules.terms import Terms
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,7 +22,6 @@ class Pattern:
     by_board: bool = False
     opening_days: int = 14
     review_days: int = 0
-    mandate_days: int = 0
 
 
 def _majority(share: str, comparison: str = "at_least", *, count: str = "heads", quorum: str = "") -> dict[str, Any]:
@@ -38,42 +34,18 @@ def _majority(share: str, comparison: str = "at_least", *, count: str = "heads",
 ORDINARY = _majority("1/2", "more_than", quorum="1/2")
 """More yes than no, half of the heads take part: what every body begins with."""
 PATTERNS: Mapping[str, Pattern] = {
-    "ordinary": Pattern(
-        Terms(notice_days=14, second_call=SecondCall()),
-        ORDINARY,
-        review_days=15,
-    ),
+    "ordinary": Pattern(Terms(), ORDINARY, review_days=15),
     "budget": Pattern(
-        Terms(purpose="budget", notice_days=14, second_call=SecondCall()),
-        _majority("1/2", "more_than", count="weight", quorum="1/2") | {"category_cap": "1/3"},
+        Terms(purpose="budget", notice_days=14),
+        _majority("1/2", "more_than", count="weight", quorum="1/2"),
         counting=BY_WEIGHT,
         review_days=15,
     ),
-    "statutes": Pattern(
-        Terms(purpose="statutes", notice_days=21, mandate_number=True, second_call=SecondCall(quorum=_THIRD)),
-        _majority("3/4", quorum="2/3"),
-        opening_days=30,
-        mandate_days=30,
-    ),
-    "admission": Pattern(
-        Terms(purpose="admission", annulling="appeal"),
-        _majority("2/3", quorum="1/2"),
-        by_board=True,
-        opening_days=7,
-    ),
-    "election": Pattern(
-        Terms(purpose="election", notice_days=14, secrecy="secret"),
-        _majority("1/2", "more_than"),
-    ),
-    "sanction": Pattern(
-        Terms(purpose="sanction", notice_days=14, declaring="officer", annulling="appeal", contest_days=14),
-        _majority("3/4", quorum="1/2"),
-    ),
-    "procedure": Pattern(
-        Terms(purpose="procedure"),
-        _majority("1/2", "more_than"),
-        opening_days=3,
-    ),
+    "statutes": Pattern(Terms(purpose="statutes", notice_days=21), _majority("3/4", quorum="2/3"), opening_days=30),
+    "admission": Pattern(Terms(purpose="admission"), _majority("2/3", quorum="1/2"), by_board=True, opening_days=7),
+    "election": Pattern(Terms(purpose="election", notice_days=14, secrecy="secret"), _majority("1/2", "more_than")),
+    "sanction": Pattern(Terms(purpose="sanction", notice_days=14), _majority("3/4", quorum="1/2")),
+    "procedure": Pattern(Terms(purpose="procedure"), _majority("1/2", "more_than"), opening_days=3),
 }
 """By purpose, in the order in which they are offered."""
 

@@ -248,7 +248,7 @@ class Terms(Declared):
         _("The vote ends when everybody has voted"),
         lambda ends, _of: _("The vote ends when all have voted, none of them by proxy.") if ends else None,
         default=False,
-        hint=_("Only where a ballot cannot be changed, and not before the least days have passed."),
+        hint=_("Ballots then cannot be changed. A minimum voting period still applies."),
         part="ballot",
         rare=True,
     )
@@ -312,6 +312,10 @@ class Terms(Declared):
         default=0,
         part="after",
     )
+
+    @property
+    def is_ordinary(self) -> bool:
+        return self.purpose == "ordinary" and self.method == "motion"
 
     @property
     def has_further_ballots(self) -> bool:

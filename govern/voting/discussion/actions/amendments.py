@@ -9,7 +9,7 @@ from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.bylaws.queries.profiles import find_profile_for, terms_of
+from govern.voting.bylaws.queries.profiles import find_profile_for, find_profile_in_force, terms_of
 from govern.voting.bylaws.rules.calls import NO_QUORUM
 from govern.voting.discussion.actions.settling import settle
 from govern.voting.discussion.models import Amendment
@@ -165,7 +165,8 @@ def _choose_profile(of_motion: RuleProfile) -> RuleProfile:
     """
     today = today_here()
     profile = find_profile_for("procedure", today, body_id=of_motion.body_id)
-    if profile is None and terms_of(of_motion).purpose != "ordinary":
+    has_ended = find_profile_in_force(of_motion.code, today) is None
+    if profile is None and (has_ended or terms_of(of_motion).purpose != "ordinary"):
         profile = find_profile_for("ordinary", today, body_id=of_motion.body_id)
     return profile or of_motion
 

@@ -11,16 +11,19 @@ from govern.kernel.errors import NotFoundError
 from govern.people.bodies.queries import list_all_seats, list_bodies
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.queries.categories import list_colleges
+from govern.services.cluster.queries import today_here
+from govern.voting.bylaws.models import RuleProfile
 from govern.voting.elections.actions.preparing import prepare_contest, revise_contest
 from govern.voting.elections.forms import ContestForm, contest_data, contest_form, seats_key
 from govern.voting.elections.queries.candidates import list_nominable
 from govern.voting.elections.queries.contests import get_contest
 from govern.voting.elections.routes.blueprint import bp
 from govern.voting.elections.routes.labels import vacancies
-from govern.voting.elections.rules.contests import surely_vacant
+from govern.voting.elections.rules.contests import ContestDraft, OptionKind, surely_vacant
 from govern.voting.votes.actions.motions import draft_motion, revise_motion
 from govern.voting.votes.actions.preparing import change_profile
 from govern.voting.votes.models import Vote
+from govern.voting.votes.queries.rule_choice import check_rule_for, keeps_its_rule
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
 from govern.voting.votes.routes.drafting import chosen_rule, offered_rules, say_saved
 from govern.voting.votes.rules.access import may_manage_prepared_vote, may_manage_votes
@@ -55,10 +58,10 @@ def new() -> Response:
 def edit(vote: VoteDetail) -> Response:
     """Change a vote between options that has not opened."""
     check_is_contest(vote)
-    stored_form = _build_form(_stored_values(vote))
+    stored_form = _build_form(_stored_values(vote), vote)
     # Revising may take the notice back, and the message afterwards says so.
     was_announced = vote.announced
-    form = _build_form() if request.method == "POST" else stored_form
+    form = _build_form(vote=vote) if request.method == "POST" else stored_form
     form = form.guard(stored_form)
     if _is_ready_to_save(form) and accepted(form, lambda: _revise(form, vote)):
         say_saved(vote, announced=was_announced)
@@ -102,12 +105,12 @@ def check_is_contest(vote: VoteDetail) -> None:
         raise NotFoundError
 
 
-def _build_form(data: dict[str, Any] | None = None) -> ContestForm:
+def _build_form(data: dict[str, Any] | None = None, vote: VoteDetail | None = None) -> ContestForm:
     rows = len([name for name in request.form if name.endswith("-label")])
     if "more" in request.form:
         rows += MORE_ROWS
     return contest_form(
-        profiles=offered_rules(elections=True),
+        profiles=offered_rules(vote=vote, elections=True),
         colleges=[(college.code, f"{college.code} {college.name}") for college in list_colleges()],
         bodies=_list_fillable(),
         people=list_nominable(),
@@ -143,17 +146,24 @@ def _motion_fields(form: ContestForm) -> dict[str, Any]:
     }
 
 
+def _chosen_rule(form: ContestForm, draft: ContestDraft, vote: VoteDetail | None = None) -> RuleProfile:
+    """Return the chosen rule. The form offers all, because it also serves for choices between things."""
+    rule = chosen_rule(form.profile.data, vote)
+    is_kept = vote is not None and vote.profile.code == rule.code and keeps_its_rule(vote.vote)
+    if draft.asked is OptionKind.PERSONS and not is_kept:
+        check_rule_for({"election"}, rule, form.title.data or "", today_here())
+    return rule
+
+
 def _prepare(form: ContestForm) -> Vote:
     draft = form.draft(current_user.cluster.currency, list_nominable())
-    return prepare_contest(
-        actor(), draft_motion(actor(), **_motion_fields(form)), chosen_rule(form.profile.data), draft
-    )
+    return prepare_contest(actor(), draft_motion(actor(), **_motion_fields(form)), _chosen_rule(form, draft), draft)
 
 
 def _revise(form: ContestForm, vote: VoteDetail) -> None:
     draft = form.draft(current_user.cluster.currency, list_nominable())
     revise_motion(actor(), vote.motion, **_motion_fields(form))
-    change_profile(actor(), vote.vote, chosen_rule(form.profile.data))
+    change_profile(actor(), vote.vote, _chosen_rule(form, draft, vote))
     revise_contest(actor(), vote.vote, draft)
 
 

@@ -9,6 +9,7 @@ from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
+from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes import signals
 from govern.voting.votes.actions import mails
@@ -16,6 +17,7 @@ from govern.voting.votes.actions.notice import hash_question, update_notice
 from govern.voting.votes.actions.recusals import mail_proposed_recusals
 from govern.voting.votes.models import Motion, Vote
 from govern.voting.votes.queries.documents import list_documents, name_documents
+from govern.voting.votes.queries.rule_choice import check_rule
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion, get_vote, lock_motion, lock_vote, votes_of
 from govern.voting.votes.queries.wording import check_subjects_allowed, check_wording
@@ -136,6 +138,7 @@ def announce_vote(
         raise InputError(_("This date has passed. Choose a later one."))
     motion = get_motion(vote.motion_id)
     check_wording(motion)
+    check_rule(vote, today_here())
     vote.announced_at = now
     vote.expires_at = expires_at
     db.session.flush()

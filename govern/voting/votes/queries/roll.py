@@ -21,7 +21,7 @@ from govern.people.members.queries.register import on_the_roll
 from govern.services.cluster.queries import find_stage, get_cluster, list_holidays, today_here
 from govern.services.cluster.rules.stages import check_binding
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.bylaws.queries.profiles import find_profile_in_force, get_profile, read_rule, terms_of
+from govern.voting.bylaws.queries.profiles import find_last_wording, get_profile, read_rule, terms_of
 from govern.voting.bylaws.queries.roll import draw_up_roll
 from govern.voting.bylaws.rules import roll as roll_rules
 from govern.voting.bylaws.rules.calls import call_number
@@ -34,6 +34,7 @@ from govern.voting.votes.queries.calls import find_earlier_call
 from govern.voting.votes.queries.documents import has_other_documents
 from govern.voting.votes.queries.proposals import check_proposal
 from govern.voting.votes.queries.recusals import list_proposals
+from govern.voting.votes.queries.rule_choice import check_rule
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import VoteDetail, get_motion, get_vote, terms_for_opening, votes_of
 from govern.voting.votes.queries.wording import check_wording
@@ -81,9 +82,10 @@ class Opening:
 
 
 def profile_for_opening(vote: Vote, day: date) -> RuleProfile:
-    """Return the version of the vote's rule that is in force on ``day``; RuleBrokenError before the first."""
+    """Return the version of the vote's rule that applies on ``day``; RuleBrokenError if none does."""
+    check_rule(vote, day)
     prepared_under = get_profile(vote.profile_id)
-    found = find_profile_in_force(prepared_under.code, day)
+    found = find_last_wording(prepared_under.code, day)
     if found is None:
         raise RuleBrokenError(
             _(

@@ -17,7 +17,7 @@ from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.bylaws.queries.profiles import bylaw_of, find_profile_in_force, read_rule, terms_of
+from govern.voting.bylaws.queries.profiles import bylaw_of, find_last_wording, read_rule, terms_of
 from govern.voting.bylaws.rules.sentences import Bylaw
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.votes.models import Annulment, Certificate, Decision, Elector, Motion, Vote, VoteExtension
@@ -199,7 +199,7 @@ def bylaw_of_vote(detail: VoteDetail) -> Bylaw:
     """Return the by-law that the vote froze or, before it opens, what its rule says today."""
     if detail.state is VoteState.PREPARED:
         # It will open under the version that is then in force, which may have been adopted since it was prepared.
-        in_force = find_profile_in_force(detail.profile.code, today_here()) or detail.profile
+        in_force = find_last_wording(detail.profile.code, today_here()) or detail.profile
         return replace(bylaw_of(in_force), terms=terms_for_opening(detail.vote, in_force))
     says = bylaw_of(detail.profile)
     return replace(says, rule=detail.rule, terms=terms_of_vote(detail), counting=detail.vote.counting)

@@ -1,5 +1,6 @@
 """Draft a motion, and change it while its vote is only prepared."""
 
+from collections.abc import Collection
 from datetime import timedelta
 from typing import Any
 
@@ -14,7 +15,7 @@ from govern.kernel.errors import InputError
 from govern.services.attachments.actions import carry_papers
 from govern.services.cluster.queries import list_departments, today_here
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.bylaws.queries.profiles import find_profile_in_force, list_in_force, terms_of
+from govern.voting.bylaws.queries.profiles import find_profile_in_force, terms_of
 from govern.voting.bylaws.rules.calls import NO_QUORUM
 from govern.voting.votes.actions import proposals
 from govern.voting.votes.actions.motions import draft_motion, revise_motion
@@ -23,6 +24,7 @@ from govern.voting.votes.forms.motions import KINDS, MotionForm, motion_form, su
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.proposals import FIXED_WORDING, find_proposed, has_brought_into_force, rule_for_bylaws
 from govern.voting.votes.queries.roll import days_proposed
+from govern.voting.votes.queries.rule_choice import keeps_its_rule, list_rules_for, purposes_of
 from govern.voting.votes.queries.subjects import list_reviewers, subjects_of
 from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail, get_vote_detail
 from govern.voting.votes.queries.wording import readable, write_text
@@ -136,7 +138,7 @@ def edit(vote: VoteDetail) -> Response:
             text = motion.text
             subjects = subjects_of(motion.id)
         revise_motion(actor(), motion, title=title, text=text, mover=form.mover.data or "", subjects=subjects)
-        change_profile(actor(), vote.vote, chosen_rule(form.profile.data))
+        change_profile(actor(), vote.vote, chosen_rule(form.profile.data, vote))
         set_confidential(actor(), vote.vote, confidential=form.confidential.data)
 
     if form.validate_on_submit() and accepted(form, act):
@@ -184,7 +186,8 @@ def _stored_form_data(vote: VoteDetail, only: str = "") -> dict[str, object]:
 def _make_form(source: VoteDetail | None, data: dict[str, object] | None = None) -> MotionForm:
     """Return the motion's form with the rules in force today, for a new vote or one that starts from ``source``."""
     proposed = find_proposed(source.motion) if source else None
-    offered = offered_rules(elections=source is not None and _is_election_rule(source.profile))
+    purposes = purposes_of(source.vote) if source else set()
+    offered = offered_rules(purposes, source, elections=source is not None and _is_election_rule(source.profile))
     # A rule can be changed only under the rule for statutes, so no other is offered.
     if isinstance(proposed, RuleProfile):
         needed = rule_for_bylaws(proposed.code, today_here()).code
@@ -201,9 +204,20 @@ def _is_election_rule(rule: RuleProfile) -> bool:
     return terms.purpose == "election" or terms.method != "motion"
 
 
-def offered_rules(*, elections: bool = False) -> list[tuple[str, str]]:
-    """Return code and name of the rules in force today; those for elections only where asked for, and then first."""
-    rules = list_in_force(today_here())
+def _is_announced(vote: VoteDetail) -> bool:
+    return vote.state is VoteState.PREPARED and keeps_its_rule(vote.vote)
+
+
+def offered_rules(
+    purposes: Collection[str] = (), vote: VoteDetail | None = None, *, elections: bool = False
+) -> list[tuple[str, str]]:
+    """Return code and name of the rules for these purposes, and of the one under which ``vote`` was announced.
+
+    Those for elections come only where asked for, and then first.
+    """
+    rules = list(list_rules_for(purposes, today_here()))
+    if vote and vote.profile.code not in {rule.code for rule in rules} and _is_announced(vote):
+        rules.append(vote.profile)
     for_elections = [rule for rule in rules if _is_election_rule(rule)]
     offered = [rule for rule in rules if rule not in for_elections]
     if elections:
@@ -217,9 +231,11 @@ def offered_rules(*, elections: bool = False) -> list[tuple[str, str]]:
     return choices
 
 
-def chosen_rule(code: str) -> RuleProfile:
-    """The version of the rule that holds today; InputError where there is none."""
+def chosen_rule(code: str, vote: VoteDetail | None = None) -> RuleProfile:
+    """The version of the rule that holds today, or that an announced ``vote`` keeps; InputError where there is none."""
     found = find_profile_in_force(code, today_here())
+    if found is None and vote and vote.profile.code == code and _is_announced(vote):
+        return vote.profile
     if found is None:
         raise InputError(_("Choose a rule that is in force."))
     return found

@@ -1,0 +1,42 @@
+"""Rules from before 0.4.0 that may not do what the person who entered them meant."""
+
+from datetime import date
+from typing import NamedTuple
+
+from govern.kernel.messages import gettext as _
+from govern.voting.bylaws.models import RuleProfile
+from govern.voting.bylaws.queries.profiles import choose_for, filter_in_force, list_adopted, read_rule, terms_of
+
+
+class Doubt(NamedTuple):
+    rule: RuleProfile
+    why: str
+
+
+def list_doubts(day: date) -> list[Doubt]:
+    """Return the entered rules that a default outranks, and those whose second call needs no quorum."""
+    adopted = list_adopted()
+    in_force = filter_in_force(adopted, day)
+    # Without the defaults, to find a version too that lost to one only because it has an earlier date.
+    entered = filter_in_force([version for version in adopted if not version.is_default], day)
+    doubts = []
+    for rule in entered:
+        if not rule.needs_check:
+            continue
+        ordinary = choose_for("ordinary", [other for other in in_force if other.body_id == rule.body_id])
+        if ordinary is not None and ordinary.is_default and choose_for("ordinary", [rule]):
+            why = _(
+                "You entered “%(name)s”, but meetings still use the default rule. "
+                "To use yours, save a new version of it.",
+                name=rule.name,
+            )
+            doubts.append(Doubt(rule, why))
+        second_call = terms_of(rule).second_call
+        if second_call and not second_call.quorum and read_rule(rule.rule).quorum:
+            why = _(
+                "Under “%(name)s”, a vote that lacks its quorum is repeated without one. "
+                "A single voter could then decide.",
+                name=rule.name,
+            )
+            doubts.append(Doubt(rule, why))
+    return doubts
