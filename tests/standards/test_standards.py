@@ -23,6 +23,7 @@ from govern.standards.rules.clauses import read_clauses
 from govern.tasks.actions.tasks import complete_task
 from govern.tasks.queries.tasks import tasks_of
 from govern.voting.bylaws.queries.profiles import find_newest_profile
+from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.motions import revise_motion
 from govern.voting.votes.actions.preparing import prepare_vote
 from govern.voting.votes.actions.register import enter_act
@@ -32,6 +33,7 @@ from govern.voting.votes.queries.votes import get_motion
 from govern.voting.votes.rules.decisions import ActKind
 from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories as make
+from tests.support import votes as story
 from tests.support.budgets import adopt, house  # noqa: F401 - a fixture
 from tests.support.factories import actor_of
 from tests.support.pages import has, leads_to
@@ -294,6 +296,16 @@ def test_a_standard_that_was_voted_without_a_draft_stands_among_the_others(house
     with clock.frozen_at(clock.now() + timedelta(60)):
         (held,) = in_force(today_here())
         assert (held.edition.label, held.standard.title) == ("1.1", "Safe Transfers")
+
+
+def test_a_standard_has_the_day_of_its_decision_and_binds_once_that_is_declared(house):  # noqa: F811
+    subject = SubjectDraft("standard", "safe-1.0", "Safe Transfers")
+    vote = story.open_now(house, story.prepare(house, story.adopt(house, story.simple()), subjects=[subject]))
+    story.cast_all(house, vote, story.YES)
+    with clock.frozen_at(vote.closes_at + timedelta(2)):
+        declare(house.staff, vote)
+        (held,) = in_force(today_here())
+        assert (held.adopted_on, held.since) == (today_here() - timedelta(2), today_here())
 
 
 def test_only_a_department_that_reviews_standards_is_asked_for_changes_of_law(app):

@@ -275,13 +275,14 @@ def _find_adoption(row: Row[*tuple[Any, ...]], effects: Mapping[int, Effect]) ->
     reviewed = effects[decision.id].overall
     if reviewed.state is not EffectState.EFFECTIVE:
         return None
-    adopted_on = local_day(decision.declared_at, zone)
-    recorded_on = None
-    if decision.recorded:
-        recorded_on = adopted_on
-        adopted_on = local_day(decision.decided_at, zone)
+    adopted_on = local_day(decision.decided_at, zone)
+    declared_on = local_day(decision.declared_at, zone)
+    recorded_on = declared_on if decision.recorded else None
     reviewed_on = local_day(reviewed.at, zone) if reviewed.at else None
     since = starts_on(adopted_on, reviewed_on, from_on=edition.from_on, months=edition.months)
+    if not decision.recorded:
+        # Nobody is bound before the result is known.
+        since = max(since, declared_on)
     annulled_on = None
     if row.Vote.annulled_at:
         annulled_on = local_day(row.Vote.annulled_at, zone)
