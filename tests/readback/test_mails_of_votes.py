@@ -1,5 +1,6 @@
 """The mails about votes, read as they leave, say what the record says."""
 
+from dataclasses import replace
 from datetime import date, time, timedelta
 from io import BytesIO
 
@@ -23,12 +24,15 @@ from govern.voting.discussion.actions.comments import dispose_comment, write_com
 from govern.voting.discussion.queries.forum import get_forum
 from govern.voting.discussion.rules.comments import Disposition
 from govern.voting.elections.actions.nominations import withdraw_candidate
+from govern.voting.elections.actions.preparing import prepare_contest, revise_contest
 from govern.voting.elections.queries.contests import list_options
+from govern.voting.elections.rules.contests import ContestDraft, Method, OptionDraft, OptionKind
 from govern.voting.proxies.actions.granting import answer_proxy, grant_proxy, revoke_proxy
 from govern.voting.votes.actions.annulling import annul_decision
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.closing import extend_vote, withdraw_vote
 from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.preparing import announce_vote, set_confidential
 from govern.voting.votes.actions.recusals import contest, rule_on
 from govern.voting.votes.actions.reminders import remind_due
@@ -189,6 +193,23 @@ def test_rejected_closed_and_long_words_in_one_mail(house):
     ]
     mail.says(f"What was put to the vote {WORDS}", "EUR 1,000,000.00. … The full text is on the decision")
     mail.never_says("Dismissal", "director", clauses[-1])
+
+
+@pytest.mark.reads_back("mail:nominated")
+def test_a_nominee_is_asked_once_by_a_link_that_survives_an_edit(lite_app):
+    house = story.found(weights=False)
+    box = Mailbox()
+    nominee = house.delegates["M16"]
+    draft = ContestDraft(OptionKind.PERSONS, Method.PLURALITY, [OptionDraft("Gia", user_id=nominee.id)])
+    motion = draft_motion(house.staff, title="President", text="We elect.", mover="", subjects=[])
+    vote = prepare_contest(house.staff, motion, story.adopt(house, story.simple()), draft)
+    revise_contest(house.staff, vote, replace(draft, options=[OptionDraft("Bo"), *draft.options]))
+    address = f"/votes/nominations?vote={vote.id}"
+    own_page = f"/votes/nominations/{list_options(vote.id)[1].id}"
+    mail = box.one("nominated", to=nominee.email)
+    mail.says("President", "accept or decline")
+    assert address in mail.text
+    assert lite_app.test_client().as_user(nominee).get(address).location == own_page
 
 
 @pytest.mark.reads_back("mail:barred", "mail:vote-withdrew", "mail:duties")

@@ -126,6 +126,29 @@ def test_ordinary_seats_are_no_offices(board):
     assert ("Treasurer", "Cy") in board.holders()
 
 
+@pytest.mark.parametrize("first", ["Chair", None])
+@pytest.mark.parametrize("ada", ["Ada", OptionDraft("Ada", email="ada@elsewhere.example")])
+def test_who_was_just_elected_leaves_the_ballot_for_an_ordinary_seat(board, first, ada):
+    vote = board.prepare(None, ada, "Bo", "Cy")
+    board.elect(first, ada, "Abe")
+    board.open(vote)
+    assert [option.label for option in get_contest(vote.id).standing] == ["Bo", "Cy"]
+
+
+def test_who_has_won_an_office_since_does_not_move_up(board):
+    board.rule = story.adopt(board.house, story.simple(), terms=Terms(purpose="election"))
+    decision = board.decide(board.open(board.prepare(None, "Ada", "Bo", "Cy")), "Bo Ada Cy", "Bo Ada", "Bo")
+    board.elect("Chair", "Ada", "Abe")
+    assert decline_seat(board.staff, decision, "Bo", move_up=True) == "Cy"
+
+
+@pytest.mark.parametrize(("days_left", "today"), [(10, "Chair"), (600, "Seat 4")])
+def test_an_ordinary_seat_waits_only_for_an_office_that_ends_soon(board, days_left, today):
+    board.sit("Ada", "Chair", days_left=days_left)
+    board.elect(None, "Ada", "Bo")
+    assert (board.holders(), board.holders(11)) == ([(today, "Ada")], [("Seat 4", "Ada")])
+
+
 def test_an_office_is_one_seat(board):
     with pytest.raises(InputError, match="An office has only one seat"):
         board.prepare("Chair", "Ada", "Bo", seats=2)

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, replace
+from itertools import product
 from json import loads
 from typing import Any
 
@@ -19,7 +20,7 @@ from govern.voting.bylaws.rules.sentences import Bylaw
 from govern.voting.elections.actions.handover import check_owner
 from govern.voting.elections.actions.preparing import copy_contest, prepare_further
 from govern.voting.elections.actions.seats import seat_winners, unseat_winners
-from govern.voting.elections.queries.candidates import list_barred
+from govern.voting.elections.queries.candidates import is_same_person, list_barred, list_just_elected
 from govern.voting.elections.queries.contests import (
     ContestDetail,
     asks_the_same,
@@ -66,7 +67,7 @@ class Options:
     def plan(self, vote: Vote, profile: RuleProfile) -> ContestDetail:
         """Return the contest as it would open today. Refuse if a nominee has not answered or it breaks the by-law."""
         detail = get_contest(vote.id)
-        detail = replace(detail, barred=list_barred(detail.options, profile))
+        detail = replace(detail, barred=list_barred(detail.options, profile) | list_just_elected(detail))
         check_ready([(option.label, option.standing) for option in detail.eligible])
         # A further ballot fills only the seats that are left, so it may differ from the by-law.
         if not detail.contest.follows:
@@ -135,10 +136,10 @@ def check_seats(vote: Vote, planned: Opening) -> None:
     if detail.office_id is not None:
         _check_office(detail, get_seat(detail.office_id))
     others = [(title, get_contest(key)) for key, title in list_undecided(detail.contest.body_id or 0) if key != vote.id]
-    people = {option.user_id for option in detail.standing if option.user_id}
     for title, other in others:
         same_office = detail.office_id is not None and detail.office_id == other.office_id
-        if same_office or any(option.user_id in people for option in other.standing):
+        same_candidate = any(is_same_person(*pair) for pair in product(detail.standing, other.standing))
+        if same_office or same_candidate:
             raise RuleBrokenError(
                 _("“%(title)s” concerns the same office or candidate. Declare its result first.", title=title)
             )

@@ -2,17 +2,38 @@
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Actor
+from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.people.accounts.models import Appointment
+from govern.people.accounts.queries.invited import list_invited_to_act
+from govern.people.accounts.queries.posts import list_posts_of
 from govern.services.audit.actions import record
+from govern.services.cluster.queries import today_here
 from govern.voting.elections.models import ContestOption
-from govern.voting.elections.queries.contests import get_contest
+from govern.voting.elections.queries.contests import get_contest, list_options
 from govern.voting.elections.rules.contests import OptionKind, Standing
 from govern.voting.elections.rules.drafts import check_answer
 from govern.voting.votes.actions import mails
+from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.votes import lock_vote
 from govern.voting.votes.rules.lifecycle import VoteState, check_open, state_of
+
+
+def ask_nominees(vote: Vote) -> None:
+    """Email each nominee who has an account or an invitation and has not answered; once for each election."""
+    waiting = [option for option in list_options(vote.id) if option.standing is Standing.NOMINATED]
+    user_ids = [option.user_id for option in waiting if option.user_id is not None]
+    today = today_here()
+    readers = [mails.reader(user_id) for user_id in user_ids if list_posts_of(user_id, today, list(Role))]
+    invited = list_invited_to_act(Appointment.user_id.in_(user_ids), today)
+
+    def write() -> mails.Letter:
+        text = _("You have been nominated as a candidate. The election cannot open until you accept or decline.")
+        path = f"/votes/nominations?vote={vote.id}"
+        return mails.Letter(_("You have been nominated"), text, _("Accept or decline"), path)
+
+    mails.tell(vote, readers, f"nominated-{vote.id}", write, invited)
 
 
 def answer_nomination(actor: Actor, option: ContestOption, standing: Standing, *, note: str = "") -> None:

@@ -10,6 +10,7 @@ from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language
 from govern.voting.elections.models import ContestOption
+from govern.voting.elections.queries.candidates import list_just_elected
 from govern.voting.elections.queries.contests import get_contest
 from govern.voting.elections.rules.contests import Order
 from govern.voting.elections.rules.drafts import check_ready
@@ -28,9 +29,10 @@ def freeze_contest(actor: Actor, vote: Vote, planned: Opening, roll_hash: str) -
     if vote.kind is not VoteKind.OPTIONS:
         return
     detail = get_contest(vote.id)
+    just_elected = list_just_elected(detail)
     for option in detail.options:
         if option.id in planned.asked.barred:
-            _bar_candidate(actor, vote, option, planned.asked.barred[option.id])
+            _bar_candidate(actor, vote, option, planned.asked.barred[option.id], has_seat=option.id in just_elected)
     check_ready([(option.label, option.standing) for option in detail.eligible])
     detail = replace(detail, conditions=planned.asked.conditions, particulars=planned.asked.particulars)
     contest = detail.contest
@@ -58,15 +60,19 @@ def freeze_contest(actor: Actor, vote: Vote, planned: Opening, roll_hash: str) -
     record(actor, "contest.frozen", "vote", vote.id, after=after)
 
 
-def _bar_candidate(actor: Actor, vote: Vote, option: ContestOption, why: str) -> None:
+def _bar_candidate(actor: Actor, vote: Vote, option: ContestOption, why: str, *, has_seat: bool) -> None:
     """Leave a candidate off the ballot and email it why. The log omits the reason, which concerns only its member."""
     option.barred = in_cluster_language(why)
     record(actor, "nomination.barred", "vote", option.vote_id, after={"option": option.label})
     if option.user_id is not None:
-        mails.tell(vote, [mails.reader(option.user_id)], f"barred-{option.id}", partial(_write_barred, why))
+        mails.tell(
+            vote, [mails.reader(option.user_id)], f"barred-{option.id}", partial(_write_barred, why, has_seat=has_seat)
+        )
 
 
-def _write_barred(why: str) -> mails.Letter:
+def _write_barred(why: str, *, has_seat: bool) -> mails.Letter:
+    if has_seat:
+        return mails.Letter(_("You are not a candidate"), why)
     text = _(
         "The vote has opened. Under the rule for this vote, people can be elected only if all the"
         " members they act for can vote."

@@ -20,6 +20,7 @@ from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import get_profile, terms_of
+from govern.voting.elections.actions.nominations import ask_nominees
 from govern.voting.elections.models import Contest, ContestOffice, ContestOption, ContestReserve
 from govern.voting.elections.queries.contests import ContestDetail, get_contest
 from govern.voting.elections.rules.contests import (
@@ -59,6 +60,7 @@ def prepare_contest(actor: Actor, motion: Motion, profile: RuleProfile, draft: C
     _add_seats(vote.id, draft)
     _enter_options(vote.id, draft, [])
     record(actor, "contest.prepared", "vote", vote.id, after=_audit_values(draft))
+    ask_nominees(vote)
     return vote
 
 
@@ -81,6 +83,7 @@ def revise_contest(actor: Actor, vote: Vote, draft: ContestDraft) -> None:
     _add_seats(vote.id, draft)
     _enter_options(vote.id, draft, detail.options)
     update_notice(vote, question)
+    ask_nominees(vote)
     record(actor, "contest.revised", "vote", vote.id, before=_audit_values(before), after=_audit_values(draft))
 
 

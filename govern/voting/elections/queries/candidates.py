@@ -6,16 +6,19 @@ from sqlalchemy import exists, select
 
 from govern.database import Folded, fetch
 from govern.extensions import db
+from govern.kernel import clock
 from govern.kernel.messages import Message
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.models import User
+from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.leaving import list_acting
 from govern.people.accounts.rules.leaving import Duty
+from govern.people.bodies.rules import SOON
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import terms_of
 from govern.voting.bylaws.queries.roll import members_on
-from govern.voting.elections.models import ContestOption
+from govern.voting.elections.models import Contest, ContestOption, Seating
+from govern.voting.elections.queries.contests import ContestDetail
 from govern.voting.elections.rules.contests import Standing
 from govern.voting.votes.holdings import list_running_votes
 from govern.voting.votes.models import Vote
@@ -24,6 +27,10 @@ from govern.voting.votes.models import Vote
 def get_nomination(option_id: int) -> ContestOption:
     """Return the option, or raise NotFoundError."""
     return fetch(ContestOption, option_id)
+
+
+def list_nominations_of(user_id: int) -> list[ContestOption]:
+    return list(db.session.scalars(select(ContestOption).where(ContestOption.user_id == user_id)))
 
 
 def list_nominable() -> dict[int, str]:
@@ -56,6 +63,42 @@ def list_barred(options: Iterable[ContestOption], profile: RuleProfile) -> dict[
             reasons.setdefault(option_ids[user_id], _name_with_reason(name, _("The member has left the cluster.")))
         elif line is not None and line.reason:
             reasons.setdefault(option_ids[user_id], _name_with_reason(line.label, line.reason))
+    return reasons
+
+
+def is_same_person(one: ContestOption, other: ContestOption) -> bool:
+    """Compare candidates of two elections: by account or, where one was entered without it, by name."""
+    if one.user_id is not None and other.user_id is not None:
+        return one.user_id == other.user_id
+    return one.label.casefold() == other.label.casefold()
+
+
+def list_just_elected(detail: ContestDetail) -> dict[int, str]:
+    """Return, by option id, the candidates for an ordinary seat who have just won another seat of the body, in words.
+
+    They may still stand for an office, since officers are often chosen from among those just elected.
+    """
+    contest = detail.contest
+    if contest.body_id is None or detail.office_id is not None:
+        return {}
+    statement = (
+        select(ContestOption)
+        .join(Seating, Seating.option_id == ContestOption.id)
+        .join(Contest, Contest.vote_id == ContestOption.vote_id)
+        .join(Vote, Vote.id == Contest.vote_id)
+        .outerjoin(Appointment, Appointment.id == Seating.appointment_id)
+        .where(
+            Contest.body_id == contest.body_id,
+            Vote.id != contest.vote_id,
+            Vote.declared_at > clock.now() - SOON,
+            Appointment.ended_at.is_(None),
+        )
+    )
+    winners = db.session.scalars(statement).all()
+    reasons: dict[int, str] = {}
+    for option in detail.options:
+        if option.standing is not Standing.DECLINED and any(is_same_person(option, winner) for winner in winners):
+            reasons[option.id] = _("%(name)s has just been elected to another seat of this body.", name=option.label)
     return reasons
 
 

@@ -14,6 +14,7 @@ from govern.counting.rankings import marks_of
 from govern.counting.versions import FIRST, NOW
 from govern.extensions import db
 from govern.kernel.canonical import canonical_bytes
+from govern.voting.elections.queries.candidates import list_just_elected
 from govern.voting.elections.queries.contests import ContestDetail, get_contest
 from govern.voting.elections.rules.ballots import content_by_names
 from govern.voting.elections.rules.freezing import labels_of
@@ -152,7 +153,8 @@ def tally_of(vote: Vote, detail: ContestDetail | None = None, count: int = NOW) 
 def find_successor(vote: Vote, detail: ContestDetail, leaving: str, elected: Collection[str]) -> str:
     """Return who moves up when ``leaving`` declines a seat, or "" if nobody has the votes needed.
 
-    The same ballots are counted again, without this person and without everybody who declined before.
+    The same ballots are counted again, without this person and without everybody who declined before, or has
+    won another seat since.
     """
     ballots = _empty_ballots(vote, detail)
     for pile in piles_of(vote):
@@ -161,6 +163,10 @@ def find_successor(vote: Vote, detail: ContestDetail, leaving: str, elected: Col
     # Nobody votes again, so the lot settles a tie.
     ballots.repeat_tie = False
     declined = [leaving] + [option.label for option in detail.declined]
+    just_elected = list_just_elected(detail)
+    declined += [
+        option.label for option in detail.standing if option.id in just_elected and option.label not in elected
+    ]
     remaining = ballots.without(ballots.options.index(name) for name in declined)
     if not remaining.standing:
         return ""

@@ -12,6 +12,7 @@ from govern.extensions import db
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.rules.names import NO_ADDRESS
 from govern.people.bodies.models import Seat
+from govern.people.bodies.rules import SOON
 from govern.people.members.queries.categories import list_colleges
 from govern.voting.elections.models import Contest, ContestOffice, ContestOption, Seating
 from govern.voting.elections.queries.contests import ContestDetail
@@ -207,11 +208,15 @@ def _plan_ordinary(bench: Bench, elected: Sequence[ContestOption]) -> dict[int, 
 
 
 def _after_own_office(bench: Bench, place: Place) -> Place:
-    """Let an officer who was elected to an ordinary seat serve out the term of the office first."""
+    """Let an officer who was elected to an ordinary seat serve out the last weeks of the office first.
+
+    A longer term gives way: the seat cannot stay for years with somebody who was not elected to it.
+    """
     if place.sits_already:
         return place
     days = [tenure.last_day + ONE_DAY for tenure in bench.tenures_of(place.option.user_id) if tenure.last_day]
-    return replace(place, begins=max([place.begins, *days]))
+    soon = [day for day in days if day <= place.begins + SOON]
+    return replace(place, begins=max([place.begins, *soon]))
 
 
 def _find_own_seat(bench: Bench, option: ContestOption) -> Seat | None:

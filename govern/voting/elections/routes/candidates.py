@@ -7,10 +7,11 @@ from werkzeug.wrappers import Response
 from govern.kernel.errors import NotAllowedError, NotFoundError
 from govern.people.accounts.queries.former_members import warn_of_former_members
 from govern.services.cluster.queries import today_here
+from govern.voting.bylaws.queries.profiles import terms_of
 from govern.voting.elections.actions.nominations import answer_nomination, withdraw_candidate
 from govern.voting.elections.actions.seats import decline_seat, seat_elected, seat_one
 from govern.voting.elections.models import ContestOption
-from govern.voting.elections.queries.candidates import get_nomination, list_barred
+from govern.voting.elections.queries.candidates import get_nomination, list_barred, list_nominations_of
 from govern.voting.elections.queries.contests import get_contest
 from govern.voting.elections.queries.seats import elected_of, find_account, list_left_open, plan_seats
 from govern.voting.elections.queries.tenures import get_bench
@@ -20,7 +21,7 @@ from govern.voting.elections.routes.labels import STANDINGS
 from govern.voting.elections.rules.contests import Standing
 from govern.voting.votes.models import Decision
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
-from govern.voting.votes.rules.access import may_answer_nomination, may_declare_result, may_manage_votes
+from govern.voting.votes.rules.access import may_answer_nomination, may_declare_result, may_list_votes, may_manage_votes
 from govern.web.access import actor, allow
 from govern.web.forms import flash_message
 from govern.web.pages import page
@@ -42,11 +43,23 @@ def nomination(option: ContestOption) -> Response:
         option=option,
         vote=vote,
         barred=option.barred or list_barred([option], vote.profile).get(option.id),
+        voters_stand=terms_of(vote.profile).voters_stand,
         is_elected=_is_elected(vote, option),
         Standing=Standing,
         own=option.user_id == actor().user_id,
         answered=STANDINGS[option.standing].word,
     )
+
+
+@bp.get("/nominations")
+@allow(may_list_votes)
+def own_nomination() -> Response:
+    """Lead from an email to the reader's nomination in ``?vote=``, which gets a new id with each edit of the vote."""
+    vote_id = request.args.get("vote", type=int)
+    for option in list_nominations_of(actor().user_id):
+        if option.vote_id == vote_id:
+            return redirect(url_for(".nomination", option_id=option.id))
+    return redirect(url_for("votes.index"))
 
 
 def _is_elected(vote: VoteDetail, option: ContestOption) -> bool:
