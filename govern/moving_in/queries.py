@@ -1,7 +1,7 @@
 """The kinds of table, the uploaded files, and what a file would bring in."""
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from sqlalchemy import func, select
@@ -94,7 +94,7 @@ def read_table(kind: TableKind[Any], content: bytes, given: Mapping[str, str]) -
         raise InputError(
             _("The file has more than %(most_rows)s rows. Split it into several files.", most_rows=MOST_ROWS)
         )
-    return sheet
+    return replace(sheet, headers=tuple(kind.clarify_headings(sheet.headers)))
 
 
 def read_upload(upload: Upload) -> Sheet:

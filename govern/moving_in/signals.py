@@ -38,6 +38,8 @@ class TableKind(Generic[Item]):
     """Today's data, as far as the actor may read it, under ``head``. It imports into another cluster."""
     list_page: str
     """The endpoint of the page that shows what was imported."""
+    clarify_headings: Callable[[Sequence[str]], list[str]] = list
+    """Renames a heading whose meaning depends on its neighbours."""
     unread_advice: str = ""
     """Where a column that is left out could turn a row's meaning round: what to check before going on without it."""
     undo_text: str = ""

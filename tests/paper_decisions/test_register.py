@@ -207,3 +207,11 @@ def test_a_word_is_found_inside_a_sentence_without_spaces(clerk, second, member)
         assert PAGE in member.get(f"{address}?q=予算").text
         assert PAGE in member.get(f"{address}?q=サーバー 承認").text
         assert PAGE not in member.get(f"{address}?q=予算 否決").text
+
+
+@pytest.mark.parametrize(("heading", "cell", "number"), [("", "", "2018-04-09.1"), ("No,", "17,", "17")])
+def test_no_beside_yes_is_a_count_and_not_the_number(clerk, second, heading, cell, number):
+    bring_in(clerk, "decisions", f"{heading}Date,Decided by,Title,Yes,No,Abstain\n{cell}2018-04-09,GA,Fair,5,2,0\n")
+    press(second, "/votes/on-paper/1", "confirm")
+    assert numbers() == [number]
+    assert "Votes for: 5. Votes against: 2. Abstentions: 0." in text_in(clerk.get(f"/decisions/{number}"), "text")

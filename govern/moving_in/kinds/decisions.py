@@ -28,8 +28,8 @@ from govern.paper_decisions.queries import load_numbers
 from govern.paper_decisions.rules import LONGEST_NUMBER, LONGEST_TEXT, LONGEST_TITLE, NewDecision, check_decision
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
-from govern.services.cluster.queries import day_here, get_set_up_day, today_here
-from govern.tables.headings import key_of
+from govern.services.cluster.queries import day_here, get_set_up_day, in_cluster_language, today_here
+from govern.tables.headings import key_of, words_of
 from govern.voting.bylaws.models import PaperVote
 from govern.voting.bylaws.rules.access import may_write_bylaws
 from govern.voting.votes.models import Decision, Vote
@@ -48,7 +48,11 @@ COLUMNS = (
     Column("outcome", _("Result"), hint=_("Adopted, rejected or elected.")),
     Column("ended_on", _("No longer in force from"), Holds.DAY, hint=_("If it has been replaced or revoked.")),
     Column("confidential", _("Closed to others"), hint=_("Yes, if only the body that took the decision may read it.")),
+    Column("votes_for", _("Votes for"), hint=_("The counts are added below the text."), rare=True),
+    Column("votes_against", _("Votes against"), rare=True),
+    Column("abstentions", _("Abstentions"), rare=True),
 )
+COUNTS = COLUMNS[-3:]
 Bodies = Mapping[str, set[Body]]
 """By the ``key_of`` a code or a name, the bodies that it can mean."""
 HELD_UP = {
@@ -144,11 +148,43 @@ def _read_decision(row: Row, body: Body, *, has_results: bool) -> NewDecision:
         decided_on=row["decided_on"],
         number=row["number"],
         title=row["title"],
-        text=row["text"],
+        text=_text_with_counts(row),
         outcome=outcome,
         confidential=confidential,
         ended_on=row["ended_on"],
     )
+
+
+def _text_with_counts(row: Row) -> str:
+    """Return the text, followed by the counts that the row gives. An empty cell is unknown, and not 0."""
+    counts = []
+    for column in COUNTS:
+        figure = row[column.key]
+        if figure == "":
+            continue
+        if not figure.isdecimal():
+            raise CellError(column.key, _("Enter a whole number."))
+        counts.append(f"{in_cluster_language(column.label)}: {figure}.")
+    text: str = row["text"]
+    if not counts:
+        return text
+    return f"{text or row['title']}\n\n{' '.join(counts)}"
+
+
+def _name_votes_against(headers: Sequence[str]) -> list[str]:
+    """Rename a "No" that stands beside "Yes". Anywhere else it is short for "number"."""
+    words = words_of("decisions")
+    keys = [key_of(heading) for heading in headers]
+    renamed = list(headers)
+    yes = next((place for place, key in enumerate(keys) if key in words["votes_for"]), None)
+    if yes is None or words["votes_against"].intersection(keys):
+        return renamed
+    # The abstentions may stand between the two.
+    for place in (yes + 1, yes + 2, yes - 1):
+        if 0 <= place < len(keys) and keys[place] == "no":
+            renamed[place] = "Against"
+            break
+    return renamed
 
 
 def store_decisions(actor: Actor, run: TableImport, items: Sequence[NewDecision], options: Options) -> Made:
@@ -190,6 +226,7 @@ def list_decision_rows(actor: Actor) -> Iterator[Cells]:
             _name_result(decision, state, today),
             _find_end(decision, vote, state, today) or "",
             "yes" if vote.confidential else "",
+            *[""] * len(COUNTS),
         ]
 
 
@@ -231,6 +268,7 @@ DECISIONS = TableKind(
     list_rows=list_decision_rows,
     list_page="overview.decisions",
     form=DecisionsForm,
+    clarify_headings=_name_votes_against,
     next_address=_address_of,
     undo_address=_address_of,
 )
