@@ -75,7 +75,7 @@ def export(number: str | None, out: Path, *, all_decisions: bool, everything: bo
 @click.option("--witness-key", "cosigners", multiple=True, help="Key of a witness that must have seen each decision.")
 @click.option("--json", "as_json", is_flag=True, help="One JSON object on standard output.")
 def verify(file: Path, key: str | None, witness: Path | None, cosigners: tuple[str, ...], *, as_json: bool) -> None:
-    """Recompute a bundle from the file alone: every hash, proof, signature, the result; or an extract of minutes."""
+    """Recompute a bundle from the file alone, or check an extract of minutes or the PDF of a certificate."""
     from govern.overview.rules.verification.bundle import verify as check
     from govern.services.audit.rules.checkpoints import parse_witness_key, read_checkpoint
     from govern.services.audit.rules.heads import parse_head
@@ -110,4 +110,4 @@ def verify(file: Path, key: str | None, witness: Path | None, cosigners: tuple[s
     if report.faults:
         refuse(*(f"{file}: {fault}" for fault in report.faults))
     if not as_json:
-        click.echo("The bundle holds.")
+        click.echo(f"The {report.subject} holds.")

@@ -1,6 +1,7 @@
 """Forms that hide a field in a cluster without extras are saved as a browser sends them."""
 
 import lxml.html
+import pytest
 
 from govern.counting.rule import parse_rule
 from govern.extensions import db
@@ -8,9 +9,14 @@ from govern.kernel.actor import Role
 from govern.people.bodies.models import Seat
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Category
+from govern.services.cluster.models import Department
+from govern.services.cluster.queries import get_cluster
 from govern.voting.bylaws.queries.profiles import find_newest_profile, rule_data
 from govern.voting.bylaws.rules.patterns import ORDINARY
+from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.queries.votes import find_certificate
 from tests.support import factories
+from tests.support import votes as story
 
 
 def save(client, address, **typed):
@@ -45,3 +51,14 @@ def test_no_page_of_a_first_vote_or_tariff_speaks_of_what_is_not_used(app):
         shown = lxml.html.fromstring(client.get(address).text).xpath("//main//text()[not(ancestor::*[@hidden])]")
         said = " ".join(shown).lower()
         assert [word for word in ("department", "college", "votes by dues") if word in said] == [], address
+
+
+@pytest.mark.parametrize("extras", ["", "ministries"])
+def test_a_certificate_speaks_of_reviews_only_where_there_are_ministries(app, at_d, extras):
+    house = story.found(weights=False)
+    db.session.execute(db.delete(Department))
+    get_cluster().extras = extras
+    vote = story.open_now(house, story.prepare(house, story.adopt(house, story.simple())))
+    with story.after_closing(vote):
+        decision = declare(house.staff, vote)
+    assert ("15 days to review" in find_certificate(decision.id).document) == bool(extras)

@@ -15,6 +15,7 @@ from govern.overview.rules.verification.decision import check_decision
 from govern.overview.rules.verification.extract import check_extract
 from govern.overview.rules.verification.files import FORMAT, Files, expecting_export, load_json
 from govern.overview.rules.verification.report import Report
+from govern.overview.rules.verification.single_certificate import check_single_certificate, looks_like_certificate
 from govern.overview.rules.verification.trust import UNVOUCHED, Witnessed, check_trust
 from govern.services.audit.rules.checkpoints import Key
 from govern.services.audit.rules.gaps import describe_gap
@@ -28,6 +29,10 @@ def verify(data: bytes, *, key: str | None = None, witness: Witnessed = None, co
     """Check a bundle; InputError when it cannot even be read. ``key``: the signing key that is trusted,
     as its fingerprint, or as certificates or mails show it. ``cosigners``: witnesses that must have seen each decision.
     """
+    if looks_like_certificate(data):
+        report = check_single_certificate(data, key=key, witness=witness)
+        report.need(not cosigners, "The signatures of witnesses are checked only in a bundle. Ask for an export.")
+        return report
     report = Report()
     files = unpack(data)
     report.checked.append("Every byte of the archive is where it belongs.")

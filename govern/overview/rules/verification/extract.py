@@ -4,7 +4,7 @@ from govern.kernel.errors import InputError
 from govern.meetings.rules.seal import EXTRACT, EXTRACT_FILE, describe_extract, fits_seal
 from govern.overview.rules.verification.files import Files, load_json
 from govern.overview.rules.verification.report import Report
-from govern.overview.rules.verification.trust import UNVOUCHED, Witnessed, is_key, key_of_witness
+from govern.overview.rules.verification.trust import Witnessed, check_signer
 from govern.services.audit.rules.heads import fingerprint, is_valid_signature
 
 
@@ -19,14 +19,6 @@ def check_extract(report: Report, files: Files, *, key: str | None, witness: Wit
         report.need(fits_seal(extract), f"{EXTRACT_FILE}: it is not what the sealed minutes say.")
         is_signed = is_valid_signature(signer, bytes.fromhex(signature["signature"]), files[EXTRACT_FILE])
         report.need(is_signed, f"signature.json: it does not sign {EXTRACT_FILE}.")
-
-    trusted_keys = [key]
+    check_signer(report, signer, "signature.json", key=key, witness=witness)
     if witness:
-        trusted_keys.append(key_of_witness(witness, signer).hex())
-    for trusted in filter(None, trusted_keys):
-        with report.part("The signing key is the one you named."):
-            report.need(is_key(trusted, signer), "signature.json: it is not signed by the key you named.")
-    if key is None and witness is None:
-        report.trust = UNVOUCHED
-    elif witness:
         report.notes.append("An extract shows only that the key is the same. To compare the log, ask for an export.")

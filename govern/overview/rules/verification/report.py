@@ -13,6 +13,7 @@ class Report:
     faults: list[str] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
     trust: str = ""
+    subject: str = "bundle"
 
     def need(self, holds: bool, fault: str) -> bool:  # noqa: FBT001 - reads as a sentence
         """Note ``fault`` unless it holds."""

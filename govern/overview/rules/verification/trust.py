@@ -31,6 +31,18 @@ def check_trust(report: Report, files: Files, head: Head, *, key: str | None, wi
             _check_witness(report, files, head, witness)
 
 
+def check_signer(report: Report, signer: bytes, name: str, *, key: str | None, witness: Witnessed) -> None:
+    """Check who signed the file ``name``, which comes without the log."""
+    trusted_keys = [key]
+    if witness:
+        trusted_keys.append(key_of_witness(witness, signer).hex())
+    for trusted in filter(None, trusted_keys):
+        with report.part("The signing key is the one you named."):
+            report.need(is_key(trusted, signer), f"{name}: it is not signed by the key you named.")
+    if key is None and witness is None:
+        report.trust = UNVOUCHED
+
+
 def key_of_witness(witness: Head | Checkpoint, own: bytes) -> bytes:
     return witness.public_key if isinstance(witness, Head) else witness.signer([own])
 

@@ -191,7 +191,7 @@ def bylaw_of(profile: RuleProfile) -> Bylaw:
 
 
 def as_shown(bylaw: Bylaw) -> Bylaw:
-    """Return the by-law for a page, which mentions no review in a cluster without departments. Records keep it."""
+    """Return the by-law for a page or certificate, which mentions no review in a cluster without departments."""
     if bylaw.review_days and not uses(Extra.MINISTRIES):
         return replace(bylaw, review_days=0)
     return bylaw

@@ -9,6 +9,7 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel.canonical import canonical_text, sha256_hex
+from govern.voting.bylaws.queries.profiles import as_shown
 from govern.voting.bylaws.rules.sentences import sentences
 from govern.voting.votes import signals
 from govern.voting.votes.models import Decision, Elector, Vote
@@ -67,7 +68,7 @@ def certificate_document(decision: Decision, *, declared_as: str) -> dict[str, o
         "vote": vote.id,
         "call": call.call if call else 1,
         "rule": {"name": detail.profile.name, "version": detail.profile.version, "source": detail.profile.source},
-        "sentences": sentences(bylaw),
+        "sentences": sentences(as_shown(bylaw)),
         "rule_hash": vote.rule_hash,
         "terms_hash": sha256_hex(vote.terms.encode()),
         "text_hash": vote.text_hash,
