@@ -43,6 +43,7 @@ from govern.voting.votes.queries.proposals import check_proposal
 from govern.voting.votes.queries.recusals import inherit_conflicts, list_proposals
 from govern.voting.votes.queries.register import took_effect
 from govern.voting.votes.queries.roll import Opening, holidays_between
+from govern.voting.votes.queries.rule_choice import check_rule
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion
 from govern.voting.votes.queries.wording import check_wording
@@ -247,6 +248,7 @@ class DecisionChecker:
             check_confidential(subjects)
         settle_recusals(list_proposals(vote, checked.roll, self.day), {})
         check_wording(motion)
+        check_rule(vote, self.day)
         check_proposal(motion, subjects, checked.profile, self.day)
         self._check_not_overtaken(subjects)
         planned = Opening(
