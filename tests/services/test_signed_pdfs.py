@@ -11,8 +11,10 @@ from pypdf import PdfReader, PdfWriter
 from sqlalchemy import func, select, update
 
 from govern.extensions import db
+from govern.kernel.errors import InputError
 from govern.meetings.models import Attendance
 from govern.meetings.rules.lifecycle import Duty
+from govern.overview.rules.verification.bundle import verify
 from govern.services.audit.actions import seal as seal_log
 from govern.services.audit.signals import checks
 from govern.services.documents.actions.signatures import ask_for_seals
@@ -61,6 +63,13 @@ def upload(hall, content, client=None, path=SIGNATURES):
     return answer
 
 
+class ChairedByHana(Approved):
+    def _approve(self):
+        set_seal(self, self.administrator())
+        db.session.execute(update(Attendance).where(Attendance.name == "Hana").values(duty=Duty.CHAIR))
+        super()._approve()
+
+
 def count_signed():
     return db.session.scalar(select(func.count(SignedFile.id)))
 
@@ -97,6 +106,44 @@ def test_a_sealed_and_countersigned_file_is_valid_and_a_changed_byte_is_noticed(
         seal_log()
         db.session.commit()
         assert [fault for check in checks.receivers() for fault in check().faults] == []
+
+
+@pytest.mark.parametrize("engine_name", ["sqlite"])
+@pytest.mark.parametrize("signs", [True, False])
+def test_the_seal_of_minutes_and_extract_waits_for_the_chair_for_fourteen_days(app, at_d, tmp_path, signs):
+    def download():
+        extract = hall.post("~/minutes/extract", item=4, form="pdf").location
+        return hall.get(MINUTES).data, hall.get(extract).data
+
+    hall = ChairedByHana(app)
+    work(hall, minutes=14 * 24 * 60 - 10)
+    assert [pdfsig(file, tmp_path) for file in download()] == [[], []]
+    assert pages.has(hall.get("~/minutes/extract"), "seal-waits")
+    if signs:
+        hall.post("~/signature", hall.client("hana"))
+        work(hall)
+    else:
+        work(hall, minutes=10)
+    files = download()
+    for file in files:
+        assert pdfsig(file, tmp_path) == [(CLUSTER, VALID)]
+        assert ("Hana, chair of the meeting, signed" in pdf_text(file)) == signs
+    assert download() == files
+
+
+@pytest.mark.parametrize("engine_name", ["sqlite"])
+def test_verify_takes_a_certificate_and_its_attachment(hall):
+    pdf = hall.get(CERTIFICATE).data
+    [attachment] = PdfReader(BytesIO(pdf)).attachments["certificate.json"]
+    for content in (pdf, attachment):
+        report = verify(content)
+        assert report.faults == []
+        assert f"Decision {STATUTES_NUMBER}" in " ".join(report.checked)
+    assert verify(attachment.replace(b"adopted", b"rejected")).faults
+    assert verify(pdf, key="ab" * 32).faults
+    for other in (hall.get(MINUTES).data, pdf[:900], b"{}"):
+        with pytest.raises(InputError, match="certificate"):
+            verify(other)
 
 
 def other_words(writer):
@@ -195,6 +242,8 @@ def test_a_time_stamp_service_that_fails_delays_the_seal_and_nothing_else(hall, 
     assert stamps.address in pages.text_in(hall.get("/settings/seal", admin), "failure")
     assert db.session.scalars(select(Job.last_error).where(Job.last_error != "")).all() == []
     assert upload(hall, sign(hall.get(MINUTES).data, "Irene Sol")).status_code == 303
+
+    assert pages.has(hall.post("~/minutes/extract", item=4), "unsealed")
 
     stamps.state = "up"
     work(hall, minutes=15)

@@ -35,7 +35,8 @@ STEPS = {
         order_secrecy
         prepare_amendment record_attendance release remove_agreed remove_attendee remove_item
         remove_vote rename_attendee save_typed second_call sign_as_writer take_back take_over take_up
-        turn_down upload_signed withdraw_ballot withdraw_candidate withdraw_signed write_minute""",
+        turn_down upload_signed withdraw_ballot withdraw_candidate withdraw_signed write_minute
+        seal_extract""",
     "members": """answer_application appeal_application apply by_laws columns complete_application delete
         delete_category delete_class delete_college delete_licence discard edit edit_application
         edit_category edit_class edit_college edit_contact edit_criterion edit_licence edit_minimum

@@ -18,6 +18,7 @@ from govern.meetings.queries.meetings import list_items
 from govern.meetings.queries.next_agenda import approval_title, meeting_day_text
 from govern.meetings.queries.seal import facts_of, hash_of, parts_of, read_whole
 from govern.meetings.rules.approval import (
+    TIME_TO_SIGN,
     check_addendum,
     check_approving,
     check_deciding,
@@ -33,6 +34,7 @@ from govern.people.accounts.queries.questions import has_accepted_nothing
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.documents.actions.fixing import fix_documents
+from govern.services.documents.actions.signatures import ask_for_seals
 
 
 def approve(actor: Actor, meeting: Meeting, *, decided_in: Meeting | None = None) -> None:
@@ -78,6 +80,7 @@ def approve(actor: Actor, meeting: Meeting, *, decided_in: Meeting | None = None
     # Store the wording of both documents now, so that every later copy says the same.
     fix_documents(MINUTES_DOCUMENT, [meeting.id])
     fix_documents(EXTRACT_DOCUMENT, [meeting.id])
+    ask_for_seals(at=meeting.approved_at + TIME_TO_SIGN)
     case = get_signing(meeting.id)
     if may_sign_minutes(actor, case):
         sign(actor, meeting)
@@ -109,6 +112,7 @@ def sign(actor: Actor, meeting: Meeting) -> None:
     meeting.signed_at = clock.now()
     db.session.flush()
     record(actor, "minutes.signed", "meeting", meeting.id, after={"minutes_hash": meeting.minutes_hash})
+    ask_for_seals()
 
 
 def sign_as_writer(actor: Actor, meeting: Meeting) -> None:
@@ -121,6 +125,7 @@ def sign_as_writer(actor: Actor, meeting: Meeting) -> None:
     db.session.flush()
     after = {"minutes_hash": meeting.minutes_hash, "as": Duty.MINUTES}
     record(actor, "minutes.signed", "meeting", meeting.id, after=after)
+    ask_for_seals()
 
 
 def add_to_minutes(actor: Actor, meeting: Meeting, text: str, *, item: AgendaItem | None = None) -> None:

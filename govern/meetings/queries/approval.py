@@ -8,11 +8,12 @@ from sqlalchemy import func, select
 
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.actor import Role
 from govern.meetings.models import Attendance, Correction, Meeting
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.votes import list_meeting_votes
-from govern.meetings.rules.approval import find_chair
+from govern.meetings.rules.approval import TIME_TO_SIGN, find_chair
 from govern.meetings.rules.lifecycle import Duty, MinutesState, Outcome
 from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.queries.posts import list_posts_of
@@ -79,6 +80,23 @@ def find_signatory(lines: Sequence[Attendance]) -> int | None:
     if not list_posts_of(chair.user_id, today_here()):
         return None
     return chair.user_id
+
+
+def awaits_signers(meeting: Meeting) -> bool:
+    """Return whether the seal still waits for a chair or a writer who can sign in Govern."""
+    if meeting.approved_at is None or clock.now() >= meeting.approved_at + TIME_TO_SIGN:
+        return False
+    signers = []
+    if meeting.signed_at is None:
+        signers.append(get_signing(meeting.id).signatory)
+    if meeting.writer_signed_at is None:
+        signers.append(meeting.writer_id)
+    return any(list_posts_of(user_id, today_here(), list(Role)) for user_id in signers if user_id is not None)
+
+
+def list_awaiting_signers() -> list[int]:
+    recent = select(Meeting).where(Meeting.approved_at > clock.now() - TIME_TO_SIGN)
+    return [meeting.id for meeting in db.session.scalars(recent).all() if awaits_signers(meeting)]
 
 
 def list_deciding(meeting: Meeting) -> Sequence[Meeting]:

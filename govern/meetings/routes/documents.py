@@ -12,6 +12,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.messages import gettext as _
 from govern.meetings.models import Meeting
+from govern.meetings.queries.approval import list_awaiting_signers
 from govern.meetings.queries.item_lines import ItemLine
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.minutes import Minutes, get_minutes
@@ -169,7 +170,9 @@ def _copy_to_seal(meeting_id: int) -> Copy:
 
 APPROVED = select(Meeting.id).where(Meeting.minutes_state == MinutesState.APPROVED)
 KINDS = {
-    MINUTES_DOCUMENT: DocumentKind(draft_minutes, APPROVED, to_seal=_copy_to_seal),
+    MINUTES_DOCUMENT: DocumentKind(
+        draft_minutes, APPROVED, to_seal=_copy_to_seal, awaiting_signers=list_awaiting_signers
+    ),
     # Minutes that were approved without their sealed facts have no extract.
     EXTRACT_DOCUMENT: DocumentKind(draft_extracts, APPROVED.where(Meeting.sealed_facts.is_not(None))),
 }

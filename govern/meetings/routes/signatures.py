@@ -12,7 +12,7 @@ from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.minutes import get_minutes
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.routes.documents import get_extract_copy, get_minutes_copy
-from govern.meetings.routes.papers import check_extract, chosen_items
+from govern.meetings.routes.papers import check_extract, chosen_items, find_seal_deadline
 from govern.meetings.rules.access import may_read_minutes
 from govern.meetings.rules.approval import may_sign_minutes, may_upload_signed_minutes
 from govern.services.documents.actions.signatures import withdraw_upload
@@ -126,6 +126,7 @@ def _show(meeting: Meeting, copy: Copy, form: SignedFileForm) -> Response:
         meeting=meeting,
         items=items,
         pdf_href=pdf_href,
+        seal_waits_until=find_seal_deadline(meeting),
         # A file that was signed before a later addendum or annulment is out of date, and is listed apart.
         current=[version for version in versions if version.corrections == copy.corrections],
         earlier=[version for version in versions if version.corrections != copy.corrections],

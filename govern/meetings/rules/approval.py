@@ -1,7 +1,7 @@
 """When minutes can be approved, who signs them, and what can be added afterwards."""
 
 from collections.abc import Iterable, Sequence
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from typing import Protocol, TypeVar
 
 from govern.kernel.actor import Actor
@@ -9,6 +9,9 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.rules.access import chairs_meeting, may_oversee_meeting, may_read_minutes
 from govern.meetings.rules.lifecycle import CAME, Duty, MeetingHead, MinutesState, Presence
+
+TIME_TO_SIGN = timedelta(days=14)
+"""How long after the approval the cluster's seal waits for the chair and the writer."""
 
 
 def check_approving(

@@ -52,6 +52,7 @@ TABLE = {
     "meetings.projector": ("may_oversee_meeting", APPROVING),
     "meetings.proxies": ("may_give_proxy", {"delegate", "secretariat"}),
     "meetings.join_demand": ("may_demand_assembly", {"delegate"}, {"proposal_id": "@proposal"}),
+    "meetings.seal_extract": ("may_read_minutes", EVERYBODY),
     "meetings.extract": ("may_read_minutes", EVERYBODY),
     "meetings.record_held": ("may_manage_meetings", STAFF),
     "meetings.release": ("may_release_items", STAFF | {"auditor"}),

@@ -52,10 +52,10 @@ def remove_seal(actor: Actor) -> None:
     record(actor, "seal.removed", "cluster", 1)
 
 
-def ask_for_seals(_arguments: object = None) -> None:
+def ask_for_seals(_arguments: object = None, *, at: datetime | None = None) -> None:
     """Have the worker seal what waits for it, where the cluster has a seal. Also a daily job."""
     if find_seal() is not None:
-        enqueue(f"seal:{token_hex(16)}", SEAL_JOB, {})
+        enqueue(f"seal:{token_hex(16)}", SEAL_JOB, {}, run_at=at)
 
 
 def keep_seal(copy: Copy, signed: Signed) -> None:
@@ -65,6 +65,13 @@ def keep_seal(copy: Copy, signed: Signed) -> None:
         _keep(SYSTEM, document, copy, signed, is_seal=True)
         db.session.execute(delete(SealFailure).where(SealFailure.document_id == document.id))
     ask_for_seals()
+
+
+def keep_sealed_selection(copy: Copy, signed: Signed) -> None:
+    """Keep a selection that was sealed on request, unless another file came first."""
+    document = _lock(copy)
+    if _follows_current(copy, signed):
+        _keep(SYSTEM, document, copy, signed, is_seal=True)
 
 
 def note_seal_failure(document_id: int, reason: str) -> None:

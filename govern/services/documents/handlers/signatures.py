@@ -15,7 +15,13 @@ from govern.services.cluster.queries import in_cluster_language
 from govern.services.documents import signals
 from govern.services.documents.actions import signatures as actions
 from govern.services.documents.handlers.rendering import pdf_document
-from govern.services.documents.queries.signatures import find_current_file, find_next_to_seal, find_seal, list_versions
+from govern.services.documents.queries.signatures import (
+    find_current_file,
+    find_next_to_seal,
+    find_seal,
+    is_copy_sealed,
+    list_versions,
+)
 from govern.services.documents.rules.signatures import Seal, check_installed
 from govern.services.documents.rules.wording import Copy
 from govern.services.files.queries import content_of, get_file
@@ -37,6 +43,19 @@ def seal_next(_arguments: dict[str, Any]) -> Callable[[], None]:
     except GovernError as error:
         return partial(actions.note_seal_failure, document.id, in_cluster_language(error))
     return partial(actions.keep_seal, copy, signed)
+
+
+def seal_selection(copy: Copy) -> None:
+    """Seal some parts of a document, if the cluster has a seal. The worker cannot know which will be asked for.
+
+    For a view with ``reads_first``: writing starts once the time stamp is there.
+    """
+    seal = find_seal()
+    if seal is None or is_copy_sealed(copy):
+        return
+    signed = _seal(copy, seal)
+    database.start_writing()
+    actions.keep_sealed_selection(copy, signed)
 
 
 def _seal(copy: Copy, seal: Seal) -> actions.Signed:

@@ -55,6 +55,9 @@ def find_next_to_seal() -> IssuedDocument | None:
         .where(_waits_for_seal())
         .order_by(SealFailure.at.nulls_first(), IssuedDocument.id.desc())
     )
+    for name, kind in signals.kinds.all().items():
+        if too_early := kind.awaiting_signers():
+            statement = statement.where(~and_(IssuedDocument.kind == name, IssuedDocument.subject_id.in_(too_early)))
     return db.session.scalar(statement.limit(1))
 
 
@@ -68,6 +71,10 @@ def find_last_failure() -> SealFailure | None:
 
 def is_sealed(document_id: int) -> bool:
     return bool(db.session.scalar(select(_has_seal(document_id))))
+
+
+def is_copy_sealed(copy: Copy) -> bool:
+    return any(version.is_seal and version.corrections == copy.corrections for version in list_versions(copy))
 
 
 def _waits_for_seal() -> ColumnElement[bool]:
