@@ -103,6 +103,8 @@ class Meeting(CorrectableTitle, Model):
     current_item_id: Mapped[int | None]
     # What approved minutes of version 2 say beside the rows (``queries.seal.facts_of``); None in version 1.
     sealed_facts: Mapped[str | None]
+    # What an uploaded document says outside the items; None if the minutes come from no document.
+    other_text: Mapped[str | None]
 
     body: Mapped[Body] = relationship(viewonly=True)
     approved_in: Mapped["Meeting | None"] = relationship(remote_side="Meeting.id", viewonly=True)
@@ -495,3 +497,15 @@ class OldMinutes(Model):
     readers: Mapped[Readers] = mapped_column(choice_type(Readers))
 
     body: Mapped[Body] = relationship(viewonly=True)
+
+
+class MinutesUpload(Model):
+    """A document that waits for its preview. ``content`` is None if it was pasted; ``asides``: words left out."""
+
+    __tablename__ = "minutes_upload"
+
+    meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), primary_key=True, autoincrement=False)
+    text: Mapped[str]
+    asides: Mapped[str] = mapped_column(default="")
+    file_name: Mapped[str] = mapped_column(default="")
+    content: Mapped[bytes | None] = mapped_column(deferred=True)

@@ -18,9 +18,11 @@ from govern.meetings.queries.seal import check_minutes
 from govern.meetings.queries.votes import check_vote_released, check_words_not_called
 from govern.meetings.routes.ballots import describe_sensitive_words
 from govern.meetings.routes.blueprint import bp
+from govern.meetings.routes.document import ORIGINALS
 from govern.meetings.routes.documents import KINDS
 from govern.meetings.routes.item_papers import PAPERS
 from govern.meetings.routes.old_minutes import OLD_PAPERS
+from govern.meetings.rules.document import MINUTES_FILE
 from govern.meetings.rules.old_minutes import OLD_MINUTES
 from govern.pending import pending_items
 from govern.people.accounts.actions.appointment_days import CHANGED_JOB
@@ -57,7 +59,7 @@ def register(app: Flask) -> None:
         },
     )
     enclosures.fill(app, {INVITED: invitation, NOT_AWAITED: not_awaited})
-    holders.fill(app, {"agenda_item": PAPERS, OLD_MINUTES: OLD_PAPERS})
+    holders.fill(app, {"agenda_item": PAPERS, OLD_MINUTES: OLD_PAPERS, MINUTES_FILE: ORIGINALS})
     kinds.fill(app, KINDS)
     people_here.fill(app, PEOPLE_HERE)
     meeting_schedule.fill(app, SCHEDULE)

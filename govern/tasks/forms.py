@@ -160,12 +160,14 @@ class GivingForm(TaskForm):
     )
 
     people: Sequence[Person] = ()
+    owners: Sequence[Owner] = ()
 
     def fill(self, offer: Offer) -> None:
         """Fill the lists. The first single owner stands first, so that nobody writes to all members by oversight."""
         first, *others = (SelectChoice(str(key), name) for key, name in offer.owners)
         self.owner.choices = [first, *(SelectChoice(key, name) for key, name in offer.circles), *others]
         self.people = offer.people
+        self.owners = [owner_named(str(key)) for key, _name in offer.owners]
         self.person.choices = [SelectChoice("", _("Nobody in particular"))]
         for person in offer.people:
             owners = ", ".join(name or _("Secretariat") for name in person.owners.values())
@@ -175,7 +177,7 @@ class GivingForm(TaskForm):
     def chosen(self) -> Owner:
         """The single owner. A shared task names none.
 
-        Where the owner was left at the secretariat, a person who acts for only one owner brings that one along.
+        Where the owner was left at the secretariat, a person brings along the first in the list that they act for.
         """
         if is_circle(self.owner.data):
             return Owner()
@@ -183,8 +185,8 @@ class GivingForm(TaskForm):
         if owner != SECRETARIAT:
             return owner
         for person in self.people:
-            if str(person.id) == self.person.data and len(person.owners) == 1:
-                return next(iter(person.owners))
+            if str(person.id) == self.person.data:
+                return next(offered for offered in self.owners if offered in person.owners)
         return owner
 
     @property

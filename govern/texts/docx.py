@@ -73,7 +73,7 @@ def _parts(content: bytes, longest: int) -> dict[str, list[Element]]:
             raise InputError(_("The tables or boxes in this Word file are too deeply nested. Paste its text instead."))
         if kind == "document":
             _check_length(root, longest)
-        parts.setdefault(kind, []).append(_bare(root))
+        parts.setdefault(kind, []).append(strip_namespaces(root))
     return parts
 
 
@@ -88,7 +88,7 @@ def _check_length(document: Element, longest: int) -> None:
         raise InputError(too_many_paragraphs(MOST_PARAGRAPHS))
 
 
-def _bare(root: Element) -> Element:
+def strip_namespaces(root: Element) -> Element:
     """Strip the namespaces, in which alone strict and transitional files differ, and what must not be read twice."""
     if root.getroottree().docinfo.doctype:
         raise BadZipFile
@@ -105,7 +105,7 @@ def _local_name(name: str) -> str:
     return local
 
 
-def _get(element: Element, path: str = ".", name: str = "val") -> str:
+def read_attribute(element: Element, path: str = ".", name: str = "val") -> str:
     """Return an attribute of the element at this path, or "" if the element or the attribute is missing."""
     if element is None:
         return ""
@@ -118,7 +118,7 @@ def _get(element: Element, path: str = ".", name: str = "val") -> str:
     return ""
 
 
-def _label(number: int, form: str) -> str:
+def list_label(number: int, form: str) -> str:
     """Return the number as a list of this format writes it, such as "03", "c" or "III"."""
     if form == "none":
         return ""
@@ -147,10 +147,10 @@ def _marker(levels: dict[int, Element], counts: dict[int, int], depth: int) -> s
         if _is_on(levels[depth], "isLgl"):
             form = "decimal"
         else:
-            form = _get(levels.get(level), "numFmt")
-        return _label(counts.get(level, 1), form)
+            form = read_attribute(levels.get(level), "numFmt")
+        return list_label(counts.get(level, 1), form)
 
-    return re.sub(r"%([1-9])", fill, _get(levels[depth], "lvlText")[:80])
+    return re.sub(r"%([1-9])", fill, read_attribute(levels[depth], "lvlText")[:80])
 
 
 class _Numbering:
@@ -160,13 +160,19 @@ class _Numbering:
         self.lists: dict[str, Element] = {}
         definitions = []
         for root in roots:
-            self.lists |= {_get(element, name="numId"): element for element in root.iterfind("num")}
+            self.lists |= {read_attribute(element, name="numId"): element for element in root.iterfind("num")}
             definitions += root.findall("abstractNum")
         # A definition may only point, through a style, to the one that has the levels.
-        by_style = {_get(element, "styleLink"): element for element in definitions if _get(element, "styleLink")}
+        by_style = {
+            read_attribute(element, "styleLink"): element
+            for element in definitions
+            if read_attribute(element, "styleLink")
+        }
         self.definitions: dict[str, Element] = {}
         for element in definitions:
-            self.definitions[_get(element, name="abstractNumId")] = by_style.get(_get(element, "numStyleLink"), element)
+            self.definitions[read_attribute(element, name="abstractNumId")] = by_style.get(
+                read_attribute(element, "numStyleLink"), element
+            )
         self.counts: dict[Element, dict[int, int]] = {}
         self.levels: dict[str, dict[int, Element]] = {}
 
@@ -174,7 +180,7 @@ class _Numbering:
         """Count the next paragraph of a list, and return its depth and marker: (0, "") if it is in no list."""
         if not list_id or list_id not in self.lists:
             return 0, ""
-        definition = self.definitions.get(_get(self.lists[list_id], "abstractNumId"))
+        definition = self.definitions.get(read_attribute(self.lists[list_id], "abstractNumId"))
         if definition is None:
             return 0, ""
         counts = self.counts.setdefault(definition, {})
@@ -190,9 +196,9 @@ class _Numbering:
         counts[depth] = counts.get(depth, _start_of(levels[depth]) - 1) + 1
         # The levels below begin again, unless they say that only a higher one restarts them.
         for below in range(depth + 1, LEVELS):
-            if depth < int(_get(levels.get(below), "lvlRestart") or below):
+            if depth < int(read_attribute(levels.get(below), "lvlRestart") or below):
                 counts.pop(below, None)
-        if _get(levels[depth], "numFmt") == "bullet":
+        if read_attribute(levels[depth], "numFmt") == "bullet":
             return depth, "-"
         return depth, _marker(levels, counts, depth)
 
@@ -206,22 +212,22 @@ class _Numbering:
                 levels[depth] = level
         self.levels[list_id] = levels
         for override in own.iterfind("lvlOverride"):
-            if start := _get(override, "startOverride"):
+            if start := read_attribute(override, "startOverride"):
                 self.counts[definition][_depth_of(override)] = int(start) - 1
 
 
 def _depth_of(level: Element) -> int:
-    return int(_get(level, name="ilvl") or 0)
+    return int(read_attribute(level, name="ilvl") or 0)
 
 
 def _start_of(level: Element) -> int:
-    return int(_get(level, "start") or 1)
+    return int(read_attribute(level, "start") or 1)
 
 
 def _depth_of_style(levels: dict[int, Element], style: str) -> int:
     """Return the depth of the level that belongs to a paragraph style, or 0 if none does."""
     for depth, level in levels.items():
-        if style and _get(level, "pStyle") == style:
+        if style and read_attribute(level, "pStyle") == style:
             return depth
     return 0
 
@@ -246,7 +252,7 @@ class _Document:
 
     def __init__(self, parts: dict[str, list[Element]]) -> None:
         self.parts = parts
-        self.styles = {_get(style, name="styleId"): style for style in self._all("styles", "style")}
+        self.styles = {read_attribute(style, name="styleId"): style for style in self._all("styles", "style")}
         self.looks: dict[str, dict[str, str]] = {}
         self.numbering = _Numbering(parts.get("numbering", []))
         self.asides: list[Aside] = []
@@ -263,7 +269,7 @@ class _Document:
         blocks = list(self._blocks(self.parts["document"][0]))
         for kind in ("footnote", "endnote"):
             for note in self._all(f"{kind}s", kind):
-                if number := self.notes.get((kind, _get(note, name="id"))):
+                if number := self.notes.get((kind, read_attribute(note, name="id"))):
                     blocks.append(f"[{number}] {self._flat(note)}")
         for why, kind in ((Why.COMMENT, "comments"), (Why.MARGIN, "header"), (Why.MARGIN, "footer")):
             lines = (self._words(paragraph).strip() for paragraph in self._all(kind, "p"))
@@ -304,7 +310,7 @@ class _Document:
             cells = []
             for cell in row.xpath("tc | sdt/sdtContent/tc"):
                 # Markdown has no merged cells, so empty ones keep the columns in line.
-                columns = min(int(_get(cell, "tcPr/gridSpan") or 1), DEEPEST)
+                columns = min(int(read_attribute(cell, "tcPr/gridSpan") or 1), DEEPEST)
                 cells.append(self._flat(cell).replace("|", "\\|"))
                 cells += [""] * (columns - 1)
             if any(cells):
@@ -317,13 +323,13 @@ class _Document:
         """Return what a style says of numbers and headings, with what it inherits. ``steps`` ends a circle."""
         if style not in self.looks and style in self.styles and steps:
             found = self.styles[style]
-            inherited = self._look(_get(found, "basedOn"), steps - 1)
-            self.looks[style] = inherited | _properties(found) | {"name": _get(found, "name").lower()}
+            inherited = self._look(read_attribute(found, "basedOn"), steps - 1)
+            self.looks[style] = inherited | _properties(found) | {"name": read_attribute(found, "name").lower()}
         return self.looks.get(style, {})
 
     def _paragraph(self, paragraph: Element, carried_over: str) -> str:
         """Return a paragraph as Markdown, with its number, and as a heading if its style says so."""
-        style = _get(paragraph, "pPr/pStyle")
+        style = read_attribute(paragraph, "pPr/pStyle")
         words = (carried_over + self._words(paragraph)).strip()
         look = self._look(style) | _properties(paragraph)
         # Word counts an empty paragraph too.
@@ -331,9 +337,7 @@ class _Document:
         if words and re.fullmatch(r"(toc|contents|index) \d", look.get("name", "")):
             self.asides.append(Aside(Why.CONTENTS, words))
             return ""
-        # Signs that Markdown would take for its own are escaped, so that no word is lost.
-        if plain(words) != words:
-            words = re.sub(r"[\\*_\[#<]", r"\\\g<0>", words)
+        words = escape_markup(words)
         # Without the dot, "1 The clinic" would not be read as a numbered point.
         if marker.isdecimal():
             marker += "."
@@ -364,11 +368,11 @@ class _Document:
             return ""
         if tag in {"footnoteReference", "endnoteReference"}:
             # Footnotes and endnotes are numbered together, in the order in which the text refers to them.
-            key = (tag.removesuffix("Reference"), _get(element, name="id"))
+            key = (tag.removesuffix("Reference"), read_attribute(element, name="id"))
             number = self.notes.setdefault(key, len(self.notes) + 1)
             return f" [{number}]"
         if tag in {"drawing", "pict", "object", "altChunk"} and element.find(".//txbxContent") is None:
-            self.asides.append(Aside(Why.PICTURE, _get(element, ".//docPr", "descr")))
+            self.asides.append(Aside(Why.PICTURE, read_attribute(element, ".//docPr", "descr")))
         if tag == "r":
             return self._run(element)
         # Properties have no words, and _blocks reads the text boxes.
@@ -376,7 +380,7 @@ class _Document:
             return ""
         words = self._words(element)
         if tag == "sym":
-            return _SYMBOLS.get(_get(element, name="char").upper(), "\ufffd")
+            return _SYMBOLS.get(read_attribute(element, name="char").upper(), "\ufffd")
         return _SIGNS.get(tag, words)
 
     def _tracked(self, change: Element, why: Why) -> str:
@@ -398,10 +402,17 @@ class _Document:
         return words
 
 
+def escape_markup(words: str) -> str:
+    """Escape the signs that Markdown would take for its own, so that no word is lost."""
+    if plain(words) == words:
+        return words
+    return re.sub(r"[\\*_\[#<]", r"\\\g<0>", words)
+
+
 def _shift_of(run: Element) -> dict[int, int]:
     """Return the table that raises or lowers the digits of a run, so that ten to the power of three is not 103."""
-    align = _get(run, "rPr/vertAlign")
-    position = _get(run, "rPr/position").strip("0")
+    align = read_attribute(run, "rPr/vertAlign")
+    position = read_attribute(run, "rPr/position").strip("0")
     if align == "subscript" or position.startswith("-"):
         return _LOWERED
     if align == "superscript" or position:
@@ -411,9 +422,9 @@ def _shift_of(run: Element) -> dict[int, int]:
 
 def _is_on(element: Element, path: str) -> bool:
     """Return whether a switch of Word's is set. Being there sets it, unless its value says otherwise."""
-    return element.find(path) is not None and _get(element, path) not in _OFF
+    return element.find(path) is not None and read_attribute(element, path) not in _OFF
 
 
 def _properties(element: Element) -> dict[str, str]:
     paths = {"list": "pPr/numPr/numId", "depth": "pPr/numPr/ilvl", "outline": "pPr/outlineLvl"}
-    return {name: value for name, path in paths.items() if (value := _get(element, path))}
+    return {name: value for name, path in paths.items() if (value := read_attribute(element, path))}

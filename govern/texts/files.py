@@ -1,4 +1,4 @@
-"""Texts as people save them: Word, PDF, or text from any editor in any encoding."""
+"""Texts as people save them: Word, OpenDocument, PDF, or text from any editor in any encoding."""
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
@@ -20,11 +20,12 @@ _PDF = b"%PDF"
 
 
 def read_file(content: bytes, longest: int = NO_LIMIT) -> Brought:
-    """Return the text of a Word file, a PDF or a text file. Refuse any other with advice on what to do.
+    """Return the text of a Word or ODT file, a PDF or a text file. Refuse any other with advice on what to do.
 
     A Word file or PDF is refused as soon as it is found to have more than ``longest`` signs.
     """
     from govern.texts.docx import read_docx  # noqa: PLC0415 - lxml is slow to load
+    from govern.texts.odt import is_odt, read_odt  # noqa: PLC0415 - as above
     from govern.texts.pdf import read_pdf  # noqa: PLC0415 - as above
 
     # Word keeps a file with a password in its old binary format too.
@@ -39,6 +40,8 @@ def read_file(content: bytes, longest: int = NO_LIMIT) -> Brought:
         raise InputError(_("A text must be no larger than %(most)s MB. Split it into chapters.", most=most))
     if content.startswith(_PDF):
         text, asides = read_pdf(content, longest)
+    elif is_odt(content):
+        text, asides = read_odt(content, longest)
     else:
         text, asides = read_docx(content, longest)
     if not text.strip():

@@ -21,7 +21,7 @@ from govern.meetings.queries.decided import IS_DRAFT
 from govern.meetings.queries.decided_checks import DecisionChecker, check_settleable
 from govern.meetings.queries.votes import is_taken, list_votes
 from govern.meetings.rules.lifecycle import Outcome, is_running
-from govern.meetings.rules.minutes import check_decisions_writable
+from govern.meetings.rules.minutes import check_unapproved
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import translated_for
 from govern.voting.votes.actions.preparing import follow
@@ -169,7 +169,7 @@ def _in_words(decided: ItemDecision) -> str:
 
 def _lock(item: AgendaItem) -> None:
     db.session.refresh(item.meeting, with_for_update=True)
-    check_decisions_writable(item.state, item.minutes_state)
+    check_unapproved(item.state, item.minutes_state)
 
 
 def _lock_draft(decided: ItemDecision) -> None:

@@ -1,6 +1,6 @@
 """Writing and circulating minutes. Every text that was typed is kept, and nobody overwrites another's unseen."""
 
-from sqlalchemy import select
+from sqlalchemy import delete, select
 
 from govern.extensions import db
 from govern.kernel import clock
@@ -10,15 +10,15 @@ from govern.kernel.messages import gettext as _
 from govern.meetings.actions import mails
 from govern.meetings.actions.decided import ask_to_confirm
 from govern.meetings.actions.locks import lock_minutable
-from govern.meetings.models import AgendaItem, Meeting, MinuteVersion
+from govern.meetings.models import AgendaItem, Meeting, MinutesUpload, MinuteVersion
 from govern.meetings.queries.attendance import list_attendance, list_attending_voters
-from govern.meetings.queries.decided import decided_by_item
+from govern.meetings.queries.decided import select_items_with_entries
 from govern.meetings.queries.item_lines import list_item_lines
 from govern.meetings.queries.meetings import list_items
 from govern.meetings.queries.participants import list_participants, split_audience
 from govern.meetings.queries.votes import list_meeting_votes
 from govern.meetings.rules.corrections import last_day_for_corrections
-from govern.meetings.rules.lifecycle import MinutesState
+from govern.meetings.rules.lifecycle import MinutesState, Presence
 from govern.meetings.rules.minutes import check_circulating, text_mark
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
@@ -103,13 +103,24 @@ def circulate(actor: Actor, meeting: Meeting) -> None:
     readers = [*list_attending_voters(meeting, today), *audience.accepted]
     mails.send_circulated(meeting, readers, lines)
     ask_to_confirm(meeting)
+    forget_upload(meeting)
     after = {"corrections_until": meeting.corrections_until, "minutes": {str(i.position): i.minute for i in items}}
     record(actor, "minutes.circulated", "meeting", meeting.id, after=after)
 
 
 def check_complete(meeting: Meeting) -> None:
-    """Refuse minutes that cannot go out yet. An item with a vote needs no text: the result speaks for it."""
-    voted = {row.AgendaItem.id for row in list_meeting_votes(meeting.id)}
-    voted |= set(decided_by_item(meeting.id))
-    items = [item for item in list_items(meeting.id) if item.id not in voted]
-    check_circulating(meeting, clock.now(), items, [line.presence for line in list_attendance(meeting.id)])
+    """Refuse minutes that cannot go out yet. A vote, a decision or a task speaks for an item without text."""
+    agenda = list_items(meeting.id)
+    if not agenda:
+        raise RuleBrokenError(_("These minutes have no items yet. Upload the minutes first."))
+    with_result = {row.AgendaItem.id for row in list_meeting_votes(meeting.id)}
+    items = [item for item in agenda if item.id not in with_result and not item.minute]
+    if items:
+        with_result = set(db.session.scalars(select_items_with_entries(meeting.id)))
+        items = [item for item in items if item.id not in with_result]
+    unmarked = [line.name for line in list_attendance(meeting.id) if line.presence is Presence.INVITED]
+    check_circulating(meeting, clock.now(), items, unmarked)
+
+
+def forget_upload(meeting: Meeting) -> None:
+    db.session.execute(delete(MinutesUpload).where(MinutesUpload.meeting_id == meeting.id))

@@ -8,9 +8,14 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+from govern.kernel.texts import fold
 from govern.meetings.actions.approval import approve
+from govern.meetings.actions.invited import put_on_list
 from govern.meetings.actions.planning import plan_meeting
 from govern.meetings.models import AgendaItem, Attendance, Meeting
+from govern.meetings.queries.attendance import list_lines
+from govern.meetings.queries.meetings import day_of_meeting
+from govern.meetings.queries.participants import list_participants
 from govern.meetings.rules.lifecycle import ItemKind, MinutesState, Mode, Presence
 from govern.people.bodies.models import Body
 from govern.services.attachments.actions import Upload, add_papers
@@ -28,19 +33,10 @@ def record_held(  # noqa: PLR0913 - what is known of such a meeting
     ends_at: datetime,
     place: str,
     people: Sequence[tuple[str, str]],
-    text: str,
-    approved: bool,
-    files: Sequence[Upload] = (),
 ) -> Meeting:
-    """Enter a meeting that was held outside Govern, with its minutes as a single agenda item.
-
-    ``people`` are the name and organisation of everybody who came. The minutes are given as ``text``, in ``files``, or
-    both. If they were ``approved`` at the time they are sealed at once; otherwise they become an ordinary draft.
-    """
+    """Enter a meeting that was held outside Govern. ``people`` are the name and organisation of those who came."""
     if ends_at > clock.now():
         raise InputError(_("This meeting is in the future. Schedule it instead."))
-    if not text.strip() and not files:
-        raise InputError(_("Paste the minutes or choose a file."))
     meeting = plan_meeting(
         actor, body, title=title, starts_at=starts_at, ends_at=ends_at, place=place, mode=Mode.IN_PERSON
     )
@@ -52,14 +48,36 @@ def record_held(  # noqa: PLR0913 - what is known of such a meeting
     for name, organisation in dict.fromkeys(people):
         line = Attendance(meeting_id=meeting.id, name=name, organisation=organisation, presence=Presence.PRESENT)
         db.session.add(line)
+    db.session.flush()
+    record(actor, "meeting.recorded", "meeting", meeting.id, after={"people": len(people)})
+    return meeting
+
+
+def list_body_for_ticks(actor: Actor, meeting: Meeting) -> None:
+    """Put those who belonged to the body on that day on the list. Whoever was typed in keeps their line."""
+    lines = list_lines(meeting.id)
+    listed = {line.user_id for line in lines}
+    typed = {fold(line.name): line for line in lines if line.user_id is None}
+    for person in list_participants(actor, meeting.body, day_of_meeting(meeting)):
+        if line := typed.pop(fold(person.name), None):
+            line.user_id = person.user_id
+            line.member_id = person.member_id
+            line.seat_id = person.seat_id
+        elif person.user_id not in listed:
+            put_on_list(meeting, person)
+    db.session.flush()
+
+
+def file_whole(actor: Actor, meeting: Meeting, *, text: str, files: Sequence[Upload], approved: bool) -> None:
+    """Keep the minutes of a recorded meeting as a single item. If ``approved`` at the time, seal them at once."""
+    if not text.strip() and not files:
+        raise InputError(_("Paste the minutes or choose a file."))
     minute = text.strip() or in_cluster_language(_("The minutes are in the file."))
     item = AgendaItem(meeting_id=meeting.id, position=1, title=meeting.title, kind=ItemKind.INFORMATION, minute=minute)
     db.session.add(item)
     db.session.flush()
     if files and (refused := add_papers(actor, find_place("agenda_item", item.id), files).refused):
         raise InputError(refused)  # approved minutes take no file afterwards
-    after = {"people": len(people), "letters": len(item.minute), "approved": approved}
-    record(actor, "meeting.recorded", "meeting", meeting.id, after=after)
     if approved:
         # Only circulated minutes whose time for corrections is over can be approved, so they are put in that state.
         meeting.minutes_state = MinutesState.CIRCULATED
@@ -67,4 +85,3 @@ def record_held(  # noqa: PLR0913 - what is known of such a meeting
         meeting.corrections_until = today_here() - timedelta(days=1)
         db.session.flush()
         approve(actor, meeting)
-    return meeting

@@ -119,6 +119,9 @@ class RecordForm(TimeForm):
     text = TextAreaField(_l("Minutes"), validators=[Length(max=LONGEST_TEXT)])
     files = MultipleFileField(_l("Files"))
     approved = BooleanField(_l("They were approved at the time"))
+    another = BooleanField(_l("This was a different meeting on the same day"))
+    # Forms of earlier releases lack this. They get neither the question about the day nor the preview.
+    guided = BooleanField()
 
     def names(self) -> list[tuple[str, str]]:
         """(name, organisation) of everybody who came."""

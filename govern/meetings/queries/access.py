@@ -29,6 +29,12 @@ def readable_items(actor: Actor, barred: Barred) -> Select[int]:
     return select(AgendaItem.id).where(in_meetings, ~hidden_items(actor, barred)).correlate(None)
 
 
+def wholly_readable_minutes(actor: Actor, barred: Barred) -> Select[int]:
+    """Select the keys of the meetings whose minutes the actor may read with no item hidden."""
+    with_hidden_item = select(AgendaItem.meeting_id).where(hidden_items(actor, barred)).correlate(None)
+    return readable_meetings(actor, minutes=True).where(Meeting.id.not_in(with_hidden_item)).correlate(None)
+
+
 def filter_readable_items(actor: Actor, item_ids: Collection[int]) -> frozenset[int]:
     """Return those of the agenda items that belong to a meeting which the actor may read."""
     statement = select(AgendaItem.id).where(AgendaItem.id.in_(item_ids))

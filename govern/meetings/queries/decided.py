@@ -2,12 +2,12 @@
 
 from collections.abc import Sequence
 
-from sqlalchemy import ColumnElement, exists, select
+from sqlalchemy import ColumnElement, Select, exists, select
 from sqlalchemy.orm import contains_eager
 
 from govern.database import fetch
 from govern.extensions import db
-from govern.meetings.models import AgendaItem, ItemDecision
+from govern.meetings.models import ActionItem, AgendaItem, ItemDecision
 from govern.voting.votes.models import Vote
 
 IS_DRAFT = ItemDecision.decision_id.is_(None)
@@ -41,3 +41,10 @@ def decided_by_item(meeting_id: int) -> dict[int, list[ItemDecision]]:
 def find_decided(decision_id: int | None) -> ItemDecision | None:
     """Return the line of the minutes from which a decision in the register comes, if it comes from one."""
     return db.session.scalar(select(ItemDecision).where(ItemDecision.decision_id == decision_id, ~IS_DRAFT))
+
+
+def select_items_with_entries(meeting_id: int) -> Select[int]:
+    """Select the keys of the items under which a decision or a task is written."""
+    has_decision = exists().where(ItemDecision.item_id == AgendaItem.id)
+    has_task = exists().where(ActionItem.item_id == AgendaItem.id)
+    return select(AgendaItem.id).where(AgendaItem.meeting_id == meeting_id, has_decision | has_task)

@@ -1,7 +1,7 @@
 """A meeting and its agenda items."""
 
 from collections.abc import Sequence
-from datetime import date
+from datetime import date, time
 
 from sqlalchemy import select
 
@@ -29,3 +29,14 @@ def list_items(meeting_id: int) -> Sequence[AgendaItem]:
 def day_of_meeting(meeting: Meeting) -> date:
     """Return the day on which the meeting begins, in the cluster's time zone."""
     return clock.local_day(meeting.starts_at, get_cluster().zone)
+
+
+def find_meeting_on(body_id: int, day: date) -> Meeting | None:
+    zone = get_cluster().zone
+    statement = select(Meeting).where(
+        Meeting.body_id == body_id,
+        Meeting.cancelled_at.is_(None),
+        Meeting.starts_at >= clock.at_local(day, time.min, zone),
+        Meeting.starts_at <= clock.at_local(day, time.max, zone),
+    )
+    return db.session.scalar(statement.order_by(Meeting.id).limit(1))

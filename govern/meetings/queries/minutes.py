@@ -58,6 +58,11 @@ class Minutes:
     corrections: Sequence[Correction] = field(default=())
     objections: Mapping[int, Sequence[Objection]] = field(default_factory=dict)
 
+    @property
+    def is_whole(self) -> bool:
+        """Whether the reader may read every item."""
+        return not any(line.hidden for line in self.lines)
+
 
 def get_correction(correction_id: int) -> Correction:
     return fetch(Correction, correction_id)

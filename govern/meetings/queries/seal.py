@@ -191,6 +191,8 @@ def parts_of(minutes: Minutes) -> seal.Parts:
         minuted = [vote for vote in line.votes if is_minuted(meeting, line, vote)]
         votes = [_vote(meeting, vote) | particulars.get(str(vote.vote.id), {}) for vote in minuted]
         parts[seal.item_part(line.item.position)] = _item(minutes, line) | {"votes": votes}
+    if meeting.other_text:
+        parts[seal.OTHER_TEXT] = {"text": meeting.other_text}
     return seal.salt_parts(parts, salt)
 
 

@@ -10,6 +10,7 @@ from govern.meetings.routes import (
     corrections,
     counts,
     decided,
+    document,
     floor,
     meetings,
     minutes,

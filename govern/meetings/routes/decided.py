@@ -21,7 +21,7 @@ from govern.meetings.queries.votes import list_free_votes, list_votes
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.routes.writing import back_to_item
 from govern.meetings.rules.access import may_manage_meetings, may_oversee_meeting
-from govern.meetings.rules.minutes import check_decisions_writable
+from govern.meetings.rules.minutes import check_unapproved
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.lists import in_state
@@ -60,7 +60,7 @@ def new_decided(agenda_item: AgendaItem) -> Response:
     if submitted(form, act, _("The decision has been saved. It takes effect once it is confirmed.")):
         return back_to_item(item)
     if not form.errors:
-        check_decisions_writable(item.state, item.minutes_state)
+        check_unapproved(item.state, item.minutes_state)
     return page(
         "meetings/edit_decided.html", form=form, item=item, vote=vote, prepared=prepared, rules=rules, decided=None
     )

@@ -21,7 +21,7 @@ from govern.meetings.routes.ballots import ballot_in_words
 from govern.meetings.routes.minutes_text import describe_minutes, list_addenda, list_minuted
 from govern.meetings.rules.approval import find_chair
 from govern.meetings.rules.lifecycle import MinutesState
-from govern.meetings.rules.seal import EXTRACT_DOCUMENT, MINUTES_DOCUMENT, item_part
+from govern.meetings.rules.seal import EXTRACT_DOCUMENT, MINUTES_DOCUMENT, OTHER_TEXT, item_part
 from govern.services.cluster.queries import day_at_the_time, day_here, find_logo
 from govern.services.documents.handlers.rendering import as_issued, draft_block, draft_part, draft_wording
 from govern.services.documents.queries.issued import get_issued
@@ -65,6 +65,8 @@ def _draft(template: str, file_name: str, found: Minutes) -> Wording:
     parts = {OPENING: draft_block(template, OPENING, **context)}
     for line in found.lines:
         parts[item_part(line.item.position)] = draft_part(ITEM_TEMPLATE, line=line, **context)
+    if template == MINUTES_TEMPLATE and found.meeting.other_text and found.is_whole:
+        parts[OTHER_TEXT] = draft_part("meetings/text_other.html", **context)
     for block in (CLOSING, SIGNING):
         parts[block] = draft_block(template, block, **context)
     wording = draft_wording(template, file_name=file_name, **context)
@@ -102,6 +104,7 @@ def _withhold(issued: Issued, found: Minutes, hidden: Sequence[ItemLine]) -> Iss
     """Put what this reader may know of an item in the place of its words. Such a copy is not for signing."""
     parts = dict(issued.wording.parts)
     del parts[SIGNING]
+    parts.pop(OTHER_TEXT, None)
     with as_issued(issued.wording.language):
         context = _context(found)
         for line in hidden:

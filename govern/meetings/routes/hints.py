@@ -46,6 +46,8 @@ def hints_of(meeting: Meeting, lines: Sequence[ItemLine], people: Sequence[Atten
         )
         for line in lines
     ]
+    # An uploaded text may have gone entirely into decisions and tasks.
+    with_text = [line for line in lines if line.item.minute or not (line.decided or line.agreed)]
     # When two people write at once, the later text is only kept among the versions.
     unused = [
         _(
@@ -53,7 +55,7 @@ def hints_of(meeting: Meeting, lines: Sequence[ItemLine], people: Sequence[Atten
             item=item,
             who=who,
         )
-        for item, who in list_set_aside([line.item for line in lines])
+        for item, who in list_set_aside([line.item for line in with_text])
     ]
     contradictions = [_describe_hint(hint) for hint in find_hints(listed, items)]
     return [*contradictions, *_describe_sensitive(lines), *unused]

@@ -1,5 +1,6 @@
 """Recording a meeting that was already held, with its minutes."""
 
+from contextlib import suppress
 from typing import Any
 
 from flask import redirect, url_for
@@ -8,16 +9,18 @@ from flask_login import current_user
 from werkzeug.wrappers import Response
 
 from govern.database import start_writing
+from govern.kernel.errors import InputError
 from govern.meetings.actions import recording
+from govern.meetings.actions.document import hold_for_preview, read_document
 from govern.meetings.forms.planning import RecordForm
-from govern.meetings.models import Meeting
+from govern.meetings.queries.meetings import find_meeting_on
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.rules.access import may_manage_meetings
 from govern.people.bodies.queries import get_body_by_id, list_bodies
 from govern.services.attachments.forms import uploads
 from govern.services.attachments.rules.uploads import MOST_AT_ONCE
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, flash_message, text_value
+from govern.web.forms import attempt, date_value, flash_message, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first, take_files
 
@@ -25,7 +28,7 @@ from govern.web.transaction import reads_first, take_files
 @bp.url_value_preprocessor
 def take_more(endpoint: str | None, _values: dict[str, Any] | None) -> None:
     """Old minutes are often scanned; said here, before anything reads the body."""
-    if endpoint == "meetings.record_held":
+    if endpoint in {"meetings.record_held", "meetings.upload_minutes"}:
         take_files(MOST_AT_ONCE)
 
 
@@ -36,19 +39,33 @@ def record_held() -> Response:
     """Enter a meeting that was held, with who came and its minutes; nobody is told."""
     form = RecordForm()
     form.offer([(body.id, body.name) for body in list_bodies()])
-    if form.validate_on_submit() and (made := attempt(form, lambda: _record(form))):
-        flash_message(_("The meeting has been recorded."))
-        return redirect(url_for(".minutes", meeting_id=made.id), code=303)
-    return page("meetings/record.html", form=form)
+    same_day = None
+    if form.validate_on_submit():
+        if form.guided.data and not form.another.data:
+            same_day = find_meeting_on(form.body.data, date_value(form.day))
+        if same_day is not None:
+            form.form_errors = [
+                _("This body already has a meeting on that day. Use that one, or confirm that this was another.")
+            ]
+        elif next_page := attempt(form, lambda: _record(form)):
+            flash_message(_("The meeting has been recorded."))
+            return redirect(next_page, code=303)
+    return page("meetings/record.html", form=form, same_day=same_day)
 
 
-def _record(form: RecordForm) -> Meeting:
-    """Record a meeting that was already held from the validated form, and return it."""
+def _record(form: RecordForm) -> str:
+    """Record the meeting from the validated form, and return the address of the next step."""
     starts_at, ends_at = form.period(current_user.cluster.zone)
     files = uploads(form.files.data or [])
+    text = text_value(form.text)
+    upload = None
+    if form.guided.data and not form.approved.data and len(files) <= 1:
+        # What cannot be laid out, such as a scan, is kept whole.
+        with suppress(InputError):
+            upload = read_document(files[0] if files else None, text)
     # The write lock is taken only now, so that nobody waits while large files are read.
     start_writing()
-    return recording.record_held(
+    meeting = recording.record_held(
         actor(),
         get_body_by_id(form.body.data),
         title=text_value(form.title),
@@ -56,7 +73,9 @@ def _record(form: RecordForm) -> Meeting:
         ends_at=ends_at,
         place=text_value(form.place),
         people=form.names(),
-        text=text_value(form.text),
-        approved=bool(form.approved.data),
-        files=files,
     )
+    if upload is not None:
+        hold_for_preview(actor(), meeting, upload)
+        return url_for(".preview_minutes", meeting_id=meeting.id)
+    recording.file_whole(actor(), meeting, text=text, files=files, approved=bool(form.approved.data))
+    return url_for(".minutes", meeting_id=meeting.id)

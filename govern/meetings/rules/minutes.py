@@ -4,12 +4,13 @@ import re
 from collections.abc import Sequence
 from datetime import datetime
 from os.path import commonprefix
+from textwrap import shorten
 from typing import Protocol
 
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings.rules.lifecycle import MeetingState, MeetingTimes, MinutesState, Outcome, Presence, state_of
+from govern.meetings.rules.lifecycle import MeetingState, MeetingTimes, MinutesState, Outcome, state_of
 
 SENTENCE_END = re.compile(r"[.!?؟]\s+|\n+")
 
@@ -40,40 +41,35 @@ def check_tasks(state: MeetingState, minutes: MinutesState) -> None:
         raise RuleBrokenError(_("The minutes have been approved. Assign the task under Tasks instead."))
 
 
-def check_decisions_writable(state: MeetingState, minutes: MinutesState) -> None:
-    """Refuse to write decisions before the meeting or after the approval."""
+def check_unapproved(state: MeetingState, minutes: MinutesState) -> None:
+    """Refuse to add to the minutes before the meeting or after the approval."""
     if minutes is not MinutesState.CIRCULATED:
         check_minutable(state, minutes)
 
 
-def check_circulating(
-    meeting: MeetingTimes, now: datetime, items: Sequence[Minuted], presences: Sequence[Presence]
-) -> None:
+def check_circulating(meeting: MeetingTimes, now: datetime, items: Sequence[Minuted], unmarked: Sequence[str]) -> None:
     """Refuse to circulate minutes until the meeting is over and every item and person is accounted for.
 
     ``items`` are those without a vote; under the others the result speaks for itself. An item that was not reached
     needs no text.
     """
     check_minutable(state_of(meeting, now), meeting.minutes_state)
+    obstacles = []
     if meeting.ended_at is None and now < meeting.ends_at:
-        raise RuleBrokenError(_("The meeting is still in progress. Press “End the meeting” first."))
+        obstacles.append(_("The meeting is still in progress. Press “End the meeting” first."))
     empty = [str(item.position) for item in items if not item.minute.strip() and item.outcome is None]
     if empty:
-        raise RuleBrokenError(
+        obstacles.append(
             _(
                 "Write the minutes for each item first, or mark it as not reached. Still empty: no. %(items)s.",
                 items=empty,
             )
         )
-    unmarked = sum(1 for presence in presences if presence is Presence.INVITED)
     if unmarked:
-        raise RuleBrokenError(
-            _(
-                "Record the attendance first: %(unmarked)s of %(all)s people have no entry yet.",
-                unmarked=unmarked,
-                all=len(presences),
-            )
-        )
+        names = shorten(", ".join(unmarked), 200, placeholder=" …")
+        obstacles.append(_("Record the attendance first. There is no entry yet for: %(names)s.", names=names))
+    if obstacles:
+        raise RuleBrokenError(*obstacles)
 
 
 def join_texts(theirs: str, own: str) -> str:

@@ -19,6 +19,7 @@ MINUTES_DOCUMENT = "minutes"
 EXTRACT_DOCUMENT = "extract"
 """The kinds of issued documents that approved minutes are stored as."""
 HEAD = "head"
+OTHER_TEXT = "other text"
 Parts = Mapping[str, Mapping[str, Any]]
 
 

@@ -32,8 +32,9 @@ from govern.finance.invoices.models import Invoice
 from govern.finance.ledger.rules.access import may_read_books
 from govern.kernel.actor import VOTING_ROLES, Actor
 from govern.meetings.models import AgendaItem, Meeting, OldMinutes
-from govern.meetings.queries.access import readable_items, readable_meetings
+from govern.meetings.queries.access import readable_items, readable_meetings, wholly_readable_minutes
 from govern.meetings.queries.old_minutes import readable_old_minutes
+from govern.meetings.rules.document import MINUTES_FILE
 from govern.meetings.rules.old_minutes import OLD_MINUTES
 from govern.overview.queries.corrected_titles import hits_with_corrections
 from govern.overview.queries.open_objects import open_objects
@@ -98,6 +99,7 @@ def _readable_in(actor: Actor, barred: Barred, bodies: Sequence[Body]) -> list[C
         or_(
             and_(Attachment.on_kind == "agenda_item", Attachment.on_id.in_(item_ids)),
             and_(Attachment.on_kind == "motion", Attachment.on_id.in_(motion_ids)),
+            and_(Attachment.on_kind == MINUTES_FILE, Attachment.on_id.in_(wholly_readable_minutes(actor, barred))),
             and_(Attachment.on_kind == "body", Attachment.on_id.in_(body_ids)),
             and_(Attachment.on_kind == OLD_MINUTES, Attachment.on_id.in_(readable_old_minutes(actor, bodies))),
         )

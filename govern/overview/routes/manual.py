@@ -20,7 +20,14 @@ WHY = "Anybody may read the help, the privacy notice and the accessibility state
 DOCS = Path(__file__).parents[2] / "docs"
 """The pages of the documentation, which are part of the program."""
 MONEY = ("bill-and-collect", "bank-statements", "remind", "keep-the-books", "plan-a-budget", "spend-a-budget")
-MEETINGS = ("call-a-meeting", "hold-a-meeting", "decide-in-a-meeting", "end-the-minutes", "tasks-and-goals")
+MEETINGS = (
+    "call-a-meeting",
+    "hold-a-meeting",
+    "decide-in-a-meeting",
+    "write-up-a-meeting",
+    "end-the-minutes",
+    "tasks-and-goals",
+)
 TASKS = {
     Role.TREASURER: MONEY,
     Role.AUDITOR: MONEY,

@@ -203,4 +203,4 @@ def _store(actor: Actor, place: Place, title: str, earlier: Attachment | None, f
 
 
 def plan_reading(paper: Attachment) -> None:
-    enqueue(f"paper-words:{paper.id}:{paper.at.isoformat()}", "papers.read_words", {"paper": paper.id})
+    enqueue(f"paper-text:{paper.id}:{paper.at.isoformat()}", "papers.read_words", {"paper": paper.id})

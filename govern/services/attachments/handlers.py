@@ -1,4 +1,4 @@
-"""Put the words of Word and PDF papers into the search index. Reading them takes seconds, so the worker does it."""
+"""Put the words of papers into the search index. Reading them takes seconds, so the worker does it."""
 
 from collections.abc import Mapping
 from contextlib import suppress
@@ -13,7 +13,7 @@ from govern.services.attachments.actions import plan_reading
 from govern.services.attachments.models import Attachment
 from govern.services.attachments.rules.places import SEARCHED
 from govern.services.files.queries import content_of, get_file
-from govern.services.files.rules.uploads import DOCX, PDF
+from govern.services.files.rules.uploads import DOCX, ODT, PDF, TEXT
 from govern.services.jobs.rules import Finish
 from govern.services.search.actions import index_pending
 from govern.services.search.models import SearchDocument
@@ -34,7 +34,12 @@ def plan_unread(_arguments: object = None) -> None:
     has_words = exists().where(
         _OF_PAPER, SearchDocument.source_id == Attachment.id, SearchDocument.body != Attachment.name
     )
-    unread = select(Attachment).where(Attachment.on_kind.in_(SEARCHED), _IS_CURRENT, ~has_words)
+    # Releases before 0.4.0 marked these two formats as read, with no words after the name.
+    is_blank = exists().where(
+        _OF_PAPER, SearchDocument.source_id == Attachment.id, SearchDocument.body == Attachment.name + "\n"
+    )
+    was_skipped = Attachment.media_type.in_([ODT, TEXT]) & is_blank
+    unread = select(Attachment).where(Attachment.on_kind.in_(SEARCHED), _IS_CURRENT, ~has_words | was_skipped)
     for paper in db.session.scalars(unread):
         plan_reading(paper)
 
@@ -44,7 +49,7 @@ def read_words(arguments: Mapping[str, Any]) -> Finish:
     current_paper = select(Attachment).where(Attachment.id == arguments["paper"], _IS_CURRENT)
     paper = db.session.scalar(current_paper)
     words = ""
-    if paper is not None and paper.file_id is not None and paper.media_type in {PDF, DOCX}:
+    if paper is not None and paper.file_id is not None and paper.media_type in {PDF, DOCX, ODT, TEXT}:
         # A paper whose words cannot be read, such as a scan, is still found by its title and name.
         with suppress(GovernError):
             text = read_file(content_of(get_file(paper.file_id))).text

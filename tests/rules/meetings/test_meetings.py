@@ -17,7 +17,7 @@ from govern.meetings.rules.access import (
 )
 from govern.meetings.rules.approval import check_approving
 from govern.meetings.rules.corrections import check_answering, check_asking, last_day_for_corrections
-from govern.meetings.rules.lifecycle import MeetingState, MinutesState, Outcome, Presence, state_of
+from govern.meetings.rules.lifecycle import MeetingState, MinutesState, Outcome, state_of
 from govern.meetings.rules.minutes import check_circulating, check_minutable, check_tasks, join_texts
 from govern.meetings.rules.planning import check_call, check_period, days_for_vote
 from govern.meetings.rules.register import check_attendance
@@ -126,9 +126,7 @@ def test_a_meeting_ends_after_it_starts():
 
 
 def test_minutes_go_out_when_items_and_people_are_accounted_for():
-    here = [Presence.PRESENT, Presence.ABSENT]
-
-    def circulate(items, presences=here, state=MeetingState.HELD, minutes=MinutesState.DRAFT, still=timedelta()):
+    def circulate(items, unmarked=(), state=MeetingState.HELD, minutes=MinutesState.DRAFT, still=timedelta()):
         called = NOW if state is MeetingState.HELD else NOW + timedelta(days=1)
         met = SimpleNamespace(
             minutes_state=minutes,
@@ -138,13 +136,13 @@ def test_minutes_go_out_when_items_and_people_are_accounted_for():
             ends_at=NOW + still,
             ended_at=None,
         )
-        check_circulating(met, NOW, items, presences)
+        check_circulating(met, NOW, items, unmarked)
 
     circulate([Item(minute="Agreed."), Item(3, outcome=Outcome.NOT_REACHED)])
     with pytest.raises(RuleBrokenError, match=r"Still empty: no\. 2"):
         circulate([Item(minute="Agreed."), Item(2, minute=" ")])
-    with pytest.raises(RuleBrokenError, match="1 of 3 people"):
-        circulate([Item(minute="Agreed.")], [*here, Presence.INVITED])
+    with pytest.raises(RuleBrokenError, match=r"Still empty.*no entry yet for: Owen"):
+        circulate([Item(minute="")], ["Owen"])
     with pytest.raises(RuleBrokenError, match="once the meeting has started"):
         circulate([Item(minute="Agreed.")], state=MeetingState.CALLED)
     with pytest.raises(RuleBrokenError, match="still in progress"):

@@ -9,7 +9,7 @@ from typing import Any
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 
-SEARCHED = ("agenda_item", "motion", "body", "old_minutes")
+SEARCHED = ("agenda_item", "motion", "body", "old_minutes", "minutes_file")
 """The places whose papers the search finds."""
 
 

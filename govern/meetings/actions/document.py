@@ -1,0 +1,224 @@
+"""Take the secretary's own document into the minutes of a meeting. Nothing changes until she has seen the preview."""
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from textwrap import shorten
+
+from govern.extensions import db
+from govern.kernel.actor import Actor
+from govern.kernel.errors import InputError, RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.kernel.texts import printable
+from govern.meetings.actions.agenda import add_item, note_outcome
+from govern.meetings.actions.agreed import assign_task
+from govern.meetings.actions.attendance import give_duty, record_attendance
+from govern.meetings.actions.decided import DecidedDraft, add_decided, ask_to_confirm, close_item
+from govern.meetings.actions.locks import lock_minutable
+from govern.meetings.actions.minutes import forget_upload, write_minute
+from govern.meetings.actions.recording import list_body_for_ticks
+from govern.meetings.models import AgendaItem, Attendance, Meeting, MinutesUpload
+from govern.meetings.queries.meetings import list_items
+from govern.meetings.rules.document import (
+    LONGEST_DOCUMENT,
+    LONGEST_HEADING,
+    MINUTES_FILE,
+    Look,
+    MinutesParagraph,
+    MinutesSection,
+    join_paragraphs,
+    lay_out,
+)
+from govern.meetings.rules.document_cues import suggest_decision, suggest_task
+from govern.meetings.rules.lifecycle import CAME, Duty, ItemKind, MinutesState, Presence
+from govern.meetings.rules.minutes import check_unapproved
+from govern.services.attachments.actions import Upload, add_papers, take_away
+from govern.services.attachments.queries import find_place, get_paper, papers_of
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import in_cluster_language, today_here
+from govern.tasks.models import TaskDraft
+from govern.tasks.rules import Terms
+from govern.texts.asides import Why
+from govern.texts.files import read_file
+
+NO_ITEM = "none"
+NEW_ITEM = "new"
+AS_ABOVE = "above"
+
+
+@dataclass(frozen=True, slots=True)
+class DocumentChoices:
+    """What was chosen in the preview. Sections and paragraphs go by their index."""
+
+    places: Mapping[int, str]
+    """The id of an item, or one of the three words above."""
+    decisions: Mapping[int, DecidedDraft]
+    closed: Collection[int]
+    """The decisions whose items are to be closed to others."""
+    tasks: Mapping[int, tuple[Terms, TaskDraft]]
+    attendance: Mapping[int, Presence]
+    chair: Attendance | None
+
+
+def read_document(file: Upload | None, pasted: str) -> MinutesUpload:
+    """Read a file, or else pasted text. This is slow, so it comes before the write lock."""
+    if file is not None and pasted.strip():
+        raise InputError(_("Choose a file or paste the minutes, but not both."))
+    if file is None:
+        upload = MinutesUpload(text=_tidy(pasted))
+    else:
+        brought = read_file(file.content, LONGEST_DOCUMENT)
+        file.checked()
+        asides = "\n".join(aside.words for aside in brought.asides if aside.words and aside.why is not Why.INSERTED)
+        upload = MinutesUpload(
+            text=_tidy(brought.text), asides=asides[:LONGEST_DOCUMENT], file_name=file.name, content=file.content
+        )
+    return upload
+
+
+def _tidy(text: str) -> str:
+    """Return the text with plain line ends; InputError if it is empty, or too long to lay out."""
+    text = "\n".join(printable(text).splitlines()).strip()
+    if not text:
+        raise InputError(_("Paste the minutes or choose a file."))
+    lay_out(text, [])
+    return text
+
+
+def hold_for_preview(actor: Actor, meeting: Meeting, upload: MinutesUpload) -> None:
+    lock_minutable(meeting)
+    forget_upload(meeting)
+    if meeting.recorded and meeting.other_text is None:
+        list_body_for_ticks(actor, meeting)
+    upload.meeting_id = meeting.id
+    db.session.add(upload)
+    db.session.flush()
+
+
+def edit_upload(upload: MinutesUpload, text: str) -> None:
+    upload.text = _tidy(text)
+    db.session.flush()
+
+
+def take_in(
+    actor: Actor, meeting: Meeting, upload: MinutesUpload, sections: Sequence[MinutesSection], choices: DocumentChoices
+) -> None:
+    """Write text, attendance, decisions and tasks into the minutes, all or nothing."""
+    lock_minutable(meeting)
+    record_attendance(actor, meeting, choices.attendance)
+    if choices.chair is not None:
+        if choices.chair.presence not in CAME:
+            raise InputError(_("Tick %(name)s as present, or choose who chaired instead.", name=choices.chair.name))
+        give_duty(actor, choices.chair, Duty.CHAIR)
+
+    placed = _place(actor, meeting, sections, choices.places)
+    for item, paragraphs in placed.items():
+        if item is not None:
+            _write_item(actor, item, paragraphs, choices)
+        for paragraph in paragraphs:
+            _apply_mark(actor, item, paragraph, choices)
+    write_other_text(actor, meeting, join_paragraphs(placed.get(None, [])))
+    _keep_original(actor, meeting, upload)
+    forget_upload(meeting)
+    ask_to_confirm(meeting)
+
+
+def _place(
+    actor: Actor, meeting: Meeting, sections: Sequence[MinutesSection], places: Mapping[int, str]
+) -> dict[AgendaItem | None, list[MinutesParagraph]]:
+    """Return the paragraphs of each item, and under None those that belong to no item."""
+    items = {str(item.id): item for item in list_items(meeting.id)}
+    placed: dict[AgendaItem | None, list[MinutesParagraph]] = {}
+    item = None
+    for section in sections:
+        place = places[section.index]
+        if place == NEW_ITEM:
+            item = _add_item(actor, meeting, title_of_section(meeting, section))
+        elif place != AS_ABOVE:
+            item = items.get(place)
+        placed.setdefault(item, []).extend(section.list_under(item.shown_title if item else ""))
+    return placed
+
+
+def title_of_section(meeting: Meeting, section: MinutesSection) -> str:
+    if section.heading is None or not section.heading.title:
+        return meeting.shown_title
+    return shorten(section.heading.title, LONGEST_HEADING, placeholder=" …")
+
+
+def _add_item(actor: Actor, meeting: Meeting, title: str) -> AgendaItem:
+    item = add_item(actor, meeting, title=title, kind=ItemKind.DISCUSSION, agreed_by=meeting.body.name)
+    if meeting.recorded:
+        # Govern knows no notice from which it could have been missing.
+        item.agreed_by = ""
+    return item
+
+
+def _write_item(
+    actor: Actor, item: AgendaItem, paragraphs: Sequence[MinutesParagraph], choices: DocumentChoices
+) -> None:
+    """Write the text, without what becomes a decision or task word for word: two copies could drift apart."""
+    depths = {paragraph.rank.depth for paragraph in paragraphs if paragraph.rank.look is not Look.HEADING}
+    moved = set()
+    # In a nested list the place of a paragraph says what it is about, so there it stays.
+    if len(depths) == 1:
+        moved = {paragraph.index for paragraph in paragraphs if _is_taken_whole(paragraph, choices)}
+    note_outcome(actor, item, None)
+    # First in full, so that the earlier versions have the words if a mark was a mistake.
+    write_minute(actor, item, join_paragraphs(paragraphs))
+    write_minute(actor, item, join_paragraphs(paragraphs, without=moved))
+
+
+def _is_taken_whole(paragraph: MinutesParagraph, choices: DocumentChoices) -> bool:
+    if decision := choices.decisions.get(paragraph.index):
+        return not decision.vote_id and decision.text.split() == suggest_decision(paragraph.words).text.split()
+    if paragraph.index in choices.tasks:
+        _terms, task = choices.tasks[paragraph.index]
+        return task["title"].split() == suggest_task(paragraph.words).split()
+    return False
+
+
+def _apply_mark(actor: Actor, item: AgendaItem | None, paragraph: MinutesParagraph, choices: DocumentChoices) -> None:
+    index = paragraph.index
+    if index not in choices.decisions and index not in choices.tasks:
+        return
+    where = f"“{shorten(paragraph.title, 60, placeholder=' …')}”"
+    if item is None:
+        raise InputError(_("%(where)s: choose the item that this belongs to.", where=where))
+    try:
+        if index in choices.closed:
+            close_item(actor, item, closed=True)
+        if index in choices.decisions:
+            add_decided(actor, item, choices.decisions[index])
+        else:
+            terms, draft = choices.tasks[index]
+            assign_task(actor, item, terms, **draft)
+    except InputError as refused:
+        raise InputError([f"{where}: {fault}" for fault in refused.faults]) from refused
+    except RuleBrokenError as refused:
+        raise InputError([f"{where}: {refused}"]) from refused
+
+
+def _keep_original(actor: Actor, meeting: Meeting, upload: MinutesUpload) -> None:
+    """Attach the document. An earlier one goes for good, because it may have been the wrong file."""
+    for earlier in papers_of(MINUTES_FILE, meeting.id):
+        take_away(actor, get_paper(earlier.id), reason=in_cluster_language(_("Another document was uploaded.")))
+    if upload.content is None:
+        file = Upload(f"{in_cluster_language(_('Minutes'))}.txt", upload.text.encode())
+    else:
+        file = Upload(upload.file_name, upload.content)
+    add_papers(actor, find_place(MINUTES_FILE, meeting.id), [file])
+
+
+def write_other_text(actor: Actor, meeting: Meeting, text: str) -> None:
+    """Store the text that belongs to no item. A change to circulated minutes is dated in the text itself."""
+    db.session.refresh(meeting, with_for_update=True)
+    check_unapproved(meeting.state, meeting.minutes_state)
+    before = meeting.other_text
+    text = text.replace("\r\n", "\n").strip()
+    if text == before:
+        return
+    if meeting.minutes_state is MinutesState.CIRCULATED:
+        text += "\n\n" + in_cluster_language(_("This text was corrected on %(day)s.", day=today_here()))
+    meeting.other_text = text
+    db.session.flush()
+    record(actor, "minute.written", "meeting", meeting.id, before={"minute": before}, after={"minute": text})

@@ -1,0 +1,79 @@
+"""What the words of somebody's minutes suggest. A suggestion only fills a form; it never marks anything."""
+
+import re
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from govern.kernel.texts import fold
+from govern.meetings.rules.lifecycle import Presence
+from govern.voting.votes.rules.minuted import StatedOutcome
+from govern.voting.votes.rules.room import Numbers
+
+_DECIDED = r"decided|decision|resolved|resolution|agreed|decidido|decisão|deliberado|deliberação"
+_ACTION = r"action(?: points?| items?)?|task|to do|follow[- ]up|ação|acção|tarefa"
+_UNANIMOUS = r"unanimous(?:ly)?|por unanimidade"
+_FIGURES = r"(?P<yes>\d{1,4}) (?:to|a|contra) (?P<no>\d{1,4})"
+_DECISION_LABEL = re.compile(
+    rf"[*_]{{0,2}}(?:{_DECIDED}),? ?(?:{_UNANIMOUS}|{_FIGURES})?[*_]{{0,2}}:[*_]{{0,2}}\s*", re.IGNORECASE
+)
+_TASK_LABEL = re.compile(rf"[*_]{{0,2}}(?:{_ACTION})[*_]{{0,2}}:[*_]{{0,2}}\s*", re.IGNORECASE)
+NEXT_LABEL = re.compile(rf"(?<=[.!?])[ \n](?=[*_]{{0,2}}(?:{_DECIDED}|{_ACTION})\b[^.:\n]{{0,30}}:)", re.IGNORECASE)
+"""The space before a sentence that begins with "Action:" or the like."""
+
+_CAME = "present|attendees|attending|in attendance|presentes|presencas"
+_EXCUSED = "excused|apologies(?: for absence)?|regrets|justificaram|faltas justificadas"
+_ABSENT = "absent|not present|ausentes|faltaram"
+_LIST_LABEL = re.compile(
+    rf"\b(?:(?P<excused>{_EXCUSED})|(?P<absent>{_ABSENT})|(?P<present>{_CAME}))[*_ ]{{0,3}}(?::|$)", re.MULTILINE
+)
+_LIST_END = re.compile(r"\n(?:#|\d)|\n\n(?![-*•\n])")
+
+
+class SuggestedDecision(NamedTuple):
+    text: str
+    outcome: StatedOutcome | None
+    figures: Numbers | None
+
+
+def suggest_decision(words: str) -> SuggestedDecision:
+    """Read "Decided, 4 to 1: ...". Words without such a label stay whole, and suggest no outcome."""
+    label = _DECISION_LABEL.match(words)
+    if label is None:
+        return SuggestedDecision(words, None, None)
+    text = _capitalise(words[label.end() :])
+    if re.search(_UNANIMOUS, label[0], re.IGNORECASE):
+        return SuggestedDecision(text, StatedOutcome.UNANIMOUS, None)
+    figures = Numbers(int(label["yes"]), int(label["no"]), 0) if label["yes"] else None
+    return SuggestedDecision(text, StatedOutcome.ADOPTED, figures)
+
+
+def suggest_task(words: str) -> str:
+    label = _TASK_LABEL.match(words) or _DECISION_LABEL.match(words)
+    return _capitalise(words[label.end() :] if label else words).removesuffix(".")
+
+
+def _capitalise(text: str) -> str:
+    first_word, _space, _rest = text.partition(" ")
+    # A name such as "eHealth" stays as it is.
+    return text[0].upper() + text[1:] if first_word.isalpha() and first_word.islower() else text
+
+
+def suggest_attendance(text: str, names: Iterable[str]) -> dict[str, Presence]:
+    """Return those whom the text lists by their full name under "Present:", "Excused:" or "Absent:"."""
+    text = fold(text)
+    labels = list(_LIST_LABEL.finditer(text))
+    ends = [label.start() for label in labels[1:]] + [len(text)]
+    lists = {Presence.PRESENT: "", Presence.ABSENT: "", Presence.EXCUSED: ""}
+    for label, end in zip(labels, ends, strict=False):
+        [listed, *_rest] = _LIST_END.split(text[label.end() : end].lstrip("*_ \n"), maxsplit=1)
+        lists[Presence(label.lastgroup or "")] += f"{listed}\n"
+    found = {}
+    for name in names:
+        for presence, listed in lists.items():
+            if re.search(rf"\b{re.escape(fold(name))}\b", listed):
+                found[name] = presence
+    return found
+
+
+def is_named_as_chair(text: str, name: str) -> bool:
+    return bool(re.search(rf"{re.escape(name)}(?:, | \()(?:in the |acting )?(?:chair|presid)", text, re.IGNORECASE))

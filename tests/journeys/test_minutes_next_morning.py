@@ -1,0 +1,60 @@
+"""A board met yesterday. Its minutes go from the secretary's file to the register in a few presses."""
+
+from datetime import timedelta
+
+import pytest
+from sqlalchemy import select
+
+from govern import database
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Capacity, Role
+from govern.meetings.queries.attendance import list_attendance
+from govern.meetings.rules.lifecycle import ItemKind
+from govern.people.accounts.models import User
+from govern.people.bodies.models import Body
+from govern.people.bodies.rules import BodyKind
+from tests.support import factories
+from tests.support.meetings import hold
+from tests.support.minutes_files import MINUTES, TITLES
+
+
+def met_yesterday(house):
+    """Return the meeting, and the names of those on its list, the chair first."""
+    with house.app.app_context():
+        database.set_mode(database.WRITE)
+        petra = db.session.scalar(select(User).filter_by(name="Petra Lund"))
+        staff = factories.actor_of(petra, Capacity.STAFF, Role.SECRETARIAT, label="Secretariat")
+        board = db.session.scalar(select(Body).filter_by(kind=BodyKind.BOARD))
+        agenda = [(title, ItemKind.DISCUSSION, "") for title in TITLES]
+        meeting = hold({"staff": staff}, body=board, start=clock.now() - timedelta(days=1), agenda=agenda)
+        db.session.commit()
+        return meeting.id, [line.name for line in list_attendance(meeting.id)]
+
+
+@pytest.mark.ci
+def test_ten_presses_and_one_by_the_chair(house, visitor):
+    meeting, names = met_yesterday(house)
+    text = MINUTES.replace("Irene (chair), Hana", ", ".join(names))
+    petra = visitor().sign_in("Petra Lund")
+    page = petra.goto(f"/meetings/{meeting}")
+    petra.press("Upload the minutes", role="link")
+    page.get_by_label("File").set_input_files({"name": "minutes.md", "mimeType": "text/plain", "buffer": text.encode()})
+    petra.press("Continue")
+    for words in ("liability", "Vine"):
+        page.get_by_role("radiogroup", name=words).get_by_text("Decision").click()
+    for place, words in enumerate(("chase", "sign it", "update")):
+        page.get_by_role("radiogroup", name=words).get_by_text("Task").click()
+        page.locator("[name$=due_on]").nth(place).fill(str(clock.now().date() + timedelta(days=30)))
+    page.get_by_label("What was decided").nth(1).wait_for()
+    petra.check()
+    petra.press("Save the minutes")
+    petra.press("Circulate the minutes")
+    assert page.locator("article").first.inner_text().count("Agreed:") == 3
+
+    chair = visitor(width=390).sign_in(names[0])
+    chair.goto(f"/meetings/{meeting}/decisions")
+    chair.press("Confirm 2 decisions")
+    assert "New accountant" in chair.page.locator("main").inner_text()
+    page.reload()
+    assert page.locator("article").first.inner_text().count(f"Confirmed by {names[0]}") == 2
