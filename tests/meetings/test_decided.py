@@ -30,6 +30,9 @@ from govern.people.bodies.queries import get_body_by_id
 from govern.people.members.rules.admission import SUBJECT
 from govern.reviews.models import Review
 from govern.services.search.actions import index_pending
+from govern.standards.actions.editions import draft_edition, put_to_vote
+from govern.standards.actions.standards import found_standard
+from govern.standards.queries.editions import in_force
 from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
 from govern.voting.bylaws.queries.profiles import find_profile_in_force
 from govern.voting.votes.actions.motions import draft_motion
@@ -164,6 +167,17 @@ def test_wrong_figures_and_prices_are_stopped(house, people):
     assert confirm(people.irene, meeting).status_code == 303
 
 
+def test_confirmed_figures_take_a_dated_correction_but_no_other_outcome(house, people):
+    meeting, item = held(house)
+    write(people.petra, item)
+    confirm(people.irene, meeting)
+    assert "undo it" in refusal(people.petra.post("/meetings/decided/1/figures", data={"yes": 1, "no": 2}))
+    people.petra.post("/meetings/decided/1/figures", data={"yes": 2, "no": 1})
+    said = "Adopted: 2 for, 1 against, 0 abstained. Corrected on Wed 2 Dec 2026 from “Adopted unanimously.”"
+    assert said in text_in(people.petra.get(f"/meetings/{meeting}/minutes"), "decided-1")
+    assert said in text_in(people.grace.get("/decisions/2026-001"), "result")
+
+
 def test_lacking_notice_and_quorum_are_said_everywhere(house, people):
     meeting, item = held(house, agenda=[("Any other business", ItemKind.INFORMATION, "")])
     stay_away(house, meeting, "Hana", "Owen")
@@ -228,6 +242,12 @@ def prepare_rule(house):
     return stored(Vote)[-1]
 
 
+def prepare_standard(house):
+    standard = found_standard(SYSTEM, code="CARE", title="Care", reviewers=[])
+    edition = draft_edition(SYSTEM, standard, label="1", text="C-01 MUST Keep the lift clean. [fills a gap: asked for]")
+    return put_to_vote(house["staff"], standard, edition)
+
+
 def held_with(house, prepare):
     with clock.frozen_at(START - timedelta(days=10)):
         vote = prepare(house)
@@ -249,8 +269,9 @@ def held_with(house, prepare):
         ),
         (prepare_tariff, lambda: [tariff.adopted_by for tariff in stored(Tariff)], ["2026-001"]),
         (prepare_rule, lambda: find_profile_in_force("ordinary", START.date()).version, 2),
+        (prepare_standard, lambda: [each.adopted_on for each in in_force(date(2026, 12, 3))], [START.date()]),
     ],
-    ids=["budget", "tariff", "rule"],
+    ids=["budget", "tariff", "rule", "standard"],
 )
 def test_a_prepared_vote_takes_effect_and_every_member_hears(house, people, prepare, effect, expected):
     meeting, item, vote = held_with(house, prepare)

@@ -1,7 +1,7 @@
 """Write a decision under an item, change it while it is a draft, and ask for its confirmation."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from sqlalchemy import select
 
@@ -23,12 +23,14 @@ from govern.meetings.queries.votes import is_taken, list_votes
 from govern.meetings.rules.lifecycle import Outcome, is_running
 from govern.meetings.rules.minutes import check_unapproved
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import translated_for
+from govern.services.cluster.queries import today_here, translated_for
 from govern.voting.votes.actions.preparing import follow
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.votes import get_motion, lock_vote
-from govern.voting.votes.rules.minuted import StatedResult, check_stated_result
+from govern.voting.votes.rules.minuted import StatedOutcome, StatedResult, check_stated_result
+from govern.voting.votes.rules.room import Numbers
 
+CONFIRMED = _("This decision has been confirmed. Two people can undo it from its page in the register.")
 MOST_ASKED = 5
 """How many are emailed where any voter could confirm. The others find it on Home."""
 
@@ -68,6 +70,33 @@ def delete_decided(actor: Actor, decided: ItemDecision) -> None:
     _record_change(actor, decided.item, _in_words(decided), "")
     db.session.delete(decided)
     db.session.flush()
+
+
+def correct_figures(actor: Actor, decided: ItemDecision, figures: Numbers | None) -> None:
+    """Correct a slip in the figures of a confirmed decision, as long as its outcome stays."""
+    _lock(decided.item)
+    db.session.refresh(decided)
+    if decided.decision is None or decided.annulled_at:
+        raise RuleBrokenError(_("This decision is not confirmed, or has been undone."))
+    if figures is None:
+        raise InputError(_("Enter numbers of 0 or more."))
+    stated = decided.result
+    if figures == stated.figures:
+        return
+    with translated_for():
+        corrections = [*stated.corrections, [today_here().isoformat(), stated.headline]]
+    corrected = replace(stated, figures=figures, corrections=corrections)
+    if figures.no and stated.is_adopted:
+        corrected = replace(corrected, outcome=StatedOutcome.ADOPTED)
+    checked = DecisionChecker(decided.item.meeting).read(decided)
+    try:
+        check_stated_result(corrected, checked.rule, checked.voters)
+    except InputError as refused:
+        raise InputError([*refused.faults, CONFIRMED]) from refused
+    before = _in_words(decided)
+    decided.stated = corrected.to_text()
+    decided.decision.result = decided.stated
+    _record_change(actor, decided.item, before, _in_words(decided))
 
 
 def close_item(actor: Actor, item: AgendaItem, *, closed: bool) -> None:
@@ -180,6 +209,4 @@ def _lock_draft(decided: ItemDecision) -> None:
 
 def check_unconfirmed(decided: ItemDecision) -> None:
     if decided.decision_id is not None:
-        raise RuleBrokenError(
-            _("This decision has been confirmed. Two people can undo it from its page in the register.")
-        )
+        raise RuleBrokenError(CONFIRMED)

@@ -20,25 +20,27 @@ def figure_field(label: str) -> IntegerField:
     return IntegerField(label, [Optional(), NumberRange(0, MOST_VOTES, message=_l("Enter numbers of 0 or more."))])
 
 
-def read_figures(yes: int | None, no: int | None, abstain: int | None) -> Numbers | None:
-    """Return the figures, in which an empty field is 0, or None if none was entered."""
-    if yes is None and no is None and abstain is None:
-        return None
-    if yes is None:
-        raise InputError(_("Enter how many voted for it, or leave all the figures empty."))
-    return Numbers(yes, no or 0, abstain or 0)
+class StatedFiguresForm(EditForm):
+    yes = figure_field(_l("For"))
+    no = figure_field(_l("Against"))
+    abstain = figure_field(_l("Abstained"))
+
+    def read_figures(self) -> Numbers | None:
+        """Return the figures, in which an empty field is 0, or None if none was entered."""
+        if all(field.data is None for field in (self.yes, self.no, self.abstain)):
+            return None
+        if self.yes.data is None:
+            raise InputError(_("Enter how many voted for it, or leave all the figures empty."))
+        return Numbers(self.yes.data, self.no.data or 0, self.abstain.data or 0)
 
 
-class DecidedForm(EditForm):
+class DecidedForm(StatedFiguresForm):
     text = TextAreaField(_l("What was decided"), [Length(max=LONGEST_TEXT)])
     outcome = RadioField(
         _l("Outcome"),
         [InputRequired(_l("Choose the outcome."))],
         choices=[SelectChoice(outcome.value, name) for outcome, name in STATED_OUTCOMES.items()],
     )
-    yes = figure_field(_l("For"))
-    no = figure_field(_l("Against"))
-    abstain = figure_field(_l("Abstained"))
     weighted = BooleanField(_l("The figures are weighted votes, not voters"))
     title = StringField(_l("Title"), [Length(max=LONGEST_TITLE)])
     mover = StringField(_l("Proposed by"), [Length(max=LONGEST_TITLE)])
@@ -48,7 +50,7 @@ class DecidedForm(EditForm):
     confidential = BooleanField(_l("Close this item to others"))
 
     def to_draft(self, vote_id: int | None) -> DecidedDraft:
-        figures = read_figures(self.yes.data, self.no.data, self.abstain.data)
+        figures = self.read_figures()
         result = StatedResult(
             outcome=StatedOutcome(self.outcome.data),
             figures=figures,

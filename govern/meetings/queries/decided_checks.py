@@ -30,7 +30,7 @@ from govern.people.members.rules.admission import SUBJECT
 from govern.services.cluster.queries import day_here, find_stage, today_here
 from govern.services.cluster.rules.stages import Stage, check_binding
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.bylaws.queries.profiles import choose_for, find_draft, get_profile, read_rule, terms_of
+from govern.voting.bylaws.queries.profiles import choose_for, find_draft, get_profile, purpose_of, read_rule, terms_of
 from govern.voting.bylaws.queries.roll import draw_up_roll
 from govern.voting.bylaws.rules.days import check_notice
 from govern.voting.bylaws.rules.roll import RollLine
@@ -92,8 +92,10 @@ class DecisionChecker:
         self.day = day_of_meeting(meeting)
         self.lines = list_attendance(meeting.id)
         self.came = [line for line in self.lines if line.presence in CAME]
-        # A meeting that is recorded afterwards may be older than every rule in Govern.
-        self.rules = list_rules(meeting) or list_rules(meeting, today_here())
+        self.rules = list_rules(meeting)
+        if choose_for(ORDINARY, self.rules) is None:
+            # A meeting that is recorded afterwards may be older than the body's rule in Govern.
+            self.rules = list_rules(meeting, today_here())
         self._proxies = list_proxies(meeting, self.day)
         self._votes = list_meeting_votes(meeting.id)
         self._rolls: dict[int, list[RollLine]] = {}
@@ -112,15 +114,14 @@ class DecisionChecker:
             terms = terms_of(rule)
             if rule is ordinary:
                 offered.insert(0, rule)
-            elif terms.method == "motion" and terms.purpose not in COUNTED_PURPOSES:
+            elif terms.method == "motion" and purpose_of(rule) not in COUNTED_PURPOSES:
                 offered.append(rule)
         return offered
 
     def read(self, decided: ItemDecision) -> CheckedDecision:
         """Work out what confirming would fix. This refuses nothing."""
         vote = decided.vote
-        written_under = get_profile(vote.profile_id if vote else decided.profile_id)
-        profile = next((rule for rule in self.rules if rule.code == written_under.code), written_under)
+        profile = self._choose_profile(decided)
         terms = terms_of(profile)
         rule = read_rule(profile.rule)
         second_call_at = self.meeting.second_call_at
@@ -144,6 +145,16 @@ class DecisionChecker:
         )
         confidential = decided.item.confidential or any(each.confidential for each in item_votes)
         return CheckedDecision(decided, profile, rule, roll, conflicts, voters, result, confidential)
+
+    def _choose_profile(self, decided: ItemDecision) -> RuleProfile:
+        written_under = get_profile(decided.vote.profile_id if decided.vote else decided.profile_id)
+        if decided.decision_id is not None:
+            return written_under
+        in_force = next((rule for rule in self.rules if rule.code == written_under.code), None)
+        if in_force is None and decided.vote is None:
+            # The body's own rule has been entered since, in the place of the default.
+            in_force = choose_for(ORDINARY, self.rules)
+        return in_force or written_under
 
     def _get_roll(self, profile: RuleProfile) -> list[RollLine]:
         if profile.id not in self._rolls:
@@ -287,7 +298,7 @@ def _list_matters(decided: ItemDecision, item_votes: Sequence[Vote]) -> list[int
 
 def _binds_members(vote: Vote | None, profile: RuleProfile) -> bool:
     """Return whether it is about a rule, a tariff, a standard or a budget."""
-    if terms_of(profile).purpose in BINDING_PURPOSES:
+    if purpose_of(profile) in BINDING_PURPOSES:
         return True
     if vote is None:
         return False

@@ -11,7 +11,7 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions import decided as actions
-from govern.meetings.forms.decided import DecidedForm
+from govern.meetings.forms.decided import DecidedForm, StatedFiguresForm
 from govern.meetings.models import AgendaItem, ItemDecision
 from govern.meetings.queries.decided import IS_SETTLED, get_decided
 from govern.meetings.queries.decided_checks import DecisionChecker
@@ -95,6 +95,15 @@ def delete_decided(decided: ItemDecision) -> Response:
     actions.delete_decided(actor(), decided)
     flash_message(_("The decision has been deleted from the minutes."))
     return _go_back(item)
+
+
+@bp.route("/decided/<int:decided_id>/figures", methods=["GET", "POST"])
+@allow(may_manage_meetings, decided=get_decided)
+def correct_figures(decided: ItemDecision) -> Response:
+    form = editing(StatedFiguresForm, obj=decided.result.figures)
+    if submitted(form, lambda: actions.correct_figures(actor(), decided, form.read_figures()), _("Saved.")):
+        return back_to_item(decided.item)
+    return page("meetings/correct_figures.html", form=form, decided=decided)
 
 
 def _go_back(item: AgendaItem) -> Response:

@@ -4,6 +4,7 @@ import json
 from bisect import bisect_left
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
+from datetime import date
 from enum import StrEnum
 from fractions import Fraction
 
@@ -59,6 +60,8 @@ class StatedResult:
     recused: Sequence[str] = ()
     documents: Sequence[Mapping[str, object]] = ()
     binds_members: bool = False
+    corrections: Sequence[Sequence[str]] = ()
+    """The day of each correction of the figures, and the headline until then."""
 
     @property
     def is_adopted(self) -> bool:
@@ -86,6 +89,8 @@ class StatedResult:
             remarks.append(str(_("The ballot was secret.")))
         if self.recused:
             remarks.append(str(_("May not vote because of a conflict of interest: %(who)s.", who=list(self.recused))))
+        for day, before in self.corrections:
+            remarks.append(str(_("Corrected on %(day)s from “%(before)s”", day=date.fromisoformat(day), before=before)))
         return remarks + self.warnings
 
     def to_text(self) -> str:
