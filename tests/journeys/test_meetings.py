@@ -22,14 +22,14 @@ DECISION = re.compile(r"^Decision \d{4}-\d+")
 
 def adopt_by_hands(card, press, role="link"):
     """Four presses, and nothing is typed."""
-    decided = card.get_by_role("link", name=DECISION).count()
+    decided = card.get_by_role("link", name="How it was counted").count()
     card.get_by_role(role, name=press).click()
     card.get_by_role("button", name="Show of hands").click()
     card.locator(".hand").first.get_by_text("Against").click()
     card.get_by_role("button", name="Everybody else: For").click()
     card.locator(".hand").nth(1).get_by_role("radio", name="For", exact=True, checked=True).wait_for(state="attached")
     card.get_by_role("button", name="Close and count").click()
-    card.get_by_role("link", name=DECISION).nth(decided).wait_for()
+    card.get_by_role("link", name="How it was counted").nth(decided).wait_for()
 
 
 def amend_from_the_floor(petra):
@@ -71,7 +71,7 @@ def elect(petra, miguel, house, meeting, ballots):
 
 
 def decide(petra, miguel, house, meeting):
-    """Seven decisions, none of them away from the secretary's page."""
+    """Seven votes, none of them away from the secretary's page."""
     left = []
     petra.page.on("framenavigated", lambda frame: "/minutes/edit" in frame.url or left.append(frame.url))
     adopt_by_hands(item(petra, 1), "Put to the vote")
@@ -179,7 +179,7 @@ def approve(petra, irene, house, meeting, day):
     for name, marks in ((colleague, 6), (third, 7)):
         assert re.search(rf"{name} \(.+\): {marks}\n", shown), "each with their organisation"
     assert [words for words in (*decided, *elected) if words not in shown] == []
-    assert petra.page.get_by_role("link", name=DECISION).count() == 7
+    assert petra.page.get_by_role("link", name=DECISION).count() == 6
 
 
 def extract(petra, meeting):

@@ -100,3 +100,12 @@ def test_a_miscount_that_was_already_emailed_is_taken_back_by_email(hall):
     hall.post("~/end", over="no")
     hall.count(3, "Miscounted?", 2, 5, miscount="Swapped")
     assert "Annulled: The move" in {mail.subject for mail in mails("")}
+
+
+def test_an_amendment_that_an_earlier_release_numbered_is_in_the_register_but_not_in_force(hall):
+    hall.count(2, "Put to the vote", 6, 1)
+    assert "2026-001" in hall.read("/decisions?state=effective")
+    get_vote_detail(hall.other).vote.amends_id = hall.move  # as the upgrade does
+    db.session.commit()
+    assert "2026-001" not in hall.read("/decisions?state=effective")
+    assert "Adopted Step of a motion" in hall.read("/decisions?state=amendment")

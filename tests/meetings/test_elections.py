@@ -20,6 +20,7 @@ from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.elections.actions.casting import cast_content
 from govern.voting.elections.actions.nominations import answer_nomination
 from govern.voting.elections.actions.preparing import prepare_contest
+from govern.voting.elections.actions.seats import decline_seat
 from govern.voting.elections.queries.contests import find_further, get_contest, list_options
 from govern.voting.elections.queries.seats import plan_seats
 from govern.voting.elections.rules.contests import ContestDraft, Method, OptionDraft, OptionKind, Standing
@@ -249,3 +250,15 @@ def test_a_corrected_count_cannot_change_who_is_in_the_run_off(hall):
     hall.press(hall.block(3), "Put to the vote", "Show of hands", "Close with these totals", **totals)
     assert hall.correct(3, vote, marks2=1, marks3=2).status_code == 422
     assert hall.correct(3, vote, marks1=2, marks2=3).status_code == 303
+
+
+@pytest.mark.slow
+def test_who_moves_up_follows_the_corrected_count(hall):
+    vote = prepare(hall, ["Ada", "Bo", "Cy"], Terms("election"), body_id=hall.house.board.id)
+    meet(hall, vote)
+    totals = {"marks1": 4, "marks2": 2, "marks3": 1, "blank": 0}
+    hall.press(hall.block(3), "Put to the vote", "Show of hands", "Close with these totals", **totals)
+    hall.correct(3, vote, marks2=1, marks3=2)
+    with hall.at():
+        decline_seat(hall.house["staff"], get_vote_detail(vote).decision, "Ada", move_up=True)
+    assert list_options(vote)[0].successor == "Cy"

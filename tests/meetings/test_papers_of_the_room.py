@@ -2,7 +2,7 @@
 
 import re
 from dataclasses import replace
-from datetime import timedelta
+from datetime import date, timedelta
 
 import lxml.html
 import pytest
@@ -20,15 +20,18 @@ from govern.meetings.rules.lifecycle import Mark, Presence
 from govern.people.accounts.queries.people import get_user
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Member
+from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
 from govern.voting.bylaws.queries.profiles import get_profile
 from govern.voting.elections.actions.nominations import answer_nomination
 from govern.voting.elections.actions.preparing import forget_addresses, prepare_contest
 from govern.voting.elections.queries.contests import list_options
 from govern.voting.elections.rules.contests import ContestDraft, Method, OptionDraft, OptionKind, Standing
 from govern.voting.votes.actions.motions import draft_motion
+from govern.voting.votes.actions.opening import open_vote
+from govern.voting.votes.actions.preparing import prepare_vote
 from tests.support import factories as make
-from tests.support.assembly import NAMES, ORDINARY, Assembly
-from tests.support.meetings import mails
+from tests.support.assembly import NAMES, ORDINARY, RULE, Assembly
+from tests.support.meetings import found, mails
 from tests.support.pages import has
 from tests.support.room import SWAP
 
@@ -186,3 +189,17 @@ def test_the_minutes_give_the_mover_every_absent_member_the_notice_and_each_quor
         assert words in minutes
     assert minutes.count("7 of 10") == 1
     assert "7 of 10 were present or represented" in hall.read("/decisions/2026-001/certificate")
+
+
+def test_the_ballot_of_a_board_speaks_of_seats(app, at_d):
+    house = found()
+    rule = RULE | {"criteria": [RULE["criteria"][0] | {"base": "entitled"}]}
+    usual = {"counting": "heads", "opening_days": 7, "review_days": 0, "in_force_from": date(2020, 1, 1)}
+    draft = ProfileDraft(code="board", name="Board", body=house.board, rule=rule, source="Article 1", **usual)
+    motion = draft_motion(house["staff"], title="Lease", text="We sign it.", mover="", subjects=())
+    vote = prepare_vote(house["staff"], motion, store_version(house["staff"], draft))
+    open_vote(house["staff"], vote, closes_at=clock.now() + timedelta(days=7))
+    address = f"/votes/{vote.id}"
+    ballot = app.test_client().as_user(house.people["irene"]).get(address).text
+    assert "At least 2 of 3 seats must vote." in ballot
+    assert "of all seats vote in favour" in ballot
