@@ -151,7 +151,7 @@ def test_the_list_of_hands_names_the_delegate_where_a_deputy_came_too(hall):
 def test_those_online_and_their_proxies_get_no_paper_and_the_minutes_say_so(hall):
     hall.mark("dora", made=Mark.ONLINE)
     step = hall.press(hall.block(3), "Put to the vote")
-    assert "unable to vote on paper: Dora." in step
+    assert lxml.html.fromstring(step).get_element_by_id(f"online-{hall.items[2]}").text_content().count("Dora") == 1
     step = hall.press(step, "On paper")
     assert "Hand out 4 ballot papers" in step
     assert "Hand out 4 ballot papers" in hall.get(f"/meetings/items/{hall.items[2]}/ballot/count", headers=SWAP).text

@@ -75,7 +75,8 @@ def test_a_notice_and_what_follows_it(house):
     given = {"ends_at": later + timedelta(hours=2), "place": "Town hall", "mode": meeting.mode}
     move_meeting(house["staff"], meeting, starts_at=later, **given)
     now = MEETING | {"When": "Wed 2 Dec 2026, 15:00 (Chicago)", "Place": "Town hall"}
-    assert box.one("meeting-moved", to=house.to["hana"]).facts == now | {"Previously scheduled for": WHEN}
+    before = {"Previously scheduled for": WHEN, "Previous place": MEETING["Place"]}
+    assert box.one("meeting-moved", to=house.to["hana"]).facts == now | before
 
     cancel_meeting(house["staff"], meeting, reason="The hall is flooded")
     mail = box.one("meeting-cancelled", to=house.to["hana"])

@@ -51,6 +51,10 @@ class Change:
     state: AmendmentState = AmendmentState.PROPOSED
     user_id: int = 1
 
+    @property
+    def number(self):
+        return self.id
+
 
 def actor(capacity, *roles, **given):
     return Actor(1, "x", capacity=capacity, roles=frozenset(roles), **given)
