@@ -48,6 +48,8 @@ from govern.services.jobs.actions.queue import run_chains
 from govern.standards.models import Answer, Evidence
 from govern.standards.queries.commitments import find_party, list_parties, open_book
 from govern.standards.queries.editions import in_force
+from govern.voting.bylaws.queries.doubts import list_doubts
+from govern.voting.bylaws.queries.profiles import find_assembly_profile
 from govern.voting.discussion.models import Amendment
 from govern.voting.votes.models import Decision
 from tests.conftest import running_app
@@ -90,6 +92,21 @@ def test_its_database_is_upgraded_checked_and_exported(folder, tmp_path, version
     assert re.search(rf"holds +{decisions}  decisions: stored result", run("check"))
     run("export", "--decision", "2026-001", tmp_path / "bundle.zip")
     assert "The bundle holds." in run("verify", tmp_path / "bundle.zip")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("version", "ordinary", "doubted"), [("376f59b", "ordinary-ga", []), ("5bb051b", "ordinary", ["ordinary"])]
+)
+def test_its_ordinary_rule_stays_and_only_a_doubtful_one_is_asked_about(folder, version, ordinary, doubted):
+    shutil.copytree(SAMPLES / version / "instance", folder)
+    for key in folder.glob("*.key"):
+        key.chmod(0o600)
+    run("upgrade")
+    with running_app(folder, f"sqlite:///{folder / 'govern.db'}"):
+        rule = find_assembly_profile("ordinary", date.max)
+        assert (rule.code, rule.is_default) == (ordinary, ordinary == "ordinary-ga")
+        assert [doubt.rule.code for doubt in list_doubts(date.max)] == doubted
 
 
 @pytest.mark.slow

@@ -147,7 +147,7 @@ def retire(profile: RuleProfile) -> Response:
     if form.validate_on_submit() and (next_url := attempt(form, act)):
         return redirect(next_url, code=303)
     return page(
-        "layouts/form.html",
+        "bylaws/retire.html",
         form=form,
         title=_("Retire the rule “%(name)s”", name=profile.name),
         lead=_("It will no longer be offered. Votes that are open or announced will keep it."),
