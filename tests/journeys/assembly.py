@@ -80,7 +80,8 @@ def _adopt(staff, code, **terms):
 def prepare_votes(house, meeting, year):
     """A standard, the budget and the election, under items 2 to 4."""
     with _as_secretary(house) as staff:
-        rule = _adopt(staff, "ordinary-assembly")
+        _adopt(staff, "ordinary-assembly")
+        rules = [_adopt(staff, f"{purpose}-assembly", purpose=purpose) for purpose in ("standard", "budget")]
         standard = found_standard(staff, code="CALLS", title="Follow-up calls")
         edition = draft_edition(staff, standard, label="1.0", text=STANDARD)
         lines = [SubjectDraft("budget_line", "L1", "Secretariat", 3_800_000)]
@@ -88,7 +89,8 @@ def prepare_votes(house, meeting, year):
             move_edition(staff, standard, edition, mover="Standards committee"),
             save_draft(staff, year, None, text="The assembly adopts the budget.", mover="Board", subjects=lines),
         )
-        votes = [*(prepare_vote(staff, motion, rule) for motion in motions), _prepare_election(staff)]
+        votes = [prepare_vote(staff, motion, rule) for motion, rule in zip(motions, rules, strict=True)]
+        votes.append(_prepare_election(staff))
         for item, vote in zip(list_items(meeting)[1:], votes, strict=False):
             attach_vote(staff, item, vote.id)
 

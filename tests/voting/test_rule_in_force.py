@@ -145,3 +145,8 @@ def test_home_asks_once_about_rules_of_an_earlier_release(client, house, is_kept
     send(client, address if is_kept else f"{NEW}?code=ours")
     assert not leads_to(client.get("/"), address)
     assert ordinary().is_default == is_kept
+
+
+def test_a_body_whose_only_rule_is_an_early_one_for_admissions_keeps_it_as_its_ordinary_rule(app, at_d):
+    rule = story.adopt(story.found(), RULE, code="admission")
+    assert ordinary() is rule

@@ -5,7 +5,14 @@ from typing import NamedTuple
 
 from govern.kernel.messages import gettext as _
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.bylaws.queries.profiles import choose_for, filter_in_force, list_adopted, read_rule, terms_of
+from govern.voting.bylaws.queries.profiles import (
+    choose_for,
+    filter_in_force,
+    list_adopted,
+    purpose_of,
+    read_rule,
+    terms_of,
+)
 
 
 class Doubt(NamedTuple):
@@ -24,7 +31,8 @@ def list_doubts(day: date) -> list[Doubt]:
         if not rule.needs_check:
             continue
         ordinary = choose_for("ordinary", [other for other in in_force if other.body_id == rule.body_id])
-        if ordinary is not None and ordinary.is_default and choose_for("ordinary", [rule]):
+        is_for_ordinary = terms_of(rule).is_ordinary and purpose_of(rule) == "ordinary"
+        if ordinary is not None and ordinary.is_default and is_for_ordinary:
             why = _(
                 "You entered “%(name)s”, but meetings still use the default rule. "
                 "To use yours, save a new version of it.",

@@ -92,7 +92,9 @@ def list_motion_rules(body_id: int, day: date, *, with_secret: bool = False) -> 
 
 
 def _is_for(profile: RuleProfile, purpose: str) -> bool:
-    return purpose_of(profile) == purpose and terms_of(profile).method == "motion"
+    terms = terms_of(profile)
+    # An early rule that has its purpose only from its code may also be the one ordinary rule of its body.
+    return purpose in {terms.purpose, purpose_of(profile)} and terms.method == "motion"
 
 
 def purpose_of(profile: RuleProfile) -> str:
