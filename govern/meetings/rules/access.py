@@ -116,8 +116,8 @@ def may_oversee_meeting(actor: Actor, meeting: MeetingHead) -> bool:
 
 
 def may_check_decisions(actor: Actor, meeting: MeetingHead) -> bool:
-    """The secretariat and chairs may see the unconfirmed decisions of a meeting, and people of the body those that
-    they are asked to confirm.
+    """The secretariat, chairs and people of the body may see the unconfirmed decisions of a meeting (people of the
+    body only those that they are asked to confirm).
     """
     is_of_the_body = meeting.called and belongs_to_body(actor, meeting.body_id, meeting.body_kind)
     return is_of_the_body or may_oversee_meeting(actor, meeting)
