@@ -39,7 +39,9 @@ def test_ten_presses_and_one_by_the_chair(house, visitor):
     petra = visitor().sign_in("Petra Lund")
     page = petra.goto(f"/meetings/{meeting}")
     petra.press("Upload the minutes", role="link")
-    page.get_by_label("File").set_input_files({"name": "minutes.md", "mimeType": "text/plain", "buffer": text.encode()})
+    page.get_by_label("File").set_input_files(
+        {"name": "board.markdown", "mimeType": "text/plain", "buffer": text.encode()}
+    )
     petra.press("Continue")
     for words in ("liability", "Vine"):
         page.get_by_role("radiogroup", name=words).get_by_text("Decision").click()

@@ -33,7 +33,7 @@ from govern.services.search.actions import index_pending
 from govern.standards.actions.editions import draft_edition, put_to_vote
 from govern.standards.actions.standards import found_standard
 from govern.standards.queries.editions import in_force
-from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
+from govern.voting.bylaws.actions.versions import store_version
 from govern.voting.bylaws.queries.profiles import find_profile_in_force
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.preparing import prepare_vote
@@ -43,7 +43,7 @@ from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories as make
 from tests.support.audit import seal_all
 from tests.support.budgets import line
-from tests.support.decided import WORDS, confirm, offered, write
+from tests.support.decided import WORDS, confirm, offered, rule_draft, write
 from tests.support.mailbox import Mailbox
 from tests.support.meetings import START, found, hold, minute, plan, vote_on
 from tests.support.moving_in import faults_of_check, stored
@@ -52,11 +52,6 @@ from tests.support.paper import undo
 from tests.support.votes import simple
 
 HALF = [{"count": "heads", "share": "1/2", "comparison": "more_than"}]
-
-
-def rule_draft(body, code, rule):
-    usual = {"counting": "heads", "opening_days": 7, "review_days": 15, "in_force_from": date(2020, 1, 1)}
-    return ProfileDraft(code=code, name=code, body=body, rule=rule, source="Article 1", **usual)
 
 
 @pytest.fixture
@@ -112,7 +107,7 @@ def test_from_draft_to_register_email_and_extract(house, people):
     assert "Adopted: 2 for, 1 against, 0 abstained." in text_in(page, "result")
     assert "without" not in text_in(page, "result")
     assert WORDS in text_in(page, "text")
-    assert "Minutes of Room" not in page.text
+    assert get_item(item).minute not in page.text
     assert people.grace.get(f"/meetings/{meeting}/minutes").status_code == 403
     told = results()
     assert set(told) == {"irene", "hana", "owen"}

@@ -20,13 +20,15 @@ from govern.meetings.queries.seal import is_altered, read_whole
 from govern.meetings.routes.documents import get_minutes_copy
 from govern.meetings.rules.lifecycle import ItemKind
 from govern.tasks.models import Task
+from govern.voting.bylaws.actions.versions import store_version
 from govern.voting.votes.models import Decision
 from tests.support import factories as make
-from tests.support.decided import confirm
-from tests.support.meetings import START, found, hold, vote_on
+from tests.support.decided import confirm, rule_draft
+from tests.support.meetings import START, found, hold
 from tests.support.minutes_files import MINUTES, TITLES, minutes_as_odt
 from tests.support.moving_in import faults_of_check, mails_after_work, stored
 from tests.support.pages import refusal
+from tests.support.votes import simple
 
 AGENDA = [(title, ItemKind.DISCUSSION, "") for title in TITLES]
 INSURANCE = 8
@@ -37,7 +39,7 @@ INSURANCE = 8
 def house(app, at_d):
     with clock.frozen_at(START + timedelta(days=1)):
         made = found()
-        vote_on(made, opened=False)  # gives the board a rule
+        store_version(made["staff"], rule_draft(made.board, "ordinary", simple()))
         yield made
 
 
@@ -46,7 +48,7 @@ def petra(app, house):
     return app.test_client().as_user(house.people["petra"])
 
 
-def upload(client, meeting, content, name="minutes.md"):
+def upload(client, meeting, content, name="board.markdown"):
     answer = client.post(f"/meetings/{meeting}/minutes/upload", data={"file": (BytesIO(content), name)})
     return client.get(answer.location)
 
@@ -85,7 +87,7 @@ def test_marks_work_without_scripts_and_a_refusal_saves_nothing(house, petra):
     assert (task.title, task.person_id, task.body_id) == ("Hana to chase two late payers", house.people["hana"], 2)
 
 
-@pytest.mark.parametrize("name", ["minutes.odt", "minutes.txt", "minutes.md"])
+@pytest.mark.parametrize("name", ["minutes.odt", "minutes.txt", "board.markdown"])
 def test_the_original_is_searchable_and_a_wrong_one_goes(house, petra, name):
     meeting = hold(house, agenda=AGENDA).id
     save(petra, upload(petra, meeting, MINUTES.replace("catamaran", "gondola").encode()))

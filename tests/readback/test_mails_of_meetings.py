@@ -40,6 +40,7 @@ from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.rules.minuted import StatedOutcome, StatedResult
 from tests.conftest import D
 from tests.support import factories
+from tests.support.decided import rule_draft
 from tests.support.mailbox import Mailbox
 from tests.support.meetings import START, found, hold, minute, plan, vote_on
 from tests.support.votes import YES, simple
@@ -226,7 +227,7 @@ def test_a_shared_task_that_is_edited_and_reminded_of(house):
 def test_decisions_to_confirm(house):
     meeting = hold(house)
     with clock.frozen_at(START + timedelta(days=1)):
-        vote_on(house, opened=False)  # gives the board a rule
+        store_version(house["staff"], rule_draft(house.board, "ordinary", simple()))
         minute(house, meeting)
         for item in list_items(meeting.id):
             add_decided(house["staff"], item, DecidedDraft(StatedResult(StatedOutcome.UNANIMOUS), "We agree."))

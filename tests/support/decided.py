@@ -1,6 +1,10 @@
 """Write decisions under agenda items and confirm them, through the pages."""
 
+from datetime import date
+
 from lxml import html
+
+from govern.voting.bylaws.actions.versions import ProfileDraft
 
 WORDS = "We rent the room in Heron Street."
 
@@ -19,3 +23,8 @@ def offered(client, meeting_id):
 def confirm(client, meeting_id, seen=None):
     seen = seen or offered(client, meeting_id)
     return client.post(f"/meetings/{meeting_id}/decisions", data={"seen": seen})
+
+
+def rule_draft(body, code, rule):
+    usual = {"counting": "heads", "opening_days": 7, "review_days": 15, "in_force_from": date(2020, 1, 1)}
+    return ProfileDraft(code=code, name=code, body=body, rule=rule, source="Article 1", **usual)

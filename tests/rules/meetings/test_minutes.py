@@ -17,9 +17,9 @@ AFTER = date(2026, 12, 1)
 
 
 @pytest.mark.parametrize(
-    ("now", "changes", "items", "presences", "refusal"),
+    ("now", "changes", "items", "unmarked", "refusal"),
     [
-        (END, {}, [item(minute="Said.")], [Presence.ABSENT], ALLOWED),
+        (END, {}, [item(minute="Said.")], [], ALLOWED),
         (END - SECOND, {}, [], [], "The meeting is still in progress"),
         (START, {"ended_at": START}, [], [], ALLOWED),
         (END, {"minutes_state": CIRCULATED}, [], [], "The minutes have been circulated"),
@@ -29,13 +29,13 @@ AFTER = date(2026, 12, 1)
             END,
             {},
             [],
-            [Presence.INVITED, Presence.PRESENT, Presence.ONLINE],
-            "Record the attendance first: 1 of 3 people",
+            ["Owen"],
+            "Record the attendance first. There is no entry yet for: Owen",
         ),
     ],
 )
-def test_minutes_go_out_complete(now, changes, items, presences, refusal):
-    expect(refusal, check_circulating, meeting(**changes), now, items, presences)
+def test_minutes_go_out_complete(now, changes, items, unmarked, refusal):
+    expect(refusal, check_circulating, meeting(**changes), now, items, unmarked)
 
 
 @pytest.mark.parametrize(("state", "refusal"), [(HELD, ALLOWED), (CALLED, "Tasks can be assigned once")])
