@@ -83,7 +83,6 @@ class Opening:
 
 def profile_for_opening(vote: Vote, day: date) -> RuleProfile:
     """Return the version of the vote's rule that applies on ``day``; RuleBrokenError if none does."""
-    check_rule(vote, day)
     prepared_under = get_profile(vote.profile_id)
     found = find_last_wording(prepared_under.code, day)
     if found is None:
@@ -110,6 +109,8 @@ def plan_opening(
     check_opening(state_of(vote, now), now, closes_at)
     day = clock.local_day(now, zone)
     motion = get_motion(vote.motion_id)
+    subjects = subjects_of(motion.id)
+    check_rule(vote, day, subjects)
     profile = profile_for_opening(vote, day)
     terms = terms_for_opening(vote, profile)
     # The stage that the cluster has reached may not allow binding votes yet.
@@ -136,7 +137,7 @@ def plan_opening(
         earlier = None
     planned = Opening(
         motion=motion,
-        subjects=subjects_of(motion.id),
+        subjects=subjects,
         profile=profile,
         day=day,
         closes_at=closes_at,
@@ -216,8 +217,8 @@ def _check_days(vote: Vote, planned: Opening, last: date, zone: str) -> None:
     announced_on = None
     if vote.announced_at:
         announced_on = clock.local_day(vote.announced_at, zone)
-    holidays = holidays_between(announced_on or planned.day, last)
     terms = planned.terms
+    holidays = holidays_between(announced_on or planned.day, last) if terms.day_kind == "working" else frozenset()
     if planned.notice_waived:
         # Voters can give up their own notice. A consultation is for others too, so it still has to run.
         terms = replace(terms, notice_days=0)

@@ -12,15 +12,18 @@ from govern.voting.votes.queries.calls import find_call
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion
 from govern.voting.votes.rules.figures import BUDGET_LINE
+from govern.voting.votes.rules.subjects import SubjectDraft
 
 PURPOSE_OF_SUBJECT = {"standard": "standard", BUDGET_LINE: "budget", "admission": "admission"}
 OF_ANY_BODY = frozenset({"admission", "election"})
 """A rule for these binds only its own body: the assembly hears appeals, and a board elects its own officers."""
 
 
-def purposes_of(vote: Vote) -> set[str]:
+def purposes_of(vote: Vote, subjects: Sequence[SubjectDraft] | None = None) -> set[str]:
     """Return what the vote is about, as far as its subjects tell."""
-    kinds = {subject.kind for subject in subjects_of(vote.motion_id)}
+    if subjects is None:
+        subjects = subjects_of(vote.motion_id)
+    kinds = {subject.kind for subject in subjects}
     purposes = {purpose for kind, purpose in PURPOSE_OF_SUBJECT.items() if kind in kinds}
     # An exclusion has its case as a subject of no special kind, and was prepared under the rule for sanctions.
     if kinds == {"other"} and purpose_of(get_profile(vote.profile_id)) == "sanction":
@@ -43,10 +46,18 @@ def keeps_its_rule(vote: Vote) -> bool:
     return vote.announced_at is not None or find_call(vote.id) is not None
 
 
-def check_rule(vote: Vote, day: date) -> None:
+def check_rule(vote: Vote, day: date, subjects: Sequence[SubjectDraft] | None = None) -> None:
     """Refuse to announce or open a vote under a rule that has ended, or that is not the one for its matter."""
-    if not keeps_its_rule(vote):
-        check_rule_for(purposes_of(vote), get_profile(vote.profile_id), get_motion(vote.motion_id).shown_title, day)
+    if vote.announced_at is not None:
+        return
+    try:
+        check_rule_for(
+            purposes_of(vote, subjects), get_profile(vote.profile_id), get_motion(vote.motion_id).shown_title, day
+        )
+    except RuleBrokenError:
+        # Asked last, because it costs a query and seldom matters.
+        if not keeps_its_rule(vote):
+            raise
 
 
 def check_rule_for(purposes: Collection[str], rule: RuleProfile, title: str, day: date) -> None:

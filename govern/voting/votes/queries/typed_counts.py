@@ -8,6 +8,7 @@ from sqlalchemy import select
 
 from govern.counting.motion import count_motion, count_motion_groups
 from govern.counting.motion_results import MotionResult
+from govern.database import Folded
 from govern.extensions import db
 from govern.voting.votes.models import Ballot, Elector, HandCount, InRoom, Vote
 from govern.voting.votes.queries.counting import groups_of, list_counted_electors
@@ -25,7 +26,7 @@ def list_typed_hands(vote: Vote) -> dict[Elector, str | None]:
         .join(InRoom, InRoom.elector_id == Elector.id)
         .outerjoin(Ballot, Ballot.elector_id == Elector.id)
         .where(InRoom.vote_id == vote.id)
-        .order_by(Elector.label, Elector.id)
+        .order_by(Folded(Elector.label), Elector.id)
     )
     hands: dict[Elector, str | None] = {}
     for elector, ballot in db.session.execute(statement):
