@@ -400,6 +400,8 @@ class ActionItem(Model):
     title: Mapped[str]
     owner: Mapped[str] = mapped_column(default="")
     due_on: Mapped[date]
+    # The paragraph of an uploaded document that left the text to become this.
+    source: Mapped[str | None]
 
     item: Mapped[AgendaItem] = relationship(viewonly=True)
 
@@ -415,6 +417,8 @@ class ItemDecision(Model):
     title: Mapped[str]
     text: Mapped[str]
     mover: Mapped[str]
+    # The paragraph of an uploaded document that left the text to become this.
+    source: Mapped[str | None]
     # JSON: a ``StatedResult``.
     stated: Mapped[str]
     # The writer says that the quorum was lacking at that point, whoever attended on the whole.
@@ -440,6 +444,12 @@ class ItemDecision(Model):
     @property
     def result(self) -> StatedResult:
         return read_stated_result(self.stated)
+
+    def restate(self, result: StatedResult) -> None:
+        """Change the result in the minutes and the register together."""
+        self.stated = result.to_text()
+        if self.decision is not None:
+            self.decision.result = self.stated
 
     @property
     def writer_ids(self) -> list[int]:

@@ -2,6 +2,7 @@
 
 from flask import Flask
 
+from govern.paper_decisions.actions.meetings import close_record
 from govern.paper_decisions.handlers.tariffs import TARIFF_DRAFT
 from govern.paper_decisions.handlers.voting_rules import VOTING_RULE
 from govern.paper_decisions.pending import DECISIONS_TO_CONFIRM, MINUTES_TO_ADD
@@ -12,6 +13,7 @@ from govern.paper_decisions.signals import draft_kinds
 from govern.pending import rare_items
 from govern.second_person import add_request_kinds
 from govern.services.attachments.signals import holders
+from govern.voting.votes.signals import closed_to_others
 
 
 def register(app: Flask) -> None:
@@ -21,3 +23,4 @@ def register(app: Flask) -> None:
     draft_kinds.fill(app, {"rule": VOTING_RULE, "tariff": TARIFF_DRAFT})
     rare_items.fill(app, {"paper_minutes": MINUTES_TO_ADD, "meeting_decisions": DECISIONS_TO_CONFIRM})
     add_request_kinds(app, PAPER_VOTE, PAPER_UNDO)
+    closed_to_others.connect(app, close_record)

@@ -189,6 +189,7 @@ def test_a_quorum_that_a_corrected_list_takes_away_stops_the_approval_until_undo
     write(people.petra, item)
     confirm(people.irene, meeting)
     stay_away(house, meeting, "Hana", "Owen")
+    assert "no longer supports" in text_in(people.grace.get("/decisions/2026-001"), "result")
     circulate(house["staff"], get_meeting(meeting))
     with pytest.raises(RuleBrokenError, match="no longer supports"):
         approve_later(house, meeting)
@@ -218,6 +219,27 @@ def test_it_inherits_conflicts_and_closure(house, people):
     assert "dismissed" not in people.grace.get("/decisions/2026-002").text
     results()["hana"].never_says("Heron")
     assert faults_of_check() == []
+
+
+def test_an_item_can_be_closed_after_its_decision_is_confirmed(house, people):
+    meeting, item = held(house)
+    write(people.petra, item, title="Dismissal")
+    confirm(people.irene, meeting)
+    addresses = ("/decisions", "/decisions/2026-001", "/votes/on-paper/1")
+    assert all("Dismissal" in people.grace.get(address).text for address in addresses)
+    people.petra.post(f"/meetings/items/{item}/closed")
+    assert not any("Dismissal" in people.grace.get(address).text for address in addresses)
+    assert "Closed to others" in people.petra.get(f"/meetings/{meeting}/minutes").text
+
+
+def test_a_meeting_without_a_quorum_approves_no_minutes(house):
+    earlier = get_meeting(held(house)[0])
+    circulate(house["staff"], earlier)
+    later = hold(house, start=START + timedelta(days=1))
+    with pytest.raises(RuleBrokenError, match="no quorum"):
+        approve(house["staff"], earlier, decided_in=later)
+    minute(house, later)
+    approve(house["staff"], earlier, decided_in=later)
 
 
 def prepare_budget(house):

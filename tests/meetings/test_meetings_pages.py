@@ -23,7 +23,7 @@ from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import Choice
 from tests.support.meetings import START, circulated, found, hold, plan, vote_on
-from tests.support.pages import figures, figures_in, has, is_empty, leads_to, refusal, text_in, wrong_fields
+from tests.support.pages import figures_in, has, is_empty, leads_to, refusal, text_in, wrong_fields
 
 AFTER = START + timedelta(hours=3)
 SWAP = {"HX-Request": "true"}
@@ -268,7 +268,7 @@ def test_minutes_on_one_screen(house, sign_in):
         assert screen.count(">Thank the host<") == screen.count(">Book the hall<") == 1
         refused = staff.post(f"/meetings/{meeting}/circulate")
         assert refused.status_code == 422
-        assert figures(refusal(refused)) == ["3", "3"]
+        assert refusal(refused).endswith("no entry yet for: Irene, Hana, Owen.")
 
 
 @pytest.mark.slow

@@ -12,7 +12,7 @@ from govern.kernel.actor import Capacity, Role
 from govern.meetings.actions.approval import approve
 from govern.meetings.actions.decided import close_item
 from govern.meetings.actions.minutes import circulate
-from govern.meetings.models import ItemDecision
+from govern.meetings.models import ActionItem, ItemDecision, Meeting
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.meetings import get_meeting, list_items
 from govern.meetings.queries.minutes import get_minutes
@@ -83,6 +83,7 @@ def test_marks_work_without_scripts_and_a_refusal_saves_nothing(house, petra):
     assert list_items(meeting)[2].minute == "Action: Petra to sign it."
     assert list_items(meeting)[1].minute == "The balance is EUR 39,356."
     assert petra.get(f"/meetings/{meeting}/circulate").text.count("two late payers") == 1
+    assert stored(ActionItem)[0].owner == "Hana, Board"
     [task] = stored(Task)
     assert (task.title, task.person_id, task.body_id) == ("Hana to chase two late payers", house.people["hana"], 2)
 
@@ -130,3 +131,19 @@ def test_a_past_meeting_is_asked_about_and_gets_its_items_from_the_headings(app,
     assert tuple(item.title for item in list_items(2)) == TITLES
     confirm(app.test_client().as_user(house.people["irene"]), 2)
     assert stored(Decision)[0].stated.warnings == ["Govern has no record of the notice."]
+
+
+def test_a_wrong_file_and_a_wrong_mark_are_put_right(house, petra):
+    form = {"body": house.board.id, "title": "Board", "day": "2026-11-30", "starts": "9:00", "ends": "10:00"}
+    form |= {"text": "Present: Irene, Owen\n\n# Boats\nSunk.\n# Cars\nSold.", "guided": "y"}
+    save(petra, petra.get(petra.post("/meetings/record", data=form).location))
+    save(petra, save(petra, upload(petra, 1, MINUTES.encode()), **{f"mark{INSURANCE}": "decision"}))
+    assert [(item.position, item.title) for item in list_items(1)] == list(enumerate(TITLES, 1))
+    assert [line.presence for line in list_attendance(1)] == ["present", "present", "excused"]
+    save(petra, upload(petra, 1, MINUTES.encode()))
+    assert list_items(1)[2].minute == "Action: Petra to sign it."
+    petra.post("/meetings/decided/1/delete")
+    assert list_items(1)[2].minute.endswith("Decided, unanimously: we take the liability policy.")
+    assert faults_of_check() == []
+    assert petra.post("/meetings/1/delete").status_code == 303
+    assert (stored(Meeting), faults_of_check()) == ([], [])

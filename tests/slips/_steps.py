@@ -29,7 +29,7 @@ STEPS = {
         edit_fund edit_promise refuse_reopening reopen reverse undo_delivery""",
     "meeting_decisions": "confirm",
     "meetings": """add_alternate answer_correction answer_from_floor approve cancel circulate close_ballot delete
-        correct_figures delete_decided edit_decided edit_other_text preview_minutes upload_minutes
+        close_item correct_figures delete_decided edit_decided edit_other_text preview_minutes upload_minutes
         demand_secrecy edit edit_agreed edit_item edit_old_minutes edit_vote end floor give_duty
         mark_from_start move_item note_outcome note_statement object_to_item open_meeting correct_count correct_times
         order_secrecy

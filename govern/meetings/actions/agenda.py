@@ -1,25 +1,29 @@
 """Changing an agenda item by item."""
 
-from sqlalchemy import update
+from sqlalchemy import delete, update
 
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions.competition import reset_competition_release
-from govern.meetings.actions.item_votes import align_confidentiality, attach_vote, take_votes_off
+from govern.meetings.actions.item_votes import align_confidentiality, attach_vote, source_label, take_votes_off
 from govern.meetings.actions.locks import lock_minutable, lock_prepared
-from govern.meetings.models import AgendaItem, Meeting, Proposal
-from govern.meetings.queries.decided import decided_by_item
+from govern.meetings.models import AgendaItem, Meeting, MinuteVersion, Proposal
+from govern.meetings.queries.decided import decided_by_item, select_items_with_entries
+from govern.meetings.queries.hidden_items import SOURCE
 from govern.meetings.queries.meetings import list_items
+from govern.meetings.queries.objections import objections_of
 from govern.meetings.queries.votes import is_confidential, list_votes
 from govern.meetings.rules.competition import blocking_words
-from govern.meetings.rules.lifecycle import ItemKind, Outcome
+from govern.meetings.rules.lifecycle import ItemKind, MinutesState, Outcome
 from govern.meetings.rules.planning import check_late_item
 from govern.meetings.rules.voting import check_decidable
 from govern.services.attachments.actions import forget_place
 from govern.services.attachments.queries import papers_of
 from govern.services.audit.actions import record
+from govern.services.deletions.actions import retire_keys
+from govern.tasks.actions.tasks import relabel_tasks
 
 
 def add_item(  # noqa: PLR0913 - the fields of an item
@@ -119,8 +123,14 @@ def move_item(actor: Actor, item: AgendaItem, *, up: bool) -> None:
 
 
 def remove_item(actor: Actor, item: AgendaItem) -> None:
-    """Take an item off the agenda; those behind it move up."""
-    lock_prepared(item.meeting)
+    """Take an item off the agenda; those behind it move up. After the call, only a spare one can go."""
+    db.session.refresh(item.meeting, with_for_update=True)
+    if is_spare_item(item):
+        db.session.execute(delete(MinuteVersion).where(MinuteVersion.item_id == item.id))
+        # A cancelled task may still name it as its source.
+        retire_keys(db.metadata.tables[AgendaItem.__tablename__], AgendaItem.id == item.id)
+    else:
+        lock_prepared(item.meeting)
     before = _item_values(item) | {"meeting": item.meeting_id}
     behind = [other for other in list_items(item.meeting_id) if other.position > item.position]
     item_id = item.id
@@ -129,7 +139,18 @@ def remove_item(actor: Actor, item: AgendaItem) -> None:
         other.position -= 1
         # One at a time, because the database refuses two items at the same position.
         db.session.flush()
+        relabel_tasks(SOURCE, other.id, source_label(other))
     record(actor, "agenda_item.removed", "agenda_item", item_id, before=before)
+
+
+def is_spare_item(item: AgendaItem) -> bool:
+    """Return whether an item of draft minutes was in no notice, and holds nothing."""
+    if item.minutes_state is not MinutesState.DRAFT or not (item.meeting.recorded or item.agreed_by):
+        return False
+    has_entries = item.id in set(db.session.scalars(select_items_with_entries(item.meeting_id)))
+    return not (
+        item.minute or has_entries or list_votes(item) or papers_of(SOURCE, item.id) or objections_of([item.id])
+    )
 
 
 def delete_item(item: AgendaItem) -> None:

@@ -9,12 +9,13 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
-from govern.meetings.actions.corrections import list_as_correction
+from govern.meetings.actions.corrections import list_as_correction, return_to_text
 from govern.meetings.actions.item_votes import source_label
 from govern.meetings.models import ActionItem, AgendaItem
 from govern.meetings.queries.hidden_items import SOURCE
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.meetings.rules.minutes import check_tasks
+from govern.people.accounts.queries.people import get_user
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language
 from govern.tasks.actions.editing import edit_task, wording_of
@@ -40,6 +41,9 @@ def assign_task(actor: Actor, item: AgendaItem, terms: Terms = ONCE, **draft: Un
 def _minuted_owner(task: Task, months: int) -> str:
     """Return the owner as the minutes name it, with how often the task repeats."""
     name = task.circle_name or name_of(owner_of(task))
+    if task.person_id and task.body_id and not task.circle:
+        # "Owner: Board" would not say which of its people took it on.
+        name = f"{get_user(task.person_id).name}, {name}"
     if not months:
         return name
     owner = name or _("Secretariat")
@@ -67,9 +71,11 @@ def change_agreed(actor: Actor, line: ActionItem, *, title: str, due_on: date, o
         edit_task(actor, task, replace(wording_of(task), title=task_title, due_on=task_due_on), onward=True)
     else:
         owner_name = name_of(owner)
-        task_owner = owner_of(task) if owner_name == line.owner else owner
+        keeps_owner = line.owner == owner_name or line.owner.endswith(f", {owner_name}")
+        task_owner = owner_of(task) if keeps_owner else owner
         correct_task(actor, task, title=task_title, due_on=task_due_on, owner=task_owner)
-        line.owner = owner_name
+        if not keeps_owner:
+            line.owner = owner_name
     line.title = title
     line.due_on = due_on
     _record_change(actor, line, before, _agreed_text(line))
@@ -96,6 +102,7 @@ def forget_mistake(actor: Actor, task: Task) -> None:
 
 def _strike(actor: Actor, line: ActionItem) -> None:
     _record_change(actor, line, _agreed_text(line), "")
+    return_to_text(actor, line.item, line.source)
     db.session.delete(line)
     db.session.flush()
 

@@ -6,9 +6,10 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text
-from govern.kernel.errors import NotAllowedError
+from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions import mails
+from govern.meetings.actions.decided_attendance import recheck_decisions
 from govern.meetings.actions.minutes import write_minute
 from govern.meetings.models import AgendaItem, Correction, Meeting
 from govern.meetings.queries.approval import count_unanswered, find_writer, get_signing, list_undeclared_items
@@ -16,6 +17,7 @@ from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.decided_checks import check_decisions_confirmed
 from govern.meetings.queries.meetings import list_items
 from govern.meetings.queries.next_agenda import approval_title, meeting_day_text
+from govern.meetings.queries.presence import count_came
 from govern.meetings.queries.seal import facts_of, hash_of, parts_of, read_whole
 from govern.meetings.rules.approval import (
     TIME_TO_SIGN,
@@ -46,6 +48,7 @@ def approve(actor: Actor, meeting: Meeting, *, decided_in: Meeting | None = None
     db.session.refresh(meeting, with_for_update=True)
     if decided_in is not None:
         check_deciding(meeting, decided_in, clock.now())
+        _check_quorate(decided_in)
     # A later meeting need not wait for the end of the time for corrections, so then no day is compared.
     check_approving(
         meeting.minutes_state,
@@ -54,6 +57,7 @@ def approve(actor: Actor, meeting: Meeting, *, decided_in: Meeting | None = None
         unanswered=count_unanswered(meeting.id),
         undeclared=list_undeclared_items(meeting.id),
     )
+    recheck_decisions(meeting)
     check_decisions_confirmed(meeting)
     attendance = list_attendance(meeting.id)
     presided = find_chair(attendance)
@@ -90,6 +94,15 @@ def approve(actor: Actor, meeting: Meeting, *, decided_in: Meeting | None = None
         sign_as_writer(actor, meeting)
     elif case.writer_id is not None and case.writer_id != case.signatory and not has_accepted_nothing(case.writer_id):
         mails.send_request_to_sign(meeting, get_user(case.writer_id), as_writer=True)
+
+
+def _check_quorate(deciding: Meeting) -> None:
+    """Refuse an approval by a meeting whose own list shows no quorum. That of a recorded one names no voters."""
+    if deciding.recorded:
+        return
+    count = count_came(deciding, list_attendance(deciding.id))
+    if not all(quorum.holds for quorum in count.quorums):
+        raise RuleBrokenError(_("The attendance list of that meeting shows no quorum. Record who attended it first."))
 
 
 def _minute_approval(actor: Actor, meeting: Meeting, decided_in: Meeting) -> None:

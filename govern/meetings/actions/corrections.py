@@ -164,3 +164,14 @@ def list_as_correction(actor: Actor, item: AgendaItem, what: str, before: str, a
     )
     db.session.add(correction)
     db.session.flush()
+
+
+def return_to_text(actor: Actor, item: AgendaItem, paragraph: str | None) -> None:
+    """Give an item back the paragraph that was marked as a decision or task by mistake."""
+    if paragraph is None:
+        return
+    db.session.refresh(item)
+    before = item.minute
+    item.minute = f"{before}\n\n{paragraph}".strip()
+    list_as_correction(actor, item, _("Text"), before, item.minute)
+    record(actor, "minute.written", "agenda_item", item.id, before={"minute": before}, after={"minute": item.minute})

@@ -13,11 +13,12 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions import mails
 from govern.meetings.actions.agenda import note_outcome
-from govern.meetings.actions.corrections import list_as_correction
+from govern.meetings.actions.corrections import list_as_correction, return_to_text
+from govern.meetings.actions.decided_attendance import recheck_decisions
 from govern.meetings.actions.item_votes import align_confidentiality, link_vote
 from govern.meetings.models import AgendaItem, ItemDecision, Meeting
 from govern.meetings.queries.confirmers import list_waiting_decisions
-from govern.meetings.queries.decided import IS_DRAFT
+from govern.meetings.queries.decided import IS_DRAFT, list_decided
 from govern.meetings.queries.decided_checks import DecisionChecker, check_settleable
 from govern.meetings.queries.votes import is_taken, list_votes
 from govern.meetings.rules.lifecycle import Outcome, is_running
@@ -68,6 +69,7 @@ def edit_decided(actor: Actor, decided: ItemDecision, draft: DecidedDraft) -> No
 def delete_decided(actor: Actor, decided: ItemDecision) -> None:
     _lock_draft(decided)
     _record_change(actor, decided.item, _in_words(decided), "")
+    return_to_text(actor, decided.item, decided.source)
     db.session.delete(decided)
     db.session.flush()
 
@@ -94,8 +96,8 @@ def correct_figures(actor: Actor, decided: ItemDecision, figures: Numbers | None
     except InputError as refused:
         raise InputError([*refused.faults, CONFIRMED]) from refused
     before = _in_words(decided)
-    decided.stated = corrected.to_text()
-    decided.decision.result = decided.stated
+    decided.restate(corrected)
+    recheck_decisions(decided.item.meeting)
     _record_change(actor, decided.item, before, _in_words(decided))
 
 
@@ -106,6 +108,8 @@ def close_item(actor: Actor, item: AgendaItem, *, closed: bool) -> None:
         return
     if not closed and list_votes(item):
         raise RuleBrokenError(_("This item has a vote or a confirmed decision, so it stays closed to others."))
+    if any(each.result.binds_members for each in list_decided(item.meeting_id, ItemDecision.item_id == item.id)):
+        raise RuleBrokenError(_("A rule, tariff, standard or budget cannot be decided under a closed item."))
     item.confidential = closed
     align_confidentiality(actor, item)
     record(actor, "agenda_item.changed", "agenda_item", item.id, after={"closed": closed})

@@ -5,7 +5,8 @@ from sqlalchemy import exists, or_, select, update
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
-from govern.meetings.models import AgendaItem, Meeting, Proposal
+from govern.meetings.models import AgendaItem, ItemDecision, Meeting, Proposal
+from govern.meetings.queries.decided import IS_DRAFT
 from govern.meetings.rules.document import MINUTES_FILE
 from govern.services.attachments.actions import forget_place, take_away
 from govern.services.attachments.queries import get_paper, papers_of
@@ -23,6 +24,7 @@ PARTS = (
     "item_proposal",
     "demand",
     "minutes_upload",
+    "item_decision",
 )
 """Proposals and their demands are in nobody's way, but do not go: they are handed back beforehand."""
 
@@ -33,6 +35,10 @@ def deletion_of_meeting(meeting: Meeting) -> Deletion:
     uses = [
         (_("The notice that was given"), this.where(Meeting.called_at.is_not(None), ~Meeting.recorded)),
         (_("Minutes"), this.where(has_minutes)),
+        (
+            _("Decisions"),
+            exists().where(ItemDecision.item_id == AgendaItem.id, AgendaItem.meeting_id == meeting.id, ~IS_DRAFT),
+        ),
     ]
     return Deletion(meeting, meeting.title, PARTS, uses)
 

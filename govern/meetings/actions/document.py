@@ -4,19 +4,23 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from textwrap import shorten
 
+from sqlalchemy import select
+
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import printable
-from govern.meetings.actions.agenda import add_item, note_outcome
+from govern.meetings.actions.agenda import add_item, is_spare_item, note_outcome, remove_item
 from govern.meetings.actions.agreed import assign_task
 from govern.meetings.actions.attendance import give_duty, record_attendance
 from govern.meetings.actions.decided import DecidedDraft, add_decided, ask_to_confirm, close_item
 from govern.meetings.actions.locks import lock_minutable
 from govern.meetings.actions.minutes import forget_upload, write_minute
 from govern.meetings.actions.recording import list_body_for_ticks
-from govern.meetings.models import AgendaItem, Attendance, Meeting, MinutesUpload
+from govern.meetings.models import ActionItem, AgendaItem, Attendance, ItemDecision, Meeting, MinutesUpload
+from govern.meetings.queries.decided import list_decided
+from govern.meetings.queries.item_lines import agreed_by_item
 from govern.meetings.queries.meetings import list_items
 from govern.meetings.rules.document import (
     LONGEST_DOCUMENT,
@@ -28,7 +32,7 @@ from govern.meetings.rules.document import (
     join_paragraphs,
     lay_out,
 )
-from govern.meetings.rules.document_cues import suggest_decision, suggest_task
+from govern.meetings.rules.document_cues import has_label, suggest_decision, suggest_task
 from govern.meetings.rules.lifecycle import CAME, Duty, ItemKind, MinutesState, Presence
 from govern.meetings.rules.minutes import check_unapproved
 from govern.services.attachments.actions import Upload, add_papers, take_away
@@ -112,10 +116,19 @@ def take_in(
 
     placed = _place(actor, meeting, sections, choices.places)
     for item, paragraphs in placed.items():
-        if item is not None:
-            _write_item(actor, item, paragraphs, choices)
         for paragraph in paragraphs:
-            _apply_mark(actor, item, paragraph, choices)
+            entry = _apply_mark(actor, item, paragraph, choices)
+            if entry is not None and _is_taken_whole(paragraph, paragraphs, entry):
+                entry.source = paragraph.words
+    is_replacement = meeting.other_text is not None
+    for item in list_items(meeting.id):
+        if item in placed:
+            note_outcome(actor, item, None)
+            _write_item(actor, item, placed[item])
+        elif is_replacement:
+            _write_item(actor, item, [])
+            if is_spare_item(item):
+                remove_item(actor, item)
     write_other_text(actor, meeting, join_paragraphs(placed.get(None, [])))
     _keep_original(actor, meeting, upload)
     forget_upload(meeting)
@@ -153,34 +166,39 @@ def _add_item(actor: Actor, meeting: Meeting, title: str) -> AgendaItem:
     return item
 
 
-def _write_item(
-    actor: Actor, item: AgendaItem, paragraphs: Sequence[MinutesParagraph], choices: DocumentChoices
-) -> None:
-    """Write the text, without what becomes a decision or task word for word: two copies could drift apart."""
-    depths = {paragraph.rank.depth for paragraph in paragraphs if paragraph.rank.look is not Look.HEADING}
-    moved = set()
-    # In a nested list the place of a paragraph says what it is about, so there it stays.
-    if len(depths) == 1:
-        moved = {paragraph.index for paragraph in paragraphs if _is_taken_whole(paragraph, choices)}
-    note_outcome(actor, item, None)
-    # First in full, so that the earlier versions have the words if a mark was a mistake.
-    write_minute(actor, item, join_paragraphs(paragraphs))
-    write_minute(actor, item, join_paragraphs(paragraphs, without=moved))
+def _write_item(actor: Actor, item: AgendaItem, paragraphs: Sequence[MinutesParagraph]) -> None:
+    """Write the text, without what has become a decision or task: two copies could drift apart."""
+    entries: list[ItemDecision | ActionItem] = [*list_decided(item.meeting_id, ItemDecision.item_id == item.id)]
+    entries += agreed_by_item([item.id]).get(item.id, [])
+    taken: set[int] = set()
+    for entry in entries:
+        same = [each.index for each in paragraphs if each.words == entry.source and each.index not in taken]
+        taken.update(same[:1])
+        if not same:
+            # It comes from a document that is being replaced.
+            entry.source = None
+    write_minute(actor, item, join_paragraphs(paragraphs, without=taken))
 
 
-def _is_taken_whole(paragraph: MinutesParagraph, choices: DocumentChoices) -> bool:
-    if decision := choices.decisions.get(paragraph.index):
-        return not decision.vote_id and decision.text.split() == suggest_decision(paragraph.words).text.split()
-    if paragraph.index in choices.tasks:
-        _terms, task = choices.tasks[paragraph.index]
-        return task["title"].split() == suggest_task(paragraph.words).split()
-    return False
+def _is_taken_whole(
+    paragraph: MinutesParagraph, others: Sequence[MinutesParagraph], entry: ItemDecision | ActionItem
+) -> bool:
+    """Return whether the entry says all that the paragraph says, and the text can do without it."""
+    depths = {other.rank.depth for other in others if other.rank.look is not Look.HEADING}
+    # In a nested list or a running account, its place is part of its meaning.
+    if len(depths) != 1 or not has_label(paragraph.words):
+        return False
+    if isinstance(entry, ActionItem):
+        return entry.title.split() == suggest_task(paragraph.words).split()
+    return entry.text.split() == suggest_decision(paragraph.words).text.split()
 
 
-def _apply_mark(actor: Actor, item: AgendaItem | None, paragraph: MinutesParagraph, choices: DocumentChoices) -> None:
+def _apply_mark(
+    actor: Actor, item: AgendaItem | None, paragraph: MinutesParagraph, choices: DocumentChoices
+) -> ItemDecision | ActionItem | None:
     index = paragraph.index
     if index not in choices.decisions and index not in choices.tasks:
-        return
+        return None
     where = f"“{shorten(paragraph.title, 60, placeholder=' …')}”"
     if item is None:
         raise InputError(_("%(where)s: choose the item that this belongs to.", where=where))
@@ -188,10 +206,10 @@ def _apply_mark(actor: Actor, item: AgendaItem | None, paragraph: MinutesParagra
         if index in choices.closed:
             close_item(actor, item, closed=True)
         if index in choices.decisions:
-            add_decided(actor, item, choices.decisions[index])
-        else:
-            terms, draft = choices.tasks[index]
-            assign_task(actor, item, terms, **draft)
+            return add_decided(actor, item, choices.decisions[index])
+        terms, draft = choices.tasks[index]
+        task = assign_task(actor, item, terms, **draft)
+        return db.session.scalar(select(ActionItem).filter_by(task_id=task.id))
     except InputError as refused:
         raise InputError([f"{where}: {fault}" for fault in refused.faults]) from refused
     except RuleBrokenError as refused:

@@ -91,7 +91,7 @@ def _tasks_of(reader: Sequence[Participant], meeting: Meeting, lines: Sequence[I
     if shared_ids := [task.id for task in tasks if task.circle]:
         # In a body, each person has a part of its own.
         tasks += [part for part in list_parts(shared_ids) if part.member_id or part.person_id == reader[0].user_id]
-    of_body = {task.id for task in tasks if task.body_id in bodies}
+    of_body = {task.id for task in tasks if task.body_id in bodies and task.person_id in {None, reader[0].user_id}}
     # Leave out the body's tasks that this seat holder may not read.
     if of_body:
         of_body -= list_barred_task_ids(seat_holder(reader[0].user_id, meeting.body_id), of_body)

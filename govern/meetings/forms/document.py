@@ -23,10 +23,16 @@ from govern.meetings.forms.limits import LONGEST_TEXT
 from govern.meetings.models import Attendance, Meeting, MinutesUpload
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.decided_checks import DecisionChecker
-from govern.meetings.queries.meetings import list_items
+from govern.meetings.queries.meetings import day_of_meeting, list_items
 from govern.meetings.queries.votes import list_prepared
 from govern.meetings.rules.document import MinutesParagraph, MinutesSection, lay_out
-from govern.meetings.rules.document_cues import is_named_as_chair, suggest_attendance, suggest_decision, suggest_task
+from govern.meetings.rules.document_cues import (
+    is_named_as_chair,
+    suggest_attendance,
+    suggest_decision,
+    suggest_due_day,
+    suggest_task,
+)
 from govern.meetings.rules.lifecycle import CAME, Answer, Duty, Presence
 from govern.people.bodies.models import Seat
 from govern.tasks.forms import LONGEST_TITLE, GivingForm, Offer, offer_in_meeting
@@ -99,6 +105,8 @@ class MarkFields:
             words = " ".join(plain(suggest_task(paragraph.words)).split())
             title = shorten(words, LONGEST_TITLE, placeholder=" …")
             form = GivingForm(prefix=prefix, formdata=None, title=title, person=self._find_person(words))
+            form.due_on.data = suggest_due_day(words, day_of_meeting(self.meeting))
+            form.detail.data = "" if title == words else words
         _secretariat, *others = self._owners.owners
         usual = ("0", _("Whoever the person acts for, or else the secretariat"))
         form.fill(self._owners._replace(owners=[usual, *others]))
@@ -127,6 +135,7 @@ class PreviewForm(FlaskForm):
         self.listed = suggest_attendance(upload.text, [line.name for line in self.lines])
         # Indexes mean something only in the same text, and saving replaces what the items say now.
         self.mark = digest([upload.text, [[item.id, item.shown_title, item.minute] for item in self.items]])
+        self._replaces = meeting.other_text is not None
         self._offer_people(upload.text)
 
         self.places = {}
@@ -167,6 +176,8 @@ class PreviewForm(FlaskForm):
 
     def _presence_of(self, line: Attendance) -> Presence:
         """Return what the register says or, where it is empty, the document or the person's reply."""
+        if self._replaces and line.name in self.listed:
+            return self.listed[line.name]
         if line.presence is not Presence.INVITED:
             return line.presence
         return self.listed.get(line.name, Presence.EXCUSED if line.answer is Answer.NO else Presence.ABSENT)

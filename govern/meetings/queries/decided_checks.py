@@ -212,6 +212,20 @@ class DecisionChecker:
         days_asked = meeting.body.notice_days if meeting.notice_days is None else meeting.notice_days
         return Shortfall.NOTICE if days_given < days_asked else None
 
+    def still_supports(self, decided: ItemDecision) -> bool:
+        """Return whether a confirmed decision keeps its quorum and majority with the list as it is now."""
+        if {line.id for line in self.came}.issuperset(loads(decided.attended)):
+            return True
+        checked = self.read(decided)
+        new_shortfalls = set(checked.result.shortfalls) - set(decided.result.shortfalls)
+        if new_shortfalls & {Shortfall.QUORUM, Shortfall.QUORUM_UNKNOWN}:
+            return False
+        try:
+            check_stated_result(checked.result, checked.rule, checked.voters)
+        except InputError:
+            return False
+        return True
+
     def find_obstacle(self, checked: CheckedDecision) -> str:
         """Return why the decision cannot be confirmed as it is, or ""."""
         try:
@@ -329,14 +343,8 @@ def check_decisions_confirmed(meeting: Meeting) -> None:
         raise RuleBrokenError(
             _("The decisions must be confirmed first. Items still waiting: %(items)s.", items=waiting)
         )
-    if not written:
-        return
-    checker = DecisionChecker(meeting)
-    came = {line.id for line in checker.came}
     for decided in written:
-        if decided.annulled_at or came.issuperset(loads(decided.attended)):
-            continue
-        if not _still_holds(checker.read(decided)):
+        if Shortfall.ATTENDANCE in decided.result.shortfalls and not decided.annulled_at:
             raise RuleBrokenError(
                 _(
                     "The attendance has changed, and no longer supports the decision under item %(item)s. Undo that"
@@ -344,14 +352,3 @@ def check_decisions_confirmed(meeting: Meeting) -> None:
                     item=decided.item.position,
                 )
             )
-
-
-def _still_holds(checked: CheckedDecision) -> bool:
-    new_shortfalls = set(checked.result.shortfalls) - set(checked.decided.result.shortfalls)
-    if new_shortfalls & {Shortfall.QUORUM, Shortfall.QUORUM_UNKNOWN}:
-        return False
-    try:
-        check_stated_result(checked.result, checked.rule, checked.voters)
-    except InputError:
-        return False
-    return True

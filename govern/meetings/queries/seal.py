@@ -96,6 +96,9 @@ def facts_of(minutes: Minutes) -> dict[str, Any]:
     facts["said_once"] = True
     if meeting.moves and meeting.moves == meeting.same_day_moves:
         facts["kept_its_day"] = True
+    if closed := [line.item.position for line in minutes.lines if line.confidential]:
+        # Whoever passes the minutes on must see this. Minutes that were sealed without the key keep their words.
+        facts["closed_items"] = closed
     # Nobody counted a meeting that was recorded afterwards.
     if not meeting.recorded:
         facts |= _count_attendance(meeting, minutes.attendance)

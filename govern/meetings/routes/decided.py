@@ -28,7 +28,7 @@ from govern.voting.votes.queries.lists import in_state
 from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail, select_details
 from govern.voting.votes.rules.lifecycle import VoteKind, VoteState
 from govern.web.access import actor, allow
-from govern.web.forms import editing, flash_message, submitted
+from govern.web.forms import editing, flash_message, run_and_flash, submitted
 from govern.web.pages import page
 
 
@@ -104,6 +104,14 @@ def correct_figures(decided: ItemDecision) -> Response:
     if submitted(form, lambda: actions.correct_figures(actor(), decided, form.read_figures()), _("Saved.")):
         return back_to_item(decided.item)
     return page("meetings/correct_figures.html", form=form, decided=decided)
+
+
+@bp.post("/items/<int:agenda_item_id>/closed")
+@allow(may_manage_meetings, agenda_item=get_item)
+def close_item(agenda_item: AgendaItem) -> Response:
+    done = _("The item and its decisions are now closed to others. Emails that have been sent cannot be taken back.")
+    run_and_flash(lambda: actions.close_item(actor(), agenda_item, closed=True), done)
+    return back_to_item(agenda_item)
 
 
 def _go_back(item: AgendaItem) -> Response:

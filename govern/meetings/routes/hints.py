@@ -19,6 +19,7 @@ from govern.meetings.rules.hints import Doubt, Hint, ListedPerson, MinutedItem, 
 from govern.meetings.rules.lifecycle import CAME
 from govern.meetings.rules.presence import Quorum
 from govern.voting.votes.queries.room import list_voters
+from govern.voting.votes.rules.minuted import SHORTFALLS, Shortfall
 from govern.web import formats
 
 BEFORE = timedelta(hours=1)
@@ -46,8 +47,8 @@ def hints_of(meeting: Meeting, lines: Sequence[ItemLine], people: Sequence[Atten
         )
         for line in lines
     ]
-    # An uploaded text may have gone entirely into decisions and tasks.
-    with_text = [line for line in lines if line.item.minute or not (line.decided or line.agreed)]
+    # An upload may have emptied an item on purpose.
+    with_text = [line for line in lines if line.item.minute or meeting.other_text is None]
     # When two people write at once, the later text is only kept among the versions.
     unused = [
         _(
@@ -58,6 +59,10 @@ def hints_of(meeting: Meeting, lines: Sequence[ItemLine], people: Sequence[Atten
         for item, who in list_set_aside([line.item for line in with_text])
     ]
     contradictions = [_describe_hint(hint) for hint in find_hints(listed, items)]
+    for line in lines:
+        for decided in line.decided:
+            if Shortfall.ATTENDANCE in decided.result.shortfalls and not decided.annulled_at:
+                contradictions.append(f"{decided.title}: {SHORTFALLS[Shortfall.ATTENDANCE]}")
     return [*contradictions, *_describe_sensitive(lines), *unused]
 
 

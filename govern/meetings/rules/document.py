@@ -29,7 +29,7 @@ FEWEST_ITEMS = 2
 
 _FRONT_MATTER = re.compile(r"---\n.{0,2000}?\n---\n", re.DOTALL)
 _AGENDA = re.compile(r"agenda|agenda items|ordem (de trabalhos|do dia)")
-_FRAME = re.compile(r"present|presentes|attendees|attendance|absent|ausentes|approval|minutes|next meeting .*")
+_FRAME = re.compile(r"(\w+ )?(present|presentes|attendees|attendance|absent|ausentes)|approval|minutes|next meeting .*")
 _NUMBERED_ROW = re.compile(r"\| *(\d{1,2})[.)]? *\|(.*)")
 _ITEM_LABEL = re.compile(r"(?:item|ponto) (\d{1,2})\b[ .:\u2013-]*|(\d{1,2}) (?=[^\W\d])", re.IGNORECASE)
 
@@ -224,7 +224,13 @@ def _read_paragraphs(text: str) -> list[MinutesParagraph]:
         raise InputError(
             _("The minutes have more than %(most)s paragraphs. Leave out any annexes.", most=MOST_PARAGRAPHS)
         )
-    return [_read_paragraph(index, source) for index, source in enumerate(sources)]
+    paragraphs = [_read_paragraph(index, source) for index, source in enumerate(sources)]
+    for paragraph, following in pairwise(list(paragraphs)):
+        is_short_line = paragraph.rank.look is Look.PLAIN and len(paragraph.words) < WRAPPED_AT
+        if is_short_line and following.rank.look is Look.BULLET and not paragraph.words.endswith((".", ":")):
+            # Plain text has no other way to show a heading.
+            paragraphs[paragraph.index] = replace(paragraph, rank=Rank(Look.EMPHASISED))
+    return paragraphs
 
 
 def _unfold_item_table(text: str) -> str:

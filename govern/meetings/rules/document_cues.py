@@ -2,9 +2,11 @@
 
 import re
 from collections.abc import Iterable
+from datetime import date
 from typing import NamedTuple
 
 from govern.kernel.texts import fold
+from govern.meetings.rules.hints import days_in
 from govern.meetings.rules.lifecycle import Presence
 from govern.voting.votes.rules.minuted import StatedOutcome
 from govern.voting.votes.rules.room import Numbers
@@ -52,6 +54,20 @@ def suggest_task(words: str) -> str:
     return _capitalise(words[label.end() :] if label else words).removesuffix(".")
 
 
+def has_label(words: str) -> bool:
+    return bool(_TASK_LABEL.match(words) or _DECISION_LABEL.match(words))
+
+
+def suggest_due_day(words: str, held_on: date) -> date | None:
+    """Read "by 10 February 2027", or "by 1 March" as the next such day."""
+    due = re.search(r"\b(?:by|até) (\d{1,2}(?:st|nd|rd|th)? (?:de )?[^\W\d]+)(?:,? (?:de )?(\d{4}))?", words)
+    if due is None:
+        return None
+    years = [due[2]] if due[2] else [held_on.year, held_on.year + 1]
+    days = [day for year in years for day in days_in(f"{due[1]} {year}")]
+    return next((day for day in days if day >= held_on), None)
+
+
 def _capitalise(text: str) -> str:
     first_word, _space, _rest = text.partition(" ")
     # A name such as "eHealth" stays as it is.
@@ -66,7 +82,14 @@ def suggest_attendance(text: str, names: Iterable[str]) -> dict[str, Presence]:
     lists = {Presence.PRESENT: "", Presence.ABSENT: "", Presence.EXCUSED: ""}
     for label, end in zip(labels, ends, strict=False):
         [listed, *_rest] = _LIST_END.split(text[label.end() : end].lstrip("*_ \n"), maxsplit=1)
-        lists[Presence(label.lastgroup or "")] += f"{listed}\n"
+        presence = Presence(label.lastgroup or "")
+        # The list ends with its sentence, but not at "Dr." or an initial.
+        [listed, *_rest] = re.split(
+            r"(?<!\b\w)(?<!\b[dms][rs])(?<!\b[ds]ra)(?<!\bmrs)(?<!\bprof)\. ", listed, maxsplit=1
+        )
+        for part in re.split(r"[;\n]", listed):
+            if presence is not Presence.PRESENT or not re.search(rf"\b(?:{_EXCUSED}|{_ABSENT})\b", part):
+                lists[presence] += f"{part}\n"
     found = {}
     for name in names:
         for presence, listed in lists.items():

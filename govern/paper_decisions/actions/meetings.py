@@ -3,6 +3,8 @@
 from collections.abc import Collection
 from dataclasses import asdict
 
+from sqlalchemy import select
+
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -164,3 +166,10 @@ def _store_record(actor: Actor, decided: ItemDecision, decision: Decision, vote:
     db.session.add(
         PaperDecision(paper_vote_id=paper_vote.id, motion_id=vote.motion_id, decision_id=decision.id, **asdict(entry))
     )
+
+
+def close_record(vote: Vote) -> None:
+    """Keep title and outcome from others on the page of the record too, when its item is closed afterwards."""
+    if vote.minuted:
+        for entry in db.session.scalars(select(PaperDecision).filter_by(motion_id=vote.motion_id)):
+            entry.confidential = True

@@ -28,12 +28,12 @@ def delete_unused(deletion: Deletion) -> None:
     check_unused(deletion)
     for table, picked in list_rows(deletion):
         if table.name in LASTING_KEYS:
-            _retire_keys(table, picked)
+            retire_keys(table, picked)
         db.session.execute(delete(table).where(picked))
     db.session.expunge(deletion.row)
 
 
-def _retire_keys(table: Table, picked: ColumnElement[bool]) -> None:
+def retire_keys(table: Table, picked: ColumnElement[bool]) -> None:
     highest = db.session.scalar(select(func.max(table.c.id)).where(picked))
     if highest is None:
         return

@@ -92,6 +92,7 @@ TABLE = {
     "meetings.preview_minutes": ("may_manage_meetings", STAFF),
     "meetings.edit_other_text": ("may_manage_meetings", STAFF),
     "meetings.correct_figures": ("may_manage_meetings", STAFF, {"decided_id": "@decided"}),
+    "meetings.close_item": ("may_manage_meetings", STAFF),
     "meetings.circulate": ("may_manage_meetings", STAFF),
     "meetings.minutes": ("may_read_minutes", EVERYBODY),
     "meetings.ask_correction": ("may_ask_correction", {"delegate", "alternate", "seat", "chair"}),

@@ -1,13 +1,14 @@
 """Laying somebody's minutes against the agenda."""
 
 import re
+from datetime import date
 
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from govern.meetings.rules.document import join_paragraphs, lay_out
-from govern.meetings.rules.document_cues import suggest_attendance
+from govern.meetings.rules.document_cues import suggest_attendance, suggest_due_day
 from govern.texts.files import read_file
 from tests.support.minutes_files import MINUTES, TITLES, odt
 
@@ -68,3 +69,13 @@ def test_opendocument_keeps_numbers_and_sets_comments_and_deletions_aside():
     )
     text, asides = read_file(odt(body, styles))
     assert (text, [aside.words for aside in asides]) == ("a) One more\n\nb) Two", ["Struck", "Sure?"])
+
+
+@pytest.mark.parametrize("rest", [". Finn Fern was ill.", "; Finn Fern sent apologies.", "\nFinn Fern (absent)"])
+def test_what_follows_the_list_is_not_part_of_it(rest):
+    assert suggest_attendance(f"Present: Dr. Ana Reis{rest}", ["Ana Reis", "Finn Fern"]) == {"Ana Reis": "present"}
+
+
+def test_a_due_day_without_a_year_is_the_next_one():
+    days = [suggest_due_day(words, date(2026, 11, 30)) for words in ("by 1 March", "by 5 December", "by 3 votes")]
+    assert days == [date(2027, 3, 1), date(2026, 12, 5), None]

@@ -44,7 +44,10 @@ def _read_attachment(pdf: bytes) -> bytes:
     except Exception:  # a damaged file can make the reader raise anything
         raise InputError("The PDF cannot be read. Download the certificate again.") from None
     if len(attached) != 1:
-        raise InputError("This PDF has no signed certificate attached. Use the certificate as it was downloaded.")
+        raise InputError(
+            "This PDF has no signed certificate attached. Use the certificate as it was downloaded. "
+            "For minutes, use the verification file of an extract."
+        )
     return attached[0]
 
 

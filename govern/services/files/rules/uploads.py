@@ -118,6 +118,8 @@ def _type_of_zip(content: bytes) -> str | None:
                     declared_type = file.read(100).decode("ascii", "replace")
     except (zipfile.BadZipFile, zlib.error, EOFError, OSError, RuntimeError, NotImplementedError):
         return None
+    # LibreOffice keeps this mark on a text that began as a web page.
+    declared_type = declared_type.removesuffix("-web")
     if declared_type in {ODT, ODS}:
         return declared_type
     for main_part, media_type in _OFFICE.items():

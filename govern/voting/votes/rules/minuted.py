@@ -37,6 +37,7 @@ class Shortfall(StrEnum):
     QUORUM = "quorum"
     NOTICE_UNKNOWN = "notice_unknown"
     QUORUM_UNKNOWN = "quorum_unknown"
+    ATTENDANCE = "attendance"
 
 
 SHORTFALLS = {
@@ -44,6 +45,7 @@ SHORTFALLS = {
     Shortfall.QUORUM: _("It was decided without a quorum."),
     Shortfall.NOTICE_UNKNOWN: _("Govern has no record of the notice."),
     Shortfall.QUORUM_UNKNOWN: _("Govern could not check the quorum."),
+    Shortfall.ATTENDANCE: _("The attendance list has since been changed, and no longer supports this decision."),
 }
 
 
