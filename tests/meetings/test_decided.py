@@ -47,7 +47,7 @@ from tests.support.decided import WORDS, confirm, offered, rule_draft, write
 from tests.support.mailbox import Mailbox
 from tests.support.meetings import START, found, hold, minute, plan, vote_on
 from tests.support.moving_in import faults_of_check, stored
-from tests.support.pages import refusal, text_in, to_do
+from tests.support.pages import has, refusal, text_in, to_do
 from tests.support.paper import undo
 from tests.support.votes import simple
 
@@ -240,6 +240,13 @@ def test_a_meeting_without_a_quorum_approves_no_minutes(house):
         approve(house["staff"], earlier, decided_in=later)
     minute(house, later)
     approve(house["staff"], earlier, decided_in=later)
+
+
+def test_editing_warns_of_the_same_words_in_the_text(house, people):
+    _meeting, item = held(house)
+    write(people.petra, item, text=get_item(item).minute)
+    write(people.petra, item)
+    assert [has(people.petra.get(f"/meetings/decided/{key}/edit"), "said-twice") for key in (1, 2)] == [True, False]
 
 
 def prepare_budget(house):
