@@ -8,6 +8,7 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
+from govern.kernel.canonical import sha256_hex
 from govern.kernel.clock import at_local
 from govern.reviews.actions.clocks import start_reviews
 from govern.reviews.queries.register import reviews_statement
@@ -61,7 +62,7 @@ def decide(number="2026-001", outcome="adopted"):
             title=motion.title,
             outcome=outcome,
             result="{}",
-            result_hash="",
+            result_hash=sha256_hex(b"{}"),
             decided_at=now,
             declared_at=now,
         )
