@@ -8,4 +8,7 @@ An *earlier* decision dates from before the cluster was set up in Govern. It nee
 sends no email. A later one needs its minutes, is told to the members, and is reviewed by the departments.
 
 Undoing takes two people too, and is refused once anything rests on one of the decisions.
+
+A decision in the minutes of a meeting is drafted in govern.meetings and confirmed here (actions/meetings.py). It gets
+an ordinary number, so undoing it is an annulment, which is possible until the minutes are approved.
 """

@@ -218,7 +218,9 @@ def _check_days(vote: Vote, planned: Opening, last: date, zone: str) -> None:
     if vote.announced_at:
         announced_on = clock.local_day(vote.announced_at, zone)
     terms = planned.terms
-    holidays = holidays_between(announced_on or planned.day, last) if terms.day_kind == "working" else frozenset()
+    holidays: frozenset[date] = frozenset()
+    if terms.day_kind == "working":
+        holidays = holidays_between(announced_on or planned.day, last)
     if planned.notice_waived:
         # Voters can give up their own notice. A consultation is for others too, so it still has to run.
         terms = replace(terms, notice_days=0)

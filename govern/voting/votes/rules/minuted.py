@@ -171,7 +171,9 @@ def _in_blocks(voter: Group, figures: Numbers) -> list[Group]:
 
 def _check_figures(stated: StatedResult, figures: Numbers, rule: Rule, voters: Sequence[Group]) -> None:
     present = [voter for voter in voters if voter.present]
-    most = int(sum(voter.weight for voter in present)) if stated.weighted else len(present)
+    most = len(present)
+    if stated.weighted:
+        most = int(sum(voter.weight for voter in present))
     if figures.together > most:
         raise InputError(
             _(
