@@ -128,6 +128,22 @@ class LineBooking(Model):
     payment: Mapped[Payment | None] = relationship(viewonly=True)
 
 
+@certified()
+class Clearing(Model):
+    """So much of what an entry moves on a ledger account is confirmed by a line, while its booking is not undone.
+
+    The clearings of a line add up to the line on its own ledger account, and to 0 on any other.
+    """
+
+    __tablename__ = "clearing"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    booking_id: Mapped[int] = mapped_column(ForeignKey("line_booking.id"), index=True)
+    entry_id: Mapped[int] = mapped_column(ForeignKey("entry.id"), index=True)
+    account_code: Mapped[str] = mapped_column(ForeignKey("account.code"))
+    amount_minor: Mapped[int] = mapped_column(BigInteger)
+
+
 class AccountMemory(Model):
     """A member's money came from this account before; several members may share one."""
 

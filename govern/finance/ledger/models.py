@@ -146,3 +146,17 @@ class Leg(Model):
     minor: Mapped[int] = mapped_column(BigInteger)
     currency: Mapped[str]
     fund_code: Mapped[str] = mapped_column(ForeignKey("fund.code"), default="dues")
+
+
+@certified()
+class EntryCorrection(Model):
+    """An entry that was a mistake, the entry that cancels it, and the one that replaces it, if any.
+
+    A payment that the bank returned has none: that money did move, twice.
+    """
+
+    __tablename__ = "entry_correction"
+
+    entry_id: Mapped[int] = mapped_column(ForeignKey("entry.id"), primary_key=True, autoincrement=False)
+    reversal_id: Mapped[int] = mapped_column(ForeignKey("entry.id"), unique=True)
+    replacement_id: Mapped[int | None] = mapped_column(ForeignKey("entry.id"), index=True)

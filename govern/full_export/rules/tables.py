@@ -66,7 +66,8 @@ AREAS = (
     Area(
         "books",
         may_read_books,
-        """account fund entry leg voucher closing promise payment budget budget_limit budget_order budget_booking
+        """account fund entry leg voucher "
+        "entry_correction closing promise payment budget budget_limit budget_order budget_booking
         held_notice use_statement use_statement_booking""",
     ),
     Area(
@@ -78,7 +79,9 @@ AREAS = (
         dunning_terms dunning_text dunning_run dunning_notice dunning_item dunning_letter dunning_override dunning_hold
         exclusion_proposal earlier_billing""",
     ),
-    Area("bank", may_manage_bank, "bank_account bank_import bank_statement bank_movement bank_line line_booking"),
+    Area(
+        "bank", may_manage_bank, "bank_account bank_import bank_statement bank_movement bank_line line_booking clearing"
+    ),
 )
 CASE_TABLES = ("conduct_case", "conduct_clause", "conduct_entry", "conduct_ruling", "conduct_sitter", "conduct_file")
 NAMED_BALLOT_TABLES = ("ballot", "option_ballot", "ballot_reason", "ballot_mandate")

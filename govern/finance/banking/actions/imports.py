@@ -13,7 +13,15 @@ from govern.bankfiles.model import Entry, UnclearTableError
 from govern.database import start_writing
 from govern.extensions import db
 from govern.finance.banking.actions.accounts import add_billed_account
-from govern.finance.banking.models import BankImport, BankLine, BankMovement, BankStatement, LineBooking, PastImport
+from govern.finance.banking.models import (
+    BankImport,
+    BankLine,
+    BankMovement,
+    BankStatement,
+    Clearing,
+    LineBooking,
+    PastImport,
+)
 from govern.finance.banking.queries.directions import answers_in
 from govern.finance.banking.queries.imports import MAPS, find_saved_map, read_parts
 from govern.finance.banking.queries.previews import PreviewStatement, preview_for
@@ -240,6 +248,8 @@ def undo_import(actor: Actor, run: BankImport) -> None:
         raise RuleBrokenError(
             _("Import %(later)s has some of the same transactions. Undo that import first.", later=later)
         )
+    bookings = select(LineBooking.id).where(LineBooking.line_id.in_(lines))
+    db.session.execute(delete(Clearing).where(Clearing.booking_id.in_(bookings)))
     db.session.execute(delete(LineBooking).where(LineBooking.line_id.in_(lines)))
     db.session.execute(delete(BankLine).where(BankLine.movement_id.in_(movements)))
     db.session.execute(delete(BankMovement).where(BankMovement.import_id == run.id))

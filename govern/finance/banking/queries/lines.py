@@ -31,6 +31,11 @@ class LineRow(NamedTuple):
     movement: BankMovement
     account: BankAccount
 
+    @property
+    def ledger_account(self) -> str:
+        """The account of the chart on which this line is booked."""
+        return self.account.ledger_account
+
 
 def is_open() -> ColumnElement[bool]:
     """Return the condition that nothing of a line is booked."""
