@@ -10,8 +10,9 @@ from sqlalchemy import Integer, bindparam, insert, text
 from bench.browser import Person
 from govern.database import Instant
 from govern.extensions import db
+from govern.finance.ledger.actions.chart import seed_chart
 from govern.kernel import clock
-from govern.kernel.actor import Actor, Capacity, Role
+from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
 from govern.people.accounts.keys import new_token, token_hash
 from govern.people.accounts.models import Appointment, SignInSession, User
 from govern.people.bodies.models import Body
@@ -76,6 +77,7 @@ class World:
 def found_world() -> World:
     """The cluster before its first member; commits."""
     db.session.add(Cluster(id=1, name="Bench cluster", zone="Europe/Lisbon", currency="EUR"))
+    seed_chart(SYSTEM)
     colleges = [College(code=f"C{n}", name=f"College {n}") for n in range(COLLEGES)]
     db.session.add_all(colleges)
     db.session.flush()

@@ -23,7 +23,6 @@ from bench.serving import HERE, resident_of
 from bench.unit import both
 from govern.extensions import db
 from govern.finance.invoices.models import Invoice
-from govern.finance.ledger.actions.chart import seed_chart
 from govern.meetings.models import OldMinutes
 from govern.people.members.models import Member
 from govern.services.jobs.actions.queue import run_chains
@@ -90,7 +89,6 @@ class Secretary:
 def _measure(times: int, *, with_export: bool = True) -> Cost:
     with installed(SQLITE) as inst:
         world = found_world()
-        seed_chart(world.actor)
         assembly_id = get_profile(world.profile).body_id
         colleague = add_secretary(2)
         db.session.commit()

@@ -53,9 +53,11 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
     from govern.finance.banking.queries.misread import check_misread
     from govern.finance.dues.actions.upgrading import carry_over
     from govern.finance.invoices.actions.billing import follow_cluster_name
+    from govern.finance.ledger.actions.chart import seed_chart
     from govern.overview.handlers.search_texts import renew_search_texts
     from govern.services.audit.actions import note_keys, record, replace_keys
     from govern.services.audit.handlers import enter_as_found
+    from govern.services.cluster.queries import find_cluster
     from govern.services.documents.actions.fixing import fix_earlier_documents
 
     database.set_mode(database.WRITE)  # whatever this process did before
@@ -84,6 +86,8 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
             replace_keys(COMMAND_LINE, lost)
         note_keys()
         enter_as_found()
+        if find_cluster() is not None:
+            seed_chart(COMMAND_LINE)
         notes = list(carry_over())
         if renewed:
             notes.append(f"Searchable texts that were written anew: {renewed}.")

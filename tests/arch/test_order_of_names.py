@@ -7,7 +7,6 @@ from pathlib import Path
 import pytest
 
 from govern.finance.dues.actions.invoicing import charge_costs
-from govern.finance.ledger.actions.chart import seed_chart
 from govern.finance.ledger.queries.reports import owed_by_member
 from govern.kernel.actor import SYSTEM
 from govern.people.accounts.queries.people import list_targets
@@ -45,7 +44,6 @@ def test_no_query_orders_names_by_their_bytes():
 
 def test_accents_and_capitals_do_not_move_a_name_to_the_end(app, at_d):
     factories.cluster()
-    seed_chart(SYSTEM)
     category, day = factories.category(), date(2026, 3, 1)
     for number, name in enumerate(reversed(IN_ORDER)):
         member = factories.member(category, f"M{number}", name)

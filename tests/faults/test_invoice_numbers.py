@@ -10,7 +10,6 @@ from govern.extensions import db
 from govern.finance.invoices.actions.issuing import _draw
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.invariants import check_numbers
-from govern.finance.ledger.actions.chart import seed_chart
 from govern.finance.ledger.actions.posting import post_entry
 from govern.finance.ledger.rules.chart import DUES_INCOME, RECEIVABLES
 from govern.finance.ledger.rules.entries import LegDraft
@@ -70,7 +69,6 @@ def work(instance, url, member_id, seed):
 def test_no_gap_and_no_double_under_load(app, database_url, tmp_path):
     factories.cluster()
     member = factories.member(factories.category())
-    seed_chart(SYSTEM)
     db.session.commit()
     key = member.id
     db.session.remove()

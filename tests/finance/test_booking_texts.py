@@ -15,7 +15,6 @@ from govern.finance.dues.actions.invoicing import cancel_invoice
 from govern.finance.dues.actions.movements import refund, reverse_movement
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.invoices.models import Invoice
-from govern.finance.ledger.actions.chart import seed_chart
 from govern.finance.ledger.actions.manual_entries import book_by_hand
 from govern.finance.ledger.actions.posting import post_entries, post_entry
 from govern.finance.ledger.models import Entry
@@ -55,7 +54,6 @@ def in_portuguese(text, wording):
 
 def test_a_new_entry_of_each_kind_reads_in_portuguese_without_any_pattern(app, at_d, monkeypatch):
     factories.cluster()
-    seed_chart(SYSTEM)
     examples = [example_of(kind) for kind in PHRASES]
     as_old_rows = [in_portuguese(str(text), None) for text in examples]
     monkeypatch.setattr(old_texts, "OLD_PATTERNS", ())

@@ -11,14 +11,7 @@ from hypothesis import strategies as st
 from sqlalchemy import text
 
 from govern.extensions import db
-from govern.finance.ledger.actions.chart import (
-    add_account,
-    add_fund,
-    close_account,
-    close_fund,
-    rename_account,
-    seed_chart,
-)
+from govern.finance.ledger.actions.chart import add_account, add_fund, close_account, close_fund, rename_account
 from govern.finance.ledger.actions.manual_entries import book_by_hand, book_opening, reverse_by_hand
 from govern.finance.ledger.actions.periods import ask_reopening, close_period, reopen_period
 from govern.finance.ledger.actions.posting import post_entry
@@ -40,7 +33,6 @@ GRANT = [LegDraft(BANK, 90_00, fund="g1"), LegDraft("4200", -90_00, fund="g1")]
 @pytest.fixture
 def books(app, at_d):
     factories.cluster()
-    seed_chart(SYSTEM)
     add_fund(SYSTEM, code="G1", name="Tourism grant", kind=FundKind.GRANT)
     db.session.commit()
 

@@ -9,7 +9,7 @@ import pytest
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.ledger.actions.chart import add_fund, seed_chart
+from govern.finance.ledger.actions.chart import add_fund
 from govern.finance.ledger.actions.manual_entries import book_by_hand, book_opening
 from govern.finance.ledger.actions.periods import close_period
 from govern.finance.ledger.models import Account, Closing, Entry, Fund, Voucher
@@ -29,7 +29,6 @@ HEAD = {"booked_on": "2026-11-19", "text": "Paper", "document": "Receipt 12"}
 @pytest.fixture
 def keys(app, at_d):
     factories.cluster()
-    seed_chart(SYSTEM)
     add_fund(SYSTEM, code="G1", name="Tourism grant", kind=FundKind.GRANT)
     legs = [LegDraft(BANK, 90_00, fund="g1"), LegDraft("4200", -90_00, fund="g1")]
     entry = book_by_hand(SYSTEM, booked_on=DAY, text="=Grant", document="Letter 7", legs=legs)
@@ -269,5 +268,4 @@ def test_auditors_read_and_write_nothing(app, keys):
 
 def test_a_portuguese_cluster_has_portuguese_accounts(app, at_d):
     factories.cluster(locale="pt_PT")
-    seed_chart(SYSTEM)
     assert db.session.scalar(select(Account.name).where(Account.code == BANK)) == "Banco"

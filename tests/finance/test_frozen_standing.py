@@ -6,7 +6,6 @@ import pytest
 
 from govern.finance.dues.actions.invoicing import charge_costs
 from govern.finance.dues.actions.payments import record_payment
-from govern.finance.ledger.actions.chart import seed_chart
 from govern.kernel import clock
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.voting.bylaws.rules.roll import explain_no_vote
@@ -24,7 +23,6 @@ THEN = "On Fri 20 Nov 2026, when this vote opened, {} dues were 284 days overdue
 def late(app, at_d):
     """A vote in which M02 has no say: it owed a charge on the day of the roll. Returns who is there, and the vote."""
     house = story.found(members=["M01", "M02"], weights=False)
-    seed_chart(house.staff)
     charge_costs(house.staff, house.members["M02"], amount_minor=225_00, text="Costs", issued_on=date(2026, 1, 10))
     return house, opened(house)
 

@@ -29,7 +29,6 @@ LEGS = [LegDraft(BANK, 100_00), LegDraft(DUES_INCOME, -60_00), LegDraft(RECEIVAB
 @pytest.fixture
 def books(app, at_d):
     factories.cluster()
-    seed_chart(SYSTEM)
 
 
 @pytest.fixture

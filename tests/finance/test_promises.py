@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from govern.finance.ledger.actions.chart import add_fund, close_fund, seed_chart
+from govern.finance.ledger.actions.chart import add_fund, close_fund
 from govern.finance.ledger.actions.manual_entries import book_by_hand
 from govern.finance.ledger.actions.promises import note_delivery, record_promise
 from govern.finance.ledger.queries.chart import get_fund
@@ -25,7 +25,6 @@ def house(app, at_d):
     factories.cluster()
     health, tourism = factories.department("health", "Department of Health"), factories.department()
     seat = factories.seat(factories.body("BD", "Board"), 1, "Care")
-    seed_chart(SYSTEM)
     add_fund(SYSTEM, code="grant", name="Grant", kind=FundKind.GRANT, department_id=health.id)
     factories.db.session.commit()
     return {

@@ -10,7 +10,6 @@ from pypdf import PdfReader
 
 from govern.extensions import db
 from govern.finance.dues.actions.invoicing import charge_costs
-from govern.finance.ledger.actions.chart import seed_chart
 from govern.finance.ledger.actions.manual_entries import book_by_hand, book_opening
 from govern.finance.ledger.queries.reports import balance_sheets, year_balance
 from govern.finance.ledger.rules.chart import BANK, AccountKind
@@ -34,7 +33,6 @@ def book(on, debit, credit, euros):
 def books(app, at_d):
     """2024: 1,000 at the start. 2025: 500 of grants, 200 for paper. 2026: 300 of grants, 50 for paper not paid yet."""
     factories.cluster()
-    seed_chart(SYSTEM)
     book_opening(SYSTEM, booked_on=date(2024, 12, 31), document="Accounts", legs=[LegDraft(BANK, 1000_00)])
     book("2025-03-01", BANK, "4200", 500)
     book("2025-04-01", "6200", BANK, 200)
@@ -146,7 +144,6 @@ def test_a_long_year_is_printed_in_the_background(app, books, monkeypatch):
 def test_the_budget_of_the_year_stands_in_its_accounts(app, at_d):
     """Of a line that was decided twice, what was decided last."""
     house = story.found(members={"M01"}, weights=False)
-    seed_chart(SYSTEM)
     profile = story.adopt(house, story.simple())
     for title, lines in (
         ("Budget 2026", {"L1": 900, "L2": 70}),
@@ -170,7 +167,6 @@ def test_the_budget_of_the_year_stands_in_its_accounts(app, at_d):
 @pytest.mark.parametrize(("day", "brought", "later"), [(1, 25_000_00, 0), (4, 0, 25_000_00)])
 def test_opening_balances_are_not_shown_as_money_that_came_in(app, at_d, day, brought, later):
     factories.cluster()
-    seed_chart(SYSTEM)
     book_opening(SYSTEM, booked_on=date(2026, 1, day), document="Accounts", legs=[LegDraft(BANK, 25_000_00)])
     book("2026-01-01", BANK, "4200", 600)
     found = read_annual_accounts(2026, date(2026, 11, 20), "Result")

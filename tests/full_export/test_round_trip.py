@@ -7,7 +7,6 @@ import pytest
 
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.queries.accounts import list_standing
-from govern.finance.ledger.actions.chart import seed_chart
 from govern.kernel.actor import SYSTEM
 from govern.overview.queries.register import states_on
 from govern.overview.rules.decision_state import DecisionState
@@ -71,7 +70,6 @@ def test_the_demo_moves_into_a_new_cluster(demo_app, sqlite_template, tmp_path):
     with running_app(tmp_path, f"sqlite:///{tmp_path / 'new.db'}", new=True) as app:
         factories.cluster()
         factories.body()
-        seed_chart(SYSTEM)
         secretary, second = (app.test_client().as_user(factories.staff(name), "staff") for name in ("One", "Two"))
         sent = secretary.post("/members/imports", data={"file": (io.BytesIO(files["move-in/members.xlsx"]), "m.xlsx")})
         # The import knows only active and former members, and says so of the one that is admitted.

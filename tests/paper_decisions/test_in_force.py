@@ -11,7 +11,6 @@ from govern.budgets.queries.plans import list_lines
 from govern.extensions import db
 from govern.finance.dues.actions import tariffs
 from govern.finance.dues.models import Tariff
-from govern.finance.ledger.actions.chart import seed_chart
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
 from govern.reviews.models import Review
@@ -93,7 +92,6 @@ def test_paper_is_no_way_around_the_departments(clerk, second, standard, ministr
 
 
 def test_an_earlier_budget_can_be_spent_and_then_stays(clerk, second, ministry):
-    seed_chart(SYSTEM)
     page = record(clerk, second, decided_on="2025-11-30", **budget(line("L1", 100, {ministry: 50})))
     assert (planned(), stored(Review)) == ({"L1": 150}, [])
     assert booked(clerk, "40.00", "line:2026-L1").status_code == 303

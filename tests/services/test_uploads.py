@@ -11,7 +11,6 @@ from flask.testing import FlaskClient
 from govern import config
 from govern.database import sqlite
 from govern.finance.banking.actions.accounts import add_account
-from govern.finance.ledger.actions.chart import seed_chart
 from govern.kernel.writing import MEGABYTE
 from govern.people.members.routes import importing
 from govern.services.attachments.actions import Upload, add_papers
@@ -33,7 +32,6 @@ class Room:
 
     def __init__(self, app, monkeypatch):
         house = story.found(members=["M01", "M02"], weights=False)
-        seed_chart(house.staff)
         add_account(house.staff, name="Main", number="DE89370400440532013000", currency="EUR")
         self.clerk = house.staff
         self.vote, self.body = opened(house).id, house.assembly.id

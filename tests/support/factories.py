@@ -7,7 +7,8 @@ from datetime import date, timedelta
 
 from govern.extensions import db
 from govern.finance.invoices.models import Billing
-from govern.finance.ledger.models import Fund
+from govern.finance.ledger.models import Account, Fund
+from govern.finance.ledger.rules.chart import CASH, CHART
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.people.accounts.models import Appointment, User
@@ -18,6 +19,7 @@ from govern.people.members.models import Category, College, Member
 from govern.people.members.rules.status import MemberStatus
 from govern.services.audit.handlers import enter_as_found
 from govern.services.cluster.models import Cluster, Department
+from govern.services.cluster.queries import in_cluster_language
 from govern.services.cluster.rules.settings import Extra
 
 ZONE = "America/Chicago"
@@ -48,6 +50,8 @@ def cluster(**given):
     }
     enter_as_found(Fund.__table__)  # the migrations bring one fund, which founding would have entered
     made = add(Cluster(**values | given))
+    for code, name, kind in CHART:
+        db.session.add(Account(code=code, name=in_cluster_language(name), kind=kind.value, cash=code in CASH))
     bills = {"seller": made.name, "address": "Quay 1", "country": "PT", "exemption": "Dues", "registration": "A-1"}
     add(Billing(**bills, iban="PT50000201231234567890154", valid_from=date(2000, 1, 1), recorded_at=clock.now()))
     return made

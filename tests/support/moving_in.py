@@ -9,8 +9,6 @@ from govern import database
 from govern.cli.checking import run_checks
 from govern.cli.work import run_round
 from govern.extensions import db
-from govern.finance.ledger.actions.chart import seed_chart
-from govern.kernel.actor import SYSTEM
 from govern.people.bodies.rules import BodyKind
 from govern.services.notifications.models import Mail
 from tests.support import factories
@@ -19,7 +17,6 @@ from tests.support import factories
 def found_cluster(app):
     """Three members with a delegate each, and a board of two seats for 36 months. Returns the secretary's browser."""
     factories.cluster()
-    seed_chart(SYSTEM)
     category = factories.category()
     for code, name in (("V01", "Varda Hospital"), ("V02", "Birchwater Clinic"), ("V03", "Hotel Seerose")):
         factories.delegate(factories.member(category, code, name), f"Delegate {code}")

@@ -4,8 +4,7 @@ from datetime import date
 
 from govern.budgets.actions.drafts import enter_lines
 from govern.budgets.models import Budget
-from govern.finance.ledger.actions.chart import seed_chart
-from govern.kernel.actor import SYSTEM, Role
+from govern.kernel.actor import Role
 from govern.reviews.actions.clocks import start_reviews
 from govern.voting.votes.actions.motions import store_subjects
 from govern.voting.votes.models import Motion
@@ -32,7 +31,6 @@ def found():
 @copied
 def _found():
     make.cluster()
-    seed_chart(SYSTEM)
     departments = {"tourism": make.department().id, "health": make.department("health", "Department of Health").id}
     people = {"staff": (make.staff().id, "staff"), "treasurer": (make.officer(Role.TREASURER).id, "office")}
     for code, name in (("tourism", "Helena Voss"), ("health", "Tomas Arden")):

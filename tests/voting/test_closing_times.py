@@ -8,7 +8,6 @@ from lxml import html
 from govern.finance.banking.actions.accounts import add_account
 from govern.finance.banking.models import BankImport, BankStatement
 from govern.finance.dues.actions.invoicing import charge_costs
-from govern.finance.ledger.actions.chart import seed_chart
 from govern.kernel.actor import SYSTEM
 from govern.voting.votes.queries.votes import get_vote
 from tests.support import factories
@@ -77,7 +76,6 @@ def test_a_time_that_clocks_skip_is_refused_and_one_they_show_twice_is_told(offi
 
 def test_the_check_says_who_has_no_vote_for_arrears_and_how_far_the_bank_is_read(lite_app, at_d):
     house = story.found(members=["M01", "M02"], weights=False)
-    seed_chart(house.staff)
     charge_costs(house.staff, house.members["M02"], amount_minor=225_00, text="Costs", issued_on=date(2026, 1, 10))
     vote = story.prepare(house, story.adopt(house, story.simple())).id
     staff = lite_app.test_client().as_user(house.staff_user.id, "staff")

@@ -3,6 +3,7 @@
 from flask import Flask
 from sqlalchemy import ColumnElement, exists, select
 
+from govern.finance.ledger.actions.chart import seed_chart
 from govern.finance.ledger.actions.manual_entries import BY_HAND
 from govern.finance.ledger.models import Account, Closing, Entry, Leg, Promise
 from govern.finance.ledger.queries.invariants import CHECKS
@@ -12,12 +13,13 @@ from govern.finance.ledger.second_person import REOPENING
 from govern.second_person import add_request_kinds
 from govern.services.audit.signals import checks
 from govern.services.cluster.rules.settings import Extra
-from govern.services.cluster.signals import extra_data
+from govern.services.cluster.signals import extra_data, founded
 
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
     checks.connect(app, *CHECKS)
+    founded.connect(app, seed_chart)
     add_request_kinds(app, REOPENING)
     extra_data.fill(app, {Extra.BOOKS: _holds_more_than_dues()})
 

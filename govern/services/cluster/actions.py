@@ -56,6 +56,7 @@ def found_cluster(  # noqa: PLR0913 - one keyword per field of the profile
     db.session.add(cluster)
     db.session.flush()
     record(actor, "cluster.founded", "cluster", 1, after={"name": name, "zone": zone, "currency": currency})
+    signals.founded.send(actor)
 
 
 def change_profile(  # noqa: PLR0913 - one keyword per field of the profile

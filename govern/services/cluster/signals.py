@@ -23,3 +23,5 @@ next_setup_page: Slot[Callable[[str], str | None]] = Slot()
 """Returns where to go on after saving this step of setting up, or None for somebody who is not setting up."""
 renamed: Signal[[Actor], object] = Signal()
 """The cluster has a new name, and the log says so."""
+founded: Signal[[Actor], object] = Signal()
+"""The cluster has its profile, and the log says so."""

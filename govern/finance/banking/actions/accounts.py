@@ -9,7 +9,6 @@ from govern.extensions import db
 from govern.finance.banking.models import BankAccount
 from govern.finance.banking.rules.account_numbers import plain_number
 from govern.finance.invoices.queries.papers import sender_on
-from govern.finance.ledger.actions.chart import seed_chart
 from govern.finance.ledger.queries.chart import get_account as get_ledger_account
 from govern.finance.ledger.rules.chart import BANK, AccountKind
 from govern.kernel.actor import Actor
@@ -27,7 +26,6 @@ def add_account(actor: Actor, *, name: str, number: str, currency: str, ledger_a
 
     One that was closed is used again, with its transactions. RuleBrokenError when the account is there already.
     """
-    seed_chart(actor)
     plain = plain_number(number)
     account = db.session.scalar(select(BankAccount).where(BankAccount.number == plain)) or BankAccount(number=plain)
     if account.id is not None and account.closed_on is None:

@@ -27,7 +27,6 @@ from govern.finance.dues.actions.movements import record_withheld, refund
 from govern.finance.dues.actions.notices import has_vote, payment_taken_back, tell_member
 from govern.finance.dues.actions.payments import account_into, record_payment, reverse_payment
 from govern.finance.dues.models import Payment
-from govern.finance.ledger.actions.chart import seed_chart
 from govern.finance.ledger.actions.manual_entries import book_by_hand
 from govern.finance.ledger.actions.posting import post_entry
 from govern.finance.ledger.rules.booking_texts import compose_text
@@ -311,7 +310,6 @@ def book_charge(actor: Actor, line: BankLine) -> None:
 def _book_cost(actor: Actor, row: LineRow, minor: int) -> None:
     """Book the bank's charges for a line. ``minor`` is below 0, or above it where the bank gives some back."""
     line = row.line
-    seed_chart(actor)
     if line.reference:
         text = compose_text("bank_charges_for", text=line.reference[:80])
     else:

@@ -21,7 +21,6 @@ from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.dues.queries.returns import check_return_not_entered
 from govern.finance.invoices.actions.sending import note_sendings
 from govern.finance.invoices.rules.references import reference_of
-from govern.finance.ledger.actions.chart import seed_chart
 from govern.finance.ledger.actions.posting import post_entry, reverse_entry
 from govern.finance.ledger.queries.entries import get_entry
 from govern.finance.ledger.rules.booking_texts import compose_text
@@ -145,7 +144,6 @@ def return_debit(  # noqa: PLR0913 - what came back, why, and at what cost
     db.session.flush()
     _reverse_once(actor, payment, on, reason)
     if charges_minor:
-        seed_chart(actor)
         post_entry(
             actor,
             booked_on=on,

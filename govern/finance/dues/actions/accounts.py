@@ -20,7 +20,6 @@ from govern.finance.dues.rules.standing import due_day
 from govern.finance.invoices.actions.issuing import fix_papers, issue_invoice, issue_note
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.rules.claims import CHARGE, InvoiceDraft, Line
-from govern.finance.ledger.actions.chart import seed_chart
 from govern.finance.ledger.actions.posting import post_entries, post_entry
 from govern.finance.ledger.queries.balances import list_daily_changes
 from govern.finance.ledger.queries.entries import get_entry
@@ -144,7 +143,6 @@ def _book_movement(actor: Actor, movement: AccountMovement, against: str, booked
     One side is the member's account. The other is the chart's account ``against`` or, for a merger (""), the
     receivables of the successor.
     """
-    seed_chart(actor)  # books begun with an earlier version may lack the account
     # A credit from earlier books is a liability from the start, or the year would begin with it set off against debts.
     account = PREPAYMENTS if movement.kind is MovementKind.OPENING else RECEIVABLES
     member_leg = LegDraft(account, movement.amount_minor, movement.member_id)

@@ -20,7 +20,6 @@ from govern.finance.invoices.models import Instalment, Invoice
 from govern.finance.invoices.queries.numbers import list_number_keys
 from govern.finance.invoices.rules.claims import OPENING, InvoiceDraft, Line
 from govern.finance.invoices.rules.references import is_a_number
-from govern.finance.ledger.actions.chart import seed_chart
 from govern.finance.ledger.queries.entries import get_entry
 from govern.finance.ledger.queries.periods import closed_through
 from govern.finance.ledger.rules.booking_texts import compose_text
@@ -39,7 +38,6 @@ def book_open_items(
 ) -> tuple[list[Invoice], list[AccountMovement]]:
     """Make an invoice of each debt and a movement of each credit, booked on the day on which these books begin."""
     lock_accounts()
-    seed_chart(actor)
     currency = get_cluster().currency
     debts = number_debts(items)
     # Before any number is drawn for an item that has none, or it could be one that a later row keeps.

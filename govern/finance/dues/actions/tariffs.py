@@ -36,7 +36,6 @@ from govern.finance.dues.rules.assessment import Assessed, assess_all, with_leas
 from govern.finance.dues.rules.scales import Band, Scale, Terms, check_bands, check_scale, document_of_scales
 from govern.finance.invoices.queries.invoices import find_live_invoice, list_billed
 from govern.finance.invoices.rules.claims import lines_text
-from govern.finance.ledger.actions.chart import seed_chart
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.errors import InputError, RuleBrokenError
@@ -103,8 +102,6 @@ def adopt_document(actor: Actor, text: str, *, from_year: int, adopted_by: str) 
         )
     if earlier := _check_replaceable(from_year):
         _withdraw(actor, earlier)
-    # Dues are booked from now on, so the standard accounts must exist.
-    seed_chart(actor)
     tariff = terms_in_force(document)
     tariff.from_year = from_year
     tariff.adopted_by = adopted_by

@@ -27,7 +27,6 @@ from govern.finance.invoices.rules.claims import (
     lines_text,
 )
 from govern.finance.invoices.rules.tax import tax_in
-from govern.finance.ledger.actions.chart import seed_chart
 from govern.finance.ledger.actions.posting import post_dues, reverse_entry, take_from_year
 from govern.finance.ledger.models import Entry
 from govern.finance.ledger.queries.entries import get_entry, year_of_income
@@ -142,8 +141,6 @@ def _book_invoice(  # noqa: PLR0913 - the days and the number of an invoice
         sequence = -draw_number("imported invoice", booked_on.year)
     else:
         sequence, number = _draw(booked_on)
-    if draft.tax_minor:
-        seed_chart(actor)  # books begun with an earlier version lack the account
     entry_draft = EntryDraft(
         booked_on=booked_on,
         text=_entry_text(draft, number),

@@ -8,7 +8,6 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.finance.ledger import signals
-from govern.finance.ledger.actions.chart import seed_chart
 from govern.finance.ledger.actions.posting import post_entry, reverse_entry
 from govern.finance.ledger.models import Account, Entry, Fund, Voucher
 from govern.finance.ledger.queries.entries import find_reversal, find_voucher
@@ -56,8 +55,6 @@ def book_by_hand(  # noqa: PLR0913 - the fields of a booking
         raise InputError(_("Say what is being booked."))
     if not document.strip():
         raise InputError(_("Name the document."))
-    # The standard accounts may not exist yet.
-    seed_chart(actor)
     check_by_hand(legs)
     _check_accounts_and_funds(legs)
     if ask_if_known:

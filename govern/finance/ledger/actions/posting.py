@@ -8,7 +8,6 @@ from sqlalchemy import insert, update
 
 from govern.extensions import db
 from govern.finance.ledger import signals
-from govern.finance.ledger.actions.chart import seed_chart
 from govern.finance.ledger.models import Entry, Leg
 from govern.finance.ledger.queries.entries import find_moved, legs_of
 from govern.finance.ledger.queries.periods import closed_through
@@ -147,7 +146,6 @@ def post_dues(actor: Actor, draft: EntryDraft, *, year: int, currency: str) -> E
     if income_day <= draft.booked_on:
         return _post_draft(actor, replace(draft, booked_on=income_day), currency)
 
-    seed_chart(actor)  # books begun with an earlier version lack the account
     legs_now, legs_later = wait_for_year(draft.legs)
     entry = _post_draft(actor, replace(draft, legs=legs_now), currency)
     income = EntryDraft(
