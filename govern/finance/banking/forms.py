@@ -12,7 +12,7 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from wtforms.validators import InputRequired, Length
 
 from govern.bankfiles.model import Question
-from govern.finance.ledger.forms import offer_use
+from govern.finance.ledger.forms import MoneyAccountField, offer_use
 from govern.kernel.errors import InputError
 from govern.web.amounts import minor_typed
 from govern.web.forms import EditForm, Required, text_value
@@ -88,6 +88,7 @@ def directions_form(questions: Sequence[Question], **options: Any) -> FlaskForm:
 
 
 class RecordForm(FlaskForm):
+    account = MoneyAccountField(_l("Paid into"))
     skip_refused = BooleanField(_l("Continue without the refused rows"))
 
 

@@ -24,12 +24,14 @@ from wtforms import (
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length
 
+from govern.finance.ledger.queries.chart import list_money_accounts, usual_money_account
 from govern.finance.ledger.queries.same_money import KnownPaymentError
 from govern.finance.ledger.rules.chart import AccountKind, FundKind
 from govern.finance.ledger.rules.entries import LegDraft, Use
 from govern.finance.ledger.rules.periods import ClosingPoint
 from govern.kernel.canonical import digest
 from govern.kernel.errors import InputError
+from govern.services.cluster.queries import today_here
 from govern.services.jobs.rules import submission_key
 from govern.tables.days import read_day
 from govern.web.amounts import minor_typed
@@ -59,6 +61,15 @@ def offer_use(uses: Iterable[tuple[str, str]]) -> list[SelectChoice]:
     """What a cost can be for, with nothing in front; no choice at all where there is none."""
     found = [SelectChoice(value=key, label=name) for key, name in uses]
     return [SelectChoice(value="", label=_("No budget line")), *found] if found else []
+
+
+class MoneyAccountField(SelectField):
+    """The bank account, cash box or provider of typed money. Left out, it is the account that invoices name."""
+
+    def __init__(self, label: str, **options: Any) -> None:
+        usual = usual_money_account(today_here())
+        choices = [SelectChoice(account.code, f"{account.code} {account.name}") for account in list_money_accounts()]
+        super().__init__(label, choices=choices, default=usual, **options)
 
 
 class OnceForm(FlaskForm):

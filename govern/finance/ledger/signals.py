@@ -41,3 +41,5 @@ cost_uses: Slot[Uses] = Slot()
 """Knows what costs were for. The books also work where nobody fills it."""
 entry_proof: Slot[Callable[[int], str | None]] = Slot()
 """Finds the address of what an entry (by key) was posted for."""
+bank_accounts: Slot[Callable[[date], Sequence[str]]] = Slot()
+"""Lists the codes of the accounts that open bank accounts book on, first the one that invoices of a day name."""

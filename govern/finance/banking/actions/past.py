@@ -15,6 +15,7 @@ from govern.finance.banking.rules.past import HEADINGS, PastPlan, understood
 from govern.finance.dues.actions.accounts import lock_accounts
 from govern.finance.dues.actions.payments import Received, record_payments, reverse_payments
 from govern.finance.dues.models import Payment
+from govern.finance.ledger.queries.chart import usual_money_account
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text, sha256_hex
@@ -85,10 +86,11 @@ def import_past(  # noqa: PLR0913 - the fields of an import
     return run, record_past(actor, run, today=today, skip_refused=skip_refused)
 
 
-def record_past(actor: Actor, run: PastImport, *, today: date, skip_refused: bool = False) -> PastPlan:
+def record_past(actor: Actor, run: PastImport, *, today: date, skip_refused: bool = False, into: str = "") -> PastPlan:
     """Record the payments of an uploaded table, all of them or nothing; those recorded before are left alone.
 
-    Raise InputError with one fault for each refused row, unless ``skip_refused`` is set.
+    Raise InputError with one fault for each refused row, unless ``skip_refused`` is set. ``into`` is the ledger account
+    of the money, by default the one that invoices name.
     """
     given = json.loads(run.mapping)
     sheet = read_sheet(waiting_file(run), understood, written_here(given))
@@ -101,8 +103,10 @@ def record_past(actor: Actor, run: PastImport, *, today: date, skip_refused: boo
     _check_refused_rows(plan, skip_refused=skip_refused)
     # Oldest first, so that the books tell of each day what was so on that day.
     ordered = sorted(plan.created, key=lambda past: (past.received_on, past.row))
+    into = into or usual_money_account(today)
     received = [
-        Received(past.member_id, past.received_on, past.amount_minor, past.reference, past.named) for past in ordered
+        Received(past.member_id, past.received_on, past.amount_minor, past.reference, past.named, into)
+        for past in ordered
     ]
     payment_ids = record_payments(actor, received)
     rows = [

@@ -11,6 +11,7 @@ from govern.database import fetch
 from govern.extensions import db
 from govern.finance.banking.models import BankAccount, BankImport, BankStatement
 from govern.finance.banking.rules.account_numbers import is_same_account
+from govern.finance.invoices.queries.papers import sender_on
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,6 +37,15 @@ def find_among(accounts: Iterable[BankAccount], stated: str) -> BankAccount | No
     """Return the account that a file means by an IBAN or a national number, or None unless exactly one fits."""
     fitting = [account for account in accounts if is_same_account(account.number, stated)]
     return fitting[0] if len(fitting) == 1 else None
+
+
+def list_ledger_accounts(on: date) -> list[str]:
+    """Return the ledger account of each account in use, first of the one that invoices of that day name."""
+    accounts = list(list_accounts())
+    if len(accounts) > 1:
+        iban = sender_on(on).iban
+        accounts.sort(key=lambda account: not is_same_account(iban, account.number))
+    return [account.ledger_account for account in accounts]
 
 
 def list_account_rows() -> list[AccountRow]:

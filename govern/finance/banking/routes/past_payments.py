@@ -132,7 +132,9 @@ def record_past(run: PastImport) -> Response:
 def _record(run: PastImport, form: RecordForm) -> PastPlan:
     today = today_here()
     try:
-        return actions.record_past(actor(), run, today=today, skip_refused=bool(form.skip_refused.data))
+        return actions.record_past(
+            actor(), run, today=today, into=form.account.data, skip_refused=bool(form.skip_refused.data)
+        )
     except InputError as refused:  # the page names every row below; above it the number is enough
         message = ngettext(
             "%(num)s row has an error. Correct the table, or continue without this row.",

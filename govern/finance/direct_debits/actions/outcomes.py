@@ -22,6 +22,7 @@ from govern.finance.dues.queries.returns import check_return_not_entered
 from govern.finance.invoices.actions.sending import note_sendings
 from govern.finance.invoices.rules.references import reference_of
 from govern.finance.ledger.actions.posting import post_entry, reverse_entry
+from govern.finance.ledger.queries.chart import usual_money_account
 from govern.finance.ledger.queries.entries import get_entry
 from govern.finance.ledger.rules.booking_texts import compose_text
 from govern.finance.ledger.rules.chart import BANK, BANK_CHARGES
@@ -30,7 +31,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import today_here
+from govern.services.cluster.queries import day_here, today_here
 
 
 def book_batch(actor: Actor, batch: DebitBatch, *, on: date) -> None:
@@ -48,7 +49,8 @@ def book_batch(actor: Actor, batch: DebitBatch, *, on: date) -> None:
     debits = db.session.scalars(select(Debit.id).where(Debit.batch_id == batch.id, Debit.ended_on.is_(None))).all()
     if not debits:
         raise RuleBrokenError(_("The bank refused every debit in this batch. Withdraw it."))
-    credit_debits(actor, debits, on=on)
+    # The file for the bank names the account that invoices named when it was made.
+    credit_debits(actor, debits, on=on, into=usual_money_account(day_here(batch.prepared_at)))
 
 
 def credit_debits(actor: Actor, debit_ids: Sequence[int], *, on: date, into: str = BANK) -> list[Payment]:

@@ -6,7 +6,7 @@ from wtforms import BooleanField, DateField, StringField, TextAreaField
 from wtforms.validators import InputRequired, Length
 
 from govern.finance.dues.forms.fields import LONG, until_today
-from govern.finance.ledger.forms import MoneyForm, OnceForm
+from govern.finance.ledger.forms import MoneyAccountField, MoneyForm, OnceForm
 from govern.web.forms import Required
 
 
@@ -14,6 +14,7 @@ class PaymentForm(MoneyForm):
     member = StringField(_l("From"), [InputRequired(_l("Enter the member's name or code."))])
     amount = StringField(_l("Amount"), [Required()])
     received_on = DateField(_l("Received on"), [Required(), until_today])
+    account = MoneyAccountField(_l("Paid into"))
     reference = StringField(_l("Reference"), [Length(max=LONG)])
 
 
@@ -38,6 +39,8 @@ class MovementForm(UndoForm):
 
 class RefundForm(MovementForm, MoneyForm):
     """Credit that was paid back."""
+
+    account = MoneyAccountField(_l("Paid from"))
 
 
 class RecoveryForm(OnceForm):

@@ -73,6 +73,7 @@ def new_payment() -> Response:
                 received_on=date_value(form.received_on),
                 amount_minor=minor_typed(text_value(form.amount), get_cluster().currency),
                 reference=text_value(form.reference),
+                into=text_value(form.account),
                 key=form.key("payment", actor().user_id),
                 ask_if_known=not form.another.data,
                 named=text_value(form.member),
@@ -146,7 +147,7 @@ def refund(member: Member) -> Response:
 
     def act() -> None:
         with form.asking_if_another():
-            _record(movements.refund, member, form, ask_if_known=not form.another.data)
+            _record(movements.refund, member, form, out_of=text_value(form.account), ask_if_known=not form.another.data)
 
     if submitted(form, act, _("Saved.")):
         return _to_statement(member.id)
@@ -178,7 +179,7 @@ def withheld(member: Member) -> Response:
 
 
 def _record(
-    action: Callable[..., AccountMovement], member: Member, form: MovementForm, **options: bool
+    action: Callable[..., AccountMovement], member: Member, form: MovementForm, **options: str | bool
 ) -> AccountMovement:
     minor = minor_typed(text_value(form.amount), get_cluster().currency)
     key = form.key(action.__name__, actor().user_id, member.id)

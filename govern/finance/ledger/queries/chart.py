@@ -1,14 +1,16 @@
 """Read the chart of accounts and the funds."""
 
 from collections.abc import Sequence
+from datetime import date
 from typing import Any
 
 from sqlalchemy import Row, case, literal, select, union_all
 
 from govern.database import Folded, fetch
 from govern.extensions import db
+from govern.finance.ledger import signals
 from govern.finance.ledger.models import Account, Fund, Leg
-from govern.finance.ledger.rules.chart import DUES_FUND, KEPT_BY_DUES
+from govern.finance.ledger.rules.chart import BANK, DUES_FUND, KEPT_BY_DUES
 
 
 def get_account(code: str) -> Account:
@@ -19,6 +21,18 @@ def list_accounts(*, usable: bool = False) -> Sequence[Account]:
     """Return the chart by code; with ``usable`` only the accounts that are not closed."""
     statement = select(Account).order_by(Account.code)
     return db.session.scalars(statement.where(Account.closed_on.is_(None)) if usable else statement).all()
+
+
+def list_money_accounts() -> Sequence[Account]:
+    """Return the open accounts of banks, cash boxes and payment providers, by code."""
+    statement = select(Account).where(Account.cash, Account.closed_on.is_(None))
+    return db.session.scalars(statement.order_by(Account.code)).all()
+
+
+def usual_money_account(on: date) -> str:
+    """Return the code of the account that members were asked to pay into on a day."""
+    codes = signals.bank_accounts.get()(on)
+    return codes[0] if codes else BANK
 
 
 def list_funds(*, usable: bool = False) -> Sequence[Fund]:
