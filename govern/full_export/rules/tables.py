@@ -66,8 +66,8 @@ AREAS = (
     Area(
         "books",
         may_read_books,
-        """account fund entry leg voucher "
-        "entry_correction closing promise payment budget budget_limit budget_order budget_booking
+        """account fund entry leg voucher entry_correction closing promise payment
+        budget budget_limit budget_order budget_booking
         held_notice use_statement use_statement_booking""",
     ),
     Area(
