@@ -25,7 +25,7 @@ STEPS = {
     "insights": "ask assign count talked",
     "interests": "confirmation end yearly",
     "invoices": "billing order",
-    "ledger": """ask_reopen_create close_account close_fund delete_fund delete_promise deliver edit_account
+    "ledger": """scan ask_reopen_create close_account close_fund delete_fund delete_promise deliver edit_account
         edit_fund edit_promise refuse_reopening reopen reverse undo_delivery""",
     "meeting_decisions": "confirm",
     "meetings": """add_alternate answer_correction answer_from_floor approve cancel circulate close_ballot delete

@@ -9,7 +9,7 @@ from typing import Any
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
-from flask_wtf.file import FileField
+from flask_wtf.file import FileField, FileRequired
 from wtforms import (
     BooleanField,
     DateField,
@@ -267,3 +267,7 @@ class CloseForm(FlaskForm):
         if mark != digest([day]) and mark != self.seen.data:
             self.seen.data = mark
             raise InputError(_("Some checks failed. Review them, or close anyway."))
+
+
+class ScanForm(FlaskForm):
+    file = FileField(_l("Document file"), [FileRequired(_l("Choose a file."))])

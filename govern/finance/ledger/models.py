@@ -24,6 +24,17 @@ class Voucher(Model):
 
 
 @certified()
+class Scan(Model):
+    """A file added to a posted entry. The newest takes the place of earlier ones, and of the voucher's."""
+
+    __tablename__ = "entry_scan"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    entry_id: Mapped[int] = mapped_column(ForeignKey("entry.id"), index=True)
+    file_id: Mapped[int] = mapped_column(ForeignKey("stored_file.id"))
+
+
+@certified()
 class Closing(Model):
     """A period whose books are closed, until two persons reopen it. ``digest``: of its balances when it was closed.
 

@@ -11,7 +11,8 @@ from govern.finance.dues.rules.access import may_read_ledger
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.numbers import NOT_UNDONE
 from govern.finance.invoices.rules.claims import OPENING
-from govern.finance.ledger.models import Entry, Voucher
+from govern.finance.ledger.models import Entry
+from govern.finance.ledger.queries.scans import scan_id_of_entry
 from govern.full_export.queries.lists import in_both_formats
 from govern.full_export.queries.stored_tables import sheet_of
 from govern.full_export.rules.access import Scope
@@ -112,8 +113,7 @@ def list_invoices(scope: Scope) -> Iterator[Download]:
 def list_vouchers(year: int) -> Iterator[Download]:
     statement = (
         select(Entry.id, Entry.text)
-        .join(Voucher, Voucher.entry_id == Entry.id)
-        .where(Voucher.file_id.is_not(None), extract("year", Entry.booked_on) == year)
+        .where(scan_id_of_entry().is_not(None), extract("year", Entry.booked_on) == year)
         .order_by(Entry.id)
     )
     for entry in db.session.execute(statement):

@@ -21,6 +21,7 @@ TABLE = {
     "ledger.delete_promise": ("may_manage_books", KEEPERS, {"promise_id": 1}),
     "ledger.closings": ("may_read_books", READERS),
     "ledger.export": ("may_read_books", READERS, {"report_id": "trial"}),
+    "ledger.scan": ("may_manage_books", KEEPERS),
     "ledger.document": ("may_read_books", READERS, {"entry_id": "@vouched_entry"}),
     "ledger.new_entry": ("may_manage_books", KEEPERS),
     "ledger.create_entry": ("may_manage_books", KEEPERS),

@@ -7,6 +7,7 @@ from sqlalchemy import FromClause, select
 from govern.finance.ledger import signals
 from govern.finance.ledger.models import Account, Entry, Leg, Voucher
 from govern.finance.ledger.queries.balances import posted
+from govern.finance.ledger.queries.scans import scan_id_of_entry
 from govern.finance.ledger.rules.chart import AccountKind
 
 COSTS: FromClause = (
@@ -23,7 +24,7 @@ COSTS: FromClause = (
         Entry.text_wording,
         Entry.reverses_id,
         Voucher.document,
-        Voucher.file_id,
+        scan_id_of_entry().label("file_id"),
     )
     .join(Entry, posted())
     .join(Account, (Account.code == Leg.account_code) & (Account.kind == AccountKind.EXPENSE))

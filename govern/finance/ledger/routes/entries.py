@@ -9,13 +9,15 @@ from werkzeug.wrappers import Response
 from govern.database import start_writing
 from govern.finance.ledger import signals
 from govern.finance.ledger.actions.manual_entries import book_by_hand, book_opening, reverse_by_hand
-from govern.finance.ledger.forms import EntryForm, ReasonForm
+from govern.finance.ledger.actions.scans import attach_scan
+from govern.finance.ledger.forms import EntryForm, ReasonForm, ScanForm
 from govern.finance.ledger.models import Entry
 from govern.finance.ledger.queries import reports
 from govern.finance.ledger.queries.chart import list_accounts, list_funds
 from govern.finance.ledger.queries.costs import offer_uses
 from govern.finance.ledger.queries.entries import find_moved, find_reversal, find_voucher, get_entry
 from govern.finance.ledger.queries.periods import closed_through
+from govern.finance.ledger.queries.scans import find_scan_id
 from govern.finance.ledger.routes.blueprint import bp
 from govern.finance.ledger.rules.access import may_manage_books, may_read_books
 from govern.finance.ledger.rules.chart import KEPT_BY_DUES, AccountKind
@@ -23,11 +25,12 @@ from govern.finance.ledger.rules.entries import source_of
 from govern.kernel import messages
 from govern.kernel.errors import NotFoundError
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
+from govern.services.files.actions.storage import put_file
 from govern.services.files.queries import get_file
 from govern.services.files.routes import send_file
 from govern.services.files.rules.uploads import check_upload
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, date_value, flash_message, prefilled, text_value
+from govern.web.forms import attempt, date_value, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first
 
@@ -55,6 +58,8 @@ def show(entry: Entry) -> Response:
         moved=None if is_cost else find_moved(entry),
         reversed_by=find_reversal(entry),
         voucher=find_voucher(entry),
+        has_scan=find_scan_id(entry.id) is not None,
+        is_cost=is_cost,
         proof=signals.entry_proof.get()(entry.id) or _behind(entry),
         manages=may_manage_books(actor()),
         uses=uses.links(entry.id) if uses else [],
@@ -132,10 +137,28 @@ def _book(form: EntryForm) -> Entry:
 @bp.get("/entries/<int:entry_id>/document")
 @allow(may_read_books, entry=get_entry)
 def document(entry: Entry) -> Response:
-    voucher = find_voucher(entry)
-    if voucher is None or voucher.file_id is None:
+    file_id = find_scan_id(entry.id)
+    if file_id is None:
         raise NotFoundError
-    return send_file(get_file(voucher.file_id))
+    return send_file(get_file(file_id))
+
+
+@bp.route("/entries/<int:entry_id>/scan", methods=["GET", "POST"])
+@allow(may_manage_books, entry=get_entry)
+@reads_first
+def scan(entry: Entry) -> Response:
+    """Add the scan of its document to an entry, or replace a wrong one."""
+    form = ScanForm()
+
+    def act() -> None:
+        upload = check_upload(form.file.data.filename, form.file.data.read())
+        start_writing()
+        attach_scan(actor(), entry.id, put_file(actor(), upload).id)
+
+    if submitted(form, act, _("Saved.")):
+        return redirect(url_for("ledger.show", entry_id=entry.id), code=303)
+    title = _("Replace the scan") if find_scan_id(entry.id) else _("Add a scan")
+    return page("ledger/scan.html", form=form, entry=entry, title=title)
 
 
 @bp.route("/entries/<int:entry_id>/reverse", methods=["GET", "POST"])

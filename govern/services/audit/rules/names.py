@@ -168,6 +168,7 @@ ACTIONS = {
     "elected.declined": _("Elected candidate declined the seat"),
     "elected.seated": _("Elected candidate took the seat"),
     "entry.posted": _("Entry booked"),
+    "entry.scan_added": _("Scan added to an entry"),
     "evidence.accepted": _("Evidence accepted"),
     "evidence.returned": _("Evidence returned"),
     "fund.deleted": _("Fund deleted"),
