@@ -102,3 +102,11 @@ def minor_typed(text: str, currency: str) -> int:
     if found is None:
         raise InputError(_("Enter the amount."))
     return found
+
+
+def balance_typed(text: str, currency: str) -> int:
+    """A balance in minor units. That of an overdrawn account begins with a minus."""
+    text = text.strip()
+    if text.startswith(("-", "\N{MINUS SIGN}")):
+        return -minor_typed(text[1:], currency)
+    return minor_typed(text, currency)

@@ -7,7 +7,7 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
 from flask_wtf.file import FileField, FileRequired, MultipleFileField
-from wtforms import BooleanField, IntegerField, RadioField, SelectField, StringField, TextAreaField
+from wtforms import BooleanField, DateField, IntegerField, RadioField, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length
 
@@ -99,6 +99,17 @@ class NameForm(EditForm):
 class AccountForm(FlaskForm):
     name = StringField(_l("Name"), [InputRequired(_l("Enter a name, such as Main account.")), Length(max=LONG)])
     number = StringField(_l("IBAN or number"), [Required(), Length(max=60)])
+    ledger_account = SelectField(_l("Account in the books"), default="")
+
+    def offer(self, free_accounts: Iterable[Any]) -> "AccountForm":
+        choices = [SelectChoice(account.code, f"{account.code} {account.name}") for account in free_accounts]
+        self.ledger_account.choices = [SelectChoice("", _("The next free account")), *choices]
+        return self
+
+
+class SplitForm(FlaskForm):
+    on = DateField(_l("Day"), [Required()])
+    balance = StringField(_l("Balance"), [Required(), Length(max=40)])
 
 
 class LineForm(FlaskForm):

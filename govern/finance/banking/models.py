@@ -15,7 +15,10 @@ from govern.services.audit.models import certified
 
 @certified()
 class BankAccount(Model):
-    """An account of the cluster at a bank. ``number``: its IBAN, or what the bank calls it, without blanks."""
+    """An account of the cluster at a bank. ``number``: its IBAN, or what the bank calls it, without blanks.
+
+    One that was split off books its lines up to ``shared_until`` on ``shared_account``, whenever they are booked.
+    """
 
     __tablename__ = "bank_account"
 
@@ -25,6 +28,14 @@ class BankAccount(Model):
     currency: Mapped[str]
     ledger_account: Mapped[str] = mapped_column(ForeignKey("account.code"))
     closed_on: Mapped[date | None]
+    shared_account: Mapped[str | None]
+    shared_until: Mapped[date | None]
+
+    def ledger_account_on(self, day: date) -> str:
+        """Return the ledger account of its lines of a day."""
+        if self.shared_account and self.shared_until and day <= self.shared_until:
+            return self.shared_account
+        return self.ledger_account
 
 
 @certified()
@@ -142,6 +153,21 @@ class Clearing(Model):
     entry_id: Mapped[int] = mapped_column(ForeignKey("entry.id"), index=True)
     account_code: Mapped[str] = mapped_column(ForeignKey("account.code"))
     amount_minor: Mapped[int] = mapped_column(BigInteger)
+
+
+@certified()
+class EarlierBooks(Model):
+    """How far the books reached under a version that stored no clearings. Books begun since have no such row.
+
+    ``is_linked``: the upgrade has derived their clearings and corrections.
+    """
+
+    __tablename__ = "earlier_books"
+
+    last_entry_id: Mapped[int] = mapped_column(primary_key=True, autoincrement=False)
+    last_booked_at: Mapped[datetime | None] = mapped_column(Instant)
+    closed_through: Mapped[date | None]
+    is_linked: Mapped[bool]
 
 
 class AccountMemory(Model):

@@ -80,7 +80,9 @@ AREAS = (
         exclusion_proposal earlier_billing""",
     ),
     Area(
-        "bank", may_manage_bank, "bank_account bank_import bank_statement bank_movement bank_line line_booking clearing"
+        "bank",
+        may_manage_bank,
+        "bank_account bank_import bank_statement bank_movement bank_line line_booking clearing earlier_books",
     ),
 )
 CASE_TABLES = ("conduct_case", "conduct_clause", "conduct_entry", "conduct_ruling", "conduct_sitter", "conduct_file")

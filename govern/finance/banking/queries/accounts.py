@@ -5,13 +5,16 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
-from sqlalchemy import and_, select
+from sqlalchemy import and_, func, select
 
 from govern.database import fetch
 from govern.extensions import db
-from govern.finance.banking.models import BankAccount, BankImport, BankStatement
+from govern.finance.banking.models import BankAccount, BankImport, BankLine, BankMovement, BankStatement, LineBooking
 from govern.finance.banking.rules.account_numbers import is_same_account
 from govern.finance.invoices.queries.papers import sender_on
+from govern.finance.ledger.models import Account
+from govern.finance.ledger.queries.chart import list_money_accounts
+from govern.finance.ledger.rules.chart import CASH
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,6 +49,18 @@ def list_ledger_accounts(on: date) -> list[str]:
         iban = sender_on(on).iban
         accounts.sort(key=lambda account: not is_same_account(iban, account.number))
     return [account.ledger_account for account in accounts]
+
+
+def list_free_ledger_accounts() -> list[Account]:
+    """Return the accounts for money that the cluster has added to the chart, and that no bank account books on."""
+    taken = CASH.union(db.session.scalars(select(BankAccount.ledger_account)))
+    return [account for account in list_money_accounts() if account.code not in taken]
+
+
+def last_booked_day(account: BankAccount) -> date | None:
+    """Return the day of the account's latest line that is booked."""
+    days = select(func.max(BankMovement.booked_on)).join(BankLine).join(LineBooking)
+    return db.session.scalar(days.where(BankMovement.account_id == account.id, LineBooking.undone_at.is_(None)))
 
 
 def list_account_rows() -> list[AccountRow]:

@@ -34,7 +34,7 @@ class LineRow(NamedTuple):
     @property
     def ledger_account(self) -> str:
         """The account of the chart on which this line is booked."""
-        return self.account.ledger_account
+        return self.account.ledger_account_on(self.movement.booked_on)
 
 
 def is_open() -> ColumnElement[bool]:

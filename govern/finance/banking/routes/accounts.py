@@ -9,9 +9,14 @@ from govern.bankfiles.archive import pack
 from govern.finance.banking.actions import accounts
 from govern.finance.banking.actions.accounts import add_account
 from govern.finance.banking.actions.imports import upload_statement
-from govern.finance.banking.forms import AccountForm, NameForm, StatementForm
+from govern.finance.banking.forms import AccountForm, NameForm, SplitForm, StatementForm
 from govern.finance.banking.models import BankAccount, BankImport
-from govern.finance.banking.queries.accounts import get_account, list_account_rows, list_accounts
+from govern.finance.banking.queries.accounts import (
+    get_account,
+    list_account_rows,
+    list_accounts,
+    list_free_ledger_accounts,
+)
 from govern.finance.banking.queries.agreement import find_agreement
 from govern.finance.banking.queries.imports import list_imports
 from govern.finance.banking.queries.lines import count_open
@@ -19,11 +24,14 @@ from govern.finance.banking.routes.blueprint import bp
 from govern.finance.banking.routes.imports import redirect_to_import
 from govern.finance.banking.rules.access import may_manage_bank, may_read_bank
 from govern.finance.invoices.queries.papers import sender_on
+from govern.finance.ledger.rules.access import may_manage_books
+from govern.kernel.currency import major_text
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.deletions.queries import Deletion
 from govern.services.deletions.routes import deletion_page
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, attempt, editing, submitted, text_value
+from govern.web.amounts import balance_typed
+from govern.web.forms import PlainForm, attempt, date_value, editing, prefilled, submitted, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first
 
@@ -79,16 +87,39 @@ def _upload(form: StatementForm) -> BankImport:
 @bp.route("/accounts/new", methods=["GET", "POST"])
 @allow(may_manage_bank)
 def new_account() -> Response:
-    form = AccountForm()
+    form = AccountForm().offer(list_free_ledger_accounts())
 
     def act() -> None:
         add_account(
-            actor(), name=text_value(form.name), number=text_value(form.number), currency=get_cluster().currency
+            actor(),
+            name=text_value(form.name),
+            number=text_value(form.number),
+            currency=get_cluster().currency,
+            ledger_account=text_value(form.ledger_account),
         )
 
     if submitted(form, act, _("Bank account added")):
         return redirect(url_for("banking.index"), code=303)
     return page("banking/new_account.html", form=form)
+
+
+@bp.route("/accounts/<int:account_id>/split", methods=["GET", "POST"])
+@allow(may_manage_books, account=get_account)
+def split_account(account: BankAccount) -> Response:
+    """Give an account a ledger account of its own. The form proposes the last balance that the bank named."""
+    stated = {}
+    for row in list_account_rows():
+        if row.account == account and row.balance_minor is not None:
+            stated = {"on": row.balance_on, "balance": major_text(row.balance_minor, account.currency)}
+    form = prefilled(SplitForm, **stated)
+
+    def act() -> None:
+        minor = balance_typed(text_value(form.balance), account.currency)
+        accounts.split_account(actor(), account, on=date_value(form.on), balance_minor=minor)
+
+    if submitted(form, act, _("Saved.")):
+        return redirect(url_for("banking.index"), code=303)
+    return page("banking/split_account.html", form=form, account=account)
 
 
 @bp.route("/accounts/<int:account_id>/close", methods=["GET", "POST"])

@@ -1,19 +1,23 @@
 """Add, rename and close accounts and funds. Neither is ever removed, because entries refer to them."""
 
 from datetime import date
+from itertools import count
 
 from sqlalchemy import ColumnElement, insert, select, true
 
 from govern.extensions import db
+from govern.finance.ledger import signals
 from govern.finance.ledger.models import Account, Entry, Fund, Leg
 from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.queries.periods import closed_through
 from govern.finance.ledger.queries.promises import list_promises
 from govern.finance.ledger.queries.reports import cash_by_fund
 from govern.finance.ledger.rules.chart import (
+    BANK,
     CASH,
     CHART,
     DUES_FUND,
+    LONGEST_NAME,
     RESULT,
     AccountKind,
     FundKind,
@@ -45,6 +49,20 @@ def add_account(actor: Actor, *, code: str, name: str, kind: AccountKind, cash: 
     return account
 
 
+def add_money_account(actor: Actor, name: str) -> Account:
+    """Add an account for a bank or a payment provider, with the first free code after that of the first bank."""
+    taken = set(db.session.scalars(select(Account.code)))
+    code = next(str(number) for number in count(int(BANK)) if str(number) not in taken)
+    return add_account(actor, code=code, name=name[:LONGEST_NAME], kind=AccountKind.ASSET, cash=True)
+
+
+def reopen_account(actor: Actor, account: Account) -> None:
+    if account.closed_on is not None:
+        account.closed_on = None
+        db.session.flush()
+        record(actor, "account.opened", "account", account.code)
+
+
 def rename_account(actor: Actor, account: Account, *, name: str) -> None:
     """Rename an account. The database refuses that once the account was booked on in a closed period."""
     before = {"name": account.name}
@@ -60,6 +78,8 @@ def close_account(actor: Actor, account: Account, *, on: date) -> None:
     # These are the standard accounts that every cluster has.
     if account.code in {code for code, _name, _kind in CHART}:
         raise RuleBrokenError(_("This account is required and cannot be closed."))
+    if account.code in signals.bank_accounts.get()(on):
+        raise RuleBrokenError(_("A bank account is booked to this account. Close that first, under Bank."))
     # Income and expense begin every year with 0, so their balance does not have to be booked away.
     if account.kind not in RESULT:
         _check_empty(balance_of(account.code))

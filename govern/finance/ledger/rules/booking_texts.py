@@ -58,6 +58,7 @@ PHRASES = {
     "bank_charges": Phrase("Bank charges", _("Bank charges")),
     "bank_charges_for": Phrase("Bank charges: {text}", _("Bank charges: %(text)s")),
     "opening_balances": Phrase("Opening balances", _("Opening balances")),
+    "split": Phrase("Balance of {text} moved to its own account", _("Balance of %(text)s moved to its own account")),
     "reversal": Phrase("Reversal of entry {number}: {why}", _("Reversal of entry %(number)s: %(why)s")),
     "taken_back": Phrase("Taken back: {text}", _("Taken back: %(text)s")),
     # Where an entry comes from.

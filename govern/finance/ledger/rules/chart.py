@@ -26,6 +26,7 @@ class FundKind(StrEnum):
 DUES_FUND = "dues"
 """The fund everything belongs to that names no other; every installation has it."""
 BANK = "1000"
+CASH_IN_HAND = "1010"
 RECEIVABLES = "1100"
 TAX_WITHHELD = "1101"
 BETWEEN_FUNDS = "1900"
@@ -42,7 +43,7 @@ WRITTEN_OFF = "6801"
 CHARGES_PASSED_ON = "4800"
 CHART = (
     (BANK, _("Bank"), AccountKind.ASSET),
-    ("1010", _("Cash in hand"), AccountKind.ASSET),
+    (CASH_IN_HAND, _("Cash in hand"), AccountKind.ASSET),
     (RECEIVABLES, _("Receivables from members"), AccountKind.ASSET),
     (TAX_WITHHELD, _("Tax withheld by members"), AccountKind.ASSET),
     ("1200", _("Other receivables"), AccountKind.ASSET),
@@ -72,7 +73,7 @@ CHART = (
 
 Receivables and prepayments are kept per member.
 """
-CASH = frozenset({BANK, "1010"})
+CASH = frozenset({BANK, CASH_IN_HAND})
 KEPT_BY_DUES = frozenset({RECEIVABLES, PREPAYMENTS, LATER_DUES})
 """Accounts whose balance is what invoices and payments say; nobody books on them by hand."""
 RESULT = (AccountKind.INCOME, AccountKind.EXPENSE)
