@@ -11,7 +11,8 @@ from govern.bankfiles.balances import chains
 from govern.bankfiles.model import Example, Question
 from govern.bankfiles.rows import Row, Way
 from govern.bankfiles.sheet import Sheet
-from govern.bankfiles.text import find_iban
+from govern.bankfiles.table import OWN_ACCOUNTS
+from govern.bankfiles.text import find_iban, is_iban
 from govern.kernel.messages import gettext as _
 from govern.tables.headings import UndecidedError, key_of
 
@@ -22,6 +23,8 @@ NO_MARK = "plain"
 MOST_WAYS_TRIED = 6
 """The balances are tried with every direction of every way, which doubles the work with each."""
 MOST_QUESTIONS = 12
+UNSIGNED = Way("", 1, is_proved=True)
+"""The way of amounts without a sign, in a table where others have a minus."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,15 +53,20 @@ def decide_directions(sheet: Sheet, rows: Sequence[Row], given: Mapping[str, Any
         if row.minor:
             rows_by_way[row.way].append(row)
     by_balance = _prove_by_balances(rows, list(rows_by_way))
-    asks_about_signs = ANSWERS in given and _may_be_of_card(sheet, rows)
+    asks_about_signs = ANSWERS in given and _may_be_of_card(sheet, rows, given.get(OWN_ACCOUNTS, ()))
     of_way = {}
     questions = []
     proved = []
     for way, its_rows in rows_by_way.items():
         proof = _proof_of(way, by_balance.get(way, 0))
+        habit = _recall_habit(sheet, way, its_rows, given)
+        if habit > 0 and way not in by_balance:
+            proof = habit
         question = _ask(sheet, way, its_rows, given, proof)
+        if habit < 0 and not question.answer:
+            question = replace(question, answer=habit)
         # Amounts without a sign that lower the balance are money out on a card too.
-        is_doubted = asks_about_signs and (way.is_proved or proof > 0)
+        is_doubted = asks_about_signs and not habit and (way.is_proved or proof > 0)
         if proof and not is_doubted:
             proved.append(replace(question, guess=proof, answer=question.answer or proof, is_proved=True))
         else:
@@ -74,11 +82,29 @@ def decide_directions(sheet: Sheet, rows: Sequence[Row], given: Mapping[str, Any
     return Directions(of_way=of_way, questions=tuple(questions), proved=tuple(proved), balance_sign=balance_sign)
 
 
-def _may_be_of_card(sheet: Sheet, rows: Sequence[Row]) -> bool:
+def _recall_habit(sheet: Sheet, way: Way, rows: Sequence[Row], given: Mapping[str, Any]) -> int:
+    """Return what an amount without a sign was in earlier files that had minuses too, or 0.
+
+    A short file may have no minus at all, and then proves nothing by itself.
+    """
+    if sheet.mark >= 0 or way.guess < 0:
+        return 0
+    if way != UNSIGNED and any(figure.sign for figure in sheet.figures("amount")):
+        return 0
+    return int(given.get(ANSWERS, {}).get(_key_of_habit(sheet, rows), 0))
+
+
+def _key_of_habit(sheet: Sheet, rows: Sequence[Row]) -> str:
+    return _key_of(sheet, UNSIGNED, rows) + "s"
+
+
+def _may_be_of_card(sheet: Sheet, rows: Sequence[Row], accounts: Sequence[str]) -> bool:
     """Return whether a table may be a credit card's, where purchases have no sign and repayments have a minus.
 
     Its balance counts the debt, so that adds up too. An IBAN tells a bank account from it, and so do mostly minuses.
     """
+    if accounts and all(map(is_iban, accounts)):
+        return False
     ways = [row.way for row in rows if row.minor]
     if sheet.mark >= 0 or any(letter.isalpha() for way in ways for letter in way.label):
         return False
@@ -135,7 +161,11 @@ def _ask(sheet: Sheet, way: Way, rows: Sequence[Row], given: Mapping[str, Any], 
     """Return the question about a way, with three of its rows, and with the answer if the map has one."""
     # An answer that was given for want of proof must not overrule a later file that has one.
     key = _key_of(sheet, way, rows) + {1: "i", -1: "o", 0: ""}[proof]
-    answer = given.get(ANSWERS, {}).get(key, 0)
+    answers = given.get(ANSWERS, {})
+    answer = answers.get(key, 0)
+    if not proof and not answer and len(sheet.rows) == 1:
+        # But one that was given beside a balance holds for a single line, whose balance proves nothing.
+        answer = answers.get(key + "i", 0)
     for setting, direction in (("money_in", 1), ("money_out", -1)):
         labels = [label.strip().casefold() for label in str(given.get(setting, "")).split(",")]
         if (way.label or NO_MARK).casefold() in labels:
@@ -143,7 +173,16 @@ def _ask(sheet: Sheet, way: Way, rows: Sequence[Row], given: Mapping[str, Any], 
     # The first, the middle and the last row differ more than the first three would.
     places = sorted({0, len(rows) // 2, len(rows) - 1})
     examples = tuple(_example_of(sheet, rows[place]) for place in places)
-    return Question(key=key, label=way.label, count=len(rows), examples=examples, guess=way.guess, answer=answer)
+    habit_key = _key_of_habit(sheet, rows) if way == UNSIGNED else ""
+    return Question(
+        key=key,
+        habit_key=habit_key,
+        label=way.label,
+        count=len(rows),
+        examples=examples,
+        guess=way.guess,
+        answer=answer,
+    )
 
 
 def _key_of(sheet: Sheet, way: Way, rows: Sequence[Row]) -> str:

@@ -148,6 +148,8 @@ class Question:
     answer: int
     is_proved: bool = False
     """The file proves ``guess``, and the question only lets a person overrule it."""
+    habit_key: str = ""
+    """Where to keep the answer for later files in which no amount has a sign."""
 
     @property
     def is_said_by_person(self) -> bool:
@@ -187,6 +189,8 @@ class Draft:
     number: str = ""
     closed_on: Day | None = None
     chainable: bool = True
+    listed_until: Day | None = None
+    """The end of the period whose entries were asked for, where the file states it apart from its balance."""
 
     def warn(self, text: str) -> None:
         """Note something doubtful, once."""

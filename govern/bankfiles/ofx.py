@@ -4,6 +4,7 @@ The direction of an amount is its sign. OFX has a closing balance (LEDGERBAL) an
 """
 
 import re
+from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import date
 from html import escape, unescape
@@ -174,6 +175,28 @@ def _store_in_statement(draft: Draft, inside: str, name: str, value: str, line: 
         draft.closing = _amount(value, draft.currency, place)
     elif inside == "LEDGERBAL" and name == "DTASOF" and not value.startswith("0000"):
         draft.closed_on = _day(value, place)
+    elif name == "DTEND":
+        # The entries can be trusted without it.
+        with suppress(InputError):
+            draft.listed_until = _day(value, place)
+
+
+def _limit_to_period(draft: Draft) -> None:
+    """End a statement on the earlier of DTEND and DTASOF: banks put the day of the download in either."""
+    if draft.closed_on is None or draft.listed_until is None:
+        return
+    last_day = max([draft.listed_until, *(entry.date for entry in draft.entries)])
+    # A balance dated the next morning is still that of the last day.
+    if (draft.closed_on - last_day).days > 1:
+        draft.warn(
+            _(
+                "The transactions end on %(last)s, but the balance is dated %(day)s. "
+                "It may include later transactions.",
+                last=last_day,
+                day=draft.closed_on,
+            )
+        )
+    draft.closed_on = min(draft.closed_on, last_day)
 
 
 def _amount(value: str, currency: str | None, where: str) -> int:
@@ -296,6 +319,7 @@ def _result(progress: _Progress) -> BankFile:
     for correction in progress.corrections:
         _correct(correction)
     for draft in progress.drafts:
+        _limit_to_period(draft)
         if draft.currency is None:
             draft.warn(
                 _("The statement does not give a currency (CURDEF); its amounts are read with two decimal places.")

@@ -13,6 +13,8 @@ from govern.tables.days import day_in, day_parts
 from govern.tables.headings import SETTINGS, key_of, said_columns
 from govern.tables.sheet import find_table, written_in
 
+OWN_ACCOUNTS = "own_accounts"
+"""The setting of a map that lists the accounts which the file can be of. Whoever knows them passes it."""
 Row = tuple[int, list[str]]
 _LOOKS: Mapping[str, Callable[[str], object]] = {
     "date": lambda cell: re.fullmatch(r"\S{6,10}", cell) and day_parts(cell),
@@ -62,6 +64,8 @@ def read_table(content: bytes, given: Mapping[str, Any]) -> Table:
     guessed = meanings(headings)
     if not mapped:
         guessed |= _guess_by_cells(headings, guessed, [cells for _number, cells in rows], before)
+        if OWN_ACCOUNTS in given:
+            guessed |= _find_payers_accounts(guessed, rows, given[OWN_ACCOUNTS])
     fields = dict(mapped)
     for place, name in guessed.items():
         if place not in mapped and name not in mapped.values():
@@ -153,3 +157,21 @@ def _is_of_the_other_side(found: Mapping[int, str], below: Sequence[list[str]], 
         return True
     values = [cells[place] for cells in below]
     return len(values) == 1 or len(set(values)) > 1
+
+
+def _find_payers_accounts(found: Mapping[int, str], rows: Sequence[Row], own: Sequence[str]) -> dict[int, str]:
+    """Return the column that seemed to hold our account, if it follows the date and most IBANs in it are not ours.
+
+    A single unknown IBAN in every row stays what it seemed: the file may be of an account that was not added yet.
+    """
+    places = {name: place for place, name in found.items()}
+    date_place = places.get("date", 0)
+    if "account" not in places or "counter_account" in places or places["account"] < date_place:
+        return {}
+    values = {cells[places["account"]].replace(" ", "") for _number, cells in rows if day_in(cells[date_place])}
+    if not any(values) or not all(is_iban(value) for value in values if value):
+        return {}
+    ours = values.intersection(own)
+    if len(values - ours) <= max(1, 2 * len(ours)):
+        return {}
+    return {places["account"]: "counter_account"}

@@ -15,6 +15,7 @@ Words = Mapping[str, Collection[str]]
 Understood = Callable[[Sequence[str]], int]
 """How many headings of a row are understood."""
 SETTINGS = (
+    "own_accounts",
     "date_order",
     "decimal",
     "delimiter",

@@ -5,6 +5,7 @@ from datetime import UTC, datetime
 import pytest
 from sqlalchemy import select
 
+from govern.bankfiles.csvfile import read_csv
 from govern.extensions import db
 from govern.finance.banking.actions.accounts import add_account
 from govern.finance.banking.actions.imports import answer_directions, confirm_import, undo_import, upload_statement
@@ -14,7 +15,7 @@ from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import RuleBrokenError
 from tests.support import factories
-from tests.support.banking import bring_in
+from tests.support.banking import IBAN, bring_in
 
 HEAD = "Date;Description;Amount;Qq\n"
 SEPTEMBER = (HEAD + "14.09.2026;Dues Cinar;15.000,00;A\n16.09.2026;Refund Cinar;350,00;B\n").encode()
@@ -109,3 +110,29 @@ def test_an_answer_for_want_of_proof_does_not_overrule_a_later_balance():
     bring_in_saying((head + "2026-09-01,Dues,500.00,500.00").encode(), **{"": 1})
     bring_in((head + "2026-10-01,Rent,50.00,450.00\n2026-10-02,Paper,10.00,440.00").encode())
     assert stored() == [500_00, -50_00, -10_00]
+
+
+SIGNED = b"Date,Description,Amount,Balance\n2026-09-01,Dues,50.00,150.00\n2026-09-02,Rent,-20.00,130.00"
+ONE_LINE = b"Date,Description,Amount,Balance\n2026-10-01,Dues,7.00,137.00"
+
+
+def test_signs_and_balances_need_no_question_for_an_account_with_an_iban_nor_does_its_next_single_line():
+    given = {"account_id": add_account(SYSTEM, name="Giro", number=IBAN, currency="EUR").id}
+    assert preview_of(ONE_LINE, given).open_questions
+    for content in (SIGNED, ONE_LINE):
+        confirm_import(SYSTEM, upload_statement(SYSTEM, file_name="bank.csv", content=content, given=given))
+    assert stored() == [50_00, -20_00, 7_00]
+
+
+@pytest.mark.parametrize("direction", [1, -1])
+def test_an_answer_about_signs_holds_for_a_file_of_one_line(direction):
+    assert preview_of(SIGNED, {}).open_questions
+    bring_in_saying(SIGNED, **{"": direction, "-": -direction})
+    bring_in(ONE_LINE)
+    assert stored()[-1] == direction * 7_00
+
+
+def test_a_is_money_in_under_the_short_turkish_heading():
+    [statement] = read_csv(SEPTEMBER.replace(b"Qq", b"B/A"), {"currency": "TRY"}).statements
+    assert [entry.amount_minor for entry in statement.entries] == [15_000_00, -350_00]
+    assert statement.warnings == ()

@@ -112,6 +112,9 @@ def confirm_import(actor: Actor, run: BankImport, *, with_alike: bool = False) -
     preview = preview_for(parts, given)
     if preview.open_questions:
         raise RuleBrokenError(_("First say which transactions are money in and which are money out."))
+    habits = {question.habit_key: question.answer for question in preview.questions if question.habit_key}
+    if habits:
+        run.mapping = canonical_text(given | {ANSWERS: answers_in(given) | habits})
     wanted = {Found.NEW}
     if with_alike:
         wanted.add(Found.ALIKE)

@@ -8,10 +8,10 @@ from sqlalchemy import select
 from govern.bankfiles.archive import Part, is_archive
 from govern.bankfiles.directions import ANSWERS
 from govern.bankfiles.reading import is_table, read_each
-from govern.bankfiles.table import Table, read_table
+from govern.bankfiles.table import OWN_ACCOUNTS, Table, read_table
 from govern.database import fetch
 from govern.extensions import db
-from govern.finance.banking.models import BankImport
+from govern.finance.banking.models import BankAccount, BankImport
 from govern.finance.banking.queries.accounts import list_accounts
 from govern.finance.banking.queries.directions import recall_answers
 from govern.kernel.errors import InputError
@@ -36,18 +36,22 @@ MAPS = "bank"
 
 def table_of(content: bytes, given: Mapping[str, Any]) -> Table:
     """Return the table in a bank's file. Raise InputError when it cannot be read at all."""
-    return read_table(content, _for_reader(given))
+    return read_table(content, _for_reader(given, _list_possible_accounts(given)))
 
 
-def _for_reader(given: Mapping[str, Any]) -> dict[str, Any]:
+def _list_possible_accounts(given: Mapping[str, Any]) -> list[BankAccount]:
+    """Return the account that was chosen for a file, or else all of them."""
+    return [account for account in list_accounts() if given.get("account_id") in {None, account.id}]
+
+
+def _for_reader(given: Mapping[str, Any], accounts: Sequence[BankAccount] = ()) -> dict[str, Any]:
     columns = {name: value for name, value in given.items() if name != "account_id"}
-    return {"country": country_here()} | columns
+    return {"country": country_here()} | columns | {OWN_ACCOUNTS: [account.number for account in accounts]}
 
 
-def _currency_of(given: Mapping[str, Any]) -> str:
-    """Return the currency for a file that names none: the chosen account's, that of all accounts, or the cluster's."""
-    chosen_id = given.get("account_id")
-    currencies = {account.currency for account in list_accounts() if chosen_id in {None, account.id}}
+def _currency_of(accounts: Sequence[BankAccount]) -> str:
+    """Return the currency for a file that names none: that of all these accounts, or else the cluster's."""
+    currencies = {account.currency for account in accounts}
     if len(currencies) == 1:
         return currencies.pop()
     return get_cluster().currency
@@ -63,19 +67,21 @@ def find_saved_map(content: bytes) -> dict[str, Any]:
 def _find_fitting_map(content: bytes, maps: Mapping[str, dict[str, Any]]) -> dict[str, Any]:
     if not maps or not is_table(content):
         return {}
-    has_headings = table_of(content, {}).headings[0] != "column 1"
+    has_headings = read_table(content, _for_reader({})).headings[0] != "column 1"
 
     def try_map(given: Mapping[str, Any]) -> object:
         # A map by column numbers would fit any table that is wide enough, also that of another bank.
         if has_headings and any(isinstance(value, int) for value in given.values()):
             raise InputError(_("This table has headings. Use them to specify the columns."))
-        return table_of(content, given)
+        return read_table(content, _for_reader(given))
 
     return fitting_mapping(maps, try_map)
 
 
 def read_parts(content: bytes, given: Mapping[str, Any]) -> list[Part]:
     """Read the file, or each one in a ZIP with the saved map that fits it, and with the answers given so far."""
-    columns = _for_reader(given) | {"account_currency": _currency_of(given), ANSWERS: recall_answers(given)}
+    accounts = _list_possible_accounts(given)
+    columns = _for_reader(given, accounts)
+    columns |= {"account_currency": _currency_of(accounts), ANSWERS: recall_answers(given)}
     maps = list_mappings(MAPS) if is_archive(content) else {}
     return read_each(content, lambda part: _find_fitting_map(part, maps) | columns)

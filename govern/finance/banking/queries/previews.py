@@ -18,6 +18,7 @@ from govern.finance.banking.models import BankAccount, BankImport, BankLine, Ban
 from govern.finance.banking.queries.accounts import find_among, read_statements
 from govern.finance.banking.queries.imports import read_parts
 from govern.finance.banking.queries.misread import Misread, list_misread
+from govern.finance.banking.queries.stretches import load_stretches, stretch_of
 from govern.finance.banking.rules.identity import (
     Fingerprint,
     Found,
@@ -25,6 +26,7 @@ from govern.finance.banking.rules.identity import (
     find_turned,
     fingerprint_of,
     sort_out,
+    without_neighbours,
     words_of,
 )
 from govern.kernel.currency import Money
@@ -231,7 +233,8 @@ def _compare_with_known(
         prints = []
         for statement in statements:
             prints += [fingerprint_of(account.number, entry, format_name) for entry in statement.entries]
-        known_before = known[account.id]
+        stretch = stretch_of(statements)
+        known_before = without_neighbours(stretch, prints, known[account.id])
         # The statements of an account are compared together, because each known movement answers for one entry only.
         states = sort_out(prints, known_before)
         turned = {}
@@ -256,7 +259,7 @@ def _compare_with_known(
             warned = _warn_of_gap(account, replace(statement, warnings=tuple(warnings)), ends)
             previews.append(PreviewStatement(account=account, statement=warned, entries=tuple(entries), file=part.name))
         fresh = [fingerprint for fingerprint, state in compared if state is not Found.KNOWN]
-        known[account.id] = known_before + fresh
+        known[account.id] += [replace(fingerprint, came_with=stretch) for fingerprint in fresh]
     for account, statement in pairs:
         ends.add(StatementEnd(account.id, statement.last_day, statement.closing_minor))
     return previews
@@ -361,7 +364,9 @@ def _load_known(entries: Sequence[Entry]) -> dict[int, list[Fingerprint]]:
         .order_by(BankMovement.id)
     )
     country = country_here()
-    for movement, group in groupby(db.session.execute(statement), key=itemgetter(0)):
+    rows = db.session.execute(statement).all()
+    stretches = load_stretches({row.BankMovement.import_id for row in rows})
+    for movement, group in groupby(rows, key=itemgetter(0)):
         lines = list(group)
         texts = []
         for line in lines:
@@ -375,6 +380,7 @@ def _load_known(entries: Sequence[Entry]) -> dict[int, list[Fingerprint]]:
             format=lines[0].format,
             accounts=frozenset(line.counter_account for line in lines if line.counter_account),
             words=words_of(texts),
+            came_with=stretches.get((movement.import_id, movement.account_id)),
         )
         known[movement.account_id].append(fingerprint)
     return known

@@ -42,6 +42,22 @@ class Keys:
 
 
 @dataclass(frozen=True, slots=True)
+class Stretch:
+    """The days and balances between which a file takes one account."""
+
+    first_day: date
+    opening_minor: int
+    last_day: date
+    closing_minor: int
+
+    def leads_to(self, later: "Stretch") -> bool:
+        """Return whether ``later`` begins on the day and with the balance at which this one ends."""
+        if self.opening_minor == later.opening_minor or self.closing_minor == later.closing_minor:
+            return False
+        return self.last_day == later.first_day and self.closing_minor == later.opening_minor
+
+
+@dataclass(frozen=True, slots=True)
 class Fingerprint:
     """What a movement is recognised by: ``accounts`` of the other side, ``words`` of its names and texts."""
 
@@ -51,6 +67,7 @@ class Fingerprint:
     format: str
     accounts: frozenset[str]
     words: frozenset[str]
+    came_with: Stretch | None = None
 
 
 def words_of(texts: Iterable[str]) -> frozenset[str]:
@@ -118,6 +135,41 @@ def sort_out(new: Sequence[Fingerprint], known: Sequence[Fingerprint]) -> list[F
     Each known movement answers for one new one only, so that two identical payments stay two.
     """
     return _compare(new, dict(enumerate(known)))
+
+
+def without_neighbours(
+    stretch: Stretch | None, new: Sequence[Fingerprint], known: Sequence[Fingerprint]
+) -> list[Fingerprint]:
+    """Return the known movements, less those that the balances place just before or just after a new file.
+
+    Two files can meet in the middle of a day, with the same taxi fare on either side.
+    """
+    if stretch is None:
+        return list(known)
+    beside: dict[Stretch, list[Fingerprint]] = defaultdict(list)
+    remaining = []
+    for movement in known:
+        other = movement.came_with
+        # The bank's own reference is surer than any balance.
+        if other and not movement.keys.bank and movement.day == _meeting_day(stretch, other):
+            beside[other].append(movement)
+        else:
+            remaining.append(movement)
+    for movements in beside.values():
+        compared = zip(new, sort_out(new, movements), strict=True)
+        shared_minor = sum(movement.amount_minor for movement, state in compared if state is not Found.NEW)
+        # Movements that cancel out leave the balance as it was, so they can be in both files after all.
+        if not shared_minor or not sum(movement.amount_minor for movement in movements):
+            remaining += movements
+    return remaining
+
+
+def _meeting_day(one: Stretch, other: Stretch) -> date | None:
+    if one.leads_to(other):
+        return one.last_day
+    if other.leads_to(one):
+        return other.last_day
+    return None
 
 
 def find_turned(
