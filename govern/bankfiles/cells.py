@@ -145,6 +145,12 @@ def _decimal_in(body: str) -> str:
 
 def minor_of(figure: Figure, decimal: str, currency: str | None, where: str) -> int:
     """Return the minor units of a figure without its sign. Refuse digits that are not grouped as amounts are."""
+    whole, rest = digits_of(figure, decimal, where)
+    return amount_of(f"{whole}.{rest or '0'}", currency, where)
+
+
+def digits_of(figure: Figure, decimal: str, where: str) -> tuple[str, str]:
+    """Return the digits before and after the decimal mark, or refuse as ``minor_of`` does."""
     group = "," if decimal == "." else "."
     whole, _mark, rest = figure.body.partition(decimal)
     in_threes = rf"\d{{1,3}}(\{group}\d{{3}})*"
@@ -152,8 +158,7 @@ def minor_of(figure: Figure, decimal: str, currency: str | None, where: str) -> 
     in_lakhs = rf"\d{{1,2}}(\{group}\d\d)*\{group}\d{{3}}"
     if not re.fullmatch(rf"\d*|{in_threes}|{in_lakhs}", whole) or not re.fullmatch(r"\d*", rest):
         raise refuse(where, _("'%(value)s' is not an amount", value=figure.body[:40]))
-    digits = whole.replace(group, "") or "0"
-    return amount_of(f"{digits}.{rest or '0'}", currency, where)
+    return whole.replace(group, "") or "0", rest
 
 
 def sign_of(word: str, where: str) -> int:

@@ -1,6 +1,5 @@
 """Amounts as people write them in their language."""
 
-import re
 from collections.abc import Hashable, Mapping
 from contextlib import suppress
 from typing import TypeVar
@@ -9,31 +8,12 @@ from babel.numbers import get_decimal_symbol
 from flask_babel import get_locale
 from flask_babel import gettext as _
 
-from govern.bankfiles.cells import GROUP, NO_CENTS, decimal_of, figure_of, minor_of
+from govern.bankfiles.cells import GROUP, decimal_of, digits_of, figure_of, minor_of
 from govern.bankfiles.currencies import same_currency
 from govern.kernel.currency import exponent
 from govern.kernel.errors import InputError
 
 K = TypeVar("K", bound=Hashable)
-WITH_COMMA = re.compile(r"-?(?:[1-9]\d{0,2}(?:[. ]\d{3})+(?:,\d+)?|\d+,\d+)")
-"""2.100, 2 100,50 and 12,5, where the comma begins the decimals."""
-CENTS_AFTER_COMMA = re.compile(r",\d{1,2}$")
-GROUPED = re.compile(r"-?[1-9](?:\d{0,2}(?:[, ]\d{3})+|\d?(?:,\d\d)+,\d{3})(?:\.\d+)?")
-"""2,100, 2 100.50 and 1,25,000: in thousands or in lakhs."""
-
-
-def plain_number(text: str) -> str:
-    """Return a number as formulas write it: 125000 for "1,25,000". Anything that is no such number stays as it is.
-
-    "2.100" is 2100 only where the reader's language writes it so. "62,50" means the same to everybody.
-    """
-    text = NO_CENTS.sub("00", text)
-    has_decimal_comma = _readers_decimal_sign() == "," or CENTS_AFTER_COMMA.search(text)
-    if has_decimal_comma and WITH_COMMA.fullmatch(text):
-        return re.sub(r"[. ]", "", text).replace(",", ".")
-    if GROUPED.fullmatch(text):
-        return re.sub(r"[, ]", "", text)
-    return text
 
 
 def _readers_decimal_sign() -> str:
@@ -56,18 +36,51 @@ def read_amounts(typed: Mapping[K, str], currency: str, decimal: str = "") -> tu
             faults[key] = _("%(text)s is not an amount in %(currency)s.", text=quoted, currency=currency)
             continue
         sign = decimal or _own_decimal_sign(figure.body, currency) or common_sign
-        _whole, _sign, decimals = figure.body.partition(sign)
-        if len(decimals) == GROUP and exponent(currency) < GROUP:
-            # 1,000 would be read as one euro by somebody who meant a thousand.
-            faults[key] = _(
-                "%(text)s could be read as two different amounts. Write thousands without a separator.", text=quoted
-            )
+        if doubt := _doubt_about(figure.body, sign, currency, quoted):
+            faults[key] = doubt
             continue
         try:
             amounts[key] = minor_of(figure, sign, currency, "")
         except InputError:
             faults[key] = _("%(text)s is not an amount in %(currency)s.", text=quoted, currency=currency)
     return amounts, faults
+
+
+def _doubt_about(number: str, sign: str, currency: str, quoted: str) -> str:
+    """Say so where 1,000 would be read as one euro although a thousand may be meant; "" for any other number."""
+    whole, _sign, decimals = number.partition(sign)
+    if len(decimals) == GROUP and exponent(currency) < GROUP and whole.strip("0"):
+        return str(
+            _("%(text)s could be read as two different amounts. Write thousands without a separator.", text=quoted)
+        )
+    return ""
+
+
+def read_number(text: str, currency: str, *, is_small: bool = False) -> str:
+    """Return a typed number as formulas write it, by the rules of ``read_amounts``; a formula stays as it is.
+
+    Unlike an amount, it can be below 0 or have more decimals, as a price per unit may. ``is_small`` says that it is
+    never in the thousands, such as a percentage. InputError where it could be two numbers.
+    """
+    minus = "-" if text.startswith("-") else ""
+    figure = figure_of(text.removeprefix("-"))
+    is_name = text.isidentifier() and not text.startswith(currency)
+    if figure is None or figure.sign or is_name:
+        return text
+    no_amount = InputError(_("%(text)s is not an amount in %(currency)s.", text=text[:40], currency=currency))
+    if not same_currency(figure.currency, currency):
+        raise no_amount
+    if is_small or figure.body.startswith("0"):
+        sign = "," if "," in figure.body else "."
+    else:
+        sign = _own_decimal_sign(figure.body, currency) or _readers_decimal_sign()
+        if doubt := _doubt_about(figure.body, sign, currency, text[:40]):
+            raise InputError([doubt, _("If you mean three decimal places, add a 0 at the end.")])
+    try:
+        whole, decimals = digits_of(figure, sign, "")
+    except InputError:
+        raise no_amount from None
+    return f"{minus}{whole}.{decimals}".removesuffix(".")
 
 
 def _common_decimal_sign(numbers: list[str]) -> str:

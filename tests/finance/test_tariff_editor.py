@@ -102,3 +102,16 @@ def test_what_the_page_does_not_show_is_not_lost(at_d, cluster, tariff):
     staff, url = current_app.test_client().as_user(factories.staff(), "staff"), f"/dues/tariffs/drafts/{made}/edit"
     assert staff.post(url, data=fields_of(staff.get(url).text)).status_code == 303
     assert read_document(db.session.get(TariffDraft, made).document) == before
+
+
+@pytest.mark.parametrize("typed", ["1.250", "1250 USD"])
+def test_an_unclear_amount_is_refused_at_its_field_however_often_it_is_sent(page_of, typed):
+    staff, url, draft_id = page_of
+    sent = fields_of(staff.get(url).text) | {"rules-1-cap": typed}
+    for button in ({"do": "add rules-1-components bands"}, {}):
+        refused = staff.post(url, data=sent | button)
+        assert 'href="#rules-1-cap"' in refused.text
+        sent = fields_of(refused.text)
+        assert sent["rules-1-cap"] == typed
+    assert staff.post(url, data=sent | {"rules-1-cap": "91.250,00 EUR"}).status_code == 303
+    assert read_document(db.session.get(TariffDraft, draft_id).document).rules[0].cap.number == 91_250

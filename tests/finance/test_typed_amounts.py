@@ -4,7 +4,7 @@ import pytest
 from flask_babel import force_locale
 
 from govern.kernel.errors import InputError
-from govern.web.amounts import minor_typed, plain_number
+from govern.web.amounts import minor_typed, read_number
 
 
 @pytest.mark.parametrize(
@@ -49,13 +49,19 @@ def test_an_empty_amount_is_asked_for_without_a_way_to_write_it(lite_app):
         ("pt_PT", "1,25,000", "125000"),
         ("en", "12,50", "12.50"),
         ("en", "2.500,-", "2500.00"),
-        ("en", "0,125", "0,125"),
+        ("en", "0,125", "0.125"),
+        ("en", "1.250,00 EUR", "1250.00"),
+        ("en", "3'000.\N{EN DASH}", "3000.00"),
+        ("en", "-1,500", "-1500"),
+        ("en", "1.1250", "1.1250"),
+        ("en", "1/2", "1/2"),
+        ("en", "(5)", "(5)"),
         ("en", "min(1,250)", "min(1,250)"),
     ],
 )
 def test_a_number_of_a_tariff_is_read_as_its_reader_writes_it(lite_app, language, text, number):
     with lite_app.test_request_context(), force_locale(language):
-        assert plain_number(text) == number
+        assert read_number(text, "EUR") == number
 
 
 @pytest.mark.parametrize(

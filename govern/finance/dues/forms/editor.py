@@ -31,10 +31,11 @@ from govern.finance.dues.forms.shapes import (
 )
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+from govern.services.cluster.queries import get_cluster
 from govern.tariffs import editing
 from govern.tariffs.places import load
 from govern.tariffs.reading import unit_called
-from govern.web.amounts import plain_number
+from govern.web.amounts import read_number
 from govern.web.forms import EditForm, Required
 
 KINDS_OF_UNIT = (("", _l("A whole number")), ("yes", _l("A decimal number")))
@@ -201,6 +202,11 @@ YEARS = (1900, 2200)
 MOST_ROWS = 200
 FLAT = 5
 """So many fields fit in one line."""
+TEXTS = frozenset(
+    {"name", "label", "plural", "source", "reason", "approved_by", "value", "values", "due", "day", "until"}
+)
+"""The keys whose values are kept as they are typed, even where they look like numbers."""
+SMALL_NUMBERS = frozenset({"percent", "discount", "surcharge", "share", "annual_fees", "times", "variable"})
 
 
 @dataclass(slots=True)
@@ -236,6 +242,8 @@ class EditorForm(EditForm):
     from_year = IntegerField(_l("From year"), [Required(), NumberRange(*YEARS)])
     node: editing.Node
     sections: list[FieldGroup]
+    unread: dict[str, list[str]]
+    """By field, why what was typed there is not in ``node``."""
 
     @property
     def rules(self) -> Listing:
@@ -246,6 +254,8 @@ class EditorForm(EditForm):
 
     def refuse(self, faults: Sequence[str]) -> None:
         """Put each fault of the tariff at the field whose place it names, and the others above the form."""
+        for name, reasons in self.unread.items():
+            self[name].errors = [" ".join(reasons)]
         names = [str(found.name) for found in self]
         for name, message in editing.sorted_faults(faults, self.node, names):
             if name:
@@ -272,6 +282,7 @@ def editor(node: editing.Node, categories: Sequence[Any], sent: MultiDict[str, s
     # WTForms takes its fields from the class, so a class is made for the fields of this document.
     form: EditorForm = type("TariffEditor", (EditorForm,), walk.fields)(formdata=sent)
     form.node = node
+    form.unread = walk.unread
     form.sections = sections
     return form
 
@@ -295,6 +306,7 @@ class _Walk:
         self.sent = sent
         self.categories = [(category.code, f"{category.code} {category.name}") for category in categories]
         self.fields: dict[str, Field] = {}
+        self.unread: dict[str, list[str]] = {}
 
     def group(self, path: str, title: Any, shape: Shape, name: str = "") -> FieldGroup:
         """Make the fields for the part of the tariff at ``path``, and return them as a group for the editor's template.
@@ -351,10 +363,13 @@ class _Walk:
             typed = self.sent.get(name, "").strip()
             if spot.kind == "categories":
                 holder[key] = self.sent.getlist(name)
-            elif key == "values":  # commas stand between them
+            elif key in TEXTS:
                 holder[key] = typed
             elif holder.get(key) != typed:  # what nobody touched is a number already
-                holder[key] = plain_number(typed)
+                try:
+                    holder[key] = read_number(typed, get_cluster().currency, is_small=key in SMALL_NUMBERS)
+                except InputError as unclear:
+                    self.unread[name] = list(unclear.faults)
 
     def made(self, name: str, spot: Spot) -> Field:
         """Return the editor's field for the tariff's value ``name``: tick boxes for categories, a list, or a text.

@@ -119,13 +119,13 @@ def _handle_editor(draft: TariffDraft | None) -> Response:
     command = request.form.get("do", "")
     # The guard refuses to save over what somebody else has changed meanwhile.
     form = editor(node, list_categories(), request.form).guard(texts=_guarded_texts(draft))
-    if command:
+    if command and not form.unread:
         # This changes the document in place, so the form is built anew from it. Only the year is no part of it.
         focus = changed(form.node, command)
         form = editor(form.node, list_categories()).guard(texts=_guarded_texts(draft))
         form.from_year.process(request.form)
         return _editor_page(form, draft, focus)
-    if form.validate_on_submit():
+    if form.validate_on_submit() and not form.unread:
         saved = attempt(form, lambda: _save(form, form.document(), draft))
         if saved is not None:
             return redirect(url_for("dues.draft", draft_id=saved.id), code=303)
