@@ -189,3 +189,24 @@ def test_a_payment_that_came_back_and_a_sum_are_left_out_and_told(app, at_d):
     assert [(fault["row"], fault["why"]) for fault in plan.refused] == [
         (6, "it reverses a payment that is not in any earlier row")
     ]
+
+
+def test_a_payment_that_came_in_another_way_answers_for_one_row(app, at_d):
+    (member, other), _invoices, _account = billed(2)
+    record_payment(SYSTEM, member, amount_minor=100_00, received_on=date(2026, 3, 1), reference="From the bank")
+    rows = ["2026-03-01;M002;100", "2026-03-02;M001;100", "2026-03-01;M001;7", *["2026-03-01;M001;100"] * 2]
+    table = "\n".join(["Paid on;Member;Amount", *rows])
+    run, plan = put(table)
+    assert [past.row for past in plan.created] == [2, 3, 4, 6]
+    assert put(table)[1].unchanged == 5
+    undo_past(SYSTEM, run)
+    assert (owed(member), owed(other)) == (1460_00, 1560_00)
+
+
+def test_the_row_of_a_payment_that_the_bank_returned_is_left_out_with_a_warning(app, at_d):
+    (member,), _invoices, _account = billed(1)
+    payment = record_payment(SYSTEM, member, amount_minor=1000_50, received_on=date(2026, 3, 1))
+    reverse_payment(SYSTEM, payment, on=date(2026, 3, 4), reason="Returned by the bank")
+    _run, plan = put(TABLE)
+    assert [warning["row"] for warning in plan.left_out] == [2]
+    assert owed(member) == 1000_50

@@ -1,17 +1,17 @@
 """Imports of past payments, and what a table of them would record."""
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
 from datetime import date
 
-from sqlalchemy import select
+from sqlalchemy import exists, select
 
 from govern.database import fetch
 from govern.extensions import db
 from govern.finance.banking.models import PastImport, PastPayment
 from govern.finance.banking.queries.imports import IMPORTS_LISTED
 from govern.finance.banking.rules.past import Books, PastPlan, plan_past, understood
-from govern.finance.dues.models import Recovery
+from govern.finance.dues.models import Payment, Recovery
 from govern.finance.dues.queries.opening import list_opening_days
 from govern.finance.dues.queries.recoveries import list_recoveries
 from govern.finance.invoices.queries.numbers import list_members_by_number
@@ -41,8 +41,20 @@ def plan_for(sheet: Sheet, given: Mapping[str, str], *, today: date) -> PastPlan
         currency=get_cluster().currency,
         recorded=Counter(db.session.scalars(recorded)),
         opening_days=list_opening_days(),
+        other_payments=_list_other_payments(),
     )
     return plan_past(sheet, given, books, today)
+
+
+def _list_other_payments() -> dict[tuple[int, date, int], list[bool]]:
+    """Return the payments that no table brought in, as ``Books.other_payments`` describes them."""
+    statement = select(Payment.member_id, Payment.received_on, Payment.amount_minor, Payment.reversed_on).where(
+        ~exists().where(PastPayment.payment_id == Payment.id), ~Payment.discount.has()
+    )
+    payments = defaultdict(list)
+    for member_id, day, minor, reversed_on in db.session.execute(statement):
+        payments[member_id, day, minor].append(reversed_on is None)
+    return payments
 
 
 def get_past_import(import_id: int) -> PastImport:

@@ -83,6 +83,8 @@ class Books:
     shared_numbers: Mapping[str, set[int]] = field(default_factory=dict)
     """Numbers that one member's invoice has here and another's had in earlier books, with those members."""
     opening_days: Mapping[int, date] = field(default_factory=dict)
+    other_payments: Mapping[tuple[int, date, int], Sequence[bool]] = field(default_factory=dict)
+    """By (member, day, amount): for each payment that was typed or booked from the bank, whether it still counts."""
 
 
 def plan_past(sheet: Sheet, given: Mapping[str, str], books: Books, today: date) -> PastPlan:
@@ -107,6 +109,7 @@ def plan_past(sheet: Sheet, given: Mapping[str, str], books: Books, today: date)
         left_out.append({"row": skipped.row, "field": "member", "why": why})
     _cancel_reversals(rows, left_out, refused)
     seen: Counter[str] = Counter()
+    others = {money: sorted(counts) for money, counts in books.other_payments.items()}
     created = []
     unchanged = 0
     for number, (member_id, day, minor, reference) in rows.items():
@@ -115,6 +118,15 @@ def plan_past(sheet: Sheet, given: Mapping[str, str], books: Books, today: date)
         seen[identity] += 1
         if seen[identity] <= books.recorded.get(identity, 0):
             unchanged += 1
+            continue
+        # The bank words its reference differently, so that is not compared. Each payment answers for one row.
+        if alike := others.get((member_id, day, minor)):
+            still_counts = alike.pop()
+            if still_counts:
+                unchanged += 1
+            else:
+                why = _("this payment was recorded, and then returned or corrected; if it counts, record it by hand")
+                left_out.append({"row": number, "field": "amount", "why": why})
             continue
         opened_on = opening_day_of(member_id, books.opening_days)
         if day < opened_on:
