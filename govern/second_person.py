@@ -59,12 +59,14 @@ class OpenRequest:
     """The person whom it is about, who may refuse but cannot agree."""
     is_open_to: Callable[[Actor], bool] = lambda _actor: True
     """Narrows the kind's roles, for example to those who may read the matter."""
+    conflicted_ids: frozenset[int] = frozenset()
+    """Those who would gain by it. They too may refuse but cannot agree."""
 
     def may_refuse(self, actor: Actor) -> bool:
         return self.kind.concerns(actor) and actor.user_id != self.asked_by_id and self.is_open_to(actor)
 
     def may_agree(self, actor: Actor) -> bool:
-        return self.may_refuse(actor) and actor.user_id != self.about_user_id
+        return self.may_refuse(actor) and actor.user_id not in {self.about_user_id, *self.conflicted_ids}
 
     @property
     def path(self) -> str:

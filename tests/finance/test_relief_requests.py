@@ -7,7 +7,7 @@ from flask import current_app
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.dues.actions.declarations import approve_relief, refuse_relief, take_up
+from govern.finance.dues.actions.declarations import approve_relief, propose_relief, refuse_relief, take_up
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.actions.requests import ask_relief, decline_request, withdraw_request
@@ -211,3 +211,24 @@ def test_a_request_leaves_home_on_the_day_its_member_leaves(late, go_to):
     assert len(waiting_for(STAFF, "relief")) == 1
     go_to(date(2027, 12, 31))
     assert waiting_for(STAFF, "relief") == []
+
+
+@pytest.mark.parametrize("has_colleague", [True, False])
+def test_a_treasurer_writes_off_her_own_members_debt_only_where_nobody_else_could(late, has_colleague):
+    member, delegate = late
+    treasurer = get_user(delegate.user_id)
+    factories.appointment(treasurer, Capacity.OFFICE, Role.TREASURER, title="Treasurer")
+    secretary = factories.actor_of(factories.staff(), Capacity.STAFF, Role.SECRETARIAT)
+    if has_colleague:
+        factories.staff("Samir Okoye")
+    days = {"valid_from": ON, "valid_to": ON}
+    relief_id = propose_relief(
+        secretary, member, kind=ReliefKind.WRITE_OFF, amount_minor=5_00, reason="Lost", **days
+    ).id
+    client = current_app.test_client().as_user(treasurer.id, "office")
+    address = f"/dues/reliefs/{relief_id}/approve"
+    page = client.get("/dues/reliefs")
+    assert leads_to(page, address) is not has_colleague
+    assert ("must agree: Samir Okoye." in page.text) is has_colleague
+    client.post(address)
+    assert (db.session.get(Relief, relief_id).approved_at is None) is has_colleague

@@ -1,21 +1,48 @@
 """Giving up money takes two people: reliefs, payment plans and write-offs."""
 
+from collections.abc import Iterable, Mapping
+
 from sqlalchemy import exists, select
 from sqlalchemy.orm import joinedload
 
 from govern.extensions import db
 from govern.finance.dues.models import Relief
+from govern.finance.dues.rules.declarations import ReliefKind
 from govern.kernel.actor import STAFF_ROLES, Role
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.pending import PendingKind
+from govern.people.accounts.queries.answerers import list_members_of_answerers
 from govern.second_person import SECRETARIAT_OR_TREASURER, OpenRequest, RequestKind
 
 _WAITS = Relief.approved_at.is_(None) & Relief.refused_at.is_(None)
 
 
 def describe_relief(relief: Relief) -> OpenRequest:
+    return describe_reliefs([relief])[relief.id]
+
+
+def describe_reliefs(reliefs: Iterable[Relief]) -> dict[int, OpenRequest]:
+    answerers: dict[int, frozenset[int]] = {}
+    requests = {}
+    for relief in reliefs:
+        conflicted: frozenset[int] = frozenset()
+        if relief.kind is ReliefKind.WRITE_OFF:
+            answerers = answerers or list_members_of_answerers(RELIEF)
+            conflicted = _find_conflicted(relief, answerers)
+        requests[relief.id] = _describe(relief, conflicted)
+    return requests
+
+
+def _find_conflicted(relief: Relief, answerers: Mapping[int, frozenset[int]]) -> frozenset[int]:
+    """Return those who act for the member. Where nobody else could agree, they may, and the page only warns them."""
+    conflicted = frozenset(user_id for user_id, members in answerers.items() if relief.member_id in members)
+    others = answerers.keys() - conflicted - {relief.proposed_by_id}
+    return conflicted if others else frozenset()
+
+
+def _describe(relief: Relief, conflicted: frozenset[int]) -> OpenRequest:
     return OpenRequest(
         RELIEF,
         headline=_("Relief or write-off for %(name)s", name=relief.member.name),
@@ -23,12 +50,13 @@ def describe_relief(relief: Relief) -> OpenRequest:
         asked_by_id=relief.proposed_by_id,
         asked_by=relief.proposed_by,
         reason=relief.reason,
+        conflicted_ids=conflicted,
     )
 
 
 def _list_reliefs() -> list[OpenRequest]:
     statement = select(Relief).where(_WAITS).options(joinedload(Relief.member)).order_by(Relief.id)
-    return [describe_relief(relief) for relief in db.session.scalars(statement)]
+    return list(describe_reliefs(db.session.scalars(statement).all()).values())
 
 
 RELIEF = RequestKind(

@@ -291,6 +291,8 @@ def approve_relief(actor: Actor, relief: Relief) -> Relief:
     """Approve a relief that another person has proposed, apply it to the member's account, and tell the member."""
     _lock_unanswered(relief)
     check_second_person(actor.user_id or 0, relief.proposed_by_id)
+    if actor.user_id in describe_relief(relief).conflicted_ids:
+        raise RuleBrokenError(_("You act for this member, so somebody else must approve writing off its debt."))
     today = today_here()
     # Asked before the change, so that the mail can say whether the member gets its vote back.
     had_vote = has_vote(relief.member_id, first_day_of(relief, today))

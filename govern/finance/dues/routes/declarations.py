@@ -32,7 +32,7 @@ from govern.finance.dues.rules.declarations import (
     may_ask_relief,
     may_declare_units,
 )
-from govern.finance.dues.second_person import describe_relief
+from govern.finance.dues.second_person import describe_reliefs
 from govern.finance.invoices.queries.payers import get_payer
 from govern.people.members.models import Member
 from govern.people.members.queries.register import get_member, list_names
@@ -167,6 +167,7 @@ def _reliefs_page(form: ReliefForm) -> Response:
     year = asked_year()
     movements = list_granted()
     rows = queries.list_reliefs(year)
+    unanswered = [row.Relief for row in rows if row.Relief.approved_at is None and row.Relief.refused_at is None]
     return page(
         "dues/reliefs.html",
         form=form,
@@ -184,7 +185,7 @@ def _reliefs_page(form: ReliefForm) -> Response:
         currency=cluster.currency,
         manages=may_manage_dues(who),
         approves=may_approve_relief(who),
-        describe_relief=describe_relief,
+        awaiting=describe_reliefs(unanswered),
     )
 
 

@@ -1,12 +1,14 @@
 """Who could be the second person for a request."""
 
+from collections import defaultdict
+
 from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.signed_in import capacity_of
-from govern.people.accounts.queries.validity import valid_on
+from govern.people.accounts.queries.signed_in import capacity_of, members_of
+from govern.people.accounts.queries.validity import has_left, valid_on
 from govern.people.bodies.models import Seat
 from govern.second_person import RequestKind
 from govern.services.cluster.queries import today_here
@@ -26,3 +28,24 @@ def list_possible_answerers(kind: RequestKind) -> list[tuple[User, Actor]]:
         role = Actor(user.id, user.name, post.kind, capacity_of(post), roles=frozenset({post.role}), body_id=body_id)
         found.append((user, role))
     return found
+
+
+def list_members_of_answerers(kind: RequestKind) -> dict[int, frozenset[int]]:
+    """Return by user, for everybody who could answer this kind today, the members that they act for in any role."""
+    today = today_here()
+    answerers = select(Appointment.user_id).join(Appointment.user)
+    answerers = answerers.where(Appointment.role.in_(kind.roles), valid_on(today), User.active)
+    statement = (
+        select(
+            Appointment.user_id,
+            Appointment.member_id,
+            Seat.member_id.label("seat_member_id"),
+            has_left(Appointment.member_id, today).label("member_left"),
+        )
+        .outerjoin(Seat, Seat.id == Appointment.seat_id)
+        .where(Appointment.user_id.in_(answerers.correlate(None)), valid_on(today))
+    )
+    posts = defaultdict(list)
+    for row in db.session.execute(statement):
+        posts[row.user_id].append(row)
+    return {user_id: members_of(rows) for user_id, rows in posts.items()}

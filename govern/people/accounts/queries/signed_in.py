@@ -127,7 +127,7 @@ def _actor_in(capacity: HeldCapacity, posts: Sequence[Row[*tuple[Any, ...]]]) ->
         user_id=posts[0].user_id,
         name=posts[0].user_name,
         **_actor_fields(capacity),
-        members=_members(posts),
+        members=members_of(posts),
         seats=frozenset(row.seat_id for row in posts if row.seat_id),
     )
 
@@ -206,7 +206,7 @@ def _select_posts(users: FromClause) -> Select[*tuple[Any, ...]]:
 _SIGNED_IN = Compiled(_statement())
 
 
-def _members(posts: Sequence[Row[*tuple[Any, ...]]]) -> frozenset[int]:
+def members_of(posts: Sequence[Row[*tuple[Any, ...]]]) -> frozenset[int]:
     """Return the members that the person acts for. Somebody who acts for none counts for those their seats belong
     to.
     """
