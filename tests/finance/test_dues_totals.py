@@ -7,11 +7,12 @@ import pytest
 from sqlalchemy import func, select
 
 from govern.extensions import db
-from govern.finance.dues.actions.invoicing import import_opening_balances, issue_invoices
+from govern.finance.dues.actions.invoicing import issue_invoices
+from govern.finance.dues.actions.opening import book_open_items
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.actions.tariffs import open_year
 from govern.finance.dues.queries.totals import list_year_totals, open_figures
-from govern.finance.dues.rules.opening import OpeningPlan, OpenItem
+from govern.finance.dues.rules.opening import OpenItem
 from govern.finance.invoices.models import Invoice
 from govern.kernel.actor import SYSTEM, Role
 from govern.overview.queries.contribution import get_contribution
@@ -102,7 +103,7 @@ def test_totals_and_ledger_agree_after_a_merger_a_write_off_and_opening_balances
         OpenItem(2, members[0].id, date(2025, 6, 30), 250_00, ""),
         OpenItem(3, members[1].id, date(2026, 1, 31), 100_00, ""),
     )
-    import_opening_balances(SYSTEM, OpeningPlan(items, ()), on=DAY, content=b"open items")
+    book_open_items(SYSTEM, items, on=DAY)
     merge_member(SYSTEM, members[3], members[2], on=TODAY, reason="One owner", document="Deed")
     write_off(members[2], 60_00)
     record_payment(SYSTEM, members[0], received_on=TODAY, amount_minor=300_00)

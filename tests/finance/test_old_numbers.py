@@ -10,9 +10,9 @@ from govern.finance.banking.queries.lines import list_open
 from govern.finance.banking.queries.past import plan_of
 from govern.finance.banking.queries.proposals import propose_bookings
 from govern.finance.dues.actions import opening
-from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs, import_opening_balances
-from govern.finance.dues.actions.opening import undo_open_items
-from govern.finance.dues.rules.opening import plan_opening, understood
+from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs
+from govern.finance.dues.actions.opening import book_open_items, undo_open_items
+from govern.finance.dues.rules.opening import OpenItem
 from govern.finance.dunning.queries import list_cases
 from govern.finance.invoices.actions.numbering import continue_invoices
 from govern.finance.invoices.models import Invoice
@@ -23,7 +23,6 @@ from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import RuleBrokenError
 from govern.people.members.queries.register import get_member
 from govern.services.cluster.actions import draw_number
-from govern.tables.sheet import read_sheet
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
 
@@ -39,10 +38,10 @@ def clinics(app, at_d):
 
 def take_over(clinics, *items):
     """Import open items of 1,500.00; an item is (A or B, its reference)."""
-    rows = [f"{who},2026-03-31,1500.00,{reference}" for who, reference in items]
-    content = "\n".join(["member,due,amount,reference", *rows]).encode()
-    plan = plan_opening(read_sheet(content, understood), {"a": clinics[0].id, "b": clinics[1].id}, "EUR")
-    return import_opening_balances(SYSTEM, plan, on=TODAY, content=content)
+    members = {"A": clinics[0].id, "B": clinics[1].id}
+    debts = [OpenItem(row, members[who], date(2026, 3, 31), 1500_00, text) for row, (who, text) in enumerate(items)]
+    invoices, _credits = book_open_items(SYSTEM, debts, on=TODAY)
+    return invoices
 
 
 def proposal_for(text, name, day="2026-11-20"):

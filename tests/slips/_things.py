@@ -427,7 +427,10 @@ OFFERED = {
         "/votes/{discussed_vote}/amendments/{amendment}/withdraw",
     ),
     "discussion.new_comment": ("/votes/{discussed_vote}/discussion", "/votes/{discussed_vote}/comments/{comment}/edit"),
-    "dues.bill dues.issue dues.joiner dues.reissue dues.opening": ("/dues/invoices/19", "/dues/invoices/19/cancel"),
+    "dues.bill dues.issue dues.joiner dues.reissue opening_address.take": (
+        "/dues/invoices/19",
+        "/dues/invoices/19/cancel",
+    ),
     "dues.new_draft_text": ("/dues/tariffs/drafts/1", "/dues/tariffs/drafts/1/edit"),
     "dues.plan": ("/dues/invoices/19", "/dues/invoices/19/plan"),
     "dues.record_units dues.record_figures": ("/dues/units", "/dues/units/record"),

@@ -80,10 +80,10 @@ def show(upload: Upload) -> Response:
         return redirect(url_for("moving_in.index"), code=303)
     if run.content is None:
         return page("moving_in/imported.html", form=form, run=run, kind=kind, crumbs=_crumbs(kind))
-    return _preview(upload, form)
+    return preview_page(upload, form)
 
 
-def _preview(upload: Upload, form: ImportForm) -> Response:
+def preview_page(upload: Upload, form: ImportForm) -> Response:
     sheet = queries.read_upload(upload)
     try:
         plan = queries.plan_upload(actor(), upload, sheet)

@@ -5,7 +5,6 @@ STAFF = {"secretariat"}
 MEMBERS = {"delegate", "alternate", "dues_contact"}
 EVERYBODY = READERS | MEMBERS | {"seat", "chair", "liaison", "observer"}
 KEPT = (
-    "opening",
     "cancel",
     "reissue",
     "plan",

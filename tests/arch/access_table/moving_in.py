@@ -11,6 +11,7 @@ TABLE = {
     "moving_in.undo_minutes": ("may_manage_meetings", STAFF, MINUTES),
     "moving_in.earlier_holders": ("may_invite_holders", STAFF),
     "people.uninvited": ("may_invite_holders", STAFF),
+    "opening_address.take": ("may_manage_dues", STAFF),
     "moving_in.index": ("may_move_in", STAFF),
     "moving_in.table": ("may_import_table", STAFF, KIND),
     "moving_in.template": ("may_import_table", STAFF, KIND),

@@ -16,9 +16,10 @@ from govern import database
 from govern.finance.direct_debits.actions.batches import prepare_batch
 from govern.finance.direct_debits.actions.mandates import add_mandate
 from govern.finance.direct_debits.rules.mandates import Scheme
-from govern.finance.dues.actions.invoicing import cancel_invoice, import_opening_balances
+from govern.finance.dues.actions.invoicing import cancel_invoice
+from govern.finance.dues.actions.opening import book_open_items
 from govern.finance.dues.actions.payments import record_payment
-from govern.finance.dues.rules.opening import OpeningPlan, OpenItem
+from govern.finance.dues.rules.opening import OpenItem
 from govern.finance.invoices.actions.billing import set_billing
 from govern.finance.invoices.rules.references import reference_of
 from govern.finance.ledger.routes.exports import REPORTS
@@ -39,8 +40,8 @@ __all__ = ["needs_pdf"]
 def staff(lite_app, at_d):
     (aurora, borealis, cascadia, dolomite), invoices, _account = billed(4)
     set_billing(SYSTEM, SENDER, from_day=date(2026, 1, 1))
-    earlier = OpeningPlan((OpenItem(2, aurora.id, date(2025, 6, 30), 250_00, ""),), ())
-    import_opening_balances(SYSTEM, earlier, on=date(2026, 1, 15), content=b"open items")
+    earlier = (OpenItem(2, aurora.id, date(2025, 6, 30), 250_00, ""),)
+    book_open_items(SYSTEM, earlier, on=date(2026, 1, 15))
     record_payment(SYSTEM, aurora, received_on=date(2026, 3, 2), amount_minor=1000_00, reference="=Dues")
     write_off(borealis, 1560_00)
     record_payment(SYSTEM, borealis, received_on=TODAY, amount_minor=600_00)

@@ -6,11 +6,11 @@ import pytest
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.dues.actions.invoicing import import_opening_balances
+from govern.finance.dues.actions.opening import book_open_items
 from govern.finance.dues.actions.payments import record_payment, take_back_by_hand
 from govern.finance.dues.actions.votes import tell_changed_votes
 from govern.finance.dues.rules.declarations import ReliefKind
-from govern.finance.dues.rules.opening import OpeningPlan, OpenItem
+from govern.finance.dues.rules.opening import OpenItem
 from govern.finance.dunning.actions.exclusions import propose_exclusions
 from govern.finance.dunning.actions.sending import ask_sending, send_in_worker
 from govern.finance.dunning.actions.terms import set_terms
@@ -92,7 +92,7 @@ def test_old_suspensions_are_no_news(go_to):
     go_to(TOO_LATE)
     assert daily() == []
     item = OpenItem(row=2, member_id=aurora.id, due_on=date(2025, 2, 28), amount_minor=1500_00, reference="")
-    import_opening_balances(SYSTEM, OpeningPlan((item,), ()), on=TOO_LATE, content=b"old books")
+    book_open_items(SYSTEM, (item,), on=TOO_LATE)
     assert daily() == []
     borealis.pays(1000_00)
     assert [mail.to for mail in daily()] == [borealis.email]

@@ -13,7 +13,7 @@ from govern.finance.dues.actions.payments import review_discounts
 from govern.finance.dues.models import AccountMovement
 from govern.finance.dues.queries.statements import Heading, list_lines
 from govern.finance.dues.rules.account import MovementKind
-from govern.finance.dues.rules.opening import OpeningPlan, OpenItem, with_kept_numbers
+from govern.finance.dues.rules.opening import OpenItem, with_kept_numbers
 from govern.finance.invoices.actions.issuing import fix_imported_papers, give_back, take_over
 from govern.finance.invoices.actions.numbering import pass_numbers
 from govern.finance.invoices.models import Instalment, Invoice
@@ -57,7 +57,7 @@ def book_open_items(
 def number_debts(items: Sequence[OpenItem]) -> Sequence[OpenItem]:
     """Return the debts among these items, each marked if it can keep its number."""
     debts = tuple(item for item in items if item.amount_minor > 0)
-    return with_kept_numbers(OpeningPlan(debts, faults=()), list_number_keys()).items
+    return with_kept_numbers(debts, list_number_keys())
 
 
 def _draft_opening_item(item: OpenItem, currency: str) -> InvoiceDraft:

@@ -5,9 +5,8 @@ from datetime import date
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
-from flask_wtf.file import FileField
-from wtforms import DateField, HiddenField, IntegerField, StringField, TextAreaField
-from wtforms.validators import InputRequired, Length, NumberRange, Optional
+from wtforms import DateField, IntegerField, StringField, TextAreaField
+from wtforms.validators import InputRequired, NumberRange, Optional
 
 from govern.finance.dues.forms.fields import until_today
 from govern.finance.invoices.forms import SenderForm
@@ -53,21 +52,3 @@ class YearIssueForm(IssueForm):
 
 class FirstIssueForm(YearIssueForm, SenderForm):
     """The same, and who bills, while nobody has said it."""
-
-
-OPENING_FIELDS = {
-    "member": _l("Member: code or name"),
-    "due_on": _l("Due date"),
-    "amount": _l("Amount"),
-    "reference": _l("Reference"),
-}
-
-
-class OpeningForm(FlaskForm):
-    """A file of open items and the day the books begin; ``text`` and ``mapping`` carry it on to the booking."""
-
-    file = FileField(_l("File"))
-    on = DateField(_l("Books begin on"), [Required()])
-    text = TextAreaField(validators=[Length(max=4_000_000)])
-    mapping = HiddenField(validators=[Length(max=20_000)])
-    step = HiddenField()

@@ -6,7 +6,6 @@ from govern.finance.dues.routes import (
     earlier_billing,
     invoices,
     ledger,
-    opening,
     payments,
     recoveries,
     years,

@@ -8,7 +8,6 @@ import pytest
 
 from govern.finance.dues.rules.assessment import assess_all, with_least_units
 from govern.finance.dues.rules.declarations import GrantedRelief, ReliefKind
-from govern.finance.dues.rules.opening import OpenItem, plan_opening
 from govern.finance.dues.rules.scales import (
     Band,
     Scale,
@@ -20,8 +19,6 @@ from govern.finance.dues.rules.scales import (
     votes_for,
 )
 from govern.finance.dues.rules.scenarios import Shock, apply_shock, named_in, unknown_in
-from govern.tables.headings import key_of
-from govern.tables.sheet import Sheet
 from govern.tariffs import Payer, read_tariff
 from tests.rules.finance.refusals import refusal, says
 
@@ -163,46 +160,3 @@ def test_whom_a_scenario_names():
     named = named_in("M1 m7,  Clinic   2,, No such", now)
     assert named == {"m1", "m7", "clinic 2", "no such"}
     assert unknown_in(named, now) == ["m7", "no such"]
-
-
-def opening(*rows, headers=("member", "due", "amount", "reference"), given=None):
-    sheet = Sheet(headers=headers, rows=tuple(enumerate(rows, 2)))
-    return plan_opening(sheet, {key_of("M1"): 7}, "EUR", given)
-
-
-@pytest.mark.parametrize(
-    ("due", "amount", "given", "day", "minor"),
-    [
-        ("2025-03-04", "1250.50", None, date(2025, 3, 4), 1250_50),
-        (date(2025, 3, 4), "1.250,50 EUR", None, date(2025, 3, 4), 1250_50),
-        ("13/04/2025", "0.01", None, date(2025, 4, 13), 1),
-        ("03/04/2025", "1.250", {"decimal": ",", "date_order": "mdy"}, date(2025, 3, 4), 1250_00),
-    ],
-)
-def test_an_open_item_is_read(due, amount, given, day, minor):
-    plan = opening(("m1", due, amount, "R" * 121), given=given)
-    assert (plan.items, plan.faults) == ((OpenItem(2, 7, day, minor, "R" * 120),), ())
-
-
-@pytest.mark.parametrize(
-    ("row", "field", "words"),
-    [
-        (("M9", "2025-03-04", "5.00", ""), "member", "'M9' is not in the register"),
-        (("M1", "soon", "5.00", ""), "due", "soon"),
-        *[
-            (("M1", "2025-03-04", text, ""), "amount", f"'{text}' is not")
-            for text in ("0.00", "-5.00", "5.00 USD", "x")
-        ],
-        (("M1", "2025-03-04", "9.00", "A"), "reference", "earlier row"),
-    ],
-)
-def test_a_row_that_cannot_be_taken_is_named(row, field, words):
-    plan = opening(("M1", "2025-03-04", "9.00", "A"), row, ("M1", "2025-03-04", "9.00", "B"))
-    (fault,) = plan.faults
-    assert (fault.row, fault.field, plan.total_minor) == (3, field, 18_00)
-    assert says(fault.why, words)
-
-
-def test_only_the_reference_may_be_missing():
-    assert says(refusal(lambda: opening(("M1",), headers=("member",))), "No column contains due, amount.")
-    assert opening(("M1", "2025-03-04", "9.00"), headers=("member", "due", "amount")).items[0].reference == ""
