@@ -2,8 +2,12 @@
 
 from datetime import date
 
+from sqlalchemy import select
+
+from govern.extensions import db
 from govern.finance.banking.actions.accounts import add_account
 from govern.finance.banking.actions.imports import confirm_import, upload_statement
+from govern.finance.banking.models import BankLine, BankMovement
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
 from govern.kernel.actor import SYSTEM
@@ -12,6 +16,7 @@ from tests.support import factories
 from tests.support.worlds import copied
 
 IBAN = "DE89370400440532013000"
+SAVINGS = "GB82WEST12345698765432"
 SENDER = "DE02120300000000202051"
 
 
@@ -73,3 +78,21 @@ def bring_in(content, name="statement.xml"):
     run = upload_statement(SYSTEM, file_name=name, content=content, given={})
     confirm_import(SYSTEM, run)
     return run
+
+
+def balances(opening_minor, closing_minor, day):
+    """The opening and closing balance of a camt file, which stand before its transactions."""
+    return "".join(
+        f'<Bal><Tp><CdOrPrtry><Cd>{code}</Cd></CdOrPrtry></Tp><Amt Ccy="EUR">{abs(minor) / 100:.2f}</Amt>'
+        f"<CdtDbtInd>{'DBIT' if minor < 0 else 'CRDT'}</CdtDbtInd><Dt><Dt>{day}</Dt></Dt></Bal>"
+        for code, minor in (("OPBD", opening_minor), ("CLBD", closing_minor))
+    )
+
+
+def bring_statement(last_day, *lines, opening=0, iban=IBAN):
+    """Import a statement with balances, whose ``lines`` are (day, minor units, text). Return them as stored."""
+    closing = opening + sum(minor for _day, minor, _text in lines)
+    entries = [transaction(f"{minor / 100:.2f}", text, day=day) for day, minor, text in lines]
+    run = bring_in(camt(balances(opening, closing, last_day), *entries, iban=iban))
+    stored = select(BankLine).join(BankMovement).where(BankMovement.import_id == run.id)
+    return db.session.scalars(stored.order_by(BankLine.id)).all()

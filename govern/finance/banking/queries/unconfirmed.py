@@ -1,18 +1,27 @@
 """Money in the books that no line of a statement has confirmed, whatever made it and however old it is."""
 
+from collections.abc import Collection
 from datetime import date
 from typing import Any
 
-from sqlalchemy import ColumnElement, ScalarSelect, Select, exists, func, select
+from sqlalchemy import ColumnElement, ScalarSelect, Select, Subquery, exists, func, select, union_all
 from sqlalchemy.orm import aliased
 
 from govern.extensions import db
-from govern.finance.banking.models import BankAccount, BankMovement, Clearing, LineBooking
+from govern.finance.banking.models import (
+    BankAccount,
+    BankImport,
+    BankMovement,
+    BankStatement,
+    Clearing,
+    EarlierBooks,
+    LineBooking,
+)
 from govern.finance.banking.rules.confirming import Unconfirmed
-from govern.finance.ledger.models import Account, Entry, Leg
-from govern.finance.ledger.queries.corrections import is_standing
+from govern.finance.ledger.models import Account, Entry, Leg, Voucher
+from govern.finance.ledger.queries.corrections import is_standing, select_origins
 from govern.finance.ledger.queries.reports import select_opening_entries
-from govern.finance.ledger.rules.booking_texts import read_text
+from govern.finance.ledger.rules.booking_texts import compose_text, read_text
 
 
 def select_cleared() -> Select[*tuple[Any, ...]]:
@@ -32,15 +41,27 @@ def is_money_leg() -> ColumnElement[bool]:
     return Leg.account_code.in_(accounts)
 
 
-def select_money(*where: ColumnElement[bool]) -> Select[*tuple[Any, ...]]:
+def is_opening() -> ColumnElement[bool]:
+    """Return the condition that an Entry sets opening balances, or moves them between accounts. No money moved."""
+    # The source of a payment is whatever its payer wrote, but only an entry by hand has a voucher.
+    by_hand = Entry.id.in_(select(Voucher.entry_id).correlate(None))
+    return Entry.id.in_(select_opening_entries()) | ((Entry.source == str(compose_text("from_opening"))) & by_hand)
+
+
+def select_moved(*where: ColumnElement[bool]) -> Select[*tuple[Any, ...]]:
     """Select (entry_id, account_code, minor): what each entry that stands has moved on each such account."""
     # One payment can be spread over several funds, so the legs of an account count together.
     return (
         select(Leg.entry_id, Leg.account_code, func.sum(Leg.minor).label("minor"))
         .join(Entry, Entry.id == Leg.entry_id)
-        .where(is_money_leg(), is_standing(), Entry.id.not_in(select_opening_entries()), *where)
+        .where(is_money_leg(), is_standing(), *where)
         .group_by(Leg.entry_id, Leg.account_code)
     )
+
+
+def select_money(*where: ColumnElement[bool]) -> Select[*tuple[Any, ...]]:
+    """Select as ``select_moved`` does, without opening balances."""
+    return select_moved(~is_opening(), *where)
 
 
 def select_member_of(entry_id: Any) -> ScalarSelect[Any]:
@@ -51,10 +72,55 @@ def select_member_of(entry_id: Any) -> ScalarSelect[Any]:
 
 def _select_first_days() -> Select[*tuple[Any, ...]]:
     """Select (account_code, first_on): from which day the entries on a ledger account need confirming."""
+    statements = select(BankStatement.account_id, BankStatement.last_day.label("on")).join(BankImport)
+    movements = select(BankMovement.account_id, func.min(BankMovement.booked_on)).group_by(BankMovement.account_id)
+    days = union_all(statements.where(BankImport.undone_at.is_(None)), movements).subquery()
+    was_shared = (Account.code == BankAccount.shared_account) & (days.c.on <= BankAccount.shared_until)
     return (
-        select(BankAccount.ledger_account.label("account_code"), func.min(BankMovement.booked_on).label("first_on"))
-        .join(BankMovement, BankMovement.account_id == BankAccount.id)
-        .group_by(BankAccount.ledger_account)
+        select(Account.code.label("account_code"), func.min(days.c.on).label("first_on"))
+        .join_from(days, BankAccount, BankAccount.id == days.c.account_id)
+        .join(Account, (Account.code == BankAccount.ledger_account) | was_shared)
+        .group_by(Account.code)
+    )
+
+
+def select_remainders(*where: ColumnElement[bool]) -> Select[*tuple[Any, ...]]:
+    """Select what no line has confirmed of each entry on each account, as ``open_minor``.
+
+    On an account with statements, each such remainder is one of three: ``is_early``, from before the first statement;
+    ``is_brought``, left in a closed period by an earlier version; or else ``is_awaited``.
+    """
+    money = select_money(*where).subquery()
+    cleared = select_cleared().subquery()
+    first_days = _select_first_days().subquery()
+    origins = select_origins().subquery()
+    open_minor = money.c.minor - func.coalesce(cleared.c.minor, 0)
+    # A correction does not turn old money into new.
+    moved_on = func.coalesce(origins.c.first_on, Entry.booked_on)
+    is_covered = first_days.c.first_on.is_not(None) & (
+        (moved_on >= first_days.c.first_on) | cleared.c.minor.is_not(None)
+    )
+    first_id = func.coalesce(origins.c.first_id, Entry.id)
+    was_closed = exists().where(moved_on <= EarlierBooks.closed_through, first_id <= EarlierBooks.last_entry_id)
+    ever_cleared = exists().where(Clearing.entry_id == first_id, Clearing.account_code == money.c.account_code)
+    was_left = was_closed & ~ever_cleared
+    return (
+        select(
+            Entry.id,
+            Entry.booked_on,
+            Entry.text,
+            Entry.text_wording,
+            money.c.account_code,
+            open_minor.label("open_minor"),
+            (~is_covered).label("is_early"),
+            (is_covered & was_left).label("is_brought"),
+            (is_covered & ~was_left).label("is_awaited"),
+        )
+        .join(money, money.c.entry_id == Entry.id)
+        .outerjoin(cleared, (cleared.c.entry_id == Entry.id) & (cleared.c.account_code == money.c.account_code))
+        .outerjoin(first_days, first_days.c.account_code == money.c.account_code)
+        .outerjoin(origins, origins.c.entry_id == Entry.id)
+        .where(open_minor != 0)
     )
 
 
@@ -63,35 +129,29 @@ def list_unconfirmed(*where: ColumnElement[bool], others_from: date = date.max) 
 
     From the day ``others_from`` on, also return what none has to bring: cash, or money from before the first one.
     """
-    money = select_money(*where).subquery()
-    cleared = select_cleared().subquery()
-    first_days = _select_first_days().subquery()
-    open_minor = money.c.minor - func.coalesce(cleared.c.minor, 0)
-    is_awaited = Entry.booked_on >= first_days.c.first_on
+    left = select_remainders(*where).subquery()
+    statement = _select_described(left).where(left.c.is_awaited | (left.c.booked_on >= others_from))
+    return _read(statement.order_by(left.c.booked_on, left.c.id))
+
+
+def list_before_statements(codes: Collection[str], limit: int) -> list[Unconfirmed]:
+    """Return the last unconfirmed entries from before the first statement of these ledger accounts, newest first."""
+    left = select_remainders(Leg.account_code.in_(codes)).subquery()
+    statement = _select_described(left).where(left.c.is_early)
+    return _read(statement.order_by(left.c.booked_on.desc(), left.c.id.desc()).limit(limit))
+
+
+def _select_described(left: Subquery) -> Select[*tuple[Any, ...]]:
     other_leg = aliased(Leg)
     on_other_money_account = exists().where(
-        other_leg.entry_id == Entry.id,
-        other_leg.account_code != money.c.account_code,
+        other_leg.entry_id == left.c.id,
+        other_leg.account_code != left.c.account_code,
         other_leg.account_code.in_(select(Account.code).where(Account.cash)),
     )
-    statement = (
-        select(
-            Entry.id,
-            Entry.booked_on,
-            Entry.text,
-            Entry.text_wording,
-            money.c.account_code,
-            open_minor.label("open_minor"),
-            select_member_of(Entry.id).label("member_id"),
-            is_awaited.label("is_awaited"),
-            on_other_money_account.label("is_transfer"),
-        )
-        .join(money, money.c.entry_id == Entry.id)
-        .outerjoin(cleared, (cleared.c.entry_id == Entry.id) & (cleared.c.account_code == money.c.account_code))
-        .outerjoin(first_days, first_days.c.account_code == money.c.account_code)
-        .where(open_minor != 0, is_awaited | (Entry.booked_on >= others_from))
-        .order_by(Entry.booked_on, Entry.id)
-    )
+    return select(left, select_member_of(left.c.id).label("member_id"), on_other_money_account.label("is_transfer"))
+
+
+def _read(statement: Select[*tuple[Any, ...]]) -> list[Unconfirmed]:
     return [
         Unconfirmed(
             entry_id=row.id,

@@ -2,17 +2,50 @@
 
 from typing import Any
 
-from sqlalchemy import ColumnElement, CompoundSelect, and_, exists, select, union
+from sqlalchemy import ColumnElement, CompoundSelect, Select, and_, exists, func, select, union
 from sqlalchemy.orm import aliased
 
 from govern.finance.ledger.models import Entry, EntryCorrection
+
+
+def _select_reinstatements() -> Select[Any]:
+    """Select the entries that reverse a reversal, and so book the first entry's money again."""
+    first = aliased(Entry)
+    reversal = aliased(Entry)
+    again = aliased(Entry)
+    step = select(again.id).join_from(reversal, again, again.reverses_id == reversal.id)
+    start = step.join(first, first.id == reversal.reverses_id).where(first.reverses_id.is_(None))
+    found = start.cte(recursive=True)
+    found = found.union_all(step.join(found, found.c.id == reversal.reverses_id))
+    return select(found.c.id)
+
+
+def select_origins() -> Select[*tuple[Any, ...]]:
+    """Select (entry_id, first_id, first_on) of each replacement that kept its day: where its money was first booked.
+
+    In a closed period the day cannot be kept, and the replacement shares the first open one with the reversal.
+    """
+    mistake = aliased(Entry)
+    reversal = aliased(Entry)
+    replacement = aliased(Entry)
+    step = (
+        select(replacement.id.label("entry_id"))
+        .join_from(EntryCorrection, replacement, replacement.id == EntryCorrection.replacement_id)
+        .join(reversal, reversal.id == EntryCorrection.reversal_id)
+        .join(mistake, mistake.id == EntryCorrection.entry_id)
+        .where(replacement.booked_on == reversal.booked_on)
+    )
+    found = step.add_columns(mistake.id, mistake.booked_on).cte(recursive=True)
+    found = found.union(step.add_columns(found.c.id, found.c.booked_on).join(found, found.c.entry_id == mistake.id))
+    firsts = (func.min(found.c.id).label("first_id"), func.min(found.c.booked_on).label("first_on"))
+    return select(found.c.entry_id, *firsts).group_by(found.c.entry_id)
 
 
 def select_cancellations() -> CompoundSelect[*tuple[Any, ...]]:
     """Select (entry_id, reversal_id) of every pair of entries that cancel each other. No money moved for either."""
     opposites = select(Entry.reverses_id.label("entry_id"), Entry.id.label("reversal_id"))
     return union(
-        opposites.where(Entry.reverses_id.is_not(None)).correlate(None),
+        opposites.where(Entry.reverses_id.is_not(None), Entry.id.not_in(_select_reinstatements())).correlate(None),
         select(EntryCorrection.entry_id, EntryCorrection.reversal_id),
     )
 
@@ -21,7 +54,7 @@ def is_standing() -> ColumnElement[bool]:
     """Return the condition that an Entry is neither a mistake that was reversed, nor the reversal of one."""
     reversal = aliased(Entry)
     return and_(
-        Entry.reverses_id.is_(None),
+        Entry.reverses_id.is_(None) | Entry.id.in_(_select_reinstatements()),
         ~exists().where(reversal.reverses_id == Entry.id),
         ~exists().where(EntryCorrection.entry_id == Entry.id),
         ~exists().where(EntryCorrection.reversal_id == Entry.id),
