@@ -127,6 +127,8 @@ UNDER = {
     "proxies": "votes",
     "invoices": "dues",
     "dunning": "dues",
+    "corrections": "dues",
+    "corrections.line": "banking",
     "direct_debits": "dues",
     "installation": "cluster",
     "documents": "cluster",

@@ -154,6 +154,7 @@ PAGE_ROLES: Mapping[str, Sequence[HasPart]] = {
     "dues.invoice": (_any,),
     "dunning": OF_MONEY,
     "banking": OF_MONEY,
+    "corrections": OF_MONEY,
     "ledger": OF_MONEY,
     "budgets": (*OF_MONEY, _liaison),
     "standards": (_member, *KEEPERS),

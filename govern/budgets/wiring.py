@@ -57,7 +57,9 @@ def register(app: Flask) -> None:
     budget_lines.fill(app, list_planned)
     budget_spending.fill(app, spending.list_spent)
     holders.fill(app, {"proof": PROOF_HOLDER})
-    cost_uses.fill(app, Uses(spending.offer_lines, follow_entry, spending.list_links, list_warnings))
+    cost_uses.fill(
+        app, Uses(spending.offer_lines, follow_entry, spending.list_links, list_warnings, spending.list_uses)
+    )
     checks.connect(app, check_spending)
     extra_data.fill(app, {Extra.BUDGETS: exists(Budget.year) | exists(Limit.id)})
     pending_items.connect(app, list_pending_items)

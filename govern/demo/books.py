@@ -5,9 +5,10 @@ from datetime import date
 from govern.demo.founding import World
 from govern.demo.people import FINANCE, TREASURER
 from govern.finance.banking.actions.accounts import add_account
-from govern.finance.banking.actions.booking import book_other
+from govern.finance.banking.actions.booking import book_line
 from govern.finance.banking.actions.imports import confirm_import, upload_statement
 from govern.finance.banking.queries.lines import list_open
+from govern.finance.banking.rules.parts import AccountPart
 from govern.finance.invoices.queries.invoices import find_live_invoice
 from govern.finance.invoices.rules.references import reference_of
 from govern.finance.ledger.actions.chart import add_fund
@@ -16,7 +17,7 @@ from govern.finance.ledger.actions.periods import close_period
 from govern.finance.ledger.actions.promises import record_promise
 from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.queries.periods import closing_points
-from govern.finance.ledger.rules.chart import BANK, DUES_FUND, FundKind
+from govern.finance.ledger.rules.chart import BANK, FundKind
 from govern.finance.ledger.rules.entries import LegDraft
 from govern.kernel.actor import Actor, Capacity, Role
 
@@ -148,7 +149,7 @@ def _import(world: World) -> None:
     run = upload_statement(staff, file_name=f"statement-{day.isoformat()}.sta", content=content, given={})
     confirm_import(staff, run)
     dinner = next(row.line for row in list_open() if row.line.amount_minor == 120 * MINOR)
-    book_other(staff, dinner, account="4900", fund=DUES_FUND, text="Autumn dinner")
+    book_line(staff, dinner, [AccountPart("4900", dinner.amount_minor, text="Autumn dinner")])
 
 
 def statement(world: World, day: date) -> str:

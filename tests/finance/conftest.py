@@ -5,6 +5,7 @@ from contextlib import ExitStack
 import pytest
 
 from tests.support.dues import cluster, needs_pdf, on_day
+from tests.support.office import Office
 
 __all__ = ["cluster", "needs_pdf"]
 
@@ -14,3 +15,8 @@ def go_to(at_d):
     """Move the clock to a day, until the test ends."""
     with ExitStack() as stack:
         yield lambda day: stack.enter_context(on_day(day))
+
+
+@pytest.fixture
+def office(app, at_d):
+    return Office(app)

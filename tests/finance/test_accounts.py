@@ -13,12 +13,13 @@ from sqlalchemy import func, select, update
 
 from govern.cli.migrating import migrate_database
 from govern.extensions import db
-from govern.finance.banking.actions.booking import book_refund, book_return
+from govern.finance.banking.actions.corrections import take_back_payment
 from govern.finance.banking.actions.proposals import book_certain
-from govern.finance.banking.actions.reopening import take_back
+from govern.finance.banking.queries.candidates import list_candidates
 from govern.finance.banking.queries.lines import list_open
 from govern.finance.banking.queries.proposals import propose_bookings
 from govern.finance.banking.queries.returns import list_returnable
+from govern.finance.banking.queries.unconfirmed import list_unconfirmed
 from govern.finance.direct_debits.actions.batches import prepare_batch, send_batch
 from govern.finance.direct_debits.actions.mandates import add_mandate
 from govern.finance.direct_debits.actions.outcomes import book_batch, return_debit
@@ -28,7 +29,7 @@ from govern.finance.direct_debits.rules.mandates import Scheme
 from govern.finance.dues.actions.declarations import approve_relief, propose_relief
 from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs
 from govern.finance.dues.actions.movements import refund
-from govern.finance.dues.actions.payments import record_payment, reverse_payment, take_back_by_hand
+from govern.finance.dues.actions.payments import record_payment, reverse_payment
 from govern.finance.dues.models import AccountMovement, OpenItem, Payment, Relief
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.invariants import check_balances
@@ -52,6 +53,7 @@ from govern.services.notifications.models import Mail
 from tests.conftest import running_app
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
+from tests.support.bookings import book_refund, book_return, confirm_entry, reopen
 from tests.support.dues import OTHER, SENDER, STAFF, TODAY, browse
 
 DUES, COLLECT = 1560_00, TODAY + timedelta(days=20)
@@ -195,7 +197,11 @@ def test_what_was_paid_too_much_is_paid_back_once(four, typed_before):
     if typed_before:
         refund(SYSTEM, member, on=TODAY, amount_minor=440_00, reason="Too much")
     bring_in(camt(transaction("-440.00", "Refund", day=TODAY.isoformat())))
-    book_refund(SYSTEM, list_open()[0].line, member)
+    (row,) = list_open()
+    if typed_before:
+        confirm_entry(row.line, list_candidates(row)[0].entry_id)
+    else:
+        book_refund(row.line, member)
     assert (standing_of(member.id, TODAY).credit_minor, balance_of(BANK), list_open()) == (0, DUES, [])
 
 
@@ -246,11 +252,12 @@ def test_a_payment_typed_by_hand_is_recognised_when_the_bank_brings_it(four, min
     assert propose_bookings([row])[row.line.id].known
     assert book_certain(SYSTEM, [row.line.id]) == 1
     assert (now(member)[0], balance_of(BANK)) == (DUES - minor, minor)
-    take_back(SYSTEM, row.line)
+    reopen(row.line)
     assert balance_of(BANK) == minor, "what was typed stays"
     bring_in(camt(line, line))
-    assert book_certain(SYSTEM, [one.line.id for one in list_open()]) == 2
-    assert balance_of(BANK) == 2 * minor, "a second transfer is a second payment"
+    payments = 1 if minor == DUES else 2
+    assert book_certain(SYSTEM, [one.line.id for one in list_open()]) == payments
+    assert balance_of(BANK) == payments * minor, "a second transfer is certain only while something is owed"
 
 
 @pytest.mark.parametrize("returned", [False, True])
@@ -258,11 +265,11 @@ def test_a_payment_taken_back_at_the_member_finds_its_bank_line(four, returned):
     bring_in(camt(transaction("1560.00", reference_of(four[1][0].number))))
     book_certain(SYSTEM, [list_open()[0].line.id])
     payment = db.session.scalars(select(Payment)).one()
-    take_back_by_hand(SYSTEM, payment, on=TODAY, reason="No", returned=returned)
+    take_back_payment(SYSTEM, payment, on=TODAY, reason="No", returned=returned)
     assert len(list_open()) == (0 if returned else 1)
     if returned:
         bring_in(camt(transaction("-1560.00", "Return", day=TODAY.isoformat())))
-        book_return(SYSTEM, list_open()[0].line, payment, reason="")
+        book_return(list_open()[0].line, payment, reason="")
     assert (balance_of(BANK), now(four[0][0])[0]) == (0, DUES)
 
 
@@ -314,31 +321,9 @@ def test_a_batch_and_a_return_that_were_booked_by_hand_find_their_bank_lines(bat
     bring_in(camt(transaction("6240.00", batch.message, day=day), transaction("-1563.00", "Return", day=day)))
     credit, back = list_open()
     assert book_certain(SYSTEM, [credit.line.id]) == 1
-    (found,) = list_returnable(back)
-    book_return(SYSTEM, back.line, found.Payment, reason="")
+    found, *_others = list_returnable(back, list_unconfirmed(others_from=date.min))
+    book_return(back.line, found.Payment, reason="")
     assert (balance_of(BANK), balance_of(BANK_CHARGES), list_open()) == (6240_00 - 1563_00, 3_00, [])
-
-
-@pytest.mark.parametrize("amount", ["-3.00", "-1560.00", "-1563.00"])
-@pytest.mark.parametrize("is_typed_first", [True, False])
-def test_a_returned_debit_and_its_charges_leave_the_bank_once(app, batch, go_to, amount, is_typed_first):
-    send_batch(SYSTEM, batch, on=TODAY)
-    go_to(COLLECT)
-    book_batch(SYSTEM, batch, on=COLLECT)
-    bring_in(camt(transaction(amount, "Return", day=COLLECT.isoformat())))
-    typed = f"/dues/debits/returned/{list_debits(batch)[0].id}"
-    from_line = f"/bank/lines/{list_open()[0].line.id}/charge"
-    first, second = (typed, from_line) if is_typed_first else (from_line, typed)
-    data = {"on": COLLECT.isoformat(), "reason": "AM04", "charges": "3.00"}
-    client = browse(app, factories.staff().id)
-    assert client.post(first, data=data).status_code == 303
-    once = balance_of(BANK)
-
-    asked = client.post(second, data=data)
-    assert balance_of(BANK) == once
-    answer = dict.fromkeys(re.findall('name="(another|unmatched)"', asked.text), "y")
-    client.post(second, data=data | answer)
-    assert balance_of(BANK) < once
 
 
 def test_a_payment_of_a_day_to_come_is_refused(four):

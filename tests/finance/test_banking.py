@@ -9,16 +9,17 @@ from hypothesis import strategies as st
 
 from govern.extensions import db
 from govern.finance.banking.actions.accounts import add_account, close_account
-from govern.finance.banking.actions.booking import book_charge, book_collection, book_payment, book_return, set_aside
+from govern.finance.banking.actions.booking import book_line, set_aside
 from govern.finance.banking.actions.imports import confirm_import, discard_import, undo_import, upload_statement
 from govern.finance.banking.actions.proposals import book_certain
-from govern.finance.banking.actions.reopening import take_back
 from govern.finance.banking.models import LineBooking
 from govern.finance.banking.queries.accounts import list_bank_days
 from govern.finance.banking.queries.invariants import CHECKS
 from govern.finance.banking.queries.lines import count_open, list_bookings, list_open
 from govern.finance.banking.queries.proposals import propose_bookings
 from govern.finance.banking.queries.returns import list_returnable
+from govern.finance.banking.queries.unconfirmed import list_unconfirmed
+from govern.finance.banking.rules.parts import DebitPart
 from govern.finance.direct_debits.actions.batches import prepare_batch, send_batch
 from govern.finance.direct_debits.actions.mandates import add_mandate
 from govern.finance.direct_debits.actions.outcomes import book_batch
@@ -35,6 +36,7 @@ from govern.finance.ledger.rules.chart import BANK, BANK_CHARGES
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, RuleBrokenError
 from tests.support.banking import IBAN, SENDER, billed, bring_in, camt, transaction
+from tests.support.bookings import book_account, book_members, book_return, reopen
 from tests.support.dues import SENDER as COLLECTOR
 
 TODAY = date(2026, 11, 20)
@@ -103,10 +105,10 @@ def test_what_a_wrong_booking_taught_is_forgotten_with_it(app, at_d):
     one, two = (transaction(amount, "thank you", name="Holding") for amount in ("20.00", "30.00"))
     bring_in(camt(one, two))
     first, second = list_open()
-    book_payment(SYSTEM, first.line, [(members[0].id, 20_00)])
-    take_back(SYSTEM, first.line)
+    book_members(first.line, [(members[0].id, 20_00)])
+    reopen(first.line)
     assert propose_bookings([second]) == {}
-    book_payment(SYSTEM, first.line, [(members[1].id, 20_00)])
+    book_members(first.line, [(members[1].id, 20_00)])
     assert propose_bookings([second])[second.line.id].parts == ((members[1].id, 30_00),)
 
 
@@ -133,7 +135,7 @@ def test_one_transfer_for_the_invoices_of_two_members(app, at_d):
     (row,) = list_open()
     proposal = propose_bookings([row])[row.line.id]
     assert (proposal.certain, proposal.parts) == (True, tuple((m.id, 1560_00) for m in members))
-    book_payment(SYSTEM, row.line, proposal.parts)
+    book_members(row.line, proposal.parts)
     assert [standing_of(m.id, TODAY).owed_minor for m in members] == [0, 0]
 
 
@@ -141,13 +143,13 @@ def test_too_much_stays_as_credit_and_parts_must_sum(app, at_d):
     members, _invoices, _account = billed(1)
     bring_in(camt(transaction("2000.00", "M001")))
     (row,) = list_open()
-    with pytest.raises(RuleBrokenError, match="do not add up to the full payment"):
-        book_payment(SYSTEM, row.line, [(members[0].id, 1560_00)])
-    book_payment(SYSTEM, row.line, [(members[0].id, 2000_00)])
+    with pytest.raises(RuleBrokenError, match="The parts add up to"):
+        book_members(row.line, [(members[0].id, 1560_00)])
+    book_members(row.line, [(members[0].id, 2000_00)])
     with pytest.raises(RuleBrokenError, match="already been booked"):
-        book_payment(SYSTEM, row.line, [(members[0].id, 2000_00)])
+        book_members(row.line, [(members[0].id, 2000_00)])
     assert standing_of(members[0].id, TODAY).owed_minor == 0
-    take_back(SYSTEM, row.line)
+    reopen(row.line)
     assert (count_open(), standing_of(members[0].id, TODAY).owed_minor) == (1, 1560_00)
     assert not check_books().faults
 
@@ -172,10 +174,10 @@ def test_a_returned_debit_reopens_the_invoice_and_books_the_charges(app, at_d):
     )
     bring_in(csv.encode(), "export.csv")
     paid, back, charge = list_open()
-    book_payment(SYSTEM, paid.line, [(members[0].id, 1560_00)])
-    ((payment, _code, _name, same, _fits),) = list_returnable(back)
+    book_members(paid.line, [(members[0].id, 1560_00)])
+    ((payment, _code, _name, same, _fits),) = list_returnable(back, list_unconfirmed(others_from=date.min))
     assert same
-    book_return(SYSTEM, back.line, payment, reason="Account closed")
+    book_return(back.line, payment, reason="Account closed")
     assert charge.line.charge
     assert count_open() == 0
     assert standing_of(members[0].id, TODAY).owed_minor == 1560_00
@@ -212,8 +214,8 @@ def test_a_collected_debit_that_comes_back_ends_the_collection_too(app, at_d, go
     book_batch(SYSTEM, batch, on=date(2026, 12, 10))
     bring_in(camt(transaction("-1560.00", "returned", day="2026-12-12"), transaction("3.00", "tip", day="2026-12-12")))
     back, tip = list_open()
-    ((payment, *_rest),) = list_returnable(back)
-    book_return(SYSTEM, back.line, payment, reason="No funds")
+    ((payment, *_rest),) = list_returnable(back, list_unconfirmed(others_from=date.min))
+    book_return(back.line, payment, reason="No funds")
     (debit,) = db.session.scalars(db.select(Debit))
     assert (debit.ended_on, debit.end_reason) == (date(2026, 12, 12), "No funds")
     assert standing_of(members[0].id, date(2026, 12, 13)).owed_minor == 1560_00
@@ -240,11 +242,9 @@ def test_the_money_of_our_direct_debits_is_one_line_alone(app, at_d, go_to):
     bring_in(camt(transaction("3120.00", "SEPA", **same), transaction("3120.00", "Grant", **same)))
     one, two = list_open()
     debits = propose_bookings([one])[one.line.id].debits
-    assert len(book_collection(SYSTEM, one.line, debits)) == 2
-    with pytest.raises(
-        RuleBrokenError, match="One of these direct debits has already been booked with another transaction"
-    ):
-        book_collection(SYSTEM, two.line, debits)
+    assert len(book_line(SYSTEM, one.line, [DebitPart(debits, 3120_00)])) == 2
+    with pytest.raises(RuleBrokenError, match="does not match"):
+        book_line(SYSTEM, two.line, [DebitPart(debits, 3120_00)])
 
 
 @pytest.mark.parametrize(("said", "score"), [("Collection {}", 100), ("SEPA", 95)])
@@ -259,7 +259,7 @@ def test_the_credit_of_our_own_direct_debits_settles_every_invoice_at_once(app, 
     assert book_certain(SYSTEM, [row.line.id]) == 1
     assert [standing_of(member.id, date(2026, 12, 10)).owed_minor for member in members] == [0, 0, 0]
     assert batch.booked_on == date(2026, 12, 10)
-    take_back(SYSTEM, row.line)
+    reopen(row.line)
     assert (batch.booked_on, standing_of(members[0].id, date(2026, 12, 11)).owed_minor) == (None, 1560_00)
     assert propose_bookings([row])[row.line.id].certain, "it waits for its money again"
     assert [check().faults for check in CHECKS] == [(), ()]
@@ -283,8 +283,8 @@ def test_debits_credited_one_by_one_and_one_that_comes_back_with_its_charges(app
     assert batch.booked_on == date(2026, 12, 10)
     bring_in(camt(transaction("-1563.50", f"Returned {batch.message}-2 AC04", day="2026-12-14")))
     (back,) = list_open()
-    ((payment, *_rest),) = list_returnable(back)
-    book_return(SYSTEM, back.line, payment, reason="AC04")
+    ((payment, *_rest),) = list_returnable(back, list_unconfirmed(others_from=date.min))
+    book_return(back.line, payment, reason="AC04")
     owed = [standing_of(member.id, date(2026, 12, 14)).owed_minor for member in members]
     assert (owed, balance_of(BANK_CHARGES), balance_of(BANK)) == ([0, 1560_00], 3_50, 1560_00 - 3_50)
 
@@ -299,10 +299,10 @@ def test_an_import_is_undone_while_nothing_builds_on_it(app, at_d):
         undo_import(SYSTEM, first)
     undo_import(SYSTEM, second)
     (row,) = list_open()
-    book_payment(SYSTEM, row.line, [(members[0].id, 1560_00)])
+    book_members(row.line, [(members[0].id, 1560_00)])
     with pytest.raises(RuleBrokenError, match="Booked transactions"):
         undo_import(SYSTEM, first)
-    take_back(SYSTEM, row.line)
+    reopen(row.line)
     undo_import(SYSTEM, first)
     assert (count_open(), list_bank_days()) == (0, [("Main account", None)])
     with pytest.raises(RuleBrokenError, match="This import does not exist, or has already been undone"):
@@ -313,13 +313,11 @@ def test_not_ours_charges_and_thrown_away_files(app, at_d):
     billed(1)
     bring_in(camt(transaction("-4.50", "fees"), transaction("7.00", "books sold")))
     fee, sold = lines()
-    book_charge(SYSTEM, fee)
-    with pytest.raises(RuleBrokenError, match="Only an outgoing payment"):
-        book_charge(SYSTEM, sold)
+    book_account(fee)
     set_aside(SYSTEM, sold, reason="A sale")
     assert count_open() == 0
-    take_back(SYSTEM, sold)
-    take_back(SYSTEM, fee)
+    reopen(sold)
+    reopen(fee)
     assert (count_open(), balance_of(BANK_CHARGES)) == (2, 0)
     run = upload_statement(SYSTEM, file_name="a", content=camt(transaction(day="2026-04-01")), given={})
     discard_import(SYSTEM, run)
@@ -344,7 +342,7 @@ def test_any_order_of_imports_gives_the_same_allocation(lite_app, at_d, order):
         bring_in(FILES[index])
         for line in lines():
             (member,) = [m for m in members if m.code in line.reference]
-            book_payment(SYSTEM, line, [(member.id, line.amount_minor)])
+            book_members(line, [(member.id, line.amount_minor)])
     found = {day: [list_standing(day)[m.id] for m in members] for day in (date(2026, 3, 2), TODAY)}
     assert [s.owed_minor for s in found[date(2026, 3, 2)]] == [960_00, 0]
     assert [s.owed_minor for s in found[TODAY]] == [0, 0]
@@ -373,6 +371,6 @@ def test_a_debit_that_comes_back_with_charges_is_found_without_our_reference(app
     text, account = ("Returned", list_debits(batch)[0].mandate.iban) if by_account else ("Returned 2026-0001", "")
     bring_in(camt(transaction("-1563.00", text, account=account, day="2026-12-14")))
     (back,) = list_open()
-    ((payment, *_rest),) = list_returnable(back)
-    book_return(SYSTEM, back.line, payment, reason="")
+    ((payment, *_rest),) = list_returnable(back, list_unconfirmed(others_from=date.min))
+    book_return(back.line, payment, reason="")
     assert (standing_of(member.id, date(2026, 12, 14)).owed_minor, balance_of(BANK_CHARGES)) == (1560_00, 3_00)

@@ -27,6 +27,7 @@ from govern.kernel.actor import SYSTEM, Role
 from govern.services.jobs.actions.queue import run_chains
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
+from tests.support.bookings import shown_values
 from tests.support.pages import figures, has, is_empty, leads_to, notices, refusal, tags, text_in, to_do
 
 
@@ -141,7 +142,7 @@ def test_certain_lines_are_booked_together_and_others_one_by_one(app, keys):
     assert count_open() == 2
     assert figures(to_do(client.get("/"))["/bank/queue"]) == ["2"]
     second = client.get(f"/bank/lines/{ids[1]}").text
-    assert 'value="M002"' in second
+    assert shown_values(second)["rows-0-member"] == "Clinic Borealis"
     refused = client.post(f"/bank/lines/{ids[1]}/book", data={"member": "nobody"})
     assert "nobody" in refusal(refused)
     assert client.post(f"/bank/lines/{ids[1]}/book", data={"member": "M002"}).status_code == 303
@@ -206,7 +207,7 @@ def test_money_that_went_out(app, keys):
     paid, back, fee = db.session.scalars(select(BankLine.id).order_by(BankLine.id)).all()
     client = browse(app, keys)
     client.post(f"/bank/lines/{paid}/book", data={"member": "M001"})
-    assert "Book as returned" in client.get(f"/bank/lines/{back}").text
+    assert 'value="return-1"' in client.get(f"/bank/lines/{back}").text
     payment = db.session.scalars(select(Payment.id)).one()
     assert client.post(f"/bank/lines/{back}/return", data={}).status_code == 422
     assert client.post(f"/bank/lines/{back}/return", data={"payment": payment, "reason": "R"}).status_code == 303
@@ -236,7 +237,7 @@ def test_the_queue_costs_the_same_for_few_and_many(app, keys, count):
     bring_in(camt(*[transaction(f"{index + 1}.00", f"M00{1 + index % 2}") for index in range(count)]))
     client = browse(app, keys)
     client.get("/bank/queue")
-    assert len(client.statements) == 14
+    assert len(client.statements) == 13
 
 
 @pytest.mark.slow
@@ -277,7 +278,7 @@ def test_a_grant_and_a_bill_go_into_the_books_from_their_lines(app, keys):
     add_fund(SYSTEM, code="g-tourism", name="Tourism grant", kind=FundKind.GRANT)
     grant, bill = db.session.scalars(select(BankLine.id).order_by(BankLine.id)).all()
     client = browse(app, keys)
-    assert "g-tourism" in client.get(f"/bank/lines/{grant}/other").text
+    assert "g-tourism" in client.get(f"/bank/lines/{grant}/other", follow_redirects=True).text
     booked = client.post(f"/bank/lines/{grant}/other", data={"account": "4200", "fund": "g-tourism", "text": ""})
     assert booked.status_code == 303
     wrong = client.post(f"/bank/lines/{bill}/other", data={"account": "1100", "fund": "dues"})

@@ -94,7 +94,7 @@ def test_the_treasurer_posts_an_entry_of_many_legs_without_a_script(app, keys):
     shown = client.get(answer.location).text
     assert "Receipt 12" in shown
     assert "12.50" in shown
-    assert "Reverse" in shown
+    assert "/correct" in shown
 
 
 @pytest.mark.parametrize(

@@ -7,14 +7,13 @@ import pytest
 from sqlalchemy import func, select
 
 from govern.extensions import db
-from govern.finance.banking.actions.booking import book_refund, match_entry
-from govern.finance.banking.actions.reopening import take_back
+from govern.finance.banking.actions.corrections import take_back_payment
 from govern.finance.banking.models import BankLine
 from govern.finance.banking.queries.agreement import closing_points
 from govern.finance.banking.queries.lines import count_open
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.movements import record_withheld, refund, reverse_movement
-from govern.finance.dues.actions.payments import record_payment, reverse_payments, take_back_by_hand
+from govern.finance.dues.actions.payments import record_payment, reverse_payments
 from govern.finance.dues.actions.tariffs import open_year
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.invoices import list_unsent
@@ -38,6 +37,7 @@ from govern.services.audit.signals import checks
 from govern.services.cluster.queries import today_here
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
+from tests.support.bookings import book_refund, confirm_entry, reopen
 from tests.support.dues import on_day
 from tests.support.mailbox import Mailbox
 
@@ -78,7 +78,7 @@ def test_a_bank_line_that_is_booked_again_counts_once(app, clinic, is_closed):
 @pytest.mark.parametrize(("returned", "in_the_bank"), [(False, 0), (True, 100_00)])
 def test_returned_money_was_there_for_a_while_and_a_mistake_never(clinic, returned, in_the_bank):
     payment = record_payment(SYSTEM, clinic, received_on=PAID_ON, amount_minor=100_00)
-    take_back_by_hand(SYSTEM, payment, on=today_here(), reason="Gone", returned=returned)
+    take_back_payment(SYSTEM, payment, on=today_here(), reason="Gone", returned=returned)
     assert books_on(MIDYEAR) == [in_the_bank, 1560_00 - in_the_bank, 0]
 
 
@@ -90,7 +90,7 @@ def test_a_refund_is_asked_back_today_however_old_the_cause(clinic, cause):
     if cause == "import":
         reverse_payments(SYSTEM, [payment], reason="Wrong file")
     else:
-        take_back_by_hand(SYSTEM, payment, on=MIDYEAR, reason="Gone", returned=cause == "return")
+        take_back_payment(SYSTEM, payment, on=MIDYEAR, reason="Gone", returned=cause == "return")
     if cause == "tax":
         reverse_movement(SYSTEM, tax, on=PAID_ON, reason="No certificate")
     assert set(db.session.scalars(select(Invoice.issued_on).filter_by(kind=CHARGE))) == {today_here()}
@@ -105,7 +105,7 @@ def test_a_refund_is_not_asked_back_once_the_mistake_is_corrected(clinic, then, 
     factories.delegate(clinic, role=Role.DUES_CONTACT)
     payment = record_payment(SYSTEM, clinic, received_on=PAID_ON, amount_minor=2000_00)
     made = refund(SYSTEM, clinic, on=MIDYEAR, amount_minor=440_00, reason="Too much")
-    take_back_by_hand(SYSTEM, payment, on=PAID_ON, reason="A slip", returned=False)
+    take_back_payment(SYSTEM, payment, on=PAID_ON, reason="A slip", returned=False)
     invoice = db.session.scalars(select(Invoice).filter_by(kind=CHARGE)).one()
     january = date(2027, 1, 10)
     with on_day(january):
@@ -140,14 +140,14 @@ def test_a_refund_on_the_banks_statement_is_booked_although_an_invoice_has_used_
         refund(SYSTEM, clinic, on=date(2026, 4, 20), amount_minor=440_00, reason="Too much")
     bring_in(camt(transaction("-440.00", day="2026-04-20"), transaction("-440.00", day="2026-04-01")))
     line, other = db.session.scalars(select(BankLine).order_by(BankLine.id))
-    book_refund(SYSTEM, line, clinic)
+    book_refund(line, clinic)
     if is_closed:
         close_period(SYSTEM, name="First half", last_on=MIDYEAR, today=today_here())
-    take_back(SYSTEM, line)
-    book_refund(SYSTEM, line, clinic)
+    reopen(line)
+    book_refund(line, clinic)
     assert books_on(MIDYEAR) == books_on(today_here()) == [1560_00, 1560_00, 0]
     with pytest.raises(RuleBrokenError, match="cannot refund more"):
-        book_refund(SYSTEM, other, clinic)
+        book_refund(other, clinic)
 
 
 @pytest.mark.parametrize(("since", "credit"), [("nothing", 440_00), ("refunded", 40_00), ("returned", 0)])
@@ -156,7 +156,7 @@ def test_an_invoice_that_is_dated_back_counts_only_credit_that_is_still_there(cl
     if since == "refunded":
         refund(SYSTEM, clinic, on=today_here(), amount_minor=400_00, reason="Too much")
     if since == "returned":
-        take_back_by_hand(SYSTEM, payment, on=today_here(), reason="No cover", returned=True)
+        take_back_payment(SYSTEM, payment, on=today_here(), reason="No cover", returned=True)
     bill_next_year(clinic, MIDYEAR)
     assert sum(db.session.scalars(select(AppliedCredit.minor))) == credit
 
@@ -180,7 +180,7 @@ def test_an_invoice_that_is_dated_back_to_before_its_payment_is_still_sent(clini
 def test_reversing_an_entry_reopens_the_line_that_was_matched_to_it(clinic):
     entry = pay_rent()
     bring_in(camt(transaction("-120.00")))
-    match_entry(SYSTEM, db.session.scalars(select(BankLine)).one(), entry.id)
+    confirm_entry(db.session.scalars(select(BankLine)).one(), entry.id)
     assert count_open() == 0
     reverse_by_hand(SYSTEM, entry, booked_on=PAID_ON, reason="Wrong account")
     assert (count_open(), balance_of(BANK)) == (1, 0)
@@ -193,10 +193,10 @@ def pay_rent():
 
 def test_the_annual_accounts_count_only_money_that_came_in_or_went_out(clinic):
     mistake = record_payment(SYSTEM, clinic, received_on=PAID_ON, amount_minor=200_00)
-    take_back_by_hand(SYSTEM, mistake, on=MIDYEAR, reason="A slip", returned=False)
+    take_back_payment(SYSTEM, mistake, on=MIDYEAR, reason="A slip", returned=False)
     record_payment(SYSTEM, clinic, received_on=PAID_ON, amount_minor=2000_00)
     bounced = record_payment(SYSTEM, clinic, received_on=PAID_ON, amount_minor=7_00)
-    take_back_by_hand(SYSTEM, bounced, on=MIDYEAR, reason="No cover", returned=True)
+    take_back_payment(SYSTEM, bounced, on=MIDYEAR, reason="No cover", returned=True)
     made = refund(SYSTEM, clinic, on=MIDYEAR, amount_minor=440_00, reason="Too much")
     reverse_movement(SYSTEM, made, on=MIDYEAR, reason="Never sent")
     pay_rent()
@@ -212,7 +212,7 @@ def test_a_cost_that_was_entered_by_hand_is_not_booked_again_unasked(app, clinic
     first, second = (f"/bank/lines/{key}" for key in db.session.scalars(select(BankLine.id).order_by(BankLine.id)))
     staff = app.test_client().as_user(factories.staff().id, "staff")
     assert f'value="{PAID_ON}"' in staff.get(f"/ledger/entries/{entry_id}/reverse").text
-    assert f"{first}/match" in staff.get(first).text
+    assert f'value="entry-{entry_id}"' in staff.get(first).text
     cost = {"account": "6900", "fund": "dues"}
     assert staff.post(f"{first}/other", data=cost).status_code == 422
     if is_same:
@@ -251,7 +251,7 @@ def test_a_member_that_heard_of_a_mistake_hears_of_its_correction(clinic):
     factories.delegate(clinic, role=Role.DUES_CONTACT)
     mailbox = Mailbox()
     payment = record_payment(SYSTEM, clinic, received_on=PAID_ON, amount_minor=156_00)
-    take_back_by_hand(SYSTEM, payment, on=today_here(), reason="A digit is missing", returned=False)
+    take_back_payment(SYSTEM, payment, on=today_here(), reason="A digit is missing", returned=False)
     (removed,) = mailbox.take("account-notice")
     removed.says("You owe EUR 1,560.00 in total.")
 

@@ -10,9 +10,10 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.finance.banking.actions.accounts import add_account
-from govern.finance.banking.actions.booking import book_payment
+from govern.finance.banking.actions.booking import book_line
 from govern.finance.banking.queries.lines import list_open
-from govern.finance.banking.queries.proposals import propose_bookings
+from govern.finance.banking.queries.proposals import parts_of, propose_bookings
+from govern.finance.banking.rules.parts import WithheldPart
 from govern.finance.dues.actions.invoicing import cancel_invoice, issue_invoices
 from govern.finance.dues.actions.sending import send_invoice
 from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
@@ -64,7 +65,8 @@ def test_a_year_is_billed_paid_and_closed(app, go_to, currency, dues, sender, wr
     add_account(SYSTEM, name="Main", number="50100012345678", currency=currency)
     bring_in(f"Date,Name,Description,Credit\n2026-02-03,Lotus,{invoice.number},{written}\n".encode(), "bank.csv")
     (row,) = list_open()
-    book_payment(SYSTEM, row.line, propose_bookings([row])[row.line.id].parts, withheld_minor=withheld)
+    tax = [WithheldPart(member.id, withheld)] if withheld else []
+    book_line(SYSTEM, row.line, [*parts_of(propose_bookings([row])[row.line.id]), *tax])
     assert standing_of(member.id, TODAY).owed_minor == 0
     assert [balance_of(code) for code in (BANK, TAX_WITHHELD, DUES_INCOME)] == [came, withheld, -dues]
     go_to(date(2027, 1, 5))

@@ -187,7 +187,7 @@ def test_a_payment_is_recorded_by_invoice_number_or_code_and_taken_back(app, key
     for wrong in ({"member": "M999"}, {"amount": "ten"}, {"amount": "0"}, {"amount": "1.234"}, {"received_on": ""}):
         assert client.post("/dues/payments/new", data=typed | wrong).status_code == 422
     payment = db.session.scalar(select(func.max(Payment.id)))
-    assert client.get(f"/dues/payments/{payment}/reverse").status_code == 200
+    assert client.get(f"/dues/payments/{payment}/reverse", follow_redirects=True).status_code == 200
     back = {"on": "2026-11-20", "reason": "Returned by the bank"}
     assert client.post(f"/dues/payments/{payment}/reverse", data=back).status_code == 303
     assert client.post(f"/dues/payments/{payment}/reverse", data=back).status_code == 422

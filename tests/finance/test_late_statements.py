@@ -4,8 +4,6 @@ from datetime import date
 
 import pytest
 
-from govern.finance.banking.actions.booking import book_charge, book_other, book_payment, book_return
-from govern.finance.banking.actions.reopening import take_back
 from govern.finance.banking.queries.agreement import closing_points
 from govern.finance.banking.queries.invariants import check_lines, check_payments
 from govern.finance.banking.queries.lines import list_open
@@ -16,6 +14,7 @@ from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.rules.chart import BANK, DUES_FUND
 from govern.kernel.actor import SYSTEM
 from tests.support.banking import IBAN, billed, bring_in
+from tests.support.bookings import book_account, book_members, book_return, reopen
 
 CLOSED = date(2026, 6, 30)
 STATEMENT = f"""Account;{IBAN};;
@@ -37,9 +36,9 @@ def aurora(app, at_d):
 
 def test_every_line_is_booked_on_the_first_open_day(aurora):
     dues, fee, grant = [row.line for row in list_open()]
-    [payment] = book_payment(SYSTEM, dues, [(aurora.id, 1560_00)])
-    book_charge(SYSTEM, fee)
-    book_other(SYSTEM, grant, account="4200", fund=DUES_FUND)
+    [payment] = book_members(dues, [(aurora.id, 1560_00)])
+    book_account(fee)
+    book_account(grant, account="4200", fund=DUES_FUND)
     assert (balance_of(BANK, until=CLOSED), balance_of(BANK, until=date(2026, 7, 1))) == (0, 1655_00)
     assert payment.received_on == date(2026, 6, 29)
     assert standing_of(aurora.id, CLOSED).good
@@ -49,12 +48,12 @@ def test_every_line_is_booked_on_the_first_open_day(aurora):
 
 def test_such_a_booking_can_be_undone_and_its_payment_can_come_back(aurora):
     dues = list_open()[0].line
-    book_payment(SYSTEM, dues, [(aurora.id, 1560_00)])
-    take_back(SYSTEM, dues, reason="Wrong member")
+    book_members(dues, [(aurora.id, 1560_00)])
+    reopen(dues, reason="Wrong member")
     assert (balance_of(BANK, until=CLOSED), balance_of(BANK)) == (0, 0)
     assert not standing_of(aurora.id, date(2026, 11, 20)).good
-    [payment] = book_payment(SYSTEM, dues, [(aurora.id, 1560_00)])
+    [payment] = book_members(dues, [(aurora.id, 1560_00)])
     bring_in(f"Account;{IBAN};\n\nDate;Description;Amount\n2026-06-30;Returned;-1560.00".encode(), "more.csv")
-    book_return(SYSTEM, list_open()[-1].line, payment, reason="")
+    book_return(list_open()[-1].line, payment, reason="")
     assert (balance_of(BANK, until=CLOSED), balance_of(BANK)) == (0, 0)
     assert list(check_balances().faults) == []

@@ -12,6 +12,7 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.finance.banking.actions import booking, reopening
+from govern.finance.banking.actions.corrections import take_back_payment
 from govern.finance.banking.models import BankLine, LineBooking
 from govern.finance.banking.queries.lines import list_open
 from govern.finance.banking.rules.bookings import BookingKind
@@ -23,11 +24,11 @@ from govern.finance.direct_debits.models import Debit, DebitBatch
 from govern.finance.direct_debits.queries.batches import list_changed, list_debits
 from govern.finance.direct_debits.rules.mandates import Scheme
 from govern.finance.dues.actions import movements
-from govern.finance.dues.actions.accounts import book_mergers, first_bookable_day
+from govern.finance.dues.actions.accounts import book_mergers
 from govern.finance.dues.actions.declarations import approve_relief, propose_relief
 from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs
 from govern.finance.dues.actions.movements import record_withheld
-from govern.finance.dues.actions.payments import record_payment, take_back_by_hand
+from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.actions.sending import send_invoice
 from govern.finance.dues.models import AccountMovement, Payment
 from govern.finance.dues.queries.accounts import list_standing, standing_of
@@ -46,6 +47,7 @@ from govern.finance.invoices.rules.claims import NOTES
 from govern.finance.ledger.actions.periods import close_period
 from govern.finance.ledger.models import Entry
 from govern.finance.ledger.queries.balances import balance_of
+from govern.finance.ledger.queries.periods import first_bookable_day
 from govern.finance.ledger.rules.chart import BANK, PREPAYMENTS, RECEIVABLES, WRITTEN_OFF
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import RuleBrokenError
@@ -187,7 +189,7 @@ class Life:
         if self.chance.randint(0, 1):
             record_payment(SYSTEM, member, received_on=self.day, amount_minor=minor)
         bring_in(camt(transaction(f"{minor // 100}.{minor % 100:02}", member.code, day=self.day.isoformat())))
-        booking.book_payment(SYSTEM, list_open()[-1].line, [(member.id, minor)])
+        booking.book_members(list_open()[-1].line, [(member.id, minor)])
         self.note_payment(member.id, self.day)
         return {member.id: -minor}
 
@@ -199,8 +201,8 @@ class Life:
             raise RuleBrokenError("It was returned.")
         line = db.session.get(BankLine, made.line_id)
         in_the_bank = [balance_of(BANK, until=day) for day in (payment.received_on, self.day)]
-        reopening.take_back(SYSTEM, line)
-        booking.book_payment(SYSTEM, line, [(member.id, line.amount_minor)], another=True)
+        reopening.reopen(line)
+        booking.book_members(line, [(member.id, line.amount_minor)], another=True)
         assert [balance_of(BANK, until=day) for day in (payment.received_on, self.day)] == in_the_bank
         self.tells(payment.member_id)
         self.mistakes.add((payment.member_id, payment.received_on))
@@ -216,15 +218,15 @@ class Life:
         in_the_bank = balance_of(BANK)
         bring_in(camt(transaction(f"-{minor // 100}.{minor % 100:02}", "Return", day=self.day.isoformat())))
         line = list_open()[-1].line
-        booking.book_return(SYSTEM, line, payment, reason="")
-        reopening.take_back(SYSTEM, line)
+        booking.book_return(line, payment, reason="")
+        reopening.reopen(line)
         assert balance_of(BANK) == in_the_bank
         self.tells(payment.member_id)
         self.tells(payment.member_id)
 
     def take_payment_back(self, _member):
         payment = self.any(Payment, Payment.reversed_on.is_(None))
-        take_back_by_hand(SYSTEM, payment, on=self.day, reason="No", returned=bool(self.chance.randint(0, 1)))
+        take_back_payment(SYSTEM, payment, on=self.day, reason="No", returned=bool(self.chance.randint(0, 1)))
         self.tells(payment.member_id)
         if payment.reversed_on == payment.received_on:
             self.mistakes.add((payment.member_id, payment.received_on))

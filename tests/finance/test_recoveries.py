@@ -9,7 +9,6 @@ from sqlalchemy import inspect, select
 from govern.extensions import db
 from govern.finance.banking.actions.past import import_past, undo_past
 from govern.finance.banking.actions.proposals import book_certain
-from govern.finance.banking.actions.reopening import take_back
 from govern.finance.banking.queries.lines import list_open
 from govern.finance.banking.queries.proposals import propose_bookings
 from govern.finance.direct_debits.actions.batches import prepare_batch, send_batch
@@ -37,6 +36,7 @@ from govern.kernel.errors import RuleBrokenError
 from govern.people.members.actions.mergers import merge_member
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
+from tests.support.bookings import reopen
 from tests.support.dues import SENDER, TODAY, browse, write_off
 from tests.support.mailbox import Mailbox
 from tests.support.pages import flashed, leads_to, notices, refusal, text_in
@@ -146,7 +146,8 @@ def test_with_open_invoices_and_no_number_the_secretariat_is_asked_and_can_chang
     assert books(member) == (200_00, 0, DUES)
     bring_in(camt(transaction("200.00", "M001", name="Clinic Aurora", day=TODAY.isoformat())))
     (proposal,) = propose_bookings(list_open()).values()
-    assert (proposal.likely, proposal.certain) == (True, False)
+    assert not proposal.certain
+    assert "written off" in proposal.reasons[-1]
     record_payment(SYSTEM, again(member), received_on=TODAY, amount_minor=500_00, reference="2026-0003")
     assert books(member) == (0, 300_00, DUES)
     assert "1,560.00" in notices(staff.get(f"/dues/statements/{key}/refund"), "warn")
@@ -162,7 +163,7 @@ def test_a_bank_line_that_names_the_invoice_recovers_it_for_the_successor(lost):
     assert "written off" in proposal.reasons[-1]
     assert book_certain(SYSTEM, [row.line.id]) == 1
     assert books(heir) == (DUES, 0, 960_00)
-    take_back(SYSTEM, row.line)
+    reopen(row.line)
     assert books(heir) == (DUES, 0, DUES)
     record_payment(SYSTEM, heir, received_on=TODAY, amount_minor=DUES + 100_00)
     assert books(heir) == (0, 0, 1460_00)

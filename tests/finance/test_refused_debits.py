@@ -15,12 +15,12 @@ from govern.finance.direct_debits.pending import list_pending_items
 from govern.finance.direct_debits.queries.batches import get_batch, list_collectable, list_debits
 from govern.finance.direct_debits.rules.batches import BatchState
 from govern.finance.direct_debits.rules.mandates import Scheme
-from govern.finance.dues.actions.declarations import report_units
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.rules.references import numbers_in
 from govern.finance.invoices.actions.billing import set_billing
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import RuleBrokenError
+from govern.people.members.actions.register import report_units
 from govern.services.files.queries import content_of, get_file
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction

@@ -7,19 +7,18 @@ from itertools import permutations
 import pytest
 
 from govern.extensions import db
-from govern.finance.banking.actions.booking import book_charge, book_payment, book_return, match_entry
-from govern.finance.banking.actions.reopening import take_back
+from govern.finance.banking.actions.corrections import correct_typed, take_back_payment
 from govern.finance.banking.queries.accounts import read_statements, rows_up_to
 from govern.finance.banking.queries.agreement import find_agreement
-from govern.finance.banking.queries.entries import list_entries_by_hand
+from govern.finance.banking.queries.candidates import list_candidates, list_unconfirmed_for
 from govern.finance.banking.queries.lines import list_open
-from govern.finance.banking.queries.returns import find_day_by_hand, list_returnable
+from govern.finance.banking.queries.returns import list_returnable
 from govern.finance.direct_debits.actions.batches import prepare_batch, send_batch
 from govern.finance.direct_debits.actions.mandates import add_mandate
-from govern.finance.direct_debits.actions.outcomes import book_batch, return_debit, uncredit_debit
+from govern.finance.direct_debits.actions.outcomes import book_batch, return_debit
 from govern.finance.direct_debits.queries.batches import list_debits
 from govern.finance.direct_debits.rules.mandates import Scheme
-from govern.finance.dues.actions.payments import record_payment, take_back_by_hand
+from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.invoices.actions.billing import set_billing
 from govern.finance.ledger.actions.periods import close_period
@@ -30,6 +29,7 @@ from govern.kernel.errors import RuleBrokenError
 from govern.services.audit.signals import checks
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
+from tests.support.bookings import book_account, book_members, book_return, confirm_entry, reopen
 from tests.support.dues import SENDER, TODAY, browse, on_day
 from tests.support.mailbox import Mailbox
 from tests.support.worlds import copied
@@ -72,20 +72,18 @@ def test_one_return_includes_its_charges_and_the_other_has_them_on_a_separate_li
     def book(position):
         row = rows[position]
         if position < len(debits):
-            book_return(SYSTEM, row.line, get_payment(debits[position].payment_id), reason="")
-        elif offered := list_entries_by_hand(row):
+            book_return(row.line, get_payment(debits[position].payment_id), reason="")
+        elif offered := list_candidates(row):
             # A treasurer in a hurry takes the first offer, whosever charges those are.
-            match_entry(SYSTEM, row.line, offered[0].id)
+            confirm_entry(row.line, offered[0].entry_id)
         else:
-            book_charge(SYSTEM, row.line)
+            book_account(row.line)
 
     # Then the separate line is matched to the first debit's charges, which turn out to be inside its return.
     is_mismatched = recorded[0] == 3_00 and order.index(2) < order.index(0)
     for position in order:
         if position == 0 and is_mismatched:
-            with pytest.raises(RuleBrokenError):
-                book(0)
-            take_back(SYSTEM, rows[2].line)
+            reopen(rows[2].line)
             book(0)
             book(2)
         else:
@@ -100,15 +98,15 @@ def test_a_transfer_comes_back_with_charges_in_the_same_sum(app, at_d, is_record
     (member,), (invoice,), _account = billed(1)
     payment = record_payment(SYSTEM, member, received_on=TODAY - timedelta(days=3), amount_minor=1560_00)
     if is_recorded:
-        take_back_by_hand(SYSTEM, payment, on=TODAY, reason="The bank rang", returned=True)
+        take_back_payment(SYSTEM, payment, on=TODAY, reason="The bank rang", returned=True)
     clues = {"name": member.name.upper(), "reference": f"Return {invoice.number}"}
     day = TODAY.isoformat()
     bring_in(camt(transaction("-1562.50", day=day, **{clue: clues[clue]}), transaction("-1600.00", "Rent", day=day)))
     back, rent = list_open()
-    assert list_returnable(rent) == []
-    assert find_day_by_hand(back) == (TODAY if is_recorded else None)
+    assert list_returnable(rent, []) == []
+    assert [found.Payment for found in list_returnable(back, list_unconfirmed_for([back]))] == [payment]
 
-    book_return(SYSTEM, back.line, payment, reason="")
+    book_return(back.line, payment, reason="")
     assert (balance_of(BANK), balance_of(BANK_CHARGES), balance_of(RECEIVABLES)) == (-2_50, 2_50, 1560_00)
 
 
@@ -117,18 +115,11 @@ def test_a_restored_payment_that_has_its_line_does_not_absorb_another(app, at_d)
     payment = record_payment(SYSTEM, member, received_on=TODAY - timedelta(days=1), amount_minor=50_00)
     bring_in(camt(*[transaction(amount, day=TODAY.isoformat()) for amount in ("-50.00", "50.00", "50.00")]))
     back, first, second = [row.line for row in list_open()]
-    book_return(SYSTEM, back, payment, reason="")
-    match_entry(SYSTEM, first, payment.entry_id)
-    take_back(SYSTEM, back)
-    book_payment(SYSTEM, second, [(member.id, 50_00)])
+    book_return(back, payment, reason="")
+    confirm_entry(first, payment.entry_id)
+    reopen(back)
+    book_members(second, [(member.id, 50_00)])
     assert balance_of(BANK) == 100_00
-
-
-def test_a_return_dated_tomorrow_is_compared_with_the_books_too(debits):
-    book_charge(SYSTEM, line_of_return(debits[0]))
-    tomorrow = COLLECT + timedelta(days=1)
-    with pytest.raises(RuleBrokenError):
-        return_debit(SYSTEM, debits[0], on=tomorrow, reason="AM04", charges_minor=3_00, ask_if_known=True)
 
 
 def line_of_return(debit):
@@ -142,10 +133,10 @@ def test_a_return_is_undone_and_booked_again_and_the_member_hears_of_each(debits
     mailbox = Mailbox()
     line = line_of_return(debit)
     for _time in range(2):
-        book_return(SYSTEM, line, get_payment(debit.payment_id), reason="")
+        book_return(line, get_payment(debit.payment_id), reason="")
         (failed,) = mailbox.take("account-notice")
         failed.says("You owe EUR 1,560.00 in total.")
-        take_back(SYSTEM, line)
+        reopen(line)
         (corrected,) = mailbox.take("account-notice")
         corrected.says("Nothing is owed.")
         assert [balance_of(code) for code in (BANK, BANK_CHARGES, RECEIVABLES)] == [3120_00, 0, 0]
@@ -159,38 +150,42 @@ def test_a_member_whose_debit_is_then_undone_and_credited_again_hears_that_it_ow
     factories.delegate(debit.mandate.member, role=Role.DUES_CONTACT)
     mailbox = Mailbox()
     line = line_of_return(debit)
-    book_return(SYSTEM, line, get_payment(debit.payment_id), reason="")
-    take_back(SYSTEM, line)
-    uncredit_debit(SYSTEM, debit, on=COLLECT, reason="A slip")
+    book_return(line, get_payment(debit.payment_id), reason="")
+    reopen(line)
+    correct_typed(SYSTEM, get_payment(debit.payment_id).entry_id, [])
     mailbox.take("account-notice")
     book_batch(SYSTEM, debit.batch, on=COLLECT)
     (last,) = mailbox.take("account-notice")
     last.says("Nothing is owed.")
 
 
-def test_after_closing_a_return_stays_and_one_that_is_tied_again_agrees_with_the_bank(debits, go_to):
+def test_after_closing_a_return_is_undone_on_the_first_open_day_and_one_that_is_tied_again_agrees_with_the_bank(
+    debits, go_to
+):
     return_debit(SYSTEM, debits[0], on=COLLECT, reason="AM04", charges_minor=5_00)
     bring_in(camt(*[transaction("-1563.00", debit.invoice.number, day=COLLECT.isoformat()) for debit in debits]))
     lines = [row.line for row in list_open()]
     for debit, line in zip(debits, lines, strict=True):
-        book_return(SYSTEM, line, get_payment(debit.payment_id), reason="")
+        book_return(line, get_payment(debit.payment_id), reason="")
     later = COLLECT + timedelta(days=2)
     go_to(later)
     close_period(SYSTEM, name="So far", last_on=COLLECT, today=later)
-    take_back(SYSTEM, lines[0])
-    book_return(SYSTEM, lines[0], get_payment(debits[0].payment_id), reason="")
+    reopen(lines[0])
+    book_return(lines[0], get_payment(debits[0].payment_id), reason="")
     (account,) = rows_up_to(read_statements(), None)
     assert find_agreement([replace(account, balance_minor=-6_00)]).missing_minor == 0
-    with pytest.raises(RuleBrokenError, match="closed period"):
-        take_back(SYSTEM, lines[1])
+    reopen(lines[1])
+    assert balance_of(BANK, until=COLLECT) == -6_00
+    assert balance_of(BANK) == 1557_00
+    assert balance_of(RECEIVABLES) == 1560_00
 
 
 def test_a_return_stays_once_its_amount_is_being_collected_again(debits):
     line = line_of_return(debits[0])
-    book_return(SYSTEM, line, get_payment(debits[0].payment_id), reason="")
+    book_return(line, get_payment(debits[0].payment_id), reason="")
     again = prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=COLLECT + timedelta(days=21))
     with pytest.raises(RuleBrokenError, match=again.message):
-        take_back(SYSTEM, line)
+        reopen(line)
 
 
 def test_lower_charges_are_pointed_out_and_the_line_is_found_again_and_untied(app, debits):

@@ -26,7 +26,6 @@ from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
 
 DAY = "2026-03-03"
-DIFFERENT = {"another": "y", "unmatched": "y"}
 TYPED = ("entry", "for_member")
 FROM_BANK = ("line_for_member", "line_to_account", "line_as_charge")
 
@@ -80,8 +79,7 @@ class Treasurer:
 
 PAIRS = [*product(TYPED, TYPED + FROM_BANK), *product(FROM_BANK, TYPED)]
 CASES = [(sign, *pair) for sign, pair in product((1, -1), PAIRS) if sign < 0 or "line_as_charge" not in pair]
-CASES += [(-1, "returned", other) for other in ("entry", *FROM_BANK)]
-CASES += [(-1, other, "returned") for other in ("entry", "line_to_account", "line_as_charge")]
+CASES += [(-1, "returned", other) for other in ("entry", "line_to_account", "line_as_charge")]
 
 
 @pytest.mark.slow
@@ -95,8 +93,9 @@ def test_money_counts_twice_only_if_a_person_says_that_it_is_different(app, at_d
         # The same member and amount: the line is tied to what was recorded.
         assert asked.status_code == 303
         return
-    answer = {name: value for name, value in DIFFERENT.items() if f'name="{name}"' in asked.text}
-    assert getattr(treasurer, second)(**answer).status_code == 303
+    assert asked.status_code == 422
+    assert ('name="another"' if second in TYPED else 'name="known"') in asked.text
+    assert getattr(treasurer, second)(another="y").status_code == 303
     assert treasurer.times_counted() == 2
 
 
@@ -143,7 +142,6 @@ def test_of_two_equal_lines_the_nearer_is_the_recorded_payment(app, at_d, typed,
         record_payment(SYSTEM, member, received_on=date(2026, 3, day), amount_minor=60_00)
     bring_in(camt(*[transaction("60.00", f"M001 {invoice.number}", day=f"2026-03-{day}") for day in at_bank]))
     rows = list_open()
-    assert book_certain(SYSTEM, [rows[0].line.id]) == 0
     shown = {line_id: proposal.key for line_id, proposal in propose_bookings(rows).items()}
     assert book_chosen(SYSTEM, shown) == 2
     assert sorted(day.day for day in db.session.scalars(select(Payment.received_on))) == paid
@@ -157,8 +155,7 @@ def test_a_payment_that_was_recorded_and_returned_by_hand_finds_both_its_lines(a
     (row,) = list_open()
     address = f"/bank/lines/{row.line.id}"
     page = treasurer.client.get(address).text
-    assert "reversed on" in page
-    (entry,) = re.findall(r'name="entry" value="(\d+)"', page)
+    entry, *_others = re.findall(r'value="entry-(\d+)"', page)
     treasurer.client.post(f"{address}/match", data={"entry": entry})
     assert list_open() == []
     assert treasurer.times_counted() == 1
@@ -172,7 +169,7 @@ def test_a_recorded_return_does_not_take_an_equal_payment_with_it(app, at_d):
     other = db.session.scalars(select(Payment.id).filter_by(received_on=date(2026, 2, 10))).one()
     treasurer.before = balance_of(BANK)
     treasurer.returned()
-    assert 'name="unmatched"' in treasurer.line("return", payment=other).text
+    assert treasurer.line("return", payment=other).status_code == 422
     assert treasurer.line("return", payment=treasurer.payment_id).status_code == 303
     assert treasurer.times_counted() == 1
 

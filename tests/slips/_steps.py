@@ -15,8 +15,9 @@ STEPS = {
         send_batch undo_refusal withdraw_batch""",
     "discussion": """accept_amendment disposition edit_comment order_amendment vote_on_amendment window
         withdraw_amendment""",
+    "corrections": "line return_payment reverse_payment typed",
     "dues": """adopt_draft approve_relief approve_units cancel decline earlier_billing edit_draft
-        edit_draft_text open_year query_units recovery refuse_relief reverse_movement reverse_payment
+        edit_draft_text open_year query_units recovery refuse_relief reverse_movement
         send_chosen send_invoice send_year take_up zip_invoices""",
     "dunning": "lift post_letter set_override set_text terms",
     "elections": "edit nomination",
@@ -25,8 +26,8 @@ STEPS = {
     "insights": "ask assign count talked",
     "interests": "confirmation end yearly",
     "invoices": "billing order",
-    "ledger": """scan ask_reopen_create close_account close_fund delete_fund delete_promise deliver edit_account
-        edit_fund edit_promise refuse_reopening reopen reverse undo_delivery""",
+    "ledger": """ask_reopen_create close_account close_fund correct delete_fund delete_promise deliver edit_account
+        edit_fund edit_promise refuse_reopening reopen reverse scan undo_delivery""",
     "meeting_decisions": "confirm",
     "meetings": """add_alternate answer_correction answer_from_floor approve cancel circulate close_ballot delete
         close_item correct_figures delete_decided edit_decided edit_other_text preview_minutes upload_minutes

@@ -405,9 +405,9 @@ THINGS = {
 OFFERED = {
     "attachments.add": ("/papers/on/agenda_item-{item}", "/papers/{paper}/edit"),
     "banking.upload": ("/bank/imports/1", "/bank/imports/1/undo"),
-    "banking.book banking.book_certain banking.other banking.match banking.charge": (
+    "banking.line banking.book banking.book_certain banking.other banking.match banking.charge": (
         "/bank/lines/2",
-        "/bank/lines/2/take-back",
+        "/bank/lines/2/correct",
     ),
     "banking.past_imports": ("/bank/past-payments/{recorded_past}", "/bank/past-payments/{recorded_past}/undo"),
     "bodies.renew elections.seats members.replace_representative": ("/people/50", "/people/terms/110/dates"),

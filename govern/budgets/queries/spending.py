@@ -12,7 +12,8 @@ from govern.budgets.queries.plans import BudgetLine, list_lines, read_years
 from govern.budgets.rules.spending import Bill, Usage
 from govern.database import fetch
 from govern.extensions import db
-from govern.finance.ledger.queries.costs import COSTS
+from govern.finance.ledger.queries.costs import COSTS, select_legs_of
+from govern.finance.ledger.rules.entries import Use
 from govern.kernel.errors import NotFoundError
 from govern.overview.rules.costs import SpentOnLine
 from govern.services.cluster.queries import today_here
@@ -189,3 +190,17 @@ def list_links(entry_id: int) -> list[tuple[str, str]]:
         name = f"{booking.year} {booking.line}" if booking else ""
         links.append((name, f"/budgets/costs/{cost_id}"))
     return links
+
+
+def list_uses(entry_id: int) -> list[Use | None]:
+    """Return what each leg of an entry is for, under the keys of ``offer_lines``."""
+    legs = select_legs_of(entry_id).subquery()
+    statement = select(legs.c.id, Booking).outerjoin(Booking, Booking.leg_id == legs.c.id).order_by(legs.c.id)
+    return [_use_of(booking) if booking else None for _leg_id, booking in db.session.execute(statement)]
+
+
+def _use_of(booking: Booking) -> Use:
+    key = f"{LINE}:{booking.year}-{booking.line}"
+    if booking.order_id is not None:
+        key = f"{ORDER}:{booking.order_id}"
+    return Use(key, booking.supplier, booking.invoice)

@@ -1,6 +1,6 @@
 """What the bank asks of a feature that collects money itself, such as direct debit."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -10,7 +10,8 @@ from sqlalchemy import Select, false, select
 from govern.finance.banking.models import AccountMemory
 from govern.finance.banking.rules.matching import ProposedBooking, Received
 from govern.finance.dues.models import Payment
-from govern.hooks import Slot
+from govern.finance.invoices.models import Invoice
+from govern.hooks import Signal, Slot
 
 
 def _no_accounts() -> Select[str, int]:
@@ -38,21 +39,22 @@ class Collector:
     credit: Callable[..., list[Payment]] = lambda *_debits, **_how: []
     """``(actor, debits, on=, into=)``: book debits that the bank has credited, and return their payments."""
 
-    uncredit: Callable[..., bool] = lambda *_payment, **_how: False
-    """``(actor, payment, on=, reason=)``: undo that. Return False for a payment that was not collected."""
+    uncredit: Callable[..., None] = lambda *_payment, **_how: None
+    """``(actor, payment, on=, reason=)``: let the debit of a reversed payment wait for the bank again."""
 
     give_back: Callable[..., bool] = lambda *_payment, **_how: False
-    """``(actor, payment, on=, reason=, charges_minor=)``: book a return. Return False as ``uncredit`` does."""
+    """``(actor, payment, on=, reason=, charges_minor=)``: book a return. Return False if it has no debit."""
 
     undo_return: Callable[..., None] = lambda *_payment, **_how: None
     """``(actor, payment, reason=)``: undo what that did to the debit, if the payment has one."""
 
-    returned: Callable[[], Select[Any, int]] = lambda: select(Payment.id, Payment.amount_minor).where(false())
-    """Select the payments whose debit came back, each with the charges that were booked for it."""
-
+    payments: Callable[[], Select[*tuple[Any, ...]]] = lambda: select(Payment.id.label("payment_id")).where(false())
+    """Select (payment_id, debit_id, charges_minor, end_reason) of the debits that were credited."""
     charge_entries: Callable[[], Select[Any, int]] = lambda: select(Payment.id, Payment.entry_id).where(false())
-    """Select those of them that had charges, each with the entry of its charges."""
+    """Select the payments that came back with charges, each with the entry of its charges."""
 
 
 debit_collector: Slot[Collector] = Slot()
 """Filled by the feature that collects money, if one is installed."""
+needless_fees: Signal[[Collection[int]], Sequence[Invoice]] = Signal()
+"""Asks, after a correction, for the fees that these members were charged only because of the mistake."""

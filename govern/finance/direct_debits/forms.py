@@ -8,7 +8,6 @@ from wtforms.validators import InputRequired, Length, Optional
 
 from govern.finance.direct_debits.rules.bank_file import VERSIONS
 from govern.finance.dues.forms.fields import LONG
-from govern.finance.ledger.forms import MoneyForm
 from govern.services.cluster.forms import DayToCome
 from govern.web.forms import EditForm, Required
 
@@ -50,6 +49,6 @@ class RefusalForm(DayForm):
     reason = StringField(_l("Reason"), [InputRequired(_l("Enter the reason given by the bank.")), Length(max=LONG)])
 
 
-class ReturnForm(RefusalForm, MoneyForm):
+class ReturnForm(RefusalForm):
     charges = StringField(_l("Bank charges"))
     pass_on = BooleanField(_l("Invoice the charges to the member"))

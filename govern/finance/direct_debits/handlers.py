@@ -12,7 +12,7 @@ from govern.finance.direct_debits.queries.credits import (
     list_collected,
     payment_named,
     select_charge_entries,
-    select_returned,
+    select_payments,
 )
 from govern.finance.direct_debits.queries.mandates import mandate_accounts
 from govern.finance.direct_debits.rules.matching import propose_collections
@@ -26,14 +26,10 @@ def _propose(
     return propose_collections(lines, list_collected(), others)
 
 
-def _uncredit(actor: Actor, payment: Payment, *, on: date, reason: str) -> bool:
-    """Let the debit of a payment wait for the bank again. Return False if the payment has no debit."""
-    debit = find_debit_of(payment.id)
-    if debit is None:
-        return False
-    if debit.ended_on is None:
+def _uncredit(actor: Actor, payment: Payment, *, on: date, reason: str) -> None:
+    """Let the debit of a payment, if it has one, wait for the bank again."""
+    if debit := find_debit_of(payment.id):
         uncredit_debit(actor, debit, on=on, reason=reason)
-    return True
 
 
 def _give_back(actor: Actor, payment: Payment, *, on: date, reason: str, charges_minor: int) -> bool:
@@ -54,6 +50,6 @@ COLLECTOR = Collector(
     uncredit=_uncredit,
     give_back=_give_back,
     undo_return=undo_return,
-    returned=select_returned,
+    payments=select_payments,
     charge_entries=select_charge_entries,
 )

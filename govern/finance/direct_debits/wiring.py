@@ -3,12 +3,13 @@
 from flask import Flask
 from sqlalchemy import exists
 
-from govern.finance.banking.signals import debit_collector
+from govern.finance.banking.signals import debit_collector, needless_fees
 from govern.finance.direct_debits.handlers import COLLECTOR
 from govern.finance.direct_debits.mails import rewrite_announcement, rewrite_withdrawal
 from govern.finance.direct_debits.models import Mandate
 from govern.finance.direct_debits.pending import list_pending_items
 from govern.finance.direct_debits.queries.batches import list_running
+from govern.finance.direct_debits.queries.credits import list_needless_charges
 from govern.finance.direct_debits.queries.payment_method import find_collecting, find_orders
 from govern.finance.direct_debits.routes.batches import link
 from govern.finance.direct_debits.routes.blueprint import bp
@@ -32,4 +33,5 @@ def register(app: Flask) -> None:
     rewriters.fill(app, {"debit": rewrite_announcement, "debit-withdrawn": rewrite_withdrawal})
     dues_links.connect(app, link)
     extra_data.fill(app, {Extra.DIRECT_DEBITS: exists(Mandate.id)})
+    needless_fees.connect(app, list_needless_charges)
     pending_items.connect(app, list_pending_items)

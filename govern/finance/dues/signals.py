@@ -3,11 +3,9 @@
 from collections.abc import Callable, Collection, Iterable, Mapping
 from datetime import date
 
-from govern.finance.dues.models import Payment
 from govern.finance.dues.rules.account import Span
 from govern.finance.invoices.rules.einvoice import DirectDebit
 from govern.hooks import Signal, Slot
-from govern.kernel.actor import Actor
 
 dues_links: Signal[[], dict[str, str] | None] = Signal()
 """Asks for further pages about dues, each as label, href and icon."""
@@ -15,9 +13,3 @@ running_debits: Slot[Callable[[Collection[int]], Iterable[tuple[int, Span]]]] = 
 """Says for these members what was under way by direct debit, and when."""
 collecting_mandates: Slot[Callable[[Collection[int], date], Mapping[int, DirectDebit]]] = Slot()
 """Says by open invoice of these members with which mandate it is going to be collected, as things stand on a day."""
-payment_withdrawn: Signal[[Actor, Payment, date, str], None] = Signal()
-"""A payment that was recorded wrongly is about to be taken back on a day, for a reason."""
-payment_returned: Signal[[Actor, Payment, date, str], None] = Signal()
-"""The same for one that the bank sent back."""
-entry_withdrawn: Signal[[Actor, int], None] = Signal()
-"""The movement that this entry booked was taken back."""

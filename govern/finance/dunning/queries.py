@@ -1,6 +1,6 @@
 """Reads of reminders: terms, who is due for what, what was sent."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from functools import cache
@@ -44,6 +44,7 @@ from govern.finance.dunning.rules.schedule import (
 )
 from govern.finance.dunning.rules.texts import default_text, find_language
 from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.queries.invoices import never_cancelled
 from govern.finance.ledger.rules.booking_texts import read_text
 from govern.kernel.findings import Finding, of_certified_rows
 from govern.kernel.messages import gettext as _
@@ -288,3 +289,25 @@ def check_reminders() -> Finding:
     faults += [f"Reminder {key} reminds of nothing." for key in db.session.scalars(bare.order_by(DunningNotice.id))]
     count = db.session.scalars(select(func.count()).select_from(DunningNotice)).one()
     return Finding("reminders: sent once, each for what was late", count, tuple(of_certified_rows(faults)))
+
+
+def list_needless_fees(members: Collection[int]) -> list[Invoice]:
+    """Return the fees for reminders that these members would not have had, as their accounts now stand."""
+    charged = (
+        select(DunningNotice, Invoice)
+        .join(Invoice, Invoice.id == DunningNotice.fee_invoice_id)
+        .where(DunningNotice.member_id.in_(members), never_cancelled())
+        .order_by(DunningNotice.id)
+    )
+    needless: list[Invoice] = []
+    for notice, fee in db.session.execute(charged).all():
+        late = select(func.coalesce(func.sum(OpenItem.to_pay_minor), 0)).where(
+            OpenItem.member_id == notice.member_id,
+            open_on(notice.sent_on),
+            OpenItem.due_on < notice.sent_on,
+            # A needless fee is no reason for the next one.
+            OpenItem.invoice_id.not_in([earlier.id for earlier in needless]),
+        )
+        if db.session.scalars(late).one() <= get_terms(notice.sent_on).tolerance_minor:
+            needless.append(fee)
+    return needless

@@ -1,7 +1,6 @@
 """Shapes of what is typed on the pages of the books. Amounts are typed in major units with a dot."""
 
-from collections.abc import Iterable, Iterator
-from contextlib import contextmanager
+from collections.abc import Iterable
 from datetime import date
 from secrets import token_hex
 from typing import Any
@@ -24,14 +23,18 @@ from wtforms import (
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length
 
+from govern.finance.ledger import signals
 from govern.finance.ledger.queries.chart import list_money_accounts, usual_money_account
-from govern.finance.ledger.queries.same_money import KnownPaymentError
+from govern.finance.ledger.rules.booking_texts import read_text
 from govern.finance.ledger.rules.chart import AccountKind, FundKind
 from govern.finance.ledger.rules.entries import LegDraft, Use
 from govern.finance.ledger.rules.periods import ClosingPoint
+from govern.kernel import messages
 from govern.kernel.canonical import digest
+from govern.kernel.currency import Money
 from govern.kernel.errors import InputError
-from govern.services.cluster.queries import today_here
+from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.jobs.actions.submissions import find_made
 from govern.services.jobs.rules import submission_key
 from govern.tables.days import read_day
 from govern.web.amounts import minor_typed
@@ -61,6 +64,13 @@ def offer_use(uses: Iterable[tuple[str, str]]) -> list[SelectChoice]:
     """What a cost can be for, with nothing in front; no choice at all where there is none."""
     found = [SelectChoice(value=key, label=name) for key, name in uses]
     return [SelectChoice(value="", label=_("No budget line")), *found] if found else []
+
+
+def with_chosen_use(choices: list[SelectChoice], key: str | None) -> list[SelectChoice]:
+    """Keep a cost's use among the choices, although it is on offer no longer, such as an order that has ended."""
+    if not key or key in {choice.value for choice in choices}:
+        return choices
+    return [*choices, SelectChoice(value=key, label=_("As booked"))]
 
 
 class MoneyAccountField(SelectField):
@@ -93,19 +103,29 @@ class LineForm(Form):
 
 
 class MoneyForm(OnceForm):
-    """A form that records money, which may turn out to be in the books already."""
+    """A form that records money, and asks before it records the same money a second time."""
 
-    another = BooleanField(_l("This is a different payment"))
+    another = BooleanField(_l("Record it anyway"))
     asks_if_another = False
 
-    @contextmanager
-    def asking_if_another(self) -> Iterator[None]:
-        """Have the page show the box if the action inside finds a like payment."""
-        try:
-            yield
-        except KnownPaymentError:
-            self.asks_if_another = True
-            raise
+    def ask_if_known(self, key: str, account: str, minor: int, day: date, member_id: int | None = None) -> None:
+        """Refuse money that seems to be in the books, until the box is ticked. ``key`` identifies this form."""
+        if self.another.data:
+            return
+        found = signals.same_money.get()(account, minor, day, member_id)
+        # A form that is sent twice finds its own money, and the action then adds nothing.
+        if found is None or find_made(key) is not None:
+            return
+        self.asks_if_another = True
+        raise InputError(
+            messages.gettext(
+                "The books already have %(amount)s on %(day)s (%(text)s). If this is other money, tick "
+                "Record it anyway.",
+                amount=Money(abs(int(found.minor)), get_cluster().currency),
+                day=found.Entry.booked_on,
+                text=read_text(found.Entry.text, found.Entry.text_wording),
+            )
+        )
 
 
 class EntryForm(MoneyForm):
@@ -131,7 +151,7 @@ class EntryForm(MoneyForm):
             form: Any = line
             form.account.choices = account_choices
             form.fund.choices = fund_choices
-            form.use.choices = use_choices
+            form.use.choices = with_chosen_use(use_choices, form.use.data)
         return self
 
     def more(self) -> None:

@@ -5,10 +5,10 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from sqlalchemy import CompoundSelect
+from sqlalchemy import CompoundSelect, Row
 
 from govern.finance.ledger.models import Entry
-from govern.finance.ledger.rules.entries import LegDraft
+from govern.finance.ledger.rules.entries import LegDraft, Use
 from govern.finance.ledger.rules.periods import ClosingPoint
 from govern.hooks import Signal, Slot
 from govern.kernel.actor import Actor
@@ -20,21 +20,23 @@ class Uses:
 
     ``offer`` returns what a cost can be for, as (key, name). ``follow`` is told of each reversal and of each entry
     that names a use, with its legs as they were drafted. For the page of an entry, ``links`` returns (name, path) of
-    its uses and ``warnings`` returns (sentence, path) of what is wrong with its costs.
+    its uses and ``warnings`` returns (sentence, path) of what is wrong with its costs. ``of_legs`` returns
+    the use of each leg of an entry, in their order.
     """
 
     offer: Callable[[], Sequence[tuple[str, str]]]
     follow: Callable[[Actor, Entry, Sequence[LegDraft]], None]
     links: Callable[[int], Sequence[tuple[str, str]]]
     warnings: Callable[[int], Sequence[tuple[str, str]]]
+    of_legs: Callable[[int], Sequence[Use | None]]
 
 
 before_closing: Signal[[date], Sequence[ClosingPoint]] = Signal()
 """Asks for further points of the checklist before everything up to a day is closed."""
-before_entering: Signal[[str, int, date], None] = Signal()
-"""Somebody enters minor units on an account for a day. A receiver that has this money already raises."""
-entry_reversed: Signal[[Actor, int], None] = Signal()
-"""Somebody has reversed an entry (by key) that was written by hand."""
+same_money: Slot[Callable[[str, int, date, int | None], Row[Any] | None]] = Slot()
+"""Finds (Entry, minor) that may be the money somebody types: on an account, so much, on a day, for a member."""
+entries_reversed: Signal[[Actor, int], None] = Signal()
+"""The entries after this key reverse others, and perhaps replace them. The bank's lines have to follow."""
 income_years: Slot[Callable[[], CompoundSelect[*tuple[Any, ...]]]] = Slot()
 """Selects (entry_id, year) of what is income of a certain year, such as dues."""
 cost_uses: Slot[Uses] = Slot()

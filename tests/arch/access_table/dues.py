@@ -10,7 +10,6 @@ KEPT = (
     "plan",
     "joiner",
     "new_payment",
-    "reverse_payment",
     "refund",
     "withheld",
     "write_off",

@@ -25,6 +25,7 @@ TABLE = {
     "ledger.document": ("may_read_books", READERS, {"entry_id": "@vouched_entry"}),
     "ledger.new_entry": ("may_manage_books", KEEPERS),
     "ledger.create_entry": ("may_manage_books", KEEPERS),
+    "ledger.correct": ("may_manage_books", KEEPERS, {"entry_id": "@vouched_entry"}),
     "ledger.reverse": ("may_manage_books", KEEPERS),
     "ledger.create_account": ("may_manage_books", KEEPERS),
     "ledger.edit_account": ("may_manage_books", KEEPERS, {"account_id": "1000"}),

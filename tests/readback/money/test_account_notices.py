@@ -7,13 +7,13 @@ from flask import current_app
 from sqlalchemy import select
 
 from govern.extensions import db
+from govern.finance.banking.actions.corrections import take_back_payment
 from govern.finance.direct_debits.actions.batches import prepare_batch, send_batch
 from govern.finance.direct_debits.actions.outcomes import book_batch
 from govern.finance.direct_debits.queries.batches import list_debits
 from govern.finance.direct_debits.rules.mandates import Scheme
 from govern.finance.dues.actions import requests
 from govern.finance.dues.actions.declarations import approve_relief, take_up
-from govern.finance.dues.actions.payments import take_back_by_hand
 from govern.finance.dues.models import AccountMovement
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.kernel.actor import SYSTEM, Capacity, Role
@@ -158,7 +158,7 @@ def test_delegates_hear_of_the_vote_and_a_notice_that_waited_is_up_to_date(hotel
     aurora, _borealis = hotels
     delegate = factories.delegate(aurora.member).email
     payment = aurora.pays(1000_00)
-    take_back_by_hand(SYSTEM, payment, on=TODAY, reason="No funds", returned=True)
+    take_back_payment(SYSTEM, payment, on=TODAY, reason="No funds", returned=True)
     payment = aurora.pays(400_00)
     mails = Mailbox().take()
     # The third says that a payment of the same day has taken its place.
@@ -167,7 +167,7 @@ def test_delegates_hear_of_the_vote_and_a_notice_that_waited_is_up_to_date(hotel
         "Your payment of EUR 1,000.00 has been returned",
         "EUR 600.00",
     )
-    take_back_by_hand(SYSTEM, payment, on=TODAY, reason="Typed twice", returned=False)
+    take_back_payment(SYSTEM, payment, on=TODAY, reason="Typed twice", returned=False)
     the_notice(aurora).says("We incorrectly recorded a payment of EUR 400.00 dated Wed 10 Jun 2026")
 
 

@@ -5,13 +5,13 @@ from datetime import date
 
 import pytest
 
+from govern.finance.banking.actions.corrections import take_back_payment
 from govern.finance.direct_debits.actions.batches import prepare_batch, remake_batch, send_batch, withdraw_batch
 from govern.finance.direct_debits.actions.outcomes import refuse_debit, return_debit
 from govern.finance.direct_debits.queries.batches import get_batch, list_debits
 from govern.finance.direct_debits.rules.mandates import Scheme
 from govern.finance.dues.actions.invoicing import charge_costs
 from govern.finance.dues.actions.movements import refund
-from govern.finance.dues.actions.payments import take_back_by_hand
 from govern.finance.dues.actions.sending import send_invoice
 from govern.finance.dues.queries.asking import ask_invoice
 from govern.finance.dues.queries.invoices import list_unsent
@@ -119,7 +119,7 @@ def test_a_refund_that_is_asked_back_is_sent():
     aurora, _borealis = two_hotels()
     payment = aurora.pays(200_00)
     refund(SYSTEM, aurora.member, on=ISSUED, amount_minor=200_00, reason="Too much")
-    take_back_by_hand(SYSTEM, payment, on=ISSUED, reason="No funds", returned=True)
+    take_back_payment(SYSTEM, payment, on=ISSUED, reason="No funds", returned=True)
     mail = Mailbox().one("invoice-sending")
     assert (mail.subject, list(mail.files)) == ("Invoice 2026-0001: EUR 200.00", ["invoice-2026-0001.pdf"])
     mail.says("Refund asked back", "We refunded this amount to you")

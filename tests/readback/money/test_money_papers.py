@@ -201,7 +201,7 @@ def test_a_discount_is_never_called_money_that_was_received():
     paper = pdf_text(staff.get(f"/dues/payments/{discount}/receipt").data)
     assert ("Credited EUR 50.00" in paper, "Received" in paper) == (True, False)
     page = staff.get(f"/members/{aurora.id}")
-    assert [leads_to(page, f"/dues/payments/{key}/reverse") for key in (paid, discount)] == [True, False]
+    assert [leads_to(page, f"/dues/payments/{key}/return") for key in (paid, discount)] == [True, False]
 
 
 def test_a_statement_keeps_the_order_in_which_things_happened_on_one_day(go_to):

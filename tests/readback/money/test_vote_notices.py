@@ -6,8 +6,9 @@ import pytest
 from sqlalchemy import select
 
 from govern.extensions import db
+from govern.finance.banking.actions.corrections import take_back_payment
 from govern.finance.dues.actions.opening import book_open_items
-from govern.finance.dues.actions.payments import record_payment, take_back_by_hand
+from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.actions.votes import tell_changed_votes
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dues.rules.opening import OpenItem
@@ -65,7 +66,7 @@ def test_time_suspends_the_vote_and_a_payment_gives_it_back(go_to):
     go_to(date(2026, 6, 1))
     payment = aurora.pays(1000_00)
     assert [mail.subject for mail in daily()] == [BACK, BACK]
-    take_back_by_hand(SYSTEM, payment, on=date(2026, 6, 1), reason="No funds", returned=True)
+    take_back_payment(SYSTEM, payment, on=date(2026, 6, 1), reason="No funds", returned=True)
     assert [mail.outcomes for mail in Mailbox().take()] == [[SUSPENDED], [SUSPENDED]]
     go_to(date(2026, 6, 2))
     assert daily() == []

@@ -6,10 +6,10 @@ from typing import Any
 from sqlalchemy import func, select
 
 from govern.extensions import db
-from govern.finance.banking.actions.booking import book_collection, book_payment
+from govern.finance.banking.actions.booking import book_line
 from govern.finance.banking.models import BankLine
 from govern.finance.banking.queries.lines import is_open, list_open, open_among
-from govern.finance.banking.queries.proposals import propose_bookings
+from govern.finance.banking.queries.proposals import parts_of, propose_bookings
 from govern.finance.banking.rules.matching import ProposedBooking
 from govern.finance.dues.actions.accounts import lock_accounts
 from govern.kernel import clock
@@ -92,9 +92,4 @@ def book_in_worker(arguments: dict[str, Any]) -> None:
 
 def book_proposal(actor: Actor, line: BankLine, proposal: ProposedBooking) -> None:
     reason = "; ".join(map(in_cluster_language, proposal.reasons))
-    if proposal.debits:
-        book_collection(actor, line, proposal.debits, reason=reason)
-        return
-    # A proposal for one member has been compared with the payments recorded by hand. Its parts, if several, have not.
-    is_new_payment = len(proposal.parts) == 1 and not proposal.known
-    book_payment(actor, line, proposal.parts, reason=reason, another=is_new_payment, recorded_on=proposal.recorded_on)
+    book_line(actor, line, parts_of(proposal), reason=reason)

@@ -1,108 +1,88 @@
-"""Taking the bookings of a line back, so that it is open again."""
+"""Taking bookings off a line: because they were wrong, or because their entries were reversed."""
 
-from sqlalchemy import delete, select
+from collections.abc import Sequence
+from datetime import date
+
+from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.banking.models import AccountMemory, BankLine, LineBooking
-from govern.finance.banking.queries.lines import get_collector, list_bookings, load_row
-from govern.finance.banking.rules.bookings import BookingKind
-from govern.finance.dues.actions.accounts import first_bookable_day, lock_accounts
-from govern.finance.dues.actions.movements import reverse_movement
-from govern.finance.dues.actions.notices import has_vote, payment_taken_back, tell_member
-from govern.finance.dues.actions.payments import reverse_payment
-from govern.finance.dues.actions.restoring import check_restorable, restore_payment
-from govern.finance.dues.models import AccountMovement, Payment
-from govern.finance.ledger.actions.posting import reverse_entry
-from govern.finance.ledger.queries.entries import find_reversal, get_entry
+from govern.finance.banking.actions.booking import add_parts, forget_payers
+from govern.finance.banking.actions.posting import unpost
+from govern.finance.banking.models import BankLine, Clearing, LineBooking
+from govern.finance.banking.queries.bookings import (
+    BookedPart,
+    entry_of,
+    list_booked_parts,
+    only_confirms,
+    select_bookings_of,
+)
+from govern.finance.banking.queries.lines import load_row
+from govern.finance.banking.queries.unconfirmed import list_unconfirmed
+from govern.finance.banking.rules.confirming import fit_replacements
+from govern.finance.banking.rules.parts import AccountPart, EntryPart
+from govern.finance.ledger.models import Entry
+from govern.finance.ledger.queries.corrections import select_cancellations
 from govern.kernel import clock
 from govern.kernel.actor import Actor
+from govern.kernel.currency import Money
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language
 
 
-def take_back(actor: Actor, line: BankLine, *, reason: str = "") -> None:
-    """Take the bookings of a line back, so that it is open again.
-
-    Each is reversed on its own day. The line is booked again on that day, so with a later one it would count twice.
-    Refuse a line whose payment has been returned since.
-    """
-    lock_accounts()
-    bookings = list_bookings(line)
-    if not bookings:
-        raise RuleBrokenError(_("This transaction has not been booked."))
-    payment_ids = [booking.payment_id for booking in bookings if booking.kind == BookingKind.PAYMENT]
-    returns = select(LineBooking.id).where(
-        LineBooking.kind == BookingKind.RETURN,
-        LineBooking.payment_id.in_(payment_ids),
-        LineBooking.undone_at.is_(None),
-    )
-    if db.session.scalar(returns.limit(1)):
-        raise RuleBrokenError(
-            _("The bank has returned a payment in this transaction, so its entry cannot be reversed.")
-        )
-    # Reversing a refund calls the bank back to reopen its line, so the bookings are marked as undone first.
+def remove_parts(actor: Actor, line: BankLine, parts: Sequence[BookedPart], reason: str) -> list[int]:
+    """Undo parts of a line, and return the entries that are reversed. What the line only confirmed stays."""
+    bookings = [booking for booked in parts for booking in booked.bookings]
+    made = []
     for booking in bookings:
         booking.undone_at = clock.now()
+        entry_id = entry_of(booking)
+        if entry_id is not None and not only_confirms(booking):
+            unpost(actor, entry_id, reason or in_cluster_language(_("The bank transaction was booked incorrectly")))
+            made.append(entry_id)
     db.session.flush()
-    for booking in bookings:
-        why = reason or in_cluster_language(_("The bank transaction was booked incorrectly"))
-        _reverse_booking(actor, booking, why)
-    db.session.flush()
-    _forget_account(line.counter_account)
-    booking_ids = [booking.id for booking in bookings]
-    record(actor, "bank_line.reopened", "bank_line", line.id, after={"bookings": booking_ids})
+    forget_payers(line.counter_account)
+    record(actor, "bank_line.reopened", "bank_line", line.id, after={"bookings": [one.id for one in bookings]})
+    return made
 
 
-def reopen_lines_of(actor: Actor, entry_id: int) -> None:
-    """Reopen the lines that were booked as an entry, or matched to it, now that it is reversed."""
-    lines = select(BankLine).join(LineBooking).where(LineBooking.entry_id == entry_id, LineBooking.undone_at.is_(None))
-    for line in db.session.scalars(lines).all():
-        take_back(actor, line)
+def follow_reversals(actor: Actor, after_id: int) -> None:
+    """Keep lines in step with the entries after ``after_id``, so that none confirms a reversed entry.
+
+    The line then confirms the replacement, if that fits. Otherwise it is open again.
+    """
+    pairs = select_cancellations().subquery()
+    mistakes = select(pairs.c.entry_id).where(pairs.c.reversal_id > after_id)
+    # Reopening one line can reverse a transfer that a line of the other account confirms.
+    while booking := db.session.scalar(select_bookings_of(mistakes).limit(1)):
+        _follow_reversal(actor, booking, after_id)
 
 
-def _forget_account(account: str) -> None:
-    """Forget an account for the members that no longer have a payment from it, so that a mistake is not repeated."""
-    payers = (
-        select(Payment.member_id)
-        .join(LineBooking, LineBooking.payment_id == Payment.id)
-        .join(BankLine, BankLine.id == LineBooking.line_id)
-        .where(BankLine.counter_account == account, LineBooking.undone_at.is_(None))
-    )
-    db.session.execute(
-        delete(AccountMemory).where(AccountMemory.account == account, AccountMemory.member_id.not_in(payers))
-    )
-
-
-def _reverse_booking(actor: Actor, booking: LineBooking, reason: str) -> None:
-    """Reverse what one booking did in the books, on its own day or else the first open one."""
-    if booking.kind == BookingKind.KNOWN:
-        # It was recorded by hand before the line came, so it stays.
+def _follow_reversal(actor: Actor, booking: LineBooking, after_id: int) -> None:
+    row = load_row(booking.line_id)
+    others = list_booked_parts(row.line)
+    stale = next(booked for booked in others if booking in booked.bookings)
+    others.remove(stale)
+    remove_parts(actor, row.line, [stale], reason="")
+    if not booking.amount_minor:
+        # Tax that was withheld is no part of the line's sum.
         return
-    if booking.kind in (BookingKind.REFUND, BookingKind.WITHHELD):
-        made = db.session.scalars(select(AccountMovement).where(AccountMovement.entry_id == booking.entry_id)).one()
-        if made.can_be_reversed:
-            reverse_movement(actor, made, on=first_bookable_day(made.on), reason=reason)
-    elif booking.kind == BookingKind.RETURN:
-        # Without an entry the return was recorded before the line came, so it stays.
-        if booking.payment and booking.entry_id is not None:
-            check_restorable(booking.payment)
-            get_collector().undo_return(actor, booking.payment, reason=reason)
-            restore_payment(actor, booking.payment, reason=reason)
-    elif payment := booking.payment:
-        day = payment.received_on
-        # The collector reverses the payment of its own debit, which then waits for the bank again.
-        was_our_debit = get_collector().uncredit(actor, payment, on=day, reason=reason)
-        if not was_our_debit and payment.reversed_on is None:
-            had_vote = has_vote(payment.member_id, day)
-            reverse_payment(actor, payment, on=day, reason=reason)
-            tell_member(payment_taken_back(payment, day, returned=False), had_vote=had_vote)
-    elif booking.entry_id is not None:
-        entry = get_entry(booking.entry_id)
-        currency = load_row(booking.line_id).movement.currency
-        # Somebody may have reversed it in the books already.
-        if find_reversal(entry) is None:
-            reverse_entry(actor, entry, booked_on=first_bookable_day(entry.booked_on), text=reason, currency=currency)
-            # The other half of a transfer between our own accounts may be matched to it.
-            reopen_lines_of(actor, entry.id)
+
+    typed_on = db.session.scalars(select(Clearing.account_code).filter_by(booking_id=booking.id)).all()
+    new_entries = list_unconfirmed(Entry.id > after_id, others_from=date.min)
+    replacements = [entry for entry in new_entries if entry.account in {row.ledger_account, *typed_on}]
+    if parts := fit_replacements(booking.amount_minor, replacements):
+        add_parts(actor, row, parts)
+        return
+    if not all(isinstance(booked.part, AccountPart | EntryPart) for booked in others):
+        # Reopening the line would also take back money of members, which nobody has asked for.
+        raise RuleBrokenError(
+            _(
+                "This is one part of the bank transaction of %(amount)s on %(day)s. Correct that transaction first.",
+                amount=Money(abs(row.line.amount_minor), row.movement.currency),
+                day=row.movement.booked_on,
+            )
+        )
+    if others:
+        remove_parts(actor, row.line, others, reason="")

@@ -1,7 +1,6 @@
-"""Lines of statements: which are open, how the others are booked, and what was recorded by hand for them."""
+"""Lines of statements: which are open, and how the others are booked."""
 
 from collections.abc import Collection, Sequence
-from datetime import date
 from typing import Any, NamedTuple
 
 from sqlalchemy import ColumnElement, exists, func, select
@@ -13,8 +12,7 @@ from govern.finance.banking.models import BankAccount, BankLine, BankMovement, L
 from govern.finance.banking.rules.bookings import BookingKind
 from govern.finance.banking.rules.matching import Received
 from govern.finance.banking.signals import Collector
-from govern.finance.dues.models import AccountMovement, Payment
-from govern.finance.dues.queries.invoices import select_payments_near, select_refunds_near
+from govern.finance.dues.models import Payment
 from govern.kernel.errors import NotFoundError
 
 
@@ -55,31 +53,6 @@ def is_booked_from_line(payment_id: Any) -> ColumnElement[bool]:
     return exists().where(LineBooking.payment_id == payment_id, LineBooking.undone_at.is_(None), came_in)
 
 
-def list_recorded(first: date, last: date) -> Sequence[Payment]:
-    """Return the payments around these days that were recorded by hand, and that no line is booked as."""
-    return db.session.scalars(select_payments_near(first, last).where(~is_booked_from_line(Payment.id))).all()
-
-
-def find_recorded(row: LineRow, member_id: int, minor: int, day: date | None = None) -> Payment | None:
-    """Return the member's payment of this amount that was recorded by hand nearest to ``day``, or to the line's."""
-    day = day or row.movement.booked_on
-    recorded = list_recorded(day, day)
-    fitting = [payment for payment in recorded if payment.member_id == member_id and payment.amount_minor == minor]
-    return min(fitting, key=lambda payment: abs(payment.received_on - day), default=None)
-
-
-def list_refunds(row: LineRow) -> Sequence[AccountMovement]:
-    """Return the refunds recorded by hand that a line of money out can be."""
-    return list_refunds_near(-row.line.amount_minor, row.movement.booked_on)
-
-
-def list_refunds_near(minor: int, day: date) -> Sequence[AccountMovement]:
-    """Return the refunds of this amount around this day that no line is booked as."""
-    has_line = exists().where(LineBooking.entry_id == AccountMovement.entry_id, LineBooking.undone_at.is_(None))
-    refunds = db.session.scalars(select_refunds_near(minor, day).where(~has_line))
-    return [refund for refund in refunds if refund.can_be_reversed]
-
-
 def _select_rows() -> Any:
     return (
         select(BankLine, BankMovement, BankAccount)
@@ -114,16 +87,6 @@ def open_among(line_ids: Collection[int]) -> list[LineRow]:
     """Return those of these lines that are open, in the order of import."""
     statement = _select_rows().where(is_open(), BankLine.id.in_(line_ids)).order_by(BankLine.id)
     return [LineRow(*row) for row in db.session.execute(statement)]
-
-
-def list_open_alike(rows: Sequence[LineRow]) -> list[LineRow]:
-    """Return the open lines that have the amount and the sender's name of any of these."""
-    statement = _select_rows().where(
-        is_open(),
-        BankLine.amount_minor.in_({row.line.amount_minor for row in rows}),
-        BankLine.counterparty.in_({row.line.counterparty for row in rows}),
-    )
-    return [LineRow(*row) for row in db.session.execute(statement.order_by(BankLine.id))]
 
 
 def count_open(*where: ColumnElement[bool]) -> int:

@@ -1,33 +1,33 @@
 """Whose money the open lines are: loads what the matching rules need, and refines their proposals."""
 
 from collections import Counter, defaultdict
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import timedelta
 
 from sqlalchemy import case, func, select
 
 from govern.extensions import db
 from govern.finance.banking.models import AccountMemory
-from govern.finance.banking.queries.entries import list_entries_by_line
-from govern.finance.banking.queries.lines import LineRow, get_collector, list_open_alike, list_recorded, received_of
+from govern.finance.banking.queries.candidates import list_unconfirmed_for
+from govern.finance.banking.queries.lines import LineRow, get_collector, received_of
+from govern.finance.banking.rules.confirming import Matcher, Unconfirmed, is_sure
 from govern.finance.banking.rules.matching import (
     CERTAIN,
     Debt,
     Known,
     OpenInvoice,
     ProposedBooking,
-    Received,
-    Recorded,
     Sender,
+    as_confirming,
     propose,
-    recognise,
-    with_entries,
-    with_nearer_line,
     with_older_debts,
     with_opening_days,
+    with_paid_invoices,
     with_purpose_in_doubt,
+    with_unconfirmed,
 )
+from govern.finance.banking.rules.parts import DebitPart, EntryPart, MemberPart, Part
 from govern.finance.dues.models import OpenItem, Payment
 from govern.finance.dues.queries.accounts import open_on
 from govern.finance.dues.queries.invoices import has_open
@@ -36,7 +36,6 @@ from govern.finance.dues.queries.recoveries import list_debtors
 from govern.finance.dues.rules.recoveries import Debtor, recovered_by
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.numbers import NOT_UNDONE, list_old_numbers
-from govern.finance.ledger.queries.same_money import SAME_MONEY_DAYS
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
 from govern.people.members.queries.register import list_names
@@ -45,14 +44,17 @@ from govern.services.cluster.queries import today_here
 
 def propose_bookings(rows: Sequence[LineRow]) -> dict[int, ProposedBooking]:
     """Return whose money these lines are, by line."""
-    if not any(row.line.amount_minor > 0 for row in rows):
+    if not rows:
         return {}
-    days = [row.movement.booked_on for row in rows]
-    recorded = list_recorded(min(days), max(days))
-    invoices = _list_invoices({payment.member_id for payment in recorded})
+    unconfirmed = list_unconfirmed_for(rows)
+    if not any(row.line.amount_minor > 0 for row in rows):
+        return _match_unconfirmed(rows, {}, unconfirmed, Counter())
+    invoices = _list_invoices({entry.member_id for entry in unconfirmed if entry.member_id})
     debtors = list_debtors()
     still_open = {invoice.number for invoice in invoices if invoice.open_minor}
-    invoices += _list_written_off(debtors, still_open)
+    written_off = _list_written_off(debtors, still_open)
+    invoices += written_off
+    payable = still_open | {invoice.number for invoice in written_off}
     old_numbers = list_old_numbers()
     invoices = [replace(invoice, old_number=old_numbers.get(invoice.number, "")) for invoice in invoices]
     members = [Known(*member) for member in list_names()]
@@ -61,19 +63,17 @@ def propose_bookings(rows: Sequence[LineRow]) -> dict[int, ProposedBooking]:
     lines = [(received_of(row), row.movement.booked_on) for row in rows]
     proposals = propose([line for line, _day in lines], invoices, members, senders)
     # Each later step overrules the earlier ones: money that is recorded or collected already is no new payment.
-    proposals |= _recognise(lines, proposals, recorded)
-    proposals |= _doubt_recognised(rows, proposals)
     proposals |= get_collector().propose(lines, proposals)
     debts = _list_debts() if proposals else {}
     opening_days = list_opening_days()
     owed = _sum_owed(debts, debtors)
-    entries = list_entries_by_line(rows) if proposals else {}
+    proposals |= _match_unconfirmed(rows, proposals, unconfirmed, owed)
     for row in rows:
-        if row.line.id in proposals:
+        if row.line.id in proposals and proposals[row.line.id].parts:
             proposal = with_older_debts(proposals[row.line.id], debts)
             proposal = with_opening_days(proposal, row.movement.booked_on, opening_days)
-            proposal = with_purpose_in_doubt(proposal, owed[proposal.first_member_id])
-            proposal = with_entries(proposal, [entry.id for entry in entries[row.line.id]])
+            proposal = with_purpose_in_doubt(proposal, sum(owed[member_id] for member_id, _minor in proposal.parts))
+            proposal = with_paid_invoices(proposal, payable)
             proposals[row.line.id] = _with_recoveries(proposal, row, debtors)
     return proposals
 
@@ -154,48 +154,60 @@ def _list_invoices(paid_by_hand: Collection[int]) -> list[OpenInvoice]:
     return invoices
 
 
-def _doubt_recognised(rows: Sequence[LineRow], proposals: Mapping[int, ProposedBooking]) -> dict[int, ProposedBooking]:
-    """Return the proposals of recognised payments, doubted where an open line outside ``rows`` fits better."""
-    recognised = [row for row in rows if row.line.id in proposals and proposals[row.line.id].known]
-    if not recognised:
-        return {}
-    compared = {row.line.id for row in rows}
-    other_days = defaultdict(list)
-    for other in list_open_alike(recognised):
-        if other.line.id not in compared:
-            other_days[other.line.amount_minor, other.line.counterparty].append(other.movement.booked_on)
-    checked = {}
-    for row in recognised:
-        days = other_days[row.line.amount_minor, row.line.counterparty]
-        checked[row.line.id] = with_nearer_line(proposals[row.line.id], row.movement.booked_on, days)
-    return checked
-
-
-def _recognise(
-    lines: Sequence[tuple[Received, date]], proposals: dict[int, ProposedBooking], recorded: Sequence[Payment]
+def _match_unconfirmed(
+    rows: Sequence[LineRow],
+    proposals: Mapping[int, ProposedBooking],
+    unconfirmed: Sequence[Unconfirmed],
+    owed: Counter[int],
 ) -> dict[int, ProposedBooking]:
-    """Return new proposals for the lines that seem to be payments which were recorded by hand."""
-    by_amount: dict[int, list[Recorded]] = defaultdict(list)
-    for payment in recorded:
-        by_amount[payment.amount_minor].append(Recorded(payment.member_id, payment.received_on))
+    """Return new proposals for the lines that are, or may be, money which the books have already."""
+    collected = _list_entries_of_debits(proposals.values())
+    matcher = Matcher(entry for entry in unconfirmed if entry.entry_id not in collected)
 
-    def distance(dated_line: tuple[Received, date]) -> timedelta:
-        line, day = dated_line
-        proposal = proposals.get(line.line_id)
-        own = [one for one in by_amount[line.amount_minor] if proposal and one.member_id == proposal.first_member_id]
-        return min((abs(one.received_on - day) for one in own), default=timedelta.max)
+    def members_of(row: LineRow) -> list[int]:
+        proposal = proposals.get(row.line.id)
+        return proposal.named_members if proposal else []
 
-    recognised = {}
-    # Of two like lines, the one nearest to a payment's day is that payment.
-    for line, day in sorted(lines, key=distance):
-        waiting = by_amount[line.amount_minor]
-        near = [candidate for candidate in waiting if abs(candidate.received_on - day) <= SAME_MONEY_DAYS]
-        near.sort(key=lambda candidate: abs(candidate.received_on - day))
-        proposal = recognise(proposals.get(line.line_id), line, near)
-        if proposal is None:
+    def candidates(row: LineRow) -> list[Unconfirmed]:
+        return matcher.find(row.line.amount_minor, row.ledger_account, row.movement.booked_on, members_of(row))
+
+    def distance(row: LineRow) -> timedelta:
+        return min((abs(entry.on - row.movement.booked_on) for entry in candidates(row)), default=timedelta.max)
+
+    matched = {}
+    # Of two like lines, the nearer one is the entry's. The other is then new money.
+    for row in sorted(rows, key=distance):
+        proposal = proposals.get(row.line.id)
+        if proposal and (proposal.debits or len(proposal.parts) > 1):
             continue
-        recognised[line.line_id] = proposal
-        if proposal.likely:
-            # The payment is used up. A second line of this member and amount is a second payment.
-            waiting.remove(next(candidate for candidate in near if candidate.member_id == proposal.first_member_id))
-    return recognised
+        member_id = next(iter(members_of(row)), None)
+        day = row.movement.booked_on
+        for entry in candidates(row):
+            fits = is_sure(entry, row.ledger_account, day, member_id=member_id, owed_minor=owed[member_id or 0])
+            if fits and entry.minor == row.line.amount_minor:
+                matched[row.line.id] = as_confirming(proposal, row.line.id, entry)
+                matcher.use_up(entry)
+                break
+    for row in rows:
+        if row.line.id not in matched and (left := candidates(row)):
+            matched[row.line.id] = with_unconfirmed(proposals.get(row.line.id), row.line.id, left[0])
+    return matched
+
+
+def _list_entries_of_debits(proposals: Iterable[ProposedBooking]) -> set[int]:
+    """Return the entries of the proposed debits whose batch is booked already. Their lines will confirm them."""
+    debit_ids = [debit_id for proposal in proposals for debit_id in proposal.debits]
+    if not debit_ids:
+        return set()
+    debits = get_collector().payments().subquery()
+    entries = select(Payment.entry_id).join(debits, debits.c.payment_id == Payment.id)
+    return set(db.session.scalars(entries.where(debits.c.debit_id.in_(debit_ids))))
+
+
+def parts_of(proposal: ProposedBooking) -> list[Part]:
+    """Return the parts that book a line as it is proposed."""
+    if proposal.known:
+        return [EntryPart(proposal.known.entry_id, proposal.known.minor)]
+    if proposal.debits:
+        return [DebitPart(proposal.debits, sum(minor for _member_id, minor in proposal.parts))]
+    return [MemberPart(member_id, minor) for member_id, minor in proposal.parts]

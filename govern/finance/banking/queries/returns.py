@@ -1,7 +1,6 @@
 """Which payment the bank has taken back with a line of money out."""
 
 from collections.abc import Sequence
-from datetime import date
 from typing import Any
 
 from sqlalchemy import ColumnElement, Row, func, literal, select
@@ -9,18 +8,17 @@ from sqlalchemy import ColumnElement, Row, func, literal, select
 from govern.bankfiles.placeholders import real_reference
 from govern.extensions import db
 from govern.finance.banking.models import BankLine, LineBooking
-from govern.finance.banking.queries.entries import find_recorded_day
-from govern.finance.banking.queries.lines import LineRow, get_collector, list_refunds
-from govern.finance.banking.queries.recorded_returns import is_sum_with_charges, waits_for_line
-from govern.finance.dues.models import Payment
+from govern.finance.banking.queries.lines import LineRow, get_collector
+from govern.finance.banking.rules.confirming import Unconfirmed
+from govern.finance.banking.rules.parts import EntryPart, Part, ReturnPart
+from govern.finance.dues.models import EarlyDiscount, Payment
 from govern.finance.invoices.models import Invoice
-from govern.finance.ledger.queries.same_money import SAME_MONEY_DAYS
 from govern.people.members.queries.register import member_card
 
 MOST_RETURNS = 10
 
 
-def list_returnable(row: LineRow) -> Sequence[Row[Any]]:
+def list_returnable(row: LineRow, unconfirmed: Sequence[Unconfirmed]) -> Sequence[Row[Any]]:
     """Return the payments that a line of money out may be the return of, the likely ones first.
 
     A row has the ``Payment``, the ``code`` and ``name`` of its member, and ``same``: whether it came from the same
@@ -44,18 +42,20 @@ def list_returnable(row: LineRow) -> Sequence[Row[Any]]:
         same |= is_named
         # Banks take their charges for a returned debit in the same sum.
         amount_fits |= is_named & (Payment.amount_minor <= returned_minor)
-    amount_fits |= is_sum_with_charges(returned_minor)
     # Any other payment may come back with charges too, but only a line that points to its payer suggests that.
     is_most_of_line = Payment.amount_minor.between(returned_minor // 2 + 1, returned_minor)
     may_fit = is_most_of_line & (same | _is_payer_named(row.line))
+    money_out = [entry.entry_id for entry in unconfirmed if entry.member_id and entry.minor < 0]
+    is_typed_return = Payment.reversal_entry_id.in_(money_out)
     statement = (
         select(Payment, member_card.c.code, member_card.c.name, func.coalesce(same, False).label("same"))
         .add_columns(amount_fits.label("fits"))
         .join(member_card, member_card.c.id == Payment.member_id)
         .outerjoin(of_line, of_line.c.payment_id == Payment.id)
         .where(
-            amount_fits | may_fit,
-            Payment.reversed_on.is_(None) | waits_for_line(row.account.ledger_account, row.movement.booked_on),
+            amount_fits | may_fit | (is_most_of_line & is_typed_return),
+            Payment.reversed_on.is_(None) | is_typed_return,
+            Payment.id.not_in(select(EarlyDiscount.payment_id)),
             Payment.received_on <= row.movement.booked_on,
         )
         .order_by(
@@ -81,21 +81,16 @@ def _is_payer_named(line: BankLine) -> ColumnElement[bool]:
     return (func.lower(member_card.c.name) == func.lower(line.counterparty)) | Payment.member_id.in_(invoiced)
 
 
-def find_day_by_hand(row: LineRow) -> date | None:
-    """Return the day of a payment, refund or return that was recorded by hand, and that this line may be."""
-    day = row.movement.booked_on
-    if row.line.amount_minor < 0:
-        for found in list_returnable(row):
-            reversed_on: date | None = found.Payment.reversed_on
-            if reversed_on and abs(reversed_on - day) <= SAME_MONEY_DAYS:
-                return reversed_on
-    return find_recorded_day(row.line.amount_minor, day)
-
-
-def is_clear_return(row: LineRow, payment_id: int | None) -> bool:
-    """Say whether the line can be booked as this payment's return without asking about other recorded money."""
-    returnable = list_returnable(row)
-    if payment_id in [found.Payment.id for found in returnable if found.Payment.reversed_on]:
-        return True
-    pointed_to = [found.Payment.id for found in returnable if found.same]
-    return pointed_to == [payment_id] and not list_refunds(row)
+def parts_of_return(
+    row: LineRow, payment: Payment, unconfirmed: Sequence[Unconfirmed], *, reason: str = ""
+) -> list[Part]:
+    """Return the parts that book a line as the return of a payment, or confirm a return that was typed."""
+    if payment.reversal_entry_id is None:
+        return [ReturnPart(payment.id, -payment.amount_minor, reason=reason)]
+    parts: list[Part] = [EntryPart(payment.reversal_entry_id, -payment.amount_minor)]
+    # A line without charges leaves those that were typed to another line.
+    if -row.line.amount_minor > payment.amount_minor:
+        payment_id, entry_id = get_collector().charge_entries().subquery().c
+        charges_id = db.session.scalar(select(entry_id).where(payment_id == payment.id))
+        parts += [EntryPart(entry.entry_id, entry.minor) for entry in unconfirmed if entry.entry_id == charges_id]
+    return parts

@@ -9,7 +9,7 @@ from govern.bankfiles.archive import pack
 from govern.finance.banking.actions import accounts
 from govern.finance.banking.actions.accounts import add_account
 from govern.finance.banking.actions.imports import upload_statement
-from govern.finance.banking.forms import AccountForm, NameForm, SplitForm, StatementForm
+from govern.finance.banking.forms.statements import AccountForm, NameForm, SplitForm, StatementForm
 from govern.finance.banking.models import BankAccount, BankImport
 from govern.finance.banking.queries.accounts import (
     get_account,

@@ -20,7 +20,7 @@ from govern.finance.banking.actions.imports import (
     map_statement,
     undo_import,
 )
-from govern.finance.banking.forms import BANK_FIELDS, ImportForm, account_names, directions_form
+from govern.finance.banking.forms.statements import BANK_FIELDS, ImportForm, account_names, directions_form
 from govern.finance.banking.models import BankImport
 from govern.finance.banking.queries.accounts import list_accounts
 from govern.finance.banking.queries.imports import get_import, table_of

@@ -10,7 +10,7 @@ from werkzeug.utils import secure_filename
 from werkzeug.wrappers import Response
 
 from govern.finance.banking.actions import past as actions
-from govern.finance.banking.forms import PAST_FIELDS, PastForm, RecordForm
+from govern.finance.banking.forms.statements import PAST_FIELDS, PastForm, RecordForm
 from govern.finance.banking.models import PastImport
 from govern.finance.banking.queries.past import get_past_import, list_past_imports, plan_of, sum_recovered
 from govern.finance.banking.routes.blueprint import bp

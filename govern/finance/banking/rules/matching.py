@@ -9,12 +9,13 @@ that stands there in full goes before any that is only similar.
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from itertools import combinations
 from typing import NamedTuple
 
+from govern.finance.banking.rules.confirming import Unconfirmed
 from govern.finance.banking.rules.names import Names
 from govern.finance.dues.rules.references import keys_in
 from govern.finance.invoices.rules.references import key_of_number, place_in_series
@@ -80,13 +81,6 @@ class Debt(NamedTuple):
     open_minor: int
 
 
-class Recorded(NamedTuple):
-    """A payment that was recorded by hand, and that no line is booked as yet."""
-
-    member_id: int
-    received_on: date
-
-
 @dataclass(frozen=True, slots=True)
 class Received:
     """A line of a statement. ``text`` is everything that the sender wrote."""
@@ -102,9 +96,9 @@ class Received:
 class ProposedBooking:
     """Whose money a line is. ``parts`` are (member id, minor units), and add up to the line.
 
-    ``debits``: the direct debits of ours that the line is the money of, if it is that. ``known``: it is a
-    payment that was recorded by hand. ``is_doubted``: something in the line speaks against it, so it is never certain.
-    ``recorded_on``: the day of the known payment. ``may_be_entered``: an entry by hand may be the same money.
+    ``debits``: the direct debits of ours that the line is the money of, if it is that. ``known``: the entry that it
+    confirms; without a member it then has no parts. ``is_doubted``: something in the line speaks against it, so it is
+    never certain. ``may_be_entered``: an unconfirmed entry may be the same money, and a person has to look.
     """
 
     line_id: int
@@ -113,9 +107,8 @@ class ProposedBooking:
     score: int
     reasons: tuple[str, ...]
     debits: tuple[int, ...] = ()
-    known: bool = False
+    known: Unconfirmed | None = None
     is_doubted: bool = False
-    recorded_on: date | None = None
     may_be_entered: bool = False
 
     @property
@@ -133,8 +126,13 @@ class ProposedBooking:
         """Return a short text that differs between two proposals which would book the line differently."""
         key = ",".join(f"{member_id}={minor}" for member_id, minor in self.parts)
         if self.known:
-            key += ",known"
+            key += f",entry={self.known.entry_id}"
         return key
+
+    @property
+    def named_members(self) -> list[int]:
+        """The members that the line points to by more than its amount."""
+        return [member_id for member_id, _minor in self.parts if self.score > BY_AMOUNT]
 
     @property
     def first_member_id(self) -> int:
@@ -181,38 +179,13 @@ def propose(
     return proposals
 
 
-def recognise(
-    proposal: ProposedBooking | None, line: Received, recorded: Sequence[tuple[int, date]]
-) -> ProposedBooking | None:
-    """Propose that a line is one of the payments of its amount that were ``recorded`` by hand, or return None.
-
-    ``recorded`` are (member id, day). ``proposal`` is what the line would be otherwise.
-    """
-    score = BY_AMOUNT
-    other_reasons: tuple[str, ...] = ()
-    if proposal is None or proposal.score <= BY_AMOUNT:
-        # The line points to nobody, so it can be anybody's payment. Its low score leaves that to a person.
-        fitting = list(recorded)
-    elif len(proposal.parts) == 1:
-        fitting = [(member_id, day) for member_id, day in recorded if member_id == proposal.first_member_id]
-        score = min(100, proposal.score + EQUAL_AMOUNT)
-        other_reasons = proposal.reasons
-    else:
-        # A transfer for several members is not the payment of one.
-        return None
-    if not fitting:
-        return None
-    member_id, day = fitting[0]
-    return ProposedBooking(
-        line_id=line.line_id,
-        parts=((member_id, line.amount_minor),),
-        invoices=(),
-        score=score,
-        reasons=(_("this is the payment recorded on %(day)s", day=day), *other_reasons),
-        known=True,
-        recorded_on=day,
-        is_doubted=proposal is not None and proposal.is_doubted,
-    )
+def as_confirming(proposal: ProposedBooking | None, line_id: int, entry: Unconfirmed) -> ProposedBooking:
+    """Propose that a line confirms an entry of its amount. ``proposal`` is what the line would be otherwise."""
+    reason = _("already in the books: %(text)s, %(day)s", text=entry.text, day=entry.on)
+    if proposal is None or not proposal.named_members:
+        return ProposedBooking(line_id, parts=(), invoices=(), score=LIKELY, reasons=(reason,), known=entry)
+    score = proposal.score if proposal.is_doubted else min(100, proposal.score + EQUAL_AMOUNT)
+    return replace(proposal, score=score, reasons=(reason, *proposal.reasons), known=entry)
 
 
 def with_older_debts(proposal: ProposedBooking, debts: Mapping[int, Sequence[Debt]]) -> ProposedBooking:
@@ -257,32 +230,31 @@ def with_opening_days(proposal: ProposedBooking, day: date, opening_days: Mappin
     return _doubt(proposal, reason, most=LIKELY - 1)
 
 
-def with_nearer_line(proposal: ProposedBooking, day: date, other_days: Sequence[date]) -> ProposedBooking:
-    """Leave a recognised payment to a person if a like line on one of ``other_days`` is nearer to it."""
-    for other_day in other_days:
-        if proposal.recorded_on and abs(other_day - proposal.recorded_on) < abs(day - proposal.recorded_on):
-            reason = _("but a transaction on %(day)s is a closer match for that payment", day=other_day)
-            return _doubt(proposal, reason, most=LIKELY - 1)
-    return proposal
+def with_unconfirmed(proposal: ProposedBooking | None, line_id: int, entry: Unconfirmed) -> ProposedBooking:
+    """Leave a line to a person, because an unconfirmed entry may be the same money."""
+    proposal = proposal or ProposedBooking(line_id, parts=(), invoices=(), score=0, reasons=())
+    reason = _("it may already be in the books: %(text)s, %(day)s", text=entry.text, day=entry.on)
+    return _doubt(replace(proposal, may_be_entered=True), reason, most=LIKELY - 1)
 
 
-def with_entries(proposal: ProposedBooking, entry_ids: Sequence[int]) -> ProposedBooking:
-    """Leave a new payment to a person if an entry that was written by hand may be the same money."""
-    if proposal.known or not entry_ids:
+def with_paid_invoices(proposal: ProposedBooking, payable: Collection[str]) -> ProposedBooking:
+    """Doubt new money that names only paid invoices. ``payable``: those that are open or written off."""
+    if proposal.known or proposal.debits or proposal.is_doubted or not proposal.invoices:
         return proposal
-    proposal = replace(proposal, may_be_entered=True)
-    return _doubt(proposal, _("entry %(number)s already has this amount", number=str(entry_ids[0])), most=LIKELY - 1)
+    if any(number in payable for number in proposal.invoices):
+        return proposal
+    return _doubt(proposal, _("but that invoice has already been paid"), most=LIKELY - 1)
 
 
 def with_purpose_in_doubt(proposal: ProposedBooking, owed_minor: int) -> ProposedBooking:
     """Doubt money that fits no invoice. Account and name prove who paid, but it may be a gift, or pay for a sale."""
-    if proposal.known or proposal.debits or proposal.invoices:
+    if proposal.known or proposal.debits:
         return proposal
     if not owed_minor:
         return _doubt(proposal, _("but the member owes nothing, so this would be held as credit"), most=LIKELY - 1)
     if sum(minor for _member_id, minor in proposal.parts) > owed_minor:
         return _doubt(proposal, _("but the member owes less, so the rest would be held as credit"), most=LIKELY - 1)
-    if proposal.is_doubted:
+    if proposal.is_doubted or proposal.invoices:
         return proposal
     return _doubt(proposal, _("but it matches no invoice, so check that it is for dues"), most=CERTAIN - 1)
 

@@ -18,12 +18,12 @@ from govern.finance.dues.actions.payments import account_into, record_payment, r
 from govern.finance.dues.actions.sending import send_invoices
 from govern.finance.dues.models import Payment
 from govern.finance.dues.queries.invoices import get_payment
-from govern.finance.dues.queries.returns import check_return_not_entered
 from govern.finance.invoices.actions.sending import note_sendings
 from govern.finance.invoices.rules.references import reference_of
 from govern.finance.ledger.actions.posting import post_entry, reverse_entry
 from govern.finance.ledger.queries.chart import usual_money_account
 from govern.finance.ledger.queries.entries import get_entry
+from govern.finance.ledger.queries.periods import first_bookable_day
 from govern.finance.ledger.rules.booking_texts import compose_text
 from govern.finance.ledger.rules.chart import BANK, BANK_CHARGES
 from govern.finance.ledger.rules.entries import LegDraft
@@ -97,20 +97,14 @@ def _note_booked(actor: Actor, batch: DebitBatch, on: date) -> None:
 
 
 def uncredit_debit(actor: Actor, debit: Debit, *, on: date, reason: str) -> None:
-    """Take back the payment of a debit whose credit was something else, so that it waits for the bank again."""
+    """Let a debit whose credit was something else wait for the bank again. The caller reverses its payment."""
     if debit.payment_id is None:
         raise RuleBrokenError(_("This debit has not been booked."))
-    _reverse_once(actor, get_payment(debit.payment_id), on, reason)
     debit.payment_id = None
     debit.batch.booked_on = None
     db.session.flush()
     store_open_items([debit.mandate.member_id])
     record(actor, "debit.waiting", "debit", debit.id, after={"on": on, "reason": reason})
-
-
-def _reverse_once(actor: Actor, payment: Payment, on: date, reason: str) -> None:
-    if payment.reversed_on is None:  # somebody may have done it in the ledger of dues
-        reverse_payment(actor, payment, on=on, reason=reason)
 
 
 def return_debit(  # noqa: PLR0913 - what came back, why, and at what cost
@@ -121,11 +115,10 @@ def return_debit(  # noqa: PLR0913 - what came back, why, and at what cost
     reason: str,
     charges_minor: int = 0,
     pass_on: bool = False,
-    ask_if_known: bool = False,
 ) -> None:
     """Book a debit that the bank took back: what it settled is owed again, and the bank's charges are booked.
 
-    ``pass_on``: the member is invoiced for the charges. ``ask_if_known`` refuses what seems to be in the books.
+    ``pass_on``: the member is invoiced for the charges.
     """
     lock_accounts()
     db.session.refresh(debit)
@@ -136,15 +129,14 @@ def return_debit(  # noqa: PLR0913 - what came back, why, and at what cost
     invoice = debit.invoice
     text = compose_text("debit_charges", number=invoice.number)
     payment = get_payment(debit.payment_id)
-    if ask_if_known:
-        check_return_not_entered(payment, on, charges_minor)
     had_vote = has_vote(payment.member_id, on)
     # First of all, so that no invoice that follows from this promises another debit.
     debit.ended_on = on
     debit.end_reason = reason
     debit.charges_minor = charges_minor
     db.session.flush()
-    _reverse_once(actor, payment, on, reason)
+    if payment.reversed_on is None:  # earlier versions could reverse it without its debit
+        reverse_payment(actor, payment, on=on, reason=reason, returned=True)
     if charges_minor:
         post_entry(
             actor,
@@ -221,7 +213,9 @@ def undo_return(actor: Actor, payment: Payment, *, reason: str) -> None:
     _check_not_collected_again(debit)
     for _payment_id, entry_id in db.session.execute(select_charge_entries().where(Debit.id == debit.id)).all():
         entry = get_entry(entry_id)
-        reverse_entry(actor, entry, booked_on=entry.booked_on, text=reason, currency=payment.currency)
+        reverse_entry(
+            actor, entry, booked_on=first_bookable_day(entry.booked_on), text=reason, currency=payment.currency
+        )
     debit.ended_on = None
     debit.end_reason = ""
     debit.charges_minor = 0

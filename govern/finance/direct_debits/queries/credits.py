@@ -1,5 +1,8 @@
 """The debits that the lines of a bank statement can be about."""
 
+from collections.abc import Collection
+from typing import Any
+
 from sqlalchemy import ColumnElement, Select, String, and_, cast, or_, select
 
 from govern.extensions import db
@@ -9,6 +12,8 @@ from govern.finance.direct_debits.rules.batches import BatchState
 from govern.finance.direct_debits.rules.matching import Collected, debit_named
 from govern.finance.dues.rules.references import BATCH, numbers_in
 from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.queries.invoices import never_cancelled
+from govern.finance.invoices.rules.claims import CHARGE
 from govern.finance.ledger.models import Entry
 from govern.finance.ledger.rules.booking_texts import compose_text
 
@@ -29,11 +34,21 @@ def find_debit_of(payment_id: int) -> Debit | None:
     return db.session.scalar(select(Debit).where(Debit.payment_id == payment_id))
 
 
-def select_returned() -> Select[int | None, int]:
-    """Select the payment of each debit that came back, and the charges that were booked for it."""
-    return select(Debit.payment_id, Debit.charges_minor).where(
-        Debit.ended_on.is_not(None), Debit.payment_id.is_not(None)
-    )
+def select_payments() -> Select[*tuple[Any, ...]]:
+    """Select the payment of each debit that was credited, with the charges and the reason if it came back."""
+    columns = (Debit.payment_id, Debit.id.label("debit_id"), Debit.charges_minor, Debit.end_reason)
+    return select(*columns).where(Debit.payment_id.is_not(None))
+
+
+def list_needless_charges(members: Collection[int]) -> list[Invoice]:
+    """Return the invoices to these members for the charges of a return that no longer stands, or had none."""
+    debits = db.session.scalars(select(Debit).join(Mandate).where(Mandate.member_id.in_(members))).all()
+    numbers = {debit.invoice.number for debit in debits}
+    numbers -= {debit.invoice.number for debit in debits if debit.charges_minor}
+    # Such an invoice names the collected one in its text, whose stored words never change.
+    texts = [str(compose_text("debit_charges", number=number)) for number in numbers]
+    statement = select(Invoice).where(Invoice.kind == CHARGE, Invoice.text.in_(texts), never_cancelled())
+    return list(db.session.scalars(statement.order_by(Invoice.id)))
 
 
 def select_charge_entries() -> Select[int | None, int]:

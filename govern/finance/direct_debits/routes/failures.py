@@ -25,16 +25,14 @@ def return_debit(debit: Debit) -> Response:
     form = prefilled(ReturnForm, on=today_here())
 
     def act() -> None:
-        with form.asking_if_another():
-            outcomes.return_debit(
-                actor(),
-                debit,
-                on=date_value(form.on),
-                reason=text_value(form.reason),
-                charges_minor=read_amount(text_value(form.charges), get_cluster().currency) or 0,
-                pass_on=bool(form.pass_on.data),
-                ask_if_known=not form.another.data,
-            )
+        outcomes.return_debit(
+            actor(),
+            debit,
+            on=date_value(form.on),
+            reason=text_value(form.reason),
+            charges_minor=read_amount(text_value(form.charges), get_cluster().currency) or 0,
+            pass_on=bool(form.pass_on.data),
+        )
 
     if submitted(form, act, _("The payment has been reversed; the amount it covered is owed again.")):
         return redirect(url_for("direct_debits.batch", batch_id=debit.batch_id), code=303)

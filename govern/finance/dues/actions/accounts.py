@@ -2,13 +2,13 @@
 
 from collections import Counter
 from collections.abc import Collection
-from datetime import date, timedelta
+from datetime import date
 from typing import Any
 
 from sqlalchemy import delete, insert, select, text
 
 from govern.extensions import db
-from govern.finance.dues.actions.notices import has_vote, merger_recorded, merger_taken_back, tell_member
+from govern.finance.dues.actions.notices import has_vote, held_notices, merger_recorded, merger_taken_back, tell_member
 from govern.finance.dues.actions.sending import send_invoices, send_note
 from govern.finance.dues.models import AccountMovement, Credit, OpenItem, Relief
 from govern.finance.dues.queries.accounts import list_mergers, load_facts, reckon_rows, standing_of
@@ -23,7 +23,7 @@ from govern.finance.invoices.rules.claims import CHARGE, InvoiceDraft, Line
 from govern.finance.ledger.actions.posting import post_entries, post_entry
 from govern.finance.ledger.queries.balances import list_daily_changes
 from govern.finance.ledger.queries.entries import get_entry
-from govern.finance.ledger.queries.periods import closed_through
+from govern.finance.ledger.queries.periods import first_bookable_day
 from govern.finance.ledger.rules.booking_texts import compose_text, translate_text
 from govern.finance.ledger.rules.chart import CHARGES_PASSED_ON, PREPAYMENTS, RECEIVABLES
 from govern.finance.ledger.rules.entries import EntryDraft, LegDraft
@@ -67,14 +67,16 @@ def recompute_accounts(actor: Actor, members: Collection[int], *, on: date) -> N
     lock_accounts()
     # Everything that ever moved these accounts. It is read again after each booking that adds to it.
     facts = load_facts(members)
+    # Half-way through a correction, the payment behind a refund may be missing only until the next step.
+    held = held_notices.get()
+    is_final = held is None or held.is_complete
     notes = []
-    while note := _cancel_needless_reclaim(actor, facts):
+    while is_final and (note := _cancel_needless_reclaim(actor, facts)):
         notes.append((note, has_vote(note.member_id, on)))
         facts = load_facts(members)
     reclaims = []
     for member_id, member_facts in facts.items():
-        invoice = _reclaim_refund(actor, member_id, member_facts, on)
-        if invoice:
+        if is_final and (invoice := _reclaim_refund(actor, member_id, member_facts, on)):
             reclaims.append(invoice)
             facts = load_facts(members)
 
@@ -103,6 +105,8 @@ def store_open_items(members: Collection[int]) -> None:
 
 def _store_accounts(facts: dict[int, Facts]) -> None:
     """Replace the stored open items and credits of these members, by which lists sort and add in SQL."""
+    if held := held_notices.get():
+        held.remember(facts)
     reckoned = reckon_rows(facts)
     tables: dict[type[OpenItem] | type[Credit], set[Any]] = {OpenItem: reckoned.items, Credit: reckoned.credits}
     for table, rows in tables.items():
@@ -165,14 +169,6 @@ def _book_movement(actor: Actor, movement: AccountMovement, against: str, booked
         legs=(member_leg, other_leg),
     )
     return entry.id
-
-
-def first_bookable_day(day: date) -> date:
-    """Return ``day``, or the first one after it on which the books are open."""
-    last_closed_day = closed_through()
-    if last_closed_day is None:
-        return day
-    return max(day, last_closed_day + timedelta(days=1))
 
 
 def _reclaim_refund(actor: Actor, member_id: int, facts: Facts, on: date) -> Invoice | None:

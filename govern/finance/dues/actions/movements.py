@@ -4,20 +4,20 @@ from collections import Counter
 from datetime import date, timedelta
 
 from govern.extensions import db
-from govern.finance.dues import signals
 from govern.finance.dues.actions.accounts import add_movement, defer, lock_accounts, recompute_accounts
 from govern.finance.dues.actions.notices import credit_refunded, has_vote, movement_taken_back, tell_member
 from govern.finance.dues.actions.payments import activate_paid_members, review_discounts
 from govern.finance.dues.actions.recoveries import undo_recoveries
 from govern.finance.dues.models import AccountMovement, Recovery, Relief
 from govern.finance.dues.queries.accounts import list_open_items, load_facts, standing_of
-from govern.finance.dues.queries.invoices import select_refunds_near
 from govern.finance.dues.rules.account import MovementKind, history, reckon, unrefunded_credit
 from govern.finance.dues.rules.declarations import sum_to_defer
 from govern.finance.invoices.models import Invoice
+from govern.finance.ledger.actions.corrections import note_mistake
+from govern.finance.ledger.queries.corrections import last_entry_id
 from govern.finance.ledger.queries.entries import get_entry, legs_of
-from govern.finance.ledger.queries.same_money import check_not_entered, known_payment_error
 from govern.finance.ledger.rules.chart import BANK, RECEIVABLES, TAX_WITHHELD, WRITTEN_OFF
+from govern.finance.ledger.signals import entries_reversed
 from govern.kernel.actor import Actor
 from govern.kernel.currency import Money
 from govern.kernel.errors import RuleBrokenError
@@ -40,13 +40,11 @@ def refund(  # noqa: PLR0913 - the fields of a movement
     key: str = "",
     out_of: str = BANK,
     bank_day: date | None = None,
-    ask_if_known: bool = False,
 ) -> AccountMovement:
     """Record that credit was paid back to a member on ``on``; RuleBrokenError for more than its credit.
 
     ``out_of`` is the chart's account that the money left. ``key`` identifies the form: if that is sent again, the first
     refund is returned. ``bank_day`` is when the money left, if a statement of the bank proves that.
-    ``ask_if_known`` refuses money that seems to be in the books already.
     """
     lock_accounts()
     earlier_id = find_made(key)
@@ -65,8 +63,6 @@ def refund(  # noqa: PLR0913 - the fields of a movement
                 refusal=refusal,
             )
         raise RuleBrokenError(refusal)
-    if ask_if_known:
-        _check_not_recorded(member, amount_minor, on)
     movement = AccountMovement(
         member_id=member.id, kind=MovementKind.REFUND, on=on, amount_minor=amount_minor, text=reason
     )
@@ -74,14 +70,6 @@ def refund(  # noqa: PLR0913 - the fields of a movement
     _record_movement(actor, movement, out_of, key)
     tell_member(credit_refunded(movement), had_vote=had_vote)
     return movement
-
-
-def _check_not_recorded(member: Member, amount_minor: int, on: date) -> None:
-    """Refuse a refund if one to the member, or an entry by hand, has the same amount within a few days."""
-    for known in db.session.scalars(select_refunds_near(amount_minor, on).filter_by(member_id=member.id)):
-        if known.can_be_reversed:
-            raise known_payment_error(known.on)
-    check_not_entered(-amount_minor, on)
 
 
 def _refundable(member_id: int, on: date, bank_day: date | None) -> int:
@@ -194,6 +182,14 @@ def start_deferral(actor: Actor, relief: Relief) -> None:
 
 
 def reverse_movement(actor: Actor, movement: AccountMovement, *, on: date, reason: str) -> None:
+    """Cancel a movement, and have the line of the bank follow, if it has one."""
+    lock_accounts()
+    after_id = last_entry_id()
+    cancel_movement(actor, movement, on=on, reason=reason)
+    entries_reversed.send(actor, after_id)
+
+
+def cancel_movement(actor: Actor, movement: AccountMovement, *, on: date, reason: str) -> None:
     """Undo a movement from ``on`` by recording its opposite, and tell the member."""
     lock_accounts()
     db.session.refresh(movement)  # somebody may have taken it back before the lock was ours
@@ -223,9 +219,8 @@ def reverse_movement(actor: Actor, movement: AccountMovement, *, on: date, reaso
         review_discounts(actor, payer_id, on=day)
     # So that it is read again with its counter-movement.
     db.session.expire(movement)
-    # Other packages may have tied something to its entry, such as a line of a bank statement.
-    if movement.entry_id is not None:
-        signals.entry_withdrawn.send(actor, movement.entry_id)
+    if movement.entry_id and counter.entry_id:
+        note_mistake(movement.entry_id, counter.entry_id)
     tell_member(movement_taken_back(movement, day, reason), had_vote=had_vote)
 
 

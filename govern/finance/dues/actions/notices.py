@@ -3,8 +3,10 @@
 An action asks ``has_vote`` before it changes the account, and calls ``tell_member`` as its last step.
 """
 
-from collections.abc import Collection, Sequence
-from dataclasses import dataclass
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Sequence
+from contextvars import ContextVar
+from dataclasses import dataclass, field
 from datetime import date
 
 from sqlalchemy import and_, delete, select
@@ -15,6 +17,7 @@ from govern.finance.dues.models import AccountMovement, AccountNotice, Payment, 
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.asking import payer_of
 from govern.finance.dues.rules.account import MovementKind
+from govern.finance.dues.rules.standing import Standing
 from govern.finance.invoices.queries.payers import Contact, contacts_of
 from govern.kernel.actor import Role
 from govern.kernel.currency import Money
@@ -32,6 +35,9 @@ INVITED = "vote-notice"
 """The same for a delegate who has not accepted yet."""
 VOTE = "vote:"
 """With what the cause of a notice begins that tells of nothing but the vote."""
+REMOVED = "removed:"
+CORRECTED = "correction:"
+"""The same for a correction after which the member owes more, and for any other."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,6 +56,25 @@ class Change:
     enclosure: str = ""
 
 
+@dataclass(slots=True)
+class HeldNotices:
+    """The notices of a correction that is under way, and how each account stood ``before`` it, by member."""
+
+    before: dict[int, Standing] = field(default_factory=dict)
+    changes: dict[int, list[Change]] = field(default_factory=lambda: defaultdict(list))
+    is_complete: bool = False
+
+    def remember(self, members: Iterable[int]) -> None:
+        """Note how these accounts stand, unless the correction has changed them already."""
+        for member_id in members:
+            if member_id not in self.before:
+                self.before[member_id] = standing_of(member_id, today_here())
+
+
+held_notices: ContextVar[HeldNotices | None] = ContextVar("held_notices", default=None)
+"""Set inside ``corrections.as_one_change``."""
+
+
 def has_vote(member_id: int, on: date) -> bool:
     """Return whether dues let the member, or its successor, vote today; for a change dated ahead, on that day."""
     day = max(on, today_here())
@@ -65,6 +90,10 @@ def tell_member(change: Change, *, had_vote: bool, also: Sequence[Contact] = ())
     today = today_here()
     day = max(change.on, today)
     payer_id = payer_of(change.member_id, day)
+    if held := held_notices.get():
+        held.remember([payer_id])
+        held.changes[payer_id].append(change)
+        return contacts_of([payer_id], today).get(payer_id, [])
     earlier_notice = select(AccountNotice.id).filter_by(cause=change.cause, member_id=payer_id)
     # One action can set off another for the same cause, and only the first tells.
     if change.cause and db.session.scalar(earlier_notice) is not None:
@@ -192,27 +221,28 @@ def causes_of(payment_id: int) -> tuple[str, str]:
     return f"payment:{payment_id}", f"restored:{payment_id}"
 
 
-def was_told_of_mistake(member_id: int, received_on: date) -> bool:
-    """Return whether the member was told that a payment of this day never counted."""
-    mistakes = select(Payment.id).filter_by(member_id=member_id, received_on=received_on, reversed_on=received_on)
-    # A notice has the figures of the moment it leaves, so that of an undone return may have lacked the payment too.
-    causes = [cause for payment_id in db.session.scalars(mistakes) for cause in causes_of(payment_id)]
-    if not causes:
-        return False
-    notices = select(AccountNotice.id).where(AccountNotice.cause.in_(causes))
-    return db.session.scalar(notices.limit(1)) is not None
+def awaits_correction(member_id: int) -> bool:
+    """Return whether the member must hear of its next payment: the last correction told it that it owes more."""
+    if held_notices.get():
+        return True
+    of_corrections = AccountNotice.cause.startswith(REMOVED) | AccountNotice.cause.startswith(CORRECTED)
+    causes = select(AccountNotice.cause).where(
+        AccountNotice.member_id == payer_of(member_id, today_here()), of_corrections
+    )
+    last = db.session.scalar(causes.order_by(AccountNotice.id.desc()).limit(1))
+    return last is not None and last.startswith(REMOVED)
 
 
 def payment_corrected(payment: Payment) -> Change:
-    """Say that a payment is recorded for a day of which another was removed."""
+    """Say that a payment is recorded, as a part of a correction or after one."""
     amount = Money(payment.amount_minor, payment.currency)
     subject = _("A payment of %(amount)s has been added to your account", amount=amount)
     text = _(
-        "We have corrected your account. It now includes your payment of %(amount)s dated %(day)s.",
+        "Your account now includes your payment of %(amount)s dated %(day)s.",
         amount=amount,
         day=payment.received_on,
     )
-    return Change(f"correction:{payment.id}", payment.member_id, payment.received_on, subject, text)
+    return Change(f"{CORRECTED}{payment.id}", payment.member_id, payment.received_on, subject, text)
 
 
 def payment_recovered(payment: Payment, minor: int, on: date) -> Change:

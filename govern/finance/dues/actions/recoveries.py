@@ -6,11 +6,12 @@ from datetime import date
 from sqlalchemy import ColumnElement
 
 from govern.extensions import db
-from govern.finance.dues.actions.accounts import add_movement, first_bookable_day
+from govern.finance.dues.actions.accounts import add_movement
 from govern.finance.dues.models import AccountMovement, Payment, Recovery
 from govern.finance.dues.queries.recoveries import list_recoveries
 from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.recoveries import Loss
+from govern.finance.ledger.queries.periods import first_bookable_day
 from govern.finance.ledger.rules.chart import WRITTEN_OFF
 from govern.kernel.actor import Actor
 

@@ -3,37 +3,32 @@
 from sqlalchemy import update
 
 from govern.extensions import db
-from govern.finance.dues.actions.accounts import first_bookable_day, lock_accounts, recompute_accounts
+from govern.finance.dues.actions.accounts import lock_accounts, recompute_accounts
 from govern.finance.dues.actions.notices import causes_of, has_vote, return_taken_back, tell_member
 from govern.finance.dues.actions.payments import activate_paid_members, review_discounts
 from govern.finance.dues.models import AccountNotice, Payment
 from govern.finance.dues.queries.recoveries import find_debtor
 from govern.finance.ledger.actions.posting import reverse_entry
 from govern.finance.ledger.queries.entries import get_entry
+from govern.finance.ledger.queries.periods import first_bookable_day
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 
 
-def check_restorable(payment: Payment) -> None:
-    """Refuse to undo a return if that would change closed books, or how much of a debt was lost."""
-    if payment.reversed_on and first_bookable_day(payment.reversed_on) != payment.reversed_on:
-        raise RuleBrokenError(_("This return is in a closed period, so you cannot reverse it."))
-    if find_debtor(payment.member_id):
-        raise RuleBrokenError(_("This member has a debt that was written off. Reverse the write-off first."))
-
-
 def restore_payment(actor: Actor, payment: Payment, *, reason: str) -> None:
-    """Undo a return on its own day, so that the payment has counted all along, and tell the member."""
+    """Undo a return, so that the payment has counted all along, and tell the member. Closed books do not change."""
     lock_accounts()
     if payment.reversal_entry_id is None:
         return
-    check_restorable(payment)
+    if find_debtor(payment.member_id):
+        # The payment would change how much of that debt was lost.
+        raise RuleBrokenError(_("This member has a debt that was written off. Reverse the write-off first."))
     entry = get_entry(payment.reversal_entry_id)
     day = entry.booked_on
     had_vote = has_vote(payment.member_id, day)
-    reverse_entry(actor, entry, booked_on=day, text=reason, currency=payment.currency)
+    reverse_entry(actor, entry, booked_on=first_bookable_day(day), text=reason, currency=payment.currency)
     payment.reversed_on = None
     payment.reversal_entry_id = None
     db.session.flush()

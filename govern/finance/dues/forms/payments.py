@@ -23,7 +23,7 @@ class UndoForm(OnceForm):
     reason = TextAreaField(_l("Reason"), [Required(), Length(max=LONG)])
 
 
-class ReversalForm(UndoForm, MoneyForm):
+class ReversalForm(UndoForm):
     returned = BooleanField(_l("The bank returned the money"))
 
 

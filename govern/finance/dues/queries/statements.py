@@ -6,7 +6,7 @@ from datetime import date
 from enum import StrEnum
 from typing import NamedTuple
 
-from sqlalchemy import or_, select
+from sqlalchemy import exists, or_, select
 from sqlalchemy.orm import joinedload
 
 from govern.extensions import db
@@ -18,6 +18,7 @@ from govern.finance.invoices.queries.papers import party_of, sender_on
 from govern.finance.invoices.rules.claims import NOTES, OPENING
 from govern.finance.invoices.rules.einvoice import Party
 from govern.finance.invoices.rules.sender import Sender
+from govern.finance.ledger.models import EntryCorrection
 from govern.finance.ledger.rules.booking_texts import read_text
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
@@ -71,6 +72,7 @@ class StatementLine(NamedTuple):
     movement: AccountMovement | None = None
     payment_id: int | None = None
     entry_id: int | None = None
+    can_be_corrected: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -151,8 +153,11 @@ def _invoices(members: Collection[int]) -> Iterator[StatementLine]:
 
 def _payments(members: Collection[int]) -> Iterator[StatementLine]:
     """Yield a line for each payment and discount, and a second one where it was taken back."""
-    statement = select(Payment, Payment.id.in_(select(EarlyDiscount.payment_id))).where(Payment.member_id.in_(members))
-    for payment, is_discount in db.session.execute(statement.order_by(Payment.id)):
+    mistaken = exists().where(EntryCorrection.entry_id == Payment.entry_id)
+    statement = select(Payment, Payment.id.in_(select(EarlyDiscount.payment_id)), mistaken).where(
+        Payment.member_id.in_(members)
+    )
+    for payment, is_discount, is_mistake in db.session.execute(statement.order_by(Payment.id)):
         line = StatementLine(
             member_id=payment.member_id,
             on=payment.received_on,
@@ -162,6 +167,7 @@ def _payments(members: Collection[int]) -> Iterator[StatementLine]:
             heading=Heading.PAID,
             payment_id=payment.id,
             entry_id=payment.entry_id,
+            can_be_corrected=not is_discount and payment.reversed_on is None,
         )
         if is_discount:
             line = line._replace(name=_("Early payment discount"), heading=Heading.DISCOUNTED)
@@ -178,6 +184,7 @@ def _payments(members: Collection[int]) -> Iterator[StatementLine]:
             minor=payment.amount_minor,
             payment_id=None,
             entry_id=payment.reversal_entry_id,
+            can_be_corrected=not is_discount and not is_mistake,
         )
 
 

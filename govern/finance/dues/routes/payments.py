@@ -1,6 +1,5 @@
 """A member's account: its statement and receipts; payments, refunds, tax withheld, write-offs, and taking each back."""
 
-from collections.abc import Callable
 from datetime import date
 from typing import Any
 
@@ -8,20 +7,13 @@ from flask import make_response, redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.finance.dues.actions import movements, payments
-from govern.finance.dues.actions.accounts import first_bookable_day
+from govern.finance.dues.actions import movements
+from govern.finance.dues.actions.accounts import lock_accounts
 from govern.finance.dues.actions.declarations import propose_relief
 from govern.finance.dues.actions.payments import record_payment
-from govern.finance.dues.forms.payments import (
-    MovementForm,
-    PaymentForm,
-    RefundForm,
-    ReversalForm,
-    UndoForm,
-    WriteOffForm,
-)
+from govern.finance.dues.forms.payments import MovementForm, PaymentForm, RefundForm, UndoForm, WriteOffForm
 from govern.finance.dues.models import AccountMovement, Payment
-from govern.finance.dues.queries.accounts import get_movement, standing_of, was_refunded
+from govern.finance.dues.queries.accounts import get_movement, standing_of
 from govern.finance.dues.queries.discounts import is_discount
 from govern.finance.dues.queries.entries import find_proof
 from govern.finance.dues.queries.forecast import Effect, Forecast
@@ -37,6 +29,7 @@ from govern.finance.invoices.queries.invoices import get_invoice
 from govern.finance.invoices.queries.papers import party_of, sender_on
 from govern.finance.invoices.queries.payers import get_payer
 from govern.finance.invoices.rules.access import may_read_invoice
+from govern.finance.ledger.queries.periods import first_bookable_day
 from govern.finance.ledger.routes.spans import day_of
 from govern.kernel.currency import major_text
 from govern.people.members.models import Member
@@ -66,18 +59,24 @@ def new_payment() -> Response:
         form.amount.data = major_text(row.to_pay_minor or row.open_minor, row.currency)
 
     def act() -> Payment:
-        with form.asking_if_another():
-            return record_payment(
-                actor(),
-                get_payer(text_value(form.member)),
-                received_on=date_value(form.received_on),
-                amount_minor=minor_typed(text_value(form.amount), get_cluster().currency),
-                reference=text_value(form.reference),
-                into=text_value(form.account),
-                key=form.key("payment", actor().user_id),
-                ask_if_known=not form.another.data,
-                named=text_value(form.member),
-            )
+        member = get_payer(text_value(form.member))
+        minor = minor_typed(text_value(form.amount), get_cluster().currency)
+        day = date_value(form.received_on)
+        account = text_value(form.account)
+        key = form.key("payment", actor().user_id)
+        # Two people who type the same payment at once must see each other's.
+        lock_accounts()
+        form.ask_if_known(key, account, minor, day, member.id)
+        return record_payment(
+            actor(),
+            member,
+            received_on=day,
+            amount_minor=minor,
+            reference=text_value(form.reference),
+            into=account,
+            key=key,
+            named=text_value(form.member),
+        )
 
     if form.validate_on_submit() and (payment := attempt(form, act)):
         flash_message(_("Payment recorded"))
@@ -90,43 +89,6 @@ def _row_of(number: str) -> InvoiceRow | None:
     found = list_invoices(actor(), InvoiceFilter(text=number)) if number else []
     # The newest, because an undone import may have had the number before.
     return max((row for row in found if row.number == number), key=lambda row: row.id, default=None)
-
-
-@bp.route("/payments/<int:payment_id>/reverse", methods=["GET", "POST"])
-@allow(may_manage_dues, payment=get_payment)
-def reverse_payment(payment: Payment) -> Response:
-    """Take a payment back, because the bank returned it or it was recorded wrongly."""
-    form = prefilled(ReversalForm, on=today_here())
-
-    def act() -> None:
-        key = form.key("reversal", actor().user_id, payment.id)
-        on = date_value(form.on)
-        reason = text_value(form.reason)
-        with form.asking_if_another():
-            payments.take_back_by_hand(
-                actor(),
-                payment,
-                on=on,
-                reason=reason,
-                returned=form.returned.data,
-                key=key,
-                ask_if_known=not form.another.data,
-            )
-
-    if submitted(form, act, _("The payment has been reversed; the amount it covered is owed again.")):
-        return redirect(url_for("members.show", member_id=payment.member_id) + "#dues", code=303)
-    # The page forecasts the effect on the vote. What went to a written-off debt paid no invoice, so is not owed again.
-    recovered = sum(recovery.amount_minor for recovery in list_recoveries_of(payment))
-    forecast = Forecast([payment.member_id], today_here())
-    return page(
-        "dues/reverse_payment.html",
-        form=form,
-        payment=payment,
-        card=get_card(payment.member_id),
-        refunded=was_refunded(payment.member_id),
-        recovered=recovered,
-        effect=forecast.of_money(payment.member_id, recovered - payment.amount_minor),
-    )
 
 
 def _to_statement(member_id: int) -> Response:
@@ -146,8 +108,15 @@ def refund(member: Member) -> Response:
     form = prefilled(RefundForm, on=today, amount=major_text(standing_of(member.id, today).credit_minor, currency))
 
     def act() -> None:
-        with form.asking_if_another():
-            _record(movements.refund, member, form, out_of=text_value(form.account), ask_if_known=not form.another.data)
+        minor = minor_typed(text_value(form.amount), currency)
+        day = date_value(form.on)
+        account = text_value(form.account)
+        key = form.key("refund", actor().user_id, member.id)
+        lock_accounts()
+        form.ask_if_known(key, account, -minor, day, member.id)
+        movements.refund(
+            actor(), member, on=day, amount_minor=minor, reason=text_value(form.reason), key=key, out_of=account
+        )
 
     if submitted(form, act, _("Saved.")):
         return _to_statement(member.id)
@@ -172,20 +141,17 @@ def refund(member: Member) -> Response:
 def withheld(member: Member) -> Response:
     """Record a part of the dues that the member paid to the tax office instead of the cluster."""
     form = prefilled(MovementForm, on=today_here())
-    if submitted(form, lambda: _record(movements.record_withheld, member, form), _("Saved.")):
+
+    def act() -> None:
+        minor = minor_typed(text_value(form.amount), get_cluster().currency)
+        key = form.key("record_withheld", actor().user_id, member.id)
+        reason = text_value(form.reason)
+        movements.record_withheld(actor(), member, on=date_value(form.on), amount_minor=minor, reason=reason, key=key)
+
+    if submitted(form, act, _("Saved.")):
         return _to_statement(member.id)
     lead = _("For any part of the dues that the member paid to the tax office. It counts as paid.")
     return _movement_page(form, member, title=_("Tax withheld by the payer"), lead=lead, submit=_("Record the tax"))
-
-
-def _record(
-    action: Callable[..., AccountMovement], member: Member, form: MovementForm, **options: str | bool
-) -> AccountMovement:
-    minor = minor_typed(text_value(form.amount), get_cluster().currency)
-    key = form.key(action.__name__, actor().user_id, member.id)
-    return action(
-        actor(), member, on=date_value(form.on), amount_minor=minor, reason=text_value(form.reason), key=key, **options
-    )
 
 
 @bp.route("/statements/<int:member_id>/write-off", methods=["GET", "POST"])

@@ -1,24 +1,27 @@
 """Entries that a person writes by hand, each with the document it books, and their reversal."""
 
-from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from datetime import date
 
 from sqlalchemy import select
 
 from govern.extensions import db
 from govern.finance.ledger import signals
+from govern.finance.ledger.actions.corrections import note_replacement
 from govern.finance.ledger.actions.posting import post_entry, reverse_entry
-from govern.finance.ledger.models import Account, Entry, Fund, Voucher
+from govern.finance.ledger.models import Account, Entry, Fund, Leg, Voucher
+from govern.finance.ledger.queries.chart import list_money_accounts
+from govern.finance.ledger.queries.corrections import last_entry_id
 from govern.finance.ledger.queries.entries import find_reversal, find_voucher
-from govern.finance.ledger.queries.same_money import check_not_entered
+from govern.finance.ledger.queries.periods import first_bookable_day
 from govern.finance.ledger.rules.booking_texts import BookingText, compose_text
+from govern.finance.ledger.rules.chart import DUES_INCOME, JOINING_FEES
 from govern.finance.ledger.rules.entries import LegDraft, check_by_hand, with_opening
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import get_cluster
+from govern.services.cluster.queries import get_cluster, in_cluster_language
 from govern.services.files.actions.storage import put_file
 from govern.services.files.rules.uploads import CheckedUpload
 from govern.services.jobs.actions.submissions import find_made, note_made
@@ -38,13 +41,12 @@ def book_by_hand(  # noqa: PLR0913 - the fields of a booking
     file: CheckedUpload | None = None,
     source: str = BY_HAND,
     key: str = "",
-    ask_if_known: bool = False,
 ) -> Entry:
     """Post an entry together with the document it books, in the cluster's currency.
 
     Raises RuleBrokenError when it does not balance in every fund, touches an account of members, or falls on a closed
     day; InputError for an account or fund that is missing or closed. ``key`` identifies the form: if that is sent
-    again, the first entry is returned. ``ask_if_known`` refuses money that seems to be in the books already.
+    again, the first entry is returned.
     """
     earlier_id = find_made(key)
     if earlier_id is not None:
@@ -57,8 +59,8 @@ def book_by_hand(  # noqa: PLR0913 - the fields of a booking
         raise InputError(_("Name the document."))
     check_by_hand(legs)
     _check_accounts_and_funds(legs)
-    if ask_if_known:
-        _check_new_money(legs, booked_on)
+    if source != OPENING:
+        _check_no_dues(legs)
 
     currency = get_cluster().currency
     entry = post_entry(actor, booked_on=booked_on, text=text, source=source, currency=currency, legs=legs)
@@ -70,15 +72,22 @@ def book_by_hand(  # noqa: PLR0913 - the fields of a booking
     return entry
 
 
-def _check_new_money(legs: Sequence[LegDraft], booked_on: date) -> None:
-    # One payment can be split over several funds, so the legs of an account count together.
-    moved: Counter[str] = Counter()
-    for leg in legs:
-        moved[leg.account] += leg.minor
-    for account, minor in moved.items():
-        if minor:
-            check_not_entered(minor, booked_on, account=account)
-            signals.before_entering.send(account, minor, booked_on)
+def _check_no_dues(legs: Sequence[LegDraft]) -> None:
+    """Refuse to book money received as dues where invoices have made those income already."""
+    credited = {leg.account for leg in legs if leg.minor < 0} & {DUES_INCOME, JOINING_FEES}
+    if not credited:
+        return
+    debited = {leg.account for leg in legs if leg.minor > 0}
+    is_money_in = any(account.code in debited for account in list_money_accounts())
+    invoiced = (
+        select(Leg.id)
+        .join(Entry)
+        .where(Leg.account_code.in_(credited), Entry.reverses_id.is_(None), Entry.id.not_in(select(Voucher.entry_id)))
+    )
+    if is_money_in and db.session.scalar(invoiced.limit(1)) is not None:
+        raise RuleBrokenError(
+            _("Dues count as income when they are invoiced. Book this money to the members who paid it instead.")
+        )
 
 
 def _add_voucher(actor: Actor, entry: Entry, document: str, file_id: int | None) -> None:
@@ -139,6 +148,24 @@ def reverse_by_hand(actor: Actor, entry: Entry, *, booked_on: date, reason: str,
     earlier_id = find_made(key)
     if earlier_id is not None:
         return db.session.get_one(Entry, earlier_id)
+    after_id = last_entry_id()
+    reversal = _reverse(actor, entry, booked_on, reason)
+    note_made(key, reversal.id)
+    signals.entries_reversed.send(actor, after_id)
+    return reversal
+
+
+def correct_by_hand(actor: Actor, entry: Entry, book_anew: Callable[[], Entry]) -> Entry:
+    """Replace an entry that was written by hand by the one that ``book_anew`` posts, and return that."""
+    after_id = last_entry_id()
+    _reverse(actor, entry, first_bookable_day(entry.booked_on), in_cluster_language(_("Correction")))
+    replacement = book_anew()
+    note_replacement(actor, entry.id, replacement.id)
+    signals.entries_reversed.send(actor, after_id)
+    return replacement
+
+
+def _reverse(actor: Actor, entry: Entry, booked_on: date, reason: str) -> Entry:
     # Only entries by hand have a voucher. Reversing any other would set the books apart from invoices and payments.
     if find_voucher(entry) is None:
         raise RuleBrokenError(
@@ -146,6 +173,8 @@ def reverse_by_hand(actor: Actor, entry: Entry, *, booked_on: date, reason: str,
         )
     if find_reversal(entry) is not None:
         raise RuleBrokenError(_("This entry has already been reversed."))
+    if entry.reverses_id is not None:
+        raise RuleBrokenError(_("This entry cannot be reversed, or has already been reversed."))
     if not reason.strip():
         raise InputError(_("Say why the entry is being reversed."))
     if booked_on < entry.booked_on:
@@ -153,6 +182,4 @@ def reverse_by_hand(actor: Actor, entry: Entry, *, booked_on: date, reason: str,
     text = compose_text("reversal", number=entry.id, why=reason.strip())
     reversal = reverse_entry(actor, entry, booked_on=booked_on, text=text, currency=get_cluster().currency)
     _add_voucher(actor, reversal, document=reason.strip(), file_id=None)
-    note_made(key, reversal.id)
-    signals.entry_reversed.send(actor, entry.id)
     return reversal

@@ -1,10 +1,12 @@
 """Mistakes in the books, the entries that cancel them, and those that replace them."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from sqlalchemy import ColumnElement, CompoundSelect, Select, and_, exists, func, select, union
 from sqlalchemy.orm import aliased
 
+from govern.extensions import db
 from govern.finance.ledger.models import Entry, EntryCorrection
 
 
@@ -59,3 +61,18 @@ def is_standing() -> ColumnElement[bool]:
         ~exists().where(EntryCorrection.entry_id == Entry.id),
         ~exists().where(EntryCorrection.reversal_id == Entry.id),
     )
+
+
+def stands(entry_id: int) -> bool:
+    return db.session.scalar(select(Entry.id).where(Entry.id == entry_id, is_standing())) is not None
+
+
+def last_entry_id() -> int:
+    return db.session.scalar(select(func.max(Entry.id))) or 0
+
+
+def list_replacements(entry_id: int) -> Sequence[EntryCorrection]:
+    """Return the corrections in which an entry was replaced, or replaces another."""
+    is_involved = (EntryCorrection.entry_id == entry_id) | (EntryCorrection.replacement_id == entry_id)
+    statement = select(EntryCorrection).where(is_involved, EntryCorrection.replacement_id.is_not(None))
+    return db.session.scalars(statement.order_by(EntryCorrection.entry_id)).all()

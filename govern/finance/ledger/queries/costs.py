@@ -1,5 +1,6 @@
 """The costs in the books, and what a higher package can say they were for."""
 
+from dataclasses import replace
 from typing import Any
 
 from sqlalchemy import FromClause, select
@@ -7,8 +8,10 @@ from sqlalchemy import FromClause, select
 from govern.finance.ledger import signals
 from govern.finance.ledger.models import Account, Entry, Leg, Voucher
 from govern.finance.ledger.queries.balances import posted
+from govern.finance.ledger.queries.entries import get_entry, legs_of
 from govern.finance.ledger.queries.scans import scan_id_of_entry
 from govern.finance.ledger.rules.chart import AccountKind
+from govern.finance.ledger.rules.entries import LegDraft
 
 COSTS: FromClause = (
     select(
@@ -43,3 +46,12 @@ def offer_uses() -> list[tuple[str, str]]:
 def select_legs_of(entry_id: Any) -> Any:
     """Keys of an entry's legs, in the order in which they were given."""
     return select(Leg.id).where(Leg.entry_id == entry_id).order_by(Leg.id)
+
+
+def legs_with_uses(entry_id: int) -> list[LegDraft]:
+    """Return the legs of an entry, each with what it is for today."""
+    legs = legs_of(get_entry(entry_id))
+    uses = signals.cost_uses.find()
+    if uses is None:
+        return legs
+    return [replace(leg, use=use) for leg, use in zip(legs, uses.of_legs(entry_id), strict=True)]

@@ -93,3 +93,11 @@ def closing_points(last_on: date) -> list[ClosingPoint]:
     for further_points in signals.before_closing.send(last_on):
         points += further_points
     return points
+
+
+def first_bookable_day(day: date) -> date:
+    """Return ``day``, or the first one after it on which the books are open."""
+    last_closed_day = closed_through()
+    if last_closed_day is None:
+        return day
+    return max(day, last_closed_day + timedelta(days=1))

@@ -8,27 +8,31 @@ from werkzeug.wrappers import Response
 
 from govern.database import start_writing
 from govern.finance.ledger import signals
-from govern.finance.ledger.actions.manual_entries import book_by_hand, book_opening, reverse_by_hand
+from govern.finance.ledger.actions import manual_entries
+from govern.finance.ledger.actions.manual_entries import book_by_hand, book_opening, correct_by_hand, reverse_by_hand
 from govern.finance.ledger.actions.scans import attach_scan
 from govern.finance.ledger.forms import EntryForm, ReasonForm, ScanForm
 from govern.finance.ledger.models import Entry
 from govern.finance.ledger.queries import reports
-from govern.finance.ledger.queries.chart import list_accounts, list_funds
-from govern.finance.ledger.queries.costs import offer_uses
+from govern.finance.ledger.queries.chart import list_accounts, list_funds, list_money_accounts
+from govern.finance.ledger.queries.corrections import list_replacements, stands
+from govern.finance.ledger.queries.costs import legs_with_uses, offer_uses
 from govern.finance.ledger.queries.entries import find_moved, find_reversal, find_voucher, get_entry
-from govern.finance.ledger.queries.periods import closed_through
+from govern.finance.ledger.queries.periods import closed_through, first_bookable_day
 from govern.finance.ledger.queries.scans import find_scan_id
 from govern.finance.ledger.routes.blueprint import bp
 from govern.finance.ledger.rules.access import may_manage_books, may_read_books
-from govern.finance.ledger.rules.chart import KEPT_BY_DUES, AccountKind
-from govern.finance.ledger.rules.entries import source_of
+from govern.finance.ledger.rules.chart import KEPT_BY_DUES, OPENING_BALANCES, AccountKind
+from govern.finance.ledger.rules.entries import LegDraft, Use, source_of
 from govern.kernel import messages
+from govern.kernel.currency import major_text
 from govern.kernel.errors import NotFoundError
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.services.files.actions.storage import put_file
 from govern.services.files.queries import get_file
 from govern.services.files.routes import send_file
 from govern.services.files.rules.uploads import check_upload
+from govern.services.jobs.actions.submissions import find_made
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, date_value, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
@@ -48,6 +52,7 @@ def _behind(entry: Entry) -> str | None:
 def show(entry: Entry) -> Response:
     """Show an entry of the books: its legs, the document behind it, and the entries that follow from it."""
     legs = reports.legs_of_entries([entry.id])[entry.id]
+    money_accounts = {account.code for account in list_money_accounts()}
     # A cost can belong to budget lines. Only other entries can be dues whose income was moved to a later year.
     is_cost = any(leg.account_kind == AccountKind.EXPENSE for leg in legs)
     uses = signals.cost_uses.find() if is_cost else None
@@ -57,6 +62,8 @@ def show(entry: Entry) -> Response:
         legs=legs,
         moved=None if is_cost else find_moved(entry),
         reversed_by=find_reversal(entry),
+        replacements=list_replacements(entry.id),
+        is_money=any(leg.account_code in money_accounts for leg in legs) and stands(entry.id),
         voucher=find_voucher(entry),
         has_scan=find_scan_id(entry.id) is not None,
         is_cost=is_cost,
@@ -70,14 +77,18 @@ def show(entry: Entry) -> Response:
 OPENING = "opening"
 
 
-def _opening() -> bool:
+def _opening(wrong: Entry | None) -> bool:
+    if wrong is not None:
+        return wrong.source == manual_entries.OPENING
     return OPENING in {request.args.get("kind"), request.args.get("as")}  # the latter in addresses kept from before
 
 
-def _entry_page(form: EntryForm) -> Response:
+def _entry_page(form: EntryForm, wrong: Entry | None = None) -> Response:
+    """Show the form for a new entry, or for the one that replaces ``wrong``."""
+    opening = _opening(wrong)
     accounts = [one for one in list_accounts(usable=True) if one.code not in KEPT_BY_DUES]
-    form.offer(accounts, list_funds(usable=True), [] if _opening() else offer_uses())
-    return page("ledger/new_entry.html", form=form, opening=_opening(), currency=get_cluster().currency)
+    form.offer(accounts, list_funds(usable=True), [] if opening else offer_uses())
+    return page("ledger/new_entry.html", form=form, wrong=wrong, opening=opening, currency=get_cluster().currency)
 
 
 @bp.get("/entries/new")
@@ -91,17 +102,54 @@ def new_entry() -> Response:
 @reads_first
 def create_entry() -> Response:
     """Post an entry written by hand, or show the form with more lines if that button was pressed."""
+    return _receive_entry()
+
+
+@bp.route("/entries/<int:entry_id>/correct", methods=["GET", "POST"])
+@allow(may_manage_books, entry=get_entry)
+@reads_first
+def correct(entry: Entry) -> Response:
+    """Open the form of an entry by hand again, filled in. Saving it replaces the entry."""
+    voucher = find_voucher(entry)
+    if voucher is None:
+        raise NotFoundError
+    if request.method == "POST":
+        return _receive_entry(entry)
+    legs = legs_with_uses(entry.id)
+    if _opening(entry):
+        # The difference is worked out anew.
+        legs = [leg for leg in legs if leg.account != OPENING_BALANCES]
+    use = next((leg.use for leg in legs if leg.use), Use(""))
+    form = EntryForm(
+        formdata=None,
+        booked_on=first_bookable_day(entry.booked_on),
+        text=entry.text,
+        document=voucher.document,
+        supplier=use.supplier,
+        invoice=use.invoice,
+        lines=[_line_of(leg) for leg in legs],
+    )
+    return _entry_page(form, entry)
+
+
+def _line_of(leg: LegDraft) -> dict[str, str]:
+    side = "debit" if leg.minor > 0 else "credit"
+    amount = major_text(abs(leg.minor), get_cluster().currency)
+    return {"account": leg.account, "fund": leg.fund, "use": leg.use.key if leg.use else "", side: amount}
+
+
+def _receive_entry(wrong: Entry | None = None) -> Response:
     form = EntryForm()
     if request.form.get("more"):
         form.more()
-        return _entry_page(form)
-    if form.validate_on_submit() and (entry := attempt(form, lambda: _book(form))):
+        return _entry_page(form, wrong)
+    if form.validate_on_submit() and (entry := attempt(form, lambda: _book(form, wrong))):
         flash_message(_("Entry %(number)s has been posted.", number=entry.id))
         return redirect(url_for("ledger.show", entry_id=entry.id), code=303)
-    return _entry_page(form)
+    return _entry_page(form, wrong)
 
 
-def _book(form: EntryForm) -> Entry:
+def _book(form: EntryForm, wrong: Entry | None) -> Entry:
     """Post the validated form as an entry by hand, or as opening balances if the address says so; return the entry."""
     # The file is checked before the write lock is taken, so that nobody waits for it.
     upload = form.file.data
@@ -118,20 +166,20 @@ def _book(form: EntryForm) -> Entry:
         # The supplier's bill is the document, and need not be typed twice.
         bill = in_cluster_language(messages.gettext("Invoice %(number)s", number=text_value(form.invoice)))
         paper = ", ".join(filter(None, (bill, text_value(form.supplier))))
-    if _opening():
-        return book_opening(actor(), booked_on=on, document=paper, legs=legs, file=file, key=key)
-    text = text_value(form.text)
-    with form.asking_if_another():
-        return book_by_hand(
-            actor(),
-            booked_on=on,
-            text=text,
-            document=paper,
-            legs=legs,
-            file=file,
-            key=key,
-            ask_if_known=not form.another.data,
-        )
+
+    def post() -> Entry:
+        if _opening(wrong):
+            return book_opening(actor(), booked_on=on, document=paper, legs=legs, file=file, key=key)
+        text = text_value(form.text)
+        return book_by_hand(actor(), booked_on=on, text=text, document=paper, legs=legs, file=file, key=key)
+
+    if wrong is not None and find_made(key) is None:
+        return correct_by_hand(actor(), wrong, post)
+    if not _opening(wrong):
+        for account in list_money_accounts():
+            if minor := sum(leg.minor for leg in legs if leg.account == account.code):
+                form.ask_if_known(key, account.code, minor, on)
+    return post()
 
 
 @bp.get("/entries/<int:entry_id>/document")

@@ -169,6 +169,7 @@ ACTIONS = {
     "edition.revised": _("Draft edition changed"),
     "elected.declined": _("Elected candidate declined the seat"),
     "elected.seated": _("Elected candidate took the seat"),
+    "entry.corrected": _("Entry corrected"),
     "entry.posted": _("Entry booked"),
     "entry.scan_added": _("Scan added to an entry"),
     "evidence.accepted": _("Evidence accepted"),

@@ -3,7 +3,7 @@
 import pytest
 
 from govern.finance.banking.rules.access import may_manage_bank, may_read_bank
-from govern.finance.banking.rules.bookings import check_parts
+from govern.finance.banking.rules.parts import check_parts
 from govern.kernel.actor import Actor, Capacity, Role
 from tests.rules.finance.refusals import refusal, says
 

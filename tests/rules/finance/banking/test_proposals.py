@@ -12,11 +12,11 @@ from govern.finance.banking.rules.matching import (
     Received,
     Sender,
     propose,
-    recognise,
     with_purpose_in_doubt,
 )
 from govern.finance.banking.rules.names import Names, plain_name
 from govern.kernel.messages import shown
+from govern.people.members.rules.import_columns import recognise
 from tests.rules.finance.refusals import says
 
 DAY = date(2026, 3, 2)

@@ -1,4 +1,4 @@
-"""Shapes of what is typed on the pages of the bank."""
+"""The forms for bank accounts, their files and past payments."""
 
 from collections.abc import Iterable, Sequence
 from typing import Any
@@ -7,15 +7,13 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
 from flask_wtf.file import FileField, FileRequired, MultipleFileField
-from wtforms import BooleanField, DateField, IntegerField, RadioField, SelectField, StringField, TextAreaField
+from wtforms import BooleanField, DateField, RadioField, SelectField, StringField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length
 
 from govern.bankfiles.model import Question
-from govern.finance.ledger.forms import MoneyAccountField, offer_use
-from govern.kernel.errors import InputError
-from govern.web.amounts import minor_typed
-from govern.web.forms import EditForm, Required, text_value
+from govern.finance.ledger.forms import MoneyAccountField
+from govern.web.forms import EditForm, Required
 
 LONG = 300
 
@@ -112,54 +110,5 @@ class SplitForm(FlaskForm):
     balance = StringField(_l("Balance"), [Required(), Length(max=40)])
 
 
-class LineForm(FlaskForm):
-    member = StringField(_l("Member"), [Length(max=LONG)])
-    kept = StringField(_l("Bank charges deducted"), [Length(max=40)])
-    withheld = StringField(_l("Tax withheld by the payer"), [Length(max=40)])
-    parts = TextAreaField(_l("Several members"), [Length(max=4000)])
-    another = BooleanField(_l("This is a different payment"))
-
-    def read_parts(self, currency: str) -> list[tuple[str, int]]:
-        """Return (member, minor units) for each line such as "M05 225.00". Refuse the lines of another shape."""
-        parts = []
-        faults = []
-        for number, line in enumerate(text_value(self.parts).splitlines(), 1):
-            try:
-                name, amount = line.rsplit(maxsplit=1)
-                parts.append((name, minor_typed(amount, currency)))
-            except (ValueError, InputError):
-                faults.append(_("Line %(number)s must be a member and an amount, such as M05 225.00.", number=number))
-        if faults:
-            raise InputError(faults)
-        return parts
-
-
 class AsideForm(FlaskForm):
     reason = StringField(_l("What it is"), [Length(max=LONG)])
-
-
-class OtherForm(FlaskForm):
-    account = SelectField(_l("Account in the books"), [Required()], validate_choice=False)
-    fund = SelectField(_l("Fund"), validate_choice=False)
-    text = StringField(_l("What it is"), [Length(max=LONG)])
-    use = SelectField(_l("Budget line"), validate_choice=False)
-    invoice = StringField(_l("Invoice number"), [Length(max=LONG)])
-    another = BooleanField(_l("This is a different payment"))
-
-    def offer(self, accounts: Iterable[Any], funds: Iterable[Any], uses: Iterable[tuple[str, str]]) -> "OtherForm":
-        """Fill in the accounts and funds to choose from, and what a cost can be for."""
-        self.use.choices = offer_use(uses)
-        self.account.choices = [SelectChoice(value="", label=_("Choose"))]
-        for account in accounts:
-            self.account.choices.append(SelectChoice(value=account.code, label=f"{account.code} {account.name}"))
-        self.fund.choices = [SelectChoice(value=fund.code, label=fund.name) for fund in funds]
-        return self
-
-
-class MatchForm(FlaskForm):
-    entry = IntegerField(_l("Entry"), [InputRequired(_l("That entry does not match this transaction. Choose again."))])
-
-
-class ReturnForm(FlaskForm):
-    payment = IntegerField(_l("Payment"), [InputRequired(_l("Choose the payment that was returned."))])
-    reason = StringField(_l("Reason"), [Length(max=LONG)])

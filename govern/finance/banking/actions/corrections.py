@@ -1,0 +1,159 @@
+"""Correcting a booking in one step: what changed is reversed and posted anew, and members hear only of the result."""
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from datetime import date
+
+from govern.finance.banking import signals
+from govern.finance.banking.actions.booking import add_parts
+from govern.finance.banking.actions.posting import Origin, Posted, post_parts, return_payment, unpost
+from govern.finance.banking.actions.reopening import follow_reversals, remove_parts
+from govern.finance.banking.models import BankLine
+from govern.finance.banking.queries.bookings import find_line_of, find_typed, list_booked_parts
+from govern.finance.banking.queries.lines import list_bookings, load_row
+from govern.finance.banking.rules.parts import Part, check_parts, sum_parts
+from govern.finance.dues.actions.accounts import lock_accounts
+from govern.finance.dues.actions.corrections import as_one_change
+from govern.finance.dues.actions.invoicing import cancel_invoice
+from govern.finance.dues.actions.payments import check_reversal
+from govern.finance.dues.models import Payment
+from govern.finance.invoices.models import Invoice
+from govern.finance.ledger.actions.corrections import note_replacement
+from govern.finance.ledger.queries.corrections import last_entry_id
+from govern.kernel.actor import Actor
+from govern.kernel.currency import Money
+from govern.kernel.errors import RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.people.members.queries.register import get_member
+from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
+from govern.services.jobs.actions.submissions import find_made, note_made
+
+
+class NeedlessFeesError(RuleBrokenError):
+    """The slip has caused fees, and nobody has said yet whether to cancel them. ``fees``: a name by invoice."""
+
+    def __init__(self, fees: Mapping[int, str]) -> None:
+        super().__init__(_("Nothing has been saved yet. Choose whether to cancel the fees that this mistake caused."))
+        self.fees = fees
+
+
+def correct_line(
+    actor: Actor, line: BankLine, parts: Sequence[Part], *, reason: str = "", cancel_fees: Collection[int] | None = ()
+) -> list[Posted]:
+    """Book a line as ``parts`` instead, and leave alone those that it has already. With none it is open again.
+
+    ``cancel_fees``: the invoices to cancel if the slip caused them. With None, NeedlessFeesError names them.
+    """
+    with _correcting(actor, cancel_fees):
+        row = load_row(line.id)
+        booked_parts = list_booked_parts(line)
+        if not booked_parts:
+            raise RuleBrokenError(_("This transaction has not been booked."))
+        if parts:
+            check_parts(parts, line.amount_minor, row.movement.currency)
+        new = list(parts)
+        wrong = []
+        for booked in booked_parts:
+            if booked.part in new:
+                new.remove(booked.part)
+            else:
+                wrong.append(booked)
+        mistakes = remove_parts(actor, line, wrong, reason) if wrong else []
+        posted = add_parts(actor, row, new)
+        _note_replacements(actor, mistakes, posted)
+    return posted
+
+
+def correct_typed(  # noqa: PLR0913 - the fields of a correction
+    actor: Actor,
+    entry_id: int,
+    parts: Sequence[Part],
+    origin: Origin | None = None,
+    *,
+    reason: str = "",
+    cancel_fees: Collection[int] | None = (),
+) -> list[Posted]:
+    """Replace a typed payment, return or refund by ``parts``. With none it is only reversed.
+
+    ``origin`` has the right account, day and reference, if those were wrong. For ``cancel_fees`` see ``correct_line``.
+    """
+    with _correcting(actor, cancel_fees):
+        typed = find_typed(entry_id)
+        if typed is None:
+            raise RuleBrokenError(_("This entry cannot be reversed, or has already been reversed."))
+        as_typed = Origin(typed.account, typed.day, typed.reference)
+        origin = origin or as_typed
+        if parts:
+            check_parts(parts, sum_parts(parts), get_cluster().currency)
+        new = list(parts)
+        if origin == as_typed and typed.part in new:
+            new.remove(typed.part)
+            return post_parts(actor, origin, new)
+        unpost(actor, entry_id, reason or in_cluster_language(_("Correction")))
+        posted = post_parts(actor, origin, new)
+        _note_replacements(actor, [entry_id], posted)
+    return posted
+
+
+def take_back_payment(  # noqa: PLR0913 - the fields of the form
+    actor: Actor, payment: Payment, *, on: date, reason: str, returned: bool, key: str = ""
+) -> None:
+    """Take back a payment that the bank ``returned`` on a day, or that never counted.
+
+    ``key`` identifies the form: if that is sent again, nothing more happens.
+    """
+    lock_accounts()
+    if find_made(key) is not None:
+        return
+    if returned:
+        return_payment(actor, payment, on=on, reason=reason)
+    else:
+        check_reversal(payment, payment.received_on, reason)
+        _reverse_mistaken_payment(actor, payment, reason)
+    note_made(key, payment.id)
+
+
+def _reverse_mistaken_payment(actor: Actor, payment: Payment, reason: str) -> None:
+    line_id = find_line_of(payment.entry_id)
+    if line_id is None:
+        correct_typed(actor, payment.entry_id, [], reason=reason)
+        return
+    line = load_row(line_id).line
+    if any(booking.payment_id not in {None, payment.id} for booking in list_bookings(line)):
+        raise RuleBrokenError(_("This payment is one of several in a bank transaction. Correct that under Bank."))
+    correct_line(actor, line, [], reason=reason)
+
+
+@contextmanager
+def _correcting(actor: Actor, cancel_fees: Collection[int] | None) -> Iterator[None]:
+    """Make the steps inside one correction, and then do what follows from their result."""
+    lock_accounts()
+    after_id = last_entry_id()
+    with as_one_change(actor) as members:
+        yield
+        follow_reversals(actor, after_id)
+        _cancel_fees(actor, list(members), cancel_fees)
+
+
+def _note_replacements(actor: Actor, mistakes: Sequence[int], posted: Sequence[Posted]) -> None:
+    """Pair reversed entries with new ones in order. The last new one replaces any that are left."""
+    if not posted:
+        return
+    for position, entry_id in enumerate(mistakes):
+        replacement = posted[min(position, len(posted) - 1)]
+        note_replacement(actor, entry_id, replacement.entry_id)
+
+
+def _cancel_fees(actor: Actor, members: Collection[int], chosen: Collection[int] | None) -> None:
+    fees = [fee for found in signals.needless_fees.send(members) for fee in found]
+    if fees and chosen is None:
+        raise NeedlessFeesError({fee.id: _name_fee(fee) for fee in fees})
+    for fee in fees:
+        if fee.id in (chosen or ()):
+            reason = in_cluster_language(_("We charged this fee by mistake."))
+            cancel_invoice(actor, fee, reason=reason, on=today_here())
+
+
+def _name_fee(fee: Invoice) -> str:
+    amount = Money(fee.amount_minor, fee.currency)
+    return _("%(member)s: %(text)s, %(amount)s", member=get_member(fee.member_id).name, text=fee.title, amount=amount)

@@ -1,0 +1,272 @@
+"""The one form that books a line, and that corrects a booking."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from flask_babel import gettext as _
+from flask_babel import lazy_gettext as _l
+from flask_wtf import FlaskForm
+from wtforms import DateField, FieldList, Form, FormField, HiddenField, SelectField, StringField
+from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
+from wtforms.validators import Length
+
+from govern.finance.banking.forms.statements import LONG
+from govern.finance.banking.models import BankLine
+from govern.finance.banking.queries.bookings import TypedMoney
+from govern.finance.banking.queries.offers import Offer
+from govern.finance.banking.rules.parts import (
+    AccountPart,
+    DebitPart,
+    MemberPart,
+    Part,
+    ReturnPart,
+    WithheldPart,
+    confirm_in_part,
+    sum_parts,
+    with_charges,
+)
+from govern.finance.dues.forms.fields import until_today
+from govern.finance.invoices.queries.payers import get_payer
+from govern.finance.ledger.forms import MoneyAccountField, offer_use, with_chosen_use
+from govern.finance.ledger.queries.chart import list_choices
+from govern.finance.ledger.queries.costs import offer_uses
+from govern.finance.ledger.rules.chart import BANK_CHARGES, DUES_FUND, DUES_INCOME
+from govern.finance.ledger.rules.entries import Use
+from govern.kernel.currency import major_text
+from govern.kernel.errors import InputError
+from govern.people.members.queries.register import list_names
+from govern.people.members.rules.lookup import index_by_code_and_name
+from govern.services.cluster.queries import get_cluster
+from govern.tables.headings import key_of
+from govern.web.amounts import minor_typed, read_amount
+from govern.web.forms import CheckboxList, Required, text_value
+
+MOST_PARTS = 500
+MINUS = ("-", "\N{MINUS SIGN}")
+
+
+class PartForm(Form):
+    """An amount for a member or for an account. With a minus, it goes the other way than the whole."""
+
+    member = StringField(_l("Member"), [Length(max=LONG)])
+    account = SelectField(_l("Or an account"), validate_choice=False)
+    amount = StringField(_l("Amount"), [Length(max=40)])
+    fund = SelectField(_l("Fund"), validate_choice=False)
+    use = SelectField(_l("Budget line"), validate_choice=False)
+    text = StringField(_l("What it is"), [Length(max=LONG)])
+    invoice = StringField(_l("Invoice number"), [Length(max=LONG)])
+    supplier = HiddenField(validators=[Length(max=LONG)])
+
+    def read(self, direction: int, payee: str) -> MemberPart | AccountPart | None:
+        """Return the part, with the amount 0 where none is typed. Return None for an empty row."""
+        member = text_value(self.member)
+        account = text_value(self.account)
+        amount = text_value(self.amount)
+        if not (member or account or amount):
+            return None
+        minor = direction * _read_signed(amount)
+        if member and account in {"", DUES_INCOME}:
+            return MemberPart(get_payer(member).id, minor, named=member)
+        if member:
+            raise InputError(_("Enter a member or choose an account, not both."))
+        if not account:
+            raise InputError(_("Enter a member or choose an account."))
+        use = None
+        if key := text_value(self.use):
+            use = Use(key, text_value(self.supplier) or payee, text_value(self.invoice))
+        return AccountPart(account, minor, text_value(self.fund) or DUES_FUND, text_value(self.text), use)
+
+
+def _read_signed(text: str) -> int:
+    if not text:
+        return 0
+    if text.startswith(MINUS):
+        minor = -minor_typed(text[1:], get_cluster().currency)
+    else:
+        minor = minor_typed(text, get_cluster().currency)
+    if not minor:
+        raise InputError(_("Each amount must be more than 0."))
+    return minor
+
+
+class BookingForm(FlaskForm):
+    """Boxes for what Govern knows already, and rows for the rest."""
+
+    known = CheckboxList(_l("Is it one of these?"))
+    others = CheckboxList(_l("Other entries that are not yet on a statement"))
+    rows = FieldList(FormField(PartForm), max_entries=MOST_PARTS)
+    kept = StringField(_l("Bank charges deducted"), [Length(max=40)])
+    withheld = StringField(_l("Tax withheld by the payer"), [Length(max=40)])
+    fees = CheckboxList(_l("Cancel these fees"), validate_choice=False)
+    fees_asked = HiddenField()
+    offers: Sequence[Offer] = ()
+
+    def offer(self, offers: Sequence[Offer]) -> None:
+        self.offers = offers
+        self.known.offer({offer.key: str(offer.label) for offer in offers if offer.is_likely})
+        self.others.offer({offer.key: str(offer.label) for offer in offers if not offer.is_likely})
+
+    @property
+    def meanings(self) -> dict[str, str]:
+        return {offer.key: " ".join(map(str, offer.notes)) for offer in self.offers}
+
+    def fill(self, parts: Sequence[Part], total_minor: int, *, with_amounts: bool = False) -> None:
+        """Show these parts. A single row gets no amount unless ``with_amounts``, so that it takes what is left."""
+        currency = get_cluster().currency
+        self.known.data = [offer.key for offer in self.offers if offer.is_ticked]
+        rows = []
+        for part in parts:
+            is_deducted = isinstance(part, AccountPart) and part.is_charge and part.minor < 0 < total_minor
+            if isinstance(part, WithheldPart):
+                self.withheld.data = major_text(part.tax_minor, currency)
+            elif is_deducted and not self.kept.data:
+                self.kept.data = major_text(-part.minor, currency)
+            elif isinstance(part, MemberPart | AccountPart):
+                rows.append(part)
+        names = _name_members() if rows else {}
+        for part in rows[:MOST_PARTS]:
+            values = _values_of(part, names)
+            if with_amounts or len(rows) > 1:
+                values["amount"] = major_text(part.minor if total_minor > 0 else -part.minor, currency)
+            self.rows.append_entry(values)
+
+    def add_row(self) -> None:
+        if len(self.rows) < MOST_PARTS:
+            self.rows.append_entry()
+
+    def prepare(self) -> None:
+        """Give the form at least one row, and each row its choices."""
+        if not len(self.rows):
+            self.add_row()
+        accounts, funds = list_choices()
+        account_choices = [SelectChoice("", "")]
+        account_choices += [SelectChoice(account.code, f"{account.code} {account.name}") for account in accounts]
+        use_choices = offer_use(offer_uses())
+        for entry in self.rows:
+            row: Any = entry.form
+            row.account.choices = account_choices
+            row.use.choices = with_chosen_use(use_choices, row.use.data)
+            row.fund.choices = [SelectChoice(fund.code, fund.name) for fund in funds]
+            if row.fund.data and row.fund.data not in {fund.code for fund in funds}:
+                row.fund.choices.append(SelectChoice(row.fund.data, _("As booked")))
+
+    def read_line(self, line: BankLine) -> list[Part]:
+        """Return the parts for a line. A row without an amount takes what the others leave."""
+        total_minor = line.amount_minor
+        ticked = self._ticked()
+        rows = self._read_rows(total_minor, line.counterparty)
+        parts = [part for offer in ticked for part in offer.parts]
+        parts += [row for row in rows if row.minor]
+        if kept_minor := read_amount(text_value(self.kept), get_cluster().currency):
+            if kept_minor >= total_minor:
+                raise InputError(_("Bank charges must be less than the payment."))
+            parts.append(AccountPart(BANK_CHARGES, -kept_minor))
+
+        open_rows = [row for row in rows if not row.minor]
+        if len(open_rows) > 1:
+            raise InputError(_("Enter the amount of each part. You can leave one empty, for the rest."))
+        for row in open_rows:
+            parts = [*_with_rest(row, parts, total_minor, ticked), *parts]
+        returned = [offer.parts[0] for offer in ticked if offer.is_return]
+        if returned and not rows and sum_parts(returned) >= total_minor:
+            parts = with_charges(parts, total_minor)
+        return [*confirm_in_part(parts, total_minor), *self._read_withheld(rows, ticked)]
+
+    def _ticked(self) -> list[Offer]:
+        keys = {*(self.known.data or ()), *(self.others.data or ())}
+        return [offer for offer in self.offers if offer.key in keys]
+
+    def _read_rows(self, total_minor: int, payee: str = "") -> list[MemberPart | AccountPart]:
+        parts = []
+        faults = []
+        for number, entry in enumerate(self.rows, 1):
+            try:
+                part = entry.form.read(1 if total_minor > 0 else -1, payee)
+            except InputError as wrong:
+                if len(self.rows) == 1:
+                    raise
+                faults.append(_("Part %(number)s: %(why)s", number=number, why=wrong.faults[0]))
+                continue
+            if part is not None:
+                parts.append(part)
+        if faults:
+            raise InputError(faults)
+        return parts
+
+    def _read_withheld(self, rows: Sequence[Part], ticked: Sequence[Offer]) -> list[Part]:
+        tax_minor = read_amount(text_value(self.withheld), get_cluster().currency)
+        if not tax_minor:
+            return []
+        members = {row.member_id for row in rows if isinstance(row, MemberPart)}
+        members |= {offer.member_id for offer in ticked if offer.member_id}
+        if len(members) != 1:
+            raise InputError(
+                _("Tax can be withheld by one member only. Otherwise record it on each member's statement.")
+            )
+        return [WithheldPart(members.pop(), tax_minor)]
+
+    def fees_to_cancel(self) -> list[int] | None:
+        """Return the ticked invoices, or None while the form has not asked about any."""
+        if not self.fees_asked.data:
+            return None
+        return [int(key) for key in self.fees.data or () if key.isdecimal()]
+
+    def ask_about(self, fees: Mapping[int, str]) -> None:
+        self.fees.offer({str(invoice_id): str(name) for invoice_id, name in fees.items()})
+        self.fees.data = [str(invoice_id) for invoice_id in fees]
+
+
+class TypedForm(BookingForm):
+    """The same form for typed money, where no line fixes the day, the account and the sum."""
+
+    on = DateField(_l("Day"), [Required(), until_today])
+    account = MoneyAccountField(_l("Paid into"))
+    reference = StringField(_l("Reference"), [Length(max=LONG)])
+    charges = StringField(_l("Bank charges"), [Length(max=40)])
+
+    def read_typed(self, typed: TypedMoney) -> list[Part]:
+        if isinstance(typed.part, ReturnPart):
+            charges_minor = read_amount(text_value(self.charges), get_cluster().currency) or 0
+            return [replace(typed.part, charges_minor=charges_minor)]
+        if isinstance(typed.part, DebitPart):
+            return [typed.part]
+        rows = self._read_rows(typed.part.minor)
+        if not all(row.minor for row in rows):
+            raise InputError(_("Enter the amount."))
+        return list(rows)
+
+
+def _with_rest(
+    row: MemberPart | AccountPart, others: Sequence[Part], total_minor: int, ticked: Sequence[Offer]
+) -> list[Part]:
+    """Give a row without an amount what the other parts leave of the total."""
+    rest_minor = total_minor - sum_parts(others)
+    is_left = rest_minor * total_minor > 0
+    # An account can also take what is missing, such as the fee that a provider kept from a payout.
+    if is_left or (rest_minor and isinstance(row, AccountPart)):
+        return [replace(row, minor=rest_minor)]
+    if isinstance(row, MemberPart) and row.member_id in {offer.member_id for offer in ticked}:
+        # The row only repeats whose money the ticked entry is.
+        return []
+    raise InputError(_("Nothing is left for the part without an amount. Clear it, or change the other parts."))
+
+
+def _name_members() -> dict[int, str]:
+    """Return what to write for each member so that it is found again: its name, or its code if that is shared."""
+    members = list_names(with_mistaken=True)
+    index = index_by_code_and_name(members)
+    names = {}
+    for member in members:
+        is_unique = index.get(key_of(member.name)) == member.id
+        names[member.id] = member.name if is_unique else member.code
+    return names
+
+
+def _values_of(part: MemberPart | AccountPart, names: Mapping[int, str]) -> dict[str, str]:
+    if isinstance(part, MemberPart):
+        return {"member": names[part.member_id]}
+    values = {"account": part.account, "fund": part.fund, "text": part.text}
+    if part.use:
+        values |= {"use": part.use.key, "supplier": part.use.supplier, "invoice": part.use.invoice}
+    return values

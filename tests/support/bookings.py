@@ -1,0 +1,59 @@
+"""Short ways to book a line as one kind of part, and to send the form that does so."""
+
+import lxml.html
+from werkzeug.datastructures import MultiDict
+
+from govern.finance.banking.actions.booking import book_line
+from govern.finance.banking.actions.corrections import correct_line
+from govern.finance.banking.queries.candidates import list_unconfirmed_for
+from govern.finance.banking.queries.lines import load_row
+from govern.finance.banking.queries.returns import parts_of_return
+from govern.finance.banking.rules.parts import AccountPart, EntryPart, MemberPart, with_charges
+from govern.finance.dues.queries.invoices import get_payment
+from govern.finance.ledger.rules.chart import BANK_CHARGES
+from govern.kernel.actor import SYSTEM
+
+
+def book_members(line, shares):
+    """Book (member id, minor units) as new payments, and return them."""
+    posted = book_line(SYSTEM, line, [MemberPart(*share) for share in shares])
+    return [get_payment(one.payment_id) for one in posted]
+
+
+def book_refund(line, member):
+    book_line(SYSTEM, line, [MemberPart(member.id, line.amount_minor)])
+
+
+def book_account(line, account=BANK_CHARGES, **details):
+    book_line(SYSTEM, line, [AccountPart(account, line.amount_minor, **details)])
+
+
+def book_return(line, payment, reason=""):
+    row = load_row(line.id)
+    parts = parts_of_return(row, payment, list_unconfirmed_for([row]), reason=reason)
+    book_line(SYSTEM, line, with_charges(parts, line.amount_minor))
+
+
+def confirm_entry(line, entry_id):
+    book_line(SYSTEM, line, [EntryPart(entry_id, line.amount_minor)])
+
+
+def reopen(line, reason=""):
+    correct_line(SYSTEM, line, [], reason=reason)
+
+
+def _main_form(page):
+    return lxml.html.fromstring(page if isinstance(page, str) else page.text).xpath("//main//form[@method='post']")[0]
+
+
+def shown_values(page):
+    """What the page's form would send as it stands."""
+    return MultiDict(_main_form(page).form_values())
+
+
+def save(client, page, *rows, **fields):
+    """Send the page's form with these fields changed, and those of each row."""
+    values = shown_values(page).to_dict(flat=False) | fields
+    for position, row in enumerate(rows):
+        values |= {f"rows-{position}-{name}": value for name, value in row.items()}
+    return client.post(_main_form(page).action, data=values)
