@@ -51,7 +51,6 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
     WrongKeyError when the keys are not those of the database: the tables are migrated then, and nothing is recorded.
     """
     from govern.finance.banking.queries.misread import check_misread
-    from govern.finance.dues.actions.upgrading import carry_over
     from govern.finance.invoices.actions.billing import follow_cluster_name
     from govern.finance.ledger.actions.chart import seed_chart
     from govern.overview.handlers.search_texts import renew_search_texts
@@ -88,7 +87,7 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
         enter_as_found()
         if find_cluster() is not None:
             seed_chart(COMMAND_LINE)
-        notes = list(carry_over())
+        notes = _upgrade_finance()
         if renewed:
             notes.append(f"Searchable texts that were written anew: {renewed}.")
         if restored:
@@ -103,6 +102,15 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
         db.session.commit()
     for note in notes:
         click.echo(note)
+
+
+def _upgrade_finance() -> list[str]:
+    """Derive what earlier versions did not store of members' accounts and of the bank. Return notes about it."""
+    from govern.finance.banking.actions.upgrading import link_earlier_books
+    from govern.finance.direct_debits.queries.upgrading import list_returned_debits
+    from govern.finance.dues.actions.upgrading import carry_over
+
+    return [*carry_over(), *link_earlier_books(list_returned_debits)]
 
 
 def _run_migrations(there: str | None) -> list[str]:

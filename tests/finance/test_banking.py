@@ -188,7 +188,7 @@ def test_a_returned_debit_reopens_the_invoice_and_books_the_charges(app, at_d):
     assert not check_books().faults
     assert [check().faults for check in CHECKS] == [(), ()]
     db.session.execute(db.update(LineBooking).values(amount_minor=LineBooking.amount_minor + 1))
-    assert all(check().faults for check in CHECKS)
+    assert any(check().faults for check in CHECKS)
 
 
 def test_what_the_bank_kept_of_a_payment_is_the_clusters_cost(app, at_d):

@@ -10,25 +10,22 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.finance.banking.actions.accounts import add_account
 from govern.finance.banking.models import BankAccount, BankImport, BankLine, LineBooking
-from govern.finance.banking.queries.agreement import closing_points
-from govern.finance.banking.queries.invariants import check_lines, check_payments
+from govern.finance.banking.queries.invariants import check_clearings, check_lines
 from govern.finance.banking.queries.lines import count_open
 from govern.finance.dues.models import Payment
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.rules.references import reference_of
 from govern.finance.ledger.actions.chart import add_fund
-from govern.finance.ledger.actions.manual_entries import book_by_hand
 from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.queries.invariants import check_books
 from govern.finance.ledger.rules.chart import BANK, BANK_CHARGES, FundKind
-from govern.finance.ledger.rules.entries import LegDraft
 from govern.kernel.actor import SYSTEM, Role
 from govern.services.jobs.actions.queue import run_chains
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
 from tests.support.bookings import shown_values
-from tests.support.pages import figures, has, is_empty, leads_to, notices, refusal, tags, text_in, to_do
+from tests.support.pages import figures, has, is_empty, leads_to, notices, refusal, text_in, to_do
 
 
 @pytest.fixture
@@ -197,7 +194,7 @@ def test_paid_in_full_less_what_banks_kept_on_the_way(app, keys):
     assert client.post(f"/bank/lines/{line}/book", data={"member": "M001", "kept": "15.00"}).status_code == 303
     assert standing_of(keys["one"], date(2026, 11, 20)).owed_minor == 0
     assert (balance_of(BANK), balance_of(BANK_CHARGES)) == (1545_00, 15_00)
-    assert [finding.faults for finding in (check_lines(), check_payments())] == [(), ()]
+    assert [finding.faults for finding in (check_lines(), check_clearings())] == [(), ()]
     assert client.post(f"/bank/lines/{line}/take-back").status_code == 303
     assert (balance_of(BANK), balance_of(BANK_CHARGES), count_open()) == (0, 0, 1)
 
@@ -302,28 +299,3 @@ def test_a_line_whose_entry_was_reversed_in_the_books_is_opened_again(app, keys)
     reason = {"on": "2026-11-20", "reason": "Wrong account"}
     assert client.post(f"/ledger/entries/{entry}/reverse", data=reason).status_code == 303
     assert (balance_of("6900"), balance_of(BANK), count_open()) == (0, 0, 1)
-
-
-def test_the_bank_page_says_whether_the_books_agree(app, keys):
-    money = '<Bal><Tp><CdOrPrtry><Cd>{}</Cd></CdOrPrtry></Tp><Amt Ccy="EUR">{}</Amt><CdtDbtInd>CRDT</CdtDbtInd>'
-    ends = "".join(
-        f"{money.format(code, amount)}<Dt><Dt>2026-03-01</Dt></Dt></Bal>"
-        for code, amount in (("OPBD", "0"), ("CLBD", "53.00"))
-    )
-    bring_in(camt(ends, transaction("50.00", "sale"), transaction("3.00", "tea")))
-    client = browse(app, keys)
-    assert "ok" in tags(client.get("/bank/"), "accounts")
-    first, second = db.session.scalars(select(BankLine.id).order_by(BankLine.id)).all()
-    assert client.post(f"/bank/lines/{first}/other", data={"account": "4900", "fund": "dues"}).status_code == 303
-    assert "ok" in tags(client.get("/bank/"), "accounts")
-    assert client.post(f"/bank/lines/{second}/aside", data={"reason": "not ours"}).status_code == 303
-    assert "ok" in tags(client.get("/bank/"), "accounts")
-    said = [point.text for point in closing_points(date(2026, 3, 31)) if point.holds]
-    assert "The books agree with the bank on Sun 1 Mar 2026, apart from EUR\N{NO-BREAK SPACE}3.00" in said[0]
-    legs = [LegDraft("6900", 7_00), LegDraft(BANK, -7_00)]
-    book_by_hand(SYSTEM, booked_on=date(2026, 3, 1), text="Stamps", document="Receipt 4", legs=legs)
-    db.session.commit()
-    assert "ok" not in tags(client.get("/bank/"), "accounts")
-    assert figures(notices(client.get("/bank/"), "warn", "accounts"))[0] == "7.00"
-    points = [point.text for point in closing_points(date(2026, 3, 31)) if not point.holds]
-    assert "The books and the bank differ by EUR\N{NO-BREAK SPACE}7.00 on Sun 1 Mar 2026." in points

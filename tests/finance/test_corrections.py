@@ -237,13 +237,13 @@ def test_books_and_bank_are_compared_on_the_closing_day_although_the_statement_r
     ends = balances(500, 580, "2026-07-05") if names_balance else ""
     bring_in(camt(ends, transaction("30.00"), transaction("50.00", day="2026-07-05")))
     assert closing_points(MIDYEAR)[0].text.startswith(
-        "The books agree with the bank on Tue 30 Jun 2026, apart from EUR\N{NO-BREAK SPACE}530.00"
+        "Main account: the books agree with the bank on Tue 30 Jun 2026, apart from EUR\N{NO-BREAK SPACE}530.00"
     )
     pay_rent()
     point = closing_points(MIDYEAR)[0]
     assert not point.holds
-    assert re.findall(r"-?\d+\.00", point.text) == ["530.00", "-120.00"]
-    assert not any("books" in point.text for point in closing_points(date(2026, 1, 15)))
+    assert re.findall(r"-?\d+\.00", point.text) == ["-120.00"]
+    assert not closing_points(date(2026, 1, 15))[0].compared_account
 
 
 @pytest.mark.slow

@@ -108,4 +108,4 @@ def test_a_missing_statement_is_told_with_its_account(late):
     assert preview(TODAY, "EUR").stopped == ""
     add_account(SYSTEM, name="Savings", number="NL91ABNA0417164300", currency="EUR")
     assert "There are no bank statements for Savings." in preview(TODAY, "EUR").stopped
-    assert "Bank statements are missing: Savings." in [point.text for point in closing_points(TODAY)]
+    assert closing_points(TODAY)[1].text.startswith("Savings: not compared")

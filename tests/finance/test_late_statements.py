@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from govern.finance.banking.queries.agreement import closing_points
-from govern.finance.banking.queries.invariants import check_lines, check_payments
+from govern.finance.banking.queries.invariants import check_clearings, check_lines
 from govern.finance.banking.queries.lines import list_open
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.invariants import check_balances
@@ -43,7 +43,7 @@ def test_every_line_is_booked_on_the_first_open_day(aurora):
     assert payment.received_on == date(2026, 6, 29)
     assert standing_of(aurora.id, CLOSED).good
     assert closing_points(CLOSED)[0].holds
-    assert [*check_lines().faults, *check_payments().faults, *check_balances().faults] == []
+    assert [*check_lines().faults, *check_clearings().faults, *check_balances().faults] == []
 
 
 def test_such_a_booking_can_be_undone_and_its_payment_can_come_back(aurora):

@@ -1,6 +1,5 @@
 """In whatever order returns and their charges are booked, the books end with the bank's figures."""
 
-from dataclasses import replace
 from datetime import timedelta
 from itertools import permutations
 
@@ -8,8 +7,6 @@ import pytest
 
 from govern.extensions import db
 from govern.finance.banking.actions.corrections import correct_typed, take_back_payment
-from govern.finance.banking.queries.accounts import read_statements, rows_up_to
-from govern.finance.banking.queries.agreement import find_agreement
 from govern.finance.banking.queries.candidates import list_candidates, list_unconfirmed_for
 from govern.finance.banking.queries.lines import list_open
 from govern.finance.banking.queries.returns import list_returnable
@@ -28,7 +25,7 @@ from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.services.audit.signals import checks
 from tests.support import factories
-from tests.support.banking import billed, bring_in, camt, transaction
+from tests.support.banking import billed, bring_in, camt, compare_with, transaction
 from tests.support.bookings import book_account, book_members, book_return, confirm_entry, reopen
 from tests.support.dues import SENDER, TODAY, browse, on_day
 from tests.support.mailbox import Mailbox
@@ -172,8 +169,8 @@ def test_after_closing_a_return_is_undone_on_the_first_open_day_and_one_that_is_
     close_period(SYSTEM, name="So far", last_on=COLLECT, today=later)
     reopen(lines[0])
     book_return(lines[0], get_payment(debits[0].payment_id), reason="")
-    (account,) = rows_up_to(read_statements(), None)
-    assert find_agreement([replace(account, balance_minor=-6_00)]).missing_minor == 0
+    compared = compare_with(-6_00)
+    assert compared.books_minor == -6_00
     reopen(lines[1])
     assert balance_of(BANK, until=COLLECT) == -6_00
     assert balance_of(BANK) == 1557_00

@@ -1,7 +1,6 @@
 """Money that moved once is in the books once, by whichever two ways somebody tries to enter it."""
 
 import re
-from dataclasses import replace
 from datetime import date
 from io import BytesIO
 from itertools import product
@@ -12,8 +11,6 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.finance.banking.actions.proposals import book_certain, book_chosen
 from govern.finance.banking.models import BankLine
-from govern.finance.banking.queries.accounts import read_statements, rows_up_to
-from govern.finance.banking.queries.agreement import find_agreement
 from govern.finance.banking.queries.lines import list_open
 from govern.finance.banking.queries.proposals import propose_bookings
 from govern.finance.dues.actions.payments import record_payment
@@ -23,7 +20,7 @@ from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.rules.chart import BANK
 from govern.kernel.actor import SYSTEM
 from tests.support import factories
-from tests.support.banking import billed, bring_in, camt, transaction
+from tests.support.banking import billed, bring_in, camt, compare_with, transaction
 
 DAY = "2026-03-03"
 TYPED = ("entry", "for_member")
@@ -189,9 +186,8 @@ def test_a_correction_after_closing_makes_no_difference_to_the_bank(app, at_d, s
     close_period(SYSTEM, name="Spring", last_on=date(2026, 3, 31), today=date(2026, 4, 1))
 
     def compared():
-        (account,) = rows_up_to(read_statements(), None)
-        agreement = find_agreement([replace(account, balance_minor=at_the_bank)])
-        return agreement.missing_minor, agreement.waiting_minor
+        comparison = compare_with(at_the_bank)
+        return comparison.unexplained_minor, comparison.books_minor - comparison.bank_minor
 
     assert treasurer.line("take-back").status_code == 303
     assert compared() == (0, 0)

@@ -2,12 +2,13 @@
 
 from datetime import date
 
-from sqlalchemy import select
+from sqlalchemy import select, update
 
 from govern.extensions import db
 from govern.finance.banking.actions.accounts import add_account
 from govern.finance.banking.actions.imports import confirm_import, upload_statement
-from govern.finance.banking.models import BankLine, BankMovement
+from govern.finance.banking.models import BankLine, BankMovement, BankStatement
+from govern.finance.banking.queries.comparison import list_comparisons
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
 from govern.kernel.actor import SYSTEM
@@ -96,3 +97,11 @@ def bring_statement(last_day, *lines, opening=0, iban=IBAN):
     run = bring_in(camt(balances(opening, closing, last_day), *entries, iban=iban))
     stored = select(BankLine).join(BankMovement).where(BankMovement.import_id == run.id)
     return db.session.scalars(stored.order_by(BankLine.id)).all()
+
+
+def compare_with(balance_minor):
+    """Compare the only account as if its statements ended with this balance."""
+    db.session.execute(update(BankStatement).values(closing_minor=balance_minor))
+    [comparison] = list_comparisons()
+    assert comparison.on
+    return comparison

@@ -159,6 +159,7 @@ class Clearing(Model):
 class EarlierBooks(Model):
     """How far the books reached under a version that stored no clearings. Books begun since have no such row.
 
+    What no line confirmed up to ``closed_through`` is brought forward as one figure.
     ``is_linked``: the upgrade has derived their clearings and corrections.
     """
 

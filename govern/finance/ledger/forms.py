@@ -268,6 +268,15 @@ class PromiseForm(FlaskForm):
         return parts
 
 
+def balances_form(accounts: Iterable[Any], sent: Any) -> Form:
+    """Return a form with an optional field ``balance_CODE`` for each account."""
+    fields = {}
+    for account in accounts:
+        fields[f"balance_{account.code}"] = StringField(_("Actual balance: %(name)s", name=account.name))
+    form_class: type[Form] = type("BalancesForm", (Form,), fields)
+    return form_class(sent)
+
+
 class CloseForm(FlaskForm):
     """A period to be closed. ``seen``: what did not agree when it was shown (see ``ask_once``)."""
 

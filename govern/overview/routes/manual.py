@@ -19,7 +19,15 @@ from govern.web.pages import page
 WHY = "Anybody may read the help, the privacy notice and the accessibility statement"
 DOCS = Path(__file__).parents[2] / "docs"
 """The pages of the documentation, which are part of the program."""
-MONEY = ("bill-and-collect", "bank-statements", "remind", "keep-the-books", "plan-a-budget", "spend-a-budget")
+MONEY = (
+    "bill-and-collect",
+    "bank-statements",
+    "remind",
+    "keep-the-books",
+    "compare-books-and-bank",
+    "plan-a-budget",
+    "spend-a-budget",
+)
 MEETINGS = (
     "call-a-meeting",
     "hold-a-meeting",

@@ -38,6 +38,7 @@ PAST = {
 TABLE = {
     "banking.index": ("may_read_bank", READERS),
     "banking.split_account": ("may_manage_books", {"secretariat", "treasurer"}),
+    "banking.comparison": ("may_read_bank", READERS),
     "banking.show_import": ("may_read_bank", READERS),
     **{f"banking.{name}": ("may_manage_bank", STAFF) for name in KEPT},
     **{f"banking.{name}": ("may_manage_bank", STAFF, keys) for name, keys in PAST.items()},

@@ -57,6 +57,12 @@ def list_free_ledger_accounts() -> list[Account]:
     return [account for account in list_money_accounts() if account.code not in taken]
 
 
+def list_sharing() -> Sequence[int]:
+    """Return the keys of the accounts that book on the ledger account of an older one."""
+    oldest = select(func.min(BankAccount.id)).group_by(BankAccount.ledger_account).correlate(None)
+    return db.session.scalars(select(BankAccount.id).where(BankAccount.id.not_in(oldest))).all()
+
+
 def last_booked_day(account: BankAccount) -> date | None:
     """Return the day of the account's latest line that is booked."""
     days = select(func.max(BankMovement.booked_on)).join(BankLine).join(LineBooking)
@@ -67,7 +73,7 @@ def list_account_rows() -> list[AccountRow]:
     return rows_up_to(read_statements(), None)
 
 
-def read_statements() -> Sequence[Any]:
+def read_statements(*, with_closed: bool = False) -> Sequence[Any]:
     """Return (account, last day, closing balance) of every statement by day, or once for an account with none."""
     there = and_(
         BankStatement.account_id == BankAccount.id,
@@ -77,9 +83,10 @@ def read_statements() -> Sequence[Any]:
     statement = (
         select(BankAccount, BankStatement.last_day, BankStatement.closing_minor)
         .outerjoin(BankStatement, there)
-        .where(BankAccount.closed_on.is_(None))
         .order_by(BankAccount.id, BankStatement.last_day, BankStatement.id)
     )
+    if not with_closed:
+        statement = statement.where(BankAccount.closed_on.is_(None))
     return db.session.execute(statement).all()
 
 

@@ -1,11 +1,16 @@
-"""What ``govern check`` verifies of the bank: lines make up their movement, bookings make up their line, once."""
+"""What ``govern check`` verifies of the bank: lines make up their movement, bookings and clearings their line."""
 
-from sqlalchemy import func, select
+from collections import Counter, defaultdict
+
+from sqlalchemy import exists, func, select
 
 from govern.extensions import db
-from govern.finance.banking.models import BankLine, BankMovement, LineBooking
+from govern.finance.banking.models import BankAccount, BankLine, BankMovement, Clearing, EarlierBooks, LineBooking
+from govern.finance.banking.queries.agreement import describe_doubt
+from govern.finance.banking.queries.comparison import list_comparisons
+from govern.finance.banking.queries.unconfirmed import select_cleared, select_moved
 from govern.finance.banking.rules.bookings import BookingKind
-from govern.finance.dues.models import Payment
+from govern.finance.banking.rules.parts import is_within
 from govern.kernel.findings import Finding, of_certified_rows
 
 
@@ -35,22 +40,57 @@ def check_lines() -> Finding:
     )
 
 
-def check_payments() -> Finding:
-    """Verify that no payment is the booking of two lines, and that each has the amount booked."""
-    rows = db.session.execute(
-        select(LineBooking.payment_id, func.count(), func.min(LineBooking.amount_minor), func.min(Payment.amount_minor))
-        .join(Payment, Payment.id == LineBooking.payment_id)
-        .where(LineBooking.undone_at.is_(None), LineBooking.kind.in_([BookingKind.PAYMENT, BookingKind.KNOWN]))
-        .group_by(LineBooking.payment_id)
-        .order_by(LineBooking.payment_id)
-    ).all()
-    faults = [
-        f"Payment {key} is the booking of {count} bank lines." for key, count, _booked, _paid in rows if count > 1
-    ]
-    faults += [
-        f"Payment {key} is {paid}, its bank line says {booked}." for key, _n, booked, paid in rows if booked != paid
-    ]
-    return Finding("bank: payments booked from one line each", len(rows), tuple(of_certified_rows(faults)))
+def check_clearings() -> Finding:
+    """Verify that each booked line confirms just its own amount, and that no money is confirmed twice.
+
+    Unconfirmed entries are ordinary life, so the comparison of books and bank only gives notes.
+    """
+    count = db.session.scalars(select(func.count(Clearing.id))).one()
+    faults = of_certified_rows([*_list_line_faults(), *_list_entry_faults()])
+    doubts = [str(describe_doubt(comparison)) for comparison in list_comparisons()]
+    return Finding("bank: entries that lines confirm, each once", count, tuple(faults), tuple(filter(None, doubts)))
 
 
-CHECKS = (check_lines, check_payments)
+def _list_line_faults() -> list[str]:
+    stands = LineBooking.undone_at.is_(None)
+    cleared: dict[int, Counter[str]] = defaultdict(Counter)
+    clearings = select(LineBooking.line_id, Clearing.account_code, Clearing.amount_minor).join_from(
+        LineBooking, Clearing
+    )
+    for line_id, code, minor in db.session.execute(clearings.where(stands)):
+        cleared[line_id][code] += minor
+
+    booking = (LineBooking.line_id == BankLine.id, stands, LineBooking.kind != BookingKind.NOT_OURS)
+    # A line that the upgrade could not link is brought forward.
+    is_earlier = exists().where(*booking, LineBooking.at <= EarlierBooks.last_booked_at)
+    lines = (
+        select(BankLine.id, BankLine.amount_minor, BankMovement.booked_on, BankAccount, is_earlier)
+        .join_from(BankLine, BankMovement)
+        .join(BankAccount)
+        .where(exists().where(*booking))
+        .order_by(BankLine.id)
+    )
+    faults = []
+    for line_id, minor, day, account, may_lack in db.session.execute(lines):
+        if may_lack and line_id not in cleared:
+            continue
+        expected = Counter({account.ledger_account_on(day): minor})
+        found = cleared[line_id]
+        for code in sorted({*expected, *found}):
+            if found[code] != expected[code]:
+                faults.append(f"Bank line {line_id} confirms {found[code]} on account {code}, not {expected[code]}.")
+    return faults
+
+
+def _list_entry_faults() -> list[str]:
+    moved = {(entry_id, code): int(minor) for entry_id, code, minor in db.session.execute(select_moved())}
+    faults = []
+    for entry_id, code, minor in sorted(db.session.execute(select_cleared())):
+        # An entry that was reversed has moved nothing.
+        whole = moved.get((entry_id, code), 0)
+        if not is_within(minor, whole):
+            faults.append(f"Entry {entry_id} moves {whole} on account {code}, bank lines confirm {minor}.")
+    return faults
+
+
+CHECKS = (check_lines, check_clearings)

@@ -148,7 +148,12 @@ def _select_described(left: Subquery) -> Select[*tuple[Any, ...]]:
         other_leg.account_code != left.c.account_code,
         other_leg.account_code.in_(select(Account.code).where(Account.cash)),
     )
-    return select(left, select_member_of(left.c.id).label("member_id"), on_other_money_account.label("is_transfer"))
+    return select(
+        left,
+        select_member_of(left.c.id).label("member_id"),
+        on_other_money_account.label("is_transfer"),
+        exists().where(Voucher.entry_id == left.c.id).label("is_by_hand"),
+    )
 
 
 def _read(statement: Select[*tuple[Any, ...]]) -> list[Unconfirmed]:
@@ -162,6 +167,7 @@ def _read(statement: Select[*tuple[Any, ...]]) -> list[Unconfirmed]:
             member_id=row.member_id,
             is_awaited=bool(row.is_awaited),
             is_transfer=bool(row.is_transfer),
+            is_by_hand=bool(row.is_by_hand),
         )
         for row in db.session.execute(statement)
     ]

@@ -1,5 +1,7 @@
 """The first page of the bank with its upload, and adding and closing accounts."""
 
+from datetime import date
+
 from flask import redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.utils import secure_filename
@@ -16,14 +18,16 @@ from govern.finance.banking.queries.accounts import (
     list_account_rows,
     list_accounts,
     list_free_ledger_accounts,
+    list_sharing,
 )
-from govern.finance.banking.queries.agreement import find_agreement
+from govern.finance.banking.queries.comparison import list_comparisons
 from govern.finance.banking.queries.imports import list_imports
 from govern.finance.banking.queries.lines import count_open
 from govern.finance.banking.routes.blueprint import bp
 from govern.finance.banking.routes.imports import redirect_to_import
 from govern.finance.banking.rules.access import may_manage_bank, may_read_bank
 from govern.finance.invoices.queries.papers import sender_on
+from govern.finance.ledger.routes.spans import day_of
 from govern.finance.ledger.rules.access import may_manage_books
 from govern.kernel.currency import major_text
 from govern.services.cluster.queries import get_cluster, today_here
@@ -34,6 +38,8 @@ from govern.web.amounts import balance_typed
 from govern.web.forms import PlainForm, attempt, date_value, editing, prefilled, submitted, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first
+
+MOST_ENTRIES = 1000
 
 
 @bp.get("/")
@@ -54,10 +60,25 @@ def _index_page(form: StatementForm) -> Response:
         billed=billed_iban,
         form=form,
         rows=rows,
-        agreement=find_agreement(rows),
+        comparisons=list_comparisons(),
+        sharing=list_sharing(),
+        manages_books=may_manage_books(actor()),
         runs=list_imports(),
         waiting=count_open(),
         manages=may_manage_bank(actor()),
+    )
+
+
+@bp.get("/comparison")
+@allow(may_read_bank)
+def comparison() -> Response:
+    """Show books and bank with the long lists that other pages cut short."""
+    comparisons = list_comparisons(day_of("until", date.max))
+    return page(
+        "banking/comparisons.html",
+        comparisons=comparisons,
+        most_entries=MOST_ENTRIES,
+        manages_books=may_manage_books(actor()),
     )
 
 

@@ -24,6 +24,7 @@ class Unconfirmed:
     member_id: int | None = None
     is_awaited: bool = True
     is_transfer: bool = False
+    is_by_hand: bool = False
 
 
 LATE_AT_BANK = timedelta(days=90)

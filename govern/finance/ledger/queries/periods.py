@@ -1,6 +1,6 @@
 """Which periods are closed, and the checklist for closing the next one."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
 
 from sqlalchemy import case, func, select
@@ -8,11 +8,12 @@ from sqlalchemy import case, func, select
 from govern.database import fetch
 from govern.extensions import db
 from govern.finance.ledger import signals
-from govern.finance.ledger.models import Closing, Entry, Leg
-from govern.finance.ledger.queries.balances import posted
+from govern.finance.ledger.models import Account, Closing, Entry, Leg
+from govern.finance.ledger.queries.balances import balance_of, posted
 from govern.finance.ledger.rules.chart import OPENING_BALANCES
 from govern.finance.ledger.rules.periods import ClosingPoint
 from govern.kernel.canonical import digest
+from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
 
 
@@ -101,3 +102,27 @@ def first_bookable_day(day: date) -> date:
     if last_closed_day is None:
         return day
     return max(day, last_closed_day + timedelta(days=1))
+
+
+def list_uncompared(points: Sequence[ClosingPoint]) -> Sequence[Account]:
+    """Return the accounts of money in use whose real balance none of the points knows."""
+    is_used = select(Leg.id).where(Leg.account_code == Account.code).exists()
+    compared = [point.compared_account for point in points]
+    statement = select(Account).where(Account.cash, Account.closed_on.is_(None), is_used, Account.code.not_in(compared))
+    return db.session.scalars(statement.order_by(Account.code)).all()
+
+
+def compare_balances(real: Mapping[Account, int], last_on: date, currency: str) -> list[ClosingPoint]:
+    """Return a point of the checklist for each real balance that a person has given."""
+    points = []
+    for account, real_minor in real.items():
+        books_minor = balance_of(account.code, until=last_on)
+        text = _(
+            "%(name)s: the actual balance is %(real)s and the books show %(books)s, a difference of %(amount)s.",
+            name=account.name,
+            real=Money(real_minor, currency),
+            books=Money(books_minor, currency),
+            amount=Money(abs(books_minor - real_minor), currency),
+        )
+        points.append(ClosingPoint(text, holds=real_minor == books_minor))
+    return points

@@ -1,34 +1,66 @@
 """The pages on which periods are closed and reopened."""
 
+from collections.abc import Sequence
 from datetime import date
+from typing import NamedTuple
 
-from flask import redirect, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
+from wtforms import Form
 
 from govern.finance.ledger.actions.periods import ask_reopening, close_period, keep_closed, reopen_period
-from govern.finance.ledger.forms import AskForm, CloseForm
+from govern.finance.ledger.forms import AskForm, CloseForm, balances_form
 from govern.finance.ledger.models import Closing
 from govern.finance.ledger.queries.periods import (
     begin_of_open,
     closed_through,
     closing_points,
+    compare_balances,
     get_closing,
     list_closings,
+    list_uncompared,
 )
 from govern.finance.ledger.routes.blueprint import bp
 from govern.finance.ledger.routes.spans import day_of, name_of_period
 from govern.finance.ledger.rules.access import may_manage_books, may_read_books
-from govern.finance.ledger.rules.periods import check_closing, last_end
+from govern.finance.ledger.rules.periods import ClosingPoint, check_closing, last_end
 from govern.finance.ledger.second_person import describe_reopening
+from govern.kernel.errors import InputError
 from govern.second_person import describe_ending
-from govern.services.cluster.queries import today_here, translated_for
+from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.web.access import actor, allow
+from govern.web.amounts import balance_typed
 from govern.web.forms import accepted, attempt, date_value, flash_message, run_and_flash, text_value
 from govern.web.pages import page
 
 
-def _closings_page(form: CloseForm) -> Response:
+class Checklist(NamedTuple):
+    """The points before a closing, and the fields for the real balances that no statement gives."""
+
+    points: Sequence[ClosingPoint]
+    balances: Form
+
+
+def _build_checklist(last_on: date | None) -> Checklist:
+    """Return the checklist up to a day, with a point for each real balance that was typed."""
+    if last_on is None:
+        return Checklist([], Form())
+    points = closing_points(last_on)
+    accounts = list_uncompared(points)
+    balances = balances_form(accounts, request.form)
+    currency = get_cluster().currency
+    real = {}
+    for account, field in zip(accounts, balances, strict=True):
+        if typed := text_value(field):
+            try:
+                real[account] = balance_typed(typed, currency)
+            except InputError as wrong:
+                field.errors = list(wrong.faults)
+    return Checklist([*points, *compare_balances(real, last_on, currency)], balances)
+
+
+def _closings_page(form: CloseForm, checklist: Checklist) -> Response:
     """Show the closed periods of the books, and the checklist for closing up to the day in the ``form``."""
     last_on = form.last_on.data
     closings = list_closings()
@@ -38,7 +70,9 @@ def _closings_page(form: CloseForm) -> Response:
         form=form,
         last_on=last_on,
         name=name_of_period(last_on, through) if last_on else "",
-        points=closing_points(last_on) if last_on else [],
+        points=checklist.points,
+        balances=checklist.balances,
+        currency=get_cluster().currency,
         closings=closings,
         through=through,
         manages=may_manage_books(actor()),
@@ -52,7 +86,7 @@ def closings() -> Response:
     """Closed periods, and what stands before closing the next: up to the day the address names, or the last end."""
     today = today_here()
     last_on = day_of("last_on", last_end(today, begin_of_open() or today))
-    return _closings_page(CloseForm(formdata=None, last_on=last_on))
+    return _closings_page(CloseForm(formdata=None, last_on=last_on), _build_checklist(last_on))
 
 
 @bp.post("/closings")
@@ -60,22 +94,25 @@ def closings() -> Response:
 def close() -> Response:
     """Close the period up to the day typed; where something does not agree there, show it and ask once more."""
     form = CloseForm()
-    if form.validate_on_submit() and (closing := attempt(form, lambda: _close(form))):
+    checklist = _build_checklist(form.last_on.data)
+    if form.validate_on_submit() and (closing := attempt(form, lambda: _close(form, checklist))):
         # When a whole year is closed, the message links to its accounts as a PDF.
         ended = closing.last_on if closing.last_on == date(closing.last_on.year, 12, 31) else None
         paper = url_for("overview.accounts_pdf", year_id=ended.year) if ended else None
         message = _("%(name)s has been closed.", name=closing.name)
         flash_message(message, href=paper, href_text=_("Printable annual accounts"))
         return redirect(url_for("ledger.closings"), code=303)
-    return _closings_page(form)
+    return _closings_page(form, checklist)
 
 
-def _close(form: CloseForm) -> Closing:
+def _close(form: CloseForm, checklist: Checklist) -> Closing:
     """Close the books up to the day in the validated form, and return the closing."""
     last_on = date_value(form.last_on)
     through = closed_through()
     today = today_here()
-    points = closing_points(last_on)
+    points = checklist.points
+    if faults := [fault for field in checklist.balances for fault in field.errors]:
+        raise InputError(faults)
     # What forbids the closing is refused first. Lesser failures of the checklist only ask for a second press.
     check_closing(points, last_on, today, through)
     form.ask_once(points)

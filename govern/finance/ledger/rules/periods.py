@@ -9,12 +9,25 @@ from govern.kernel.messages import gettext as _
 
 
 @dataclass(frozen=True, slots=True)
+class Workings:
+    """The figures behind a point of the checklist, and the template that shows them."""
+
+    template: str
+    figures: object
+
+
+@dataclass(frozen=True, slots=True)
 class ClosingPoint:
-    """A line of the checklist before a period is closed; a ``blocking`` one that does not hold stops it."""
+    """A line of the checklist before a period is closed; a ``blocking`` one that does not hold stops it.
+
+    ``compared_account``: the account whose balance on the last day it compares with the real one.
+    """
 
     text: str
     holds: bool
     blocking: bool = False
+    compared_account: str = ""
+    workings: Workings | None = None
 
 
 def check_open(booked_on: date, closed_through: date | None) -> None:
