@@ -58,7 +58,15 @@ def register(app: Flask) -> None:
     budget_spending.fill(app, spending.list_spent)
     holders.fill(app, {"proof": PROOF_HOLDER})
     cost_uses.fill(
-        app, Uses(spending.offer_lines, follow_entry, spending.list_links, list_warnings, spending.list_uses)
+        app,
+        Uses(
+            spending.offer_lines,
+            follow_entry,
+            spending.list_links,
+            list_warnings,
+            spending.list_uses,
+            spending.repeat_lines,
+        ),
     )
     checks.connect(app, check_spending)
     extra_data.fill(app, {Extra.BUDGETS: exists(Budget.year) | exists(Limit.id)})

@@ -14,6 +14,7 @@ from govern.database import fetch
 from govern.extensions import db
 from govern.finance.ledger.queries.costs import COSTS, select_legs_of
 from govern.finance.ledger.rules.entries import Use
+from govern.finance.ledger.signals import NamedUse
 from govern.kernel.errors import NotFoundError
 from govern.overview.rules.costs import SpentOnLine
 from govern.services.cluster.queries import today_here
@@ -204,3 +205,27 @@ def _use_of(booking: Booking) -> Use:
     if booking.order_id is not None:
         key = f"{ORDER}:{booking.order_id}"
     return Use(key, booking.supplier, booking.invoice)
+
+
+def repeat_lines(costs: Mapping[int, tuple[int, int]]) -> dict[int, NamedUse | None]:
+    """Return for each (earlier leg, year) the same line in the budget of that year, or None if it has none."""
+    earlier = select(Booking).where(Booking.leg_id.in_([leg_id for leg_id, _year in costs.values()]))
+    bookings = {booking.leg_id: booking for booking in db.session.scalars(earlier)}
+    if not bookings:
+        return {}
+    years = {year for _leg_id, year in costs.values()} | {booking.year for booking in bookings.values()}
+    titles: dict[tuple[int, str], str] = {}
+    for year, lines in read_years(years, today_here(), reviewed=False).items():
+        titles |= {(year, line.code): line.title for line in lines}
+    repeated: dict[int, NamedUse | None] = {}
+    for key, (leg_id, year) in costs.items():
+        booking = bookings.get(leg_id)
+        if booking is None:
+            continue
+        repeated[key] = None
+        # Another year may use the code for something else, and the next bill may be for another order.
+        title = titles.get((year, booking.line))
+        if title and title == titles.get((booking.year, booking.line)) and booking.order_id is None:
+            use = Use(f"{LINE}:{year}-{booking.line}", booking.supplier)
+            repeated[key] = NamedUse(use, f"{year} {booking.line} {title}")
+    return repeated

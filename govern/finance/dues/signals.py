@@ -13,3 +13,5 @@ running_debits: Slot[Callable[[Collection[int]], Iterable[tuple[int, Span]]]] = 
 """Says for these members what was under way by direct debit, and when."""
 collecting_mandates: Slot[Callable[[Collection[int], date], Mapping[int, DirectDebit]]] = Slot()
 """Says by open invoice of these members with which mandate it is going to be collected, as things stand on a day."""
+waiting_payers: Slot[Callable[[], Collection[int]]] = Slot()
+"""Lists the members whose money has reached the bank, and waits to be booked."""

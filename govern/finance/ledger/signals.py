@@ -1,9 +1,9 @@
 """What packages above this one hear of it, and answer for it."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import CompoundSelect, Row
 
@@ -12,6 +12,11 @@ from govern.finance.ledger.rules.entries import LegDraft, Use
 from govern.finance.ledger.rules.periods import ClosingPoint
 from govern.hooks import Signal, Slot
 from govern.kernel.actor import Actor
+
+
+class NamedUse(NamedTuple):
+    use: Use
+    name: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,6 +34,8 @@ class Uses:
     links: Callable[[int], Sequence[tuple[str, str]]]
     warnings: Callable[[int], Sequence[tuple[str, str]]]
     of_legs: Callable[[int], Sequence[Use | None]]
+    repeat: Callable[[Mapping[int, tuple[int, int]]], dict[int, NamedUse | None]]
+    """See ``queries.costs.repeat_uses``."""
 
 
 before_closing: Signal[[date], Sequence[ClosingPoint]] = Signal()

@@ -170,7 +170,8 @@
     if (event.target.matches("[data-largest]")) nameLarge(event.target);
     if (form.matches("[data-keep]")) keep(form);
     if (event.target.matches("[data-all]")) all(".sel input[type='checkbox']", form).forEach((box) => { box.checked = event.target.checked; });
-    if (event.target.closest(".sel")) countSelected(form);
+    if (event.target.matches("[data-ticks]")) find(".sel input", event.target.closest("tr")).checked = Boolean(event.target.value);
+    if (event.target.closest(".sel, [data-ticks]")) countSelected(form);
   });
 
   document.addEventListener("submit", (event) => {

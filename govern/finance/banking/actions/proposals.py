@@ -8,13 +8,15 @@ from sqlalchemy import func, select
 from govern.extensions import db
 from govern.finance.banking.actions.booking import book_line
 from govern.finance.banking.models import BankLine
-from govern.finance.banking.queries.lines import is_open, list_open, open_among
+from govern.finance.banking.queries.lines import LineRow, is_open, list_open, open_among
+from govern.finance.banking.queries.payees import list_plain_accounts, may_choose_account
 from govern.finance.banking.queries.proposals import parts_of, propose_bookings
 from govern.finance.banking.rules.matching import ProposedBooking
+from govern.finance.banking.rules.parts import AccountPart
 from govern.finance.dues.actions.accounts import lock_accounts
 from govern.kernel import clock
 from govern.kernel.actor import Actor
-from govern.kernel.errors import RuleBrokenError
+from govern.kernel.errors import InputError, RuleBrokenError
 from govern.services.cluster.queries import in_cluster_language
 from govern.services.jobs.actions.queue import enqueue
 
@@ -28,30 +30,48 @@ def book_certain(actor: Actor, line_ids: Sequence[int], *, skip_refused: bool = 
 
     With ``skip_refused`` a line that the books refuse, such as one in another currency, stays open and stops no other.
     """
-    return _book_proposals(actor, line_ids, lambda proposal: proposal.certain, skip_refused=skip_refused)
+
+    def choose(_row: LineRow, proposal: ProposedBooking | None) -> ProposedBooking | None:
+        return proposal if proposal and proposal.certain else None
+
+    return _book_proposals(actor, line_ids, choose, skip_refused=skip_refused)
 
 
-def book_chosen(actor: Actor, shown: Mapping[int, str]) -> int:
-    """Book lines as a person saw them proposed, and return how many. ``shown`` has the proposal's key by line."""
+def book_chosen(actor: Actor, shown: Mapping[int, str], accounts: Mapping[int, str] | None = None) -> int:
+    """Book lines as a person saw them proposed, and return how many.
 
-    def is_unchanged(proposal: ProposedBooking) -> bool:
+    By line, ``shown`` has the key of the proposal, and ``accounts`` the account that was chosen in its place.
+    """
+    offered = list_plain_accounts() if accounts else {}
+
+    def choose(row: LineRow, proposal: ProposedBooking | None) -> ProposedBooking | None:
+        line = row.line
+        if accounts and line.id in accounts:
+            if accounts[line.id] not in offered or not may_choose_account(row, proposal):
+                return None
+            part = AccountPart(accounts[line.id], line.amount_minor)
+            return ProposedBooking(line.id, parts=(), invoices=(), score=0, reasons=(), account=part)
         # Somebody may have booked other lines since the page was drawn. Nobody has approved what is proposed now.
-        return shown[proposal.line_id] == proposal.key
+        return proposal if proposal and proposal.key == shown[line.id] else None
 
-    return _book_proposals(actor, list(shown), is_unchanged, skip_refused=True)
+    return _book_proposals(actor, list(shown), choose, skip_refused=True)
 
 
 def _book_proposals(
-    actor: Actor, line_ids: Sequence[int], fits: Callable[[ProposedBooking], bool], *, skip_refused: bool = False
+    actor: Actor,
+    line_ids: Sequence[int],
+    choose: Callable[[LineRow, ProposedBooking | None], ProposedBooking | None],
+    *,
+    skip_refused: bool,
 ) -> int:
-    """Book the open lines whose present proposal ``fits``, and return how many."""
+    """Book each open line as ``choose`` says, given its present proposal, and return how many."""
     lock_accounts()
     rows = open_among(line_ids)
     proposals = propose_bookings(rows)
     booked = 0
     for row in rows:
-        proposal = proposals.get(row.line.id)
-        if proposal is None or not fits(proposal):
+        proposal = choose(row, proposals.get(row.line.id))
+        if proposal is None:
             continue
         if proposal.may_be_entered:
             # Only the page of the line shows the entry, and asks whether it is the same money.
@@ -61,7 +81,7 @@ def _book_proposals(
             with db.session.begin_nested():
                 book_proposal(actor, row.line, proposal)
                 booked += 1
-        except RuleBrokenError:
+        except (InputError, RuleBrokenError):
             if not skip_refused:
                 raise
     return booked

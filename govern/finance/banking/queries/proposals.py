@@ -10,7 +10,8 @@ from sqlalchemy import case, func, select
 from govern.extensions import db
 from govern.finance.banking.models import AccountMemory
 from govern.finance.banking.queries.candidates import list_unconfirmed_for
-from govern.finance.banking.queries.lines import LineRow, get_collector, received_of
+from govern.finance.banking.queries.lines import LineRow, get_collector, list_open_received, received_of
+from govern.finance.banking.queries.payees import propose_accounts
 from govern.finance.banking.rules.confirming import Matcher, Unconfirmed, is_sure
 from govern.finance.banking.rules.matching import (
     CERTAIN,
@@ -43,10 +44,22 @@ from govern.services.cluster.queries import today_here
 
 
 def propose_bookings(rows: Sequence[LineRow]) -> dict[int, ProposedBooking]:
-    """Return whose money these lines are, by line."""
+    """Return whose money these lines are, or what they were for, by line."""
     if not rows:
         return {}
     unconfirmed = list_unconfirmed_for(rows)
+    proposals = _propose_members(rows, unconfirmed)
+    return proposals | propose_accounts(rows, proposals, unconfirmed)
+
+
+def list_waiting_payers() -> set[int]:
+    """Return the members whose money seems to be among the open lines, and not in the books yet."""
+    proposals = propose_bookings(list_open_received()).values()
+    return {member_id for proposal in proposals if not proposal.known for member_id in proposal.named_members}
+
+
+def _propose_members(rows: Sequence[LineRow], unconfirmed: Sequence[Unconfirmed]) -> dict[int, ProposedBooking]:
+    """Return proposals for the lines that are the money of members, or that the books have already."""
     if not any(row.line.amount_minor > 0 for row in rows):
         return _match_unconfirmed(rows, {}, unconfirmed, Counter())
     invoices = _list_invoices({entry.member_id for entry in unconfirmed if entry.member_id})
@@ -56,7 +69,8 @@ def propose_bookings(rows: Sequence[LineRow]) -> dict[int, ProposedBooking]:
     invoices += written_off
     payable = still_open | {invoice.number for invoice in written_off}
     old_numbers = list_old_numbers()
-    invoices = [replace(invoice, old_number=old_numbers.get(invoice.number, "")) for invoice in invoices]
+    debts = _list_debts()
+    invoices = [_complete(invoice, old_numbers, debts) for invoice in invoices]
     members = [Known(*member) for member in list_names()]
     accounts = select(AccountMemory.account, AccountMemory.member_id).union(get_collector().accounts())
     senders = [Sender(account, member_id) for account, member_id in db.session.execute(accounts)]
@@ -64,7 +78,6 @@ def propose_bookings(rows: Sequence[LineRow]) -> dict[int, ProposedBooking]:
     proposals = propose([line for line, _day in lines], invoices, members, senders)
     # Each later step overrules the earlier ones: money that is recorded or collected already is no new payment.
     proposals |= get_collector().propose(lines, proposals)
-    debts = _list_debts() if proposals else {}
     opening_days = list_opening_days()
     owed = _sum_owed(debts, debtors)
     proposals |= _match_unconfirmed(rows, proposals, unconfirmed, owed)
@@ -76,6 +89,11 @@ def propose_bookings(rows: Sequence[LineRow]) -> dict[int, ProposedBooking]:
             proposal = with_paid_invoices(proposal, payable)
             proposals[row.line.id] = _with_recoveries(proposal, row, debtors)
     return proposals
+
+
+def _complete(invoice: OpenInvoice, old_numbers: Mapping[str, str], debts: Mapping[int, Sequence[Debt]]) -> OpenInvoice:
+    instalments = tuple(debt.open_minor for debt in debts.get(invoice.member_id, ()) if debt.number == invoice.number)
+    return replace(invoice, old_number=old_numbers.get(invoice.number, ""), instalments=instalments)
 
 
 def _list_debts() -> dict[int, list[Debt]]:
@@ -206,6 +224,8 @@ def _list_entries_of_debits(proposals: Iterable[ProposedBooking]) -> set[int]:
 
 def parts_of(proposal: ProposedBooking) -> list[Part]:
     """Return the parts that book a line as it is proposed."""
+    if proposal.account:
+        return [proposal.account]
     if proposal.known:
         return [EntryPart(proposal.known.entry_id, proposal.known.minor)]
     if proposal.debits:

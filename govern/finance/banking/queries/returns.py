@@ -1,13 +1,13 @@
 """Which payment the bank has taken back with a line of money out."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from typing import Any
 
-from sqlalchemy import ColumnElement, Row, func, literal, select
+from sqlalchemy import ColumnElement, Row, func, literal, select, union
 
 from govern.bankfiles.placeholders import real_reference
 from govern.extensions import db
-from govern.finance.banking.models import BankLine, LineBooking
+from govern.finance.banking.models import AccountMemory, BankLine, BankMovement, LineBooking
 from govern.finance.banking.queries.lines import LineRow, get_collector
 from govern.finance.banking.rules.confirming import Unconfirmed
 from govern.finance.banking.rules.parts import EntryPart, Part, ReturnPart
@@ -73,6 +73,30 @@ def list_returnable(row: LineRow, unconfirmed: Sequence[Unconfirmed]) -> Sequenc
         # One payment explains the whole line, so there is no reason to suppose charges for others.
         return [found for found in candidates if found.fits]
     return candidates
+
+
+def find_possible_returns(line_ids: Collection[int]) -> dict[int, bool]:
+    """Return those of many lines that may be a returned payment, each with whether it also points to the payer."""
+    if not line_ids:
+        return {}
+    returned_minor = -BankLine.amount_minor
+    payments = select(Payment.id).where(Payment.reversed_on.is_(None), Payment.received_on <= BankMovement.booked_on)
+    payments = payments.correlate(BankLine, BankMovement)
+    payers = union(
+        select(AccountMemory.member_id).where(AccountMemory.account == BankLine.counter_account).correlate(BankLine),
+        select(Invoice.member_id).where(BankLine.reference.contains(Invoice.number)).correlate(BankLine),
+        select(member_card.c.id)
+        .where(func.lower(member_card.c.name) == func.lower(BankLine.counterparty))
+        .correlate(BankLine),
+    )
+    is_most_of_line = Payment.amount_minor.between(returned_minor // 2 + 1, returned_minor)
+    statement = select(
+        BankLine.id,
+        payments.where(Payment.amount_minor == returned_minor).exists(),
+        payments.where(is_most_of_line, Payment.member_id.in_(payers)).exists(),
+    )
+    rows = db.session.execute(statement.join_from(BankLine, BankMovement).where(BankLine.id.in_(line_ids)))
+    return {line_id: is_named for line_id, has_amount, is_named in rows if has_amount or is_named}
 
 
 def _is_payer_named(line: BankLine) -> ColumnElement[bool]:

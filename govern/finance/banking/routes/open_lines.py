@@ -8,7 +8,9 @@ from flask_babel import ngettext
 from werkzeug.wrappers import Response
 
 from govern.finance.banking.actions.proposals import book_chosen, start_booking
-from govern.finance.banking.queries.lines import PER_PAGE, list_bookings, list_open, load_row, next_open
+from govern.finance.banking.queries.booked import name_bookings
+from govern.finance.banking.queries.lines import PER_PAGE, list_open, load_row, next_open
+from govern.finance.banking.queries.payees import list_plain_accounts, may_choose_account
 from govern.finance.banking.queries.proposals import propose_bookings
 from govern.finance.banking.routes.blueprint import bp
 from govern.finance.banking.rules.access import may_manage_bank
@@ -26,7 +28,7 @@ def members_by_id() -> dict[int, Any]:
 @bp.get("/queue")
 @allow(may_manage_bank)
 def queue() -> Response:
-    """Show a page of open lines, each with the member that is proposed for it."""
+    """Show a page of open lines, each with the member or account that is proposed for it."""
     after = request.args.get("after", 0, type=int)
     rows = list_open(after=max(after, 0))
     next_page = None
@@ -41,6 +43,8 @@ def queue() -> Response:
         sure=any(proposal.certain for proposal in proposals.values()),
         likely=sum(1 for proposal in proposals.values() if proposal.likely),
         names=members_by_id(),
+        accounts=list_plain_accounts(),
+        may_choose_account=may_choose_account,
         older=next_page,
         after=after,
     )
@@ -58,11 +62,14 @@ def book_certain() -> Response:
         return redirect(url_for("banking.queue"), code=303)
     # A tick carries the proposal that the person saw, so that nothing else is booked if it has changed since.
     ticked = {}
+    accounts = {}
     for value in request.form.getlist("only") or request.form.getlist("line"):
         line_id, _colon, proposal_key = value.partition(":")
         if line_id.isdecimal():
             ticked[int(line_id)] = proposal_key
-    count = book_chosen(actor(), ticked)
+            if account := request.form.get(f"account-{line_id}"):
+                accounts[int(line_id)] = account
+    count = book_chosen(actor(), ticked, accounts)
     if wants_fragment() and len(ticked) == 1:
         return _show_row(next(iter(ticked)), is_booked=count == 1)
     flash_message(ngettext("%(num)s transaction booked.", "%(num)s transactions booked.", count))
@@ -79,11 +86,13 @@ def book_certain() -> Response:
 def _show_row(line_id: int, *, is_booked: bool) -> Response:
     """Show the row of one line after its own button was pressed: as booked, or with what is proposed now."""
     row = load_row(line_id)
-    bookings = list_bookings(row.line)
+    bookings = name_bookings([line_id])
     if is_booked:
         said = _("Bank transaction booked")
     elif bookings:
         said = _("Somebody else has booked it in the meantime.")
+    elif request.form.get("only") == f"{line_id}:" and not request.form.get(f"account-{line_id}"):
+        said = _("Choose an account, or open the transaction.")
     else:
         said = _("It was not booked. Open it to see why.")
     return page(
@@ -92,8 +101,10 @@ def _show_row(line_id: int, *, is_booked: bool) -> Response:
         row=row,
         found={} if bookings else propose_bookings([row]),
         names=members_by_id(),
+        accounts=list_plain_accounts(),
+        may_choose_account=may_choose_account,
         is_booked=bool(bookings),
-        booked_for=list(dict.fromkeys(booking.payment.member.name for booking in bookings if booking.payment)),
+        booked_for=bookings.get(line_id, []),
         said=said,
         went_through=is_booked,
     )

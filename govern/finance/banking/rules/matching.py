@@ -12,11 +12,12 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
-from itertools import combinations
+from itertools import accumulate, combinations
 from typing import NamedTuple
 
 from govern.finance.banking.rules.confirming import Unconfirmed
 from govern.finance.banking.rules.names import Names
+from govern.finance.banking.rules.parts import AccountPart
 from govern.finance.dues.rules.references import keys_in
 from govern.finance.invoices.rules.references import key_of_number, place_in_series
 from govern.kernel.messages import gettext as _
@@ -55,6 +56,8 @@ class OpenInvoice:
     due_on: date
     old_number: str = ""
     """What it was called in earlier books, where it could not keep that number."""
+    instalments: tuple[int, ...] = ()
+    """What is open of each of them, the oldest first."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -110,6 +113,9 @@ class ProposedBooking:
     known: Unconfirmed | None = None
     is_doubted: bool = False
     may_be_entered: bool = False
+    account: AccountPart | None = None
+    """In the place of ``parts``, where the line is no member's money."""
+    account_label: str = ""
 
     @property
     def certain(self) -> bool:
@@ -124,6 +130,8 @@ class ProposedBooking:
     @property
     def key(self) -> str:
         """Return a short text that differs between two proposals which would book the line differently."""
+        if part := self.account:
+            return ",".join([part.account, part.fund, part.use.key if part.use else ""])
         key = ",".join(f"{member_id}={minor}" for member_id, minor in self.parts)
         if self.known:
             key += f",entry={self.known.entry_id}"
@@ -413,6 +421,9 @@ def _score(index: _Index, line: Received, member_id: int, named: _Named, hints: 
         # An amount that confirms another fact weighs more than an amount alone.
         score += EQUAL_AMOUNT if score else BY_AMOUNT
         reasons.append(_("the amount matches what is outstanding on %(invoices)s", invoices=of_amount))
+    elif of_amount := _find_instalment(line.amount_minor, own_invoices or index.by_member.get(member_id, [])):
+        score += EQUAL_AMOUNT
+        reasons.append(_("the amount matches an instalment of %(invoices)s", invoices=of_amount))
     return ProposedBooking(
         line_id=line.line_id,
         parts=((member_id, line.amount_minor),),
@@ -436,6 +447,14 @@ def _find_invoices_of_amount(index: _Index, amount: int, member_id: int, named: 
     if member_id not in index.sums:
         index.sums[member_id] = _index_sums(index.by_member.get(member_id, []))
     return index.sums[member_id].get(amount, ())
+
+
+def _find_instalment(amount: int, invoices: Sequence[OpenInvoice]) -> tuple[str, ...]:
+    """Return the oldest invoice of which the amount is one open instalment, or the next few together."""
+    for invoice in invoices:
+        if amount in invoice.instalments or amount in accumulate(invoice.instalments):
+            return (invoice.number,)
+    return ()
 
 
 def _index_sums(invoices: list[OpenInvoice]) -> dict[int, tuple[str, ...]]:

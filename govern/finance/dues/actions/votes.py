@@ -5,6 +5,7 @@ from datetime import date
 from sqlalchemy import insert, select
 
 from govern.extensions import db
+from govern.finance.dues import signals
 from govern.finance.dues.actions.accounts import lock_accounts
 from govern.finance.dues.actions.notices import VOTE, Change, tell_member
 from govern.finance.dues.models import ToldVote
@@ -19,7 +20,7 @@ def tell_changed_votes(_arguments: object = None) -> None:
     """Tell members whose vote late dues have suspended, or who have it back, and have not heard of it. A daily job.
 
     Each member's standing is compared with what it was last told. That of a member seen for the first time is only
-    noted.
+    noted. A suspension is not announced while a payment of that member waits to be booked.
     """
     if find_cluster() is None:  # not founded yet
         return
@@ -27,6 +28,7 @@ def tell_changed_votes(_arguments: object = None) -> None:
     today = today_here()
     told = {row.member_id: row for row in db.session.scalars(select(ToldVote))}
     voters = {member.id: member for member in list_roll(today) if not why_no_vote(member)}
+    have_paid = signals.waiting_payers.get()()
     first_seen = []
     for member_id, standing in list_standing(today).items():
         row = told.get(member_id)
@@ -35,7 +37,8 @@ def tell_changed_votes(_arguments: object = None) -> None:
         elif row.known_on(today) == standing.good:
             continue
         elif member_id in voters:
-            tell_member(_change(voters[member_id], today, can_vote=standing.good), had_vote=not standing.good)
+            if standing.good or member_id not in have_paid:
+                tell_member(_change(voters[member_id], today, can_vote=standing.good), had_vote=not standing.good)
         else:  # it has left, or has no vote whatever it pays
             row.has_vote = standing.good
             row.announced_on = None

@@ -1,5 +1,6 @@
 """The costs in the books, and what a higher package can say they were for."""
 
+from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
@@ -55,3 +56,12 @@ def legs_with_uses(entry_id: int) -> list[LegDraft]:
     if uses is None:
         return legs
     return [replace(leg, use=use) for leg, use in zip(legs, uses.of_legs(entry_id), strict=True)]
+
+
+def repeat_uses(costs: Mapping[int, tuple[int, int]]) -> dict[int, signals.NamedUse | None]:
+    """Return what new costs are for if they repeat earlier ones. Each is given as (earlier leg, its own year).
+
+    A cost whose earlier leg had no use is left out. It gets None where a person has to choose again.
+    """
+    uses = signals.cost_uses.find()
+    return uses.repeat(costs) if uses and costs else {}
