@@ -16,6 +16,7 @@ from govern.reviews.models import Review
 from govern.services.notifications.models import Mail
 from tests.support import spending as story
 from tests.support.banking import IBAN, bring_in, camt, transaction
+from tests.support.bookings import save
 from tests.support.budgets import line
 from tests.support.pages import has, leads_to, refusal, tags, text_in
 from tests.support.reviews import on_day
@@ -260,7 +261,7 @@ def test_what_a_supplier_pays_back_is_free_again_on_its_line(app, house):
     add_account(SYSTEM, name="Main account", number=IBAN, currency="EUR")
     bring_in(camt(transaction("200.00", "Credit note")))
     db.session.commit()
-    assert "line:2026-L2" in client.get("/bank/lines/1/other").text
+    assert "line:2026-L2" in client.get("/bank/lines/1").text
     form = {"account": "6200", "fund": "dues", "use": "line:2026-L2"}
     assert client.post("/bank/lines/1/other", data=form).status_code == 303
     assert figures("L2") == (36_000, 0, 4_000, 32_000)
@@ -273,3 +274,15 @@ def test_the_page_of_a_department_says_that_a_grant_among_the_dues_does_not_coun
     booked(client, "605.00", **{"lines-0-account": "1000", "lines-1-account": "4200"})
     assert has(client.get("/budgets/departments/1").text, "stray-grants")
     assert has(client.get("/budgets/departments/1/next").text, "stray-grants")
+
+
+@pytest.mark.usefixtures("free")
+def test_a_corrected_cost_stays_on_its_line(app, house):
+    client = browse(app, house, "staff")
+    booked(client, "4,200.00", "line:2026-L2")
+    assert save(client, client.get("/ledger/entries/1/correct"), text="Flyers").status_code == 303
+    add_account(SYSTEM, name="Main account", number=IBAN, currency="EUR")
+    bring_in(camt(transaction("-800.00", "Posters")))
+    save(client, client.get("/bank/lines/1"), {"account": "6200", "use": "line:2026-L2"})
+    assert save(client, client.get("/bank/lines/1/correct"), {"account": "6300"}).status_code == 303
+    assert figures("L2") == (36_000, 0, 5_000, 31_000)

@@ -9,6 +9,7 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.finance.banking.models import AccountMemory
 from govern.finance.banking.queries.lines import count_open
+from govern.finance.dues.actions.invoicing import charge_costs
 from govern.finance.dues.actions.payments import reverse_payments
 from govern.finance.dues.models import AccountMovement
 from govern.finance.dues.queries.accounts import standing_of
@@ -25,11 +26,13 @@ from govern.finance.ledger.queries.corrections import last_entry_id
 from govern.finance.ledger.queries.scans import find_scan_id
 from govern.finance.ledger.rules.chart import BANK, RECEIVABLES
 from govern.kernel.actor import SYSTEM, Role
+from govern.people.members.queries.register import get_member
+from govern.people.members.rules.status import MemberStatus
 from govern.services.cluster.queries import today_here
 from tests.support import factories
 from tests.support.bookings import save
 from tests.support.office import correction_of
-from tests.support.pages import leads_to, text_in
+from tests.support.pages import flashed, leads_to, text_in
 
 AURORA = {"member": "M001"}
 BOREALIS = {"member": "M002"}
@@ -228,3 +231,20 @@ def test_undoing_past_payments_reopens_the_lines_that_confirmed_them(office):
     assert count_open() == 1
     assert balance_of(BANK) == 0
     assert office.unconfirmed() == []
+
+
+def test_typed_money_that_a_line_lets_go_of_is_pointed_out(office):
+    typed = office.spend(80_00)
+    correction = office.booked("-80.00")
+    assert leads_to(office.get(correction), correction_of(typed))
+    office.save(correction, {"account": "6100"}, known=[])
+    assert "Hall" in flashed(office.get("/bank/"), "warn")
+    assert office.send(correction_of(typed)).status_code == 422, "nothing is changed"
+
+
+@pytest.mark.parametrize(("row", "is_warned"), [(AURORA, True), ({"amount": "60"}, False)])
+def test_a_new_member_that_the_slip_made_active_is_pointed_out(office, row, is_warned):
+    joiner = factories.member(get_member(1).category, "M009", "Clinic Nova", status=MemberStatus.ADMITTED)
+    charge_costs(SYSTEM, joiner, amount_minor=50_00, text="Joining", issued_on=today_here())
+    office.save(correction_of(office.pay("M009", "50", str(today_here()))), row)
+    assert ("Clinic Nova" in flashed(office.get("/bank/"), "warn")) is is_warned

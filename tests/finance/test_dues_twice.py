@@ -103,7 +103,7 @@ def test_a_credit_note_and_the_invoice_after_it_are_made_once(petra):
 def test_a_payment_is_taken_back_once(petra):
     petra.post("/dues/payments/new", data=payment_fields(petra))
     payment = db.session.scalars(select(Payment.id)).one()
-    url = f"/dues/payments/{payment}/reverse"
+    url = f"/dues/payments/{payment}/return"
     fields = fields_of(petra, url, on="2026-02-03", reason="Returned by the bank")
     entries = count(Entry)
     assert [petra.post(url, data=fields).status_code for _ in range(2)] == [303, 303]

@@ -2,7 +2,7 @@
 
 import re
 from collections import Counter
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from dataclasses import replace
 from datetime import date, timedelta
 from random import Random
@@ -11,11 +11,11 @@ import pytest
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.banking.actions import booking, reopening
-from govern.finance.banking.actions.corrections import take_back_payment
+from govern.finance.banking.actions.corrections import correct_line, take_back_payment
 from govern.finance.banking.models import BankLine, LineBooking
 from govern.finance.banking.queries.lines import list_open
 from govern.finance.banking.rules.bookings import BookingKind
+from govern.finance.banking.rules.parts import MemberPart
 from govern.finance.direct_debits.actions import outcomes
 from govern.finance.direct_debits.actions.batches import prepare_batch, remake_batch, send_batch
 from govern.finance.direct_debits.actions.mandates import add_mandate
@@ -63,6 +63,7 @@ from govern.services.documents.handlers.rendering import pdf_document
 from govern.services.documents.rules.wording import Copy
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
+from tests.support.bookings import book_members, book_return, confirm_entry, reopen
 from tests.support.dues import OTHER, SENDER, STAFF, on_day
 from tests.support.mailbox import Mailbox
 from tests.support.payers import without_printing
@@ -97,7 +98,7 @@ class Life:
         self.told_of = self.day
         """The day of which those notices speak: that of a merger to come, or else today."""
         self.mistakes = set()
-        """Member and day of each payment that never counted."""
+        """The members whose last correction left them owing more."""
         self.papers = {}
         """What each invoice said when it was first seen."""
         set_billing(SYSTEM, SENDER, from_day=date(2026, 1, 1))
@@ -129,10 +130,25 @@ class Life:
         assert effect is None or effect.has_vote == standing_of(payer, self.day).good
         self.told.append(payer)
 
-    def note_payment(self, key, day):
-        """A member hears of a payment only if it takes the place of one that was removed."""
-        if (key, day) in self.mistakes:
+    def note_payment(self, key):
+        """A member hears of a payment only if it follows one that was removed."""
+        payer = self.model.payer(key, self.day)
+        if payer in self.mistakes:
+            self.mistakes.remove(payer)
             self.tells(key)
+
+    @contextmanager
+    def correcting(self):
+        """Exactly those whose balance or vote differs afterwards are told."""
+        standings = list_standing(self.day)
+        yield
+        for key, after in list_standing(self.day).items():
+            before = standings[key]
+            if after.balance_minor != before.balance_minor or after.good != before.good:
+                self.tells(key)
+                self.mistakes.discard(key)
+            if after.balance_minor > before.balance_minor:
+                self.mistakes.add(key)
 
     def charge(self, member):
         minor = self.amount()
@@ -147,7 +163,7 @@ class Life:
             row.written_off_minor for row in list_invoices(STAFF) if self.model.payer(row.member_id, self.day) == heir
         )
         record_payment(SYSTEM, member, received_on=day, amount_minor=minor)
-        self.note_payment(member.id, day)
+        self.note_payment(member.id)
         assert loss - balance_of(WRITTEN_OFF) == min(lost, too_much)
         return {member.id: -minor}
 
@@ -157,7 +173,7 @@ class Life:
         row, loss = next(row for row in list_invoices(STAFF) if row.id == invoice_id), balance_of(WRITTEN_OFF)
         member, more = db.session.get(Member, row.member_id), (int(row.written_off_minor) + 1) // 2
         record_payment(SYSTEM, member, received_on=self.day, amount_minor=row.open_minor + more, reference=row.number)
-        self.note_payment(member.id, self.day)
+        self.note_payment(member.id)
         assert loss - balance_of(WRITTEN_OFF) == more
         return {member.id: -row.open_minor - more}
 
@@ -174,7 +190,7 @@ class Life:
     def pay_what_is_asked(self, member):
         before = standing_of(member.id, self.day)
         record_payment(SYSTEM, member, received_on=self.day, amount_minor=before.next_minor)
-        self.note_payment(member.id, self.day)
+        self.note_payment(member.id)
         after = standing_of(member.id, self.day)
         assert (after.good, after.overdue_minor, after.deferred_minor) == (True, 0, before.deferred_minor)
         assert after.next_on is None or after.next_on > before.next_on
@@ -186,11 +202,16 @@ class Life:
     def pay_by_bank(self, member):
         """Half of the time the secretariat has typed it before."""
         minor = self.chance.randint(1, 900_00)
+        typed = None
         if self.chance.randint(0, 1):
-            record_payment(SYSTEM, member, received_on=self.day, amount_minor=minor)
+            typed = record_payment(SYSTEM, member, received_on=self.day, amount_minor=minor)
         bring_in(camt(transaction(f"{minor // 100}.{minor % 100:02}", member.code, day=self.day.isoformat())))
-        booking.book_members(list_open()[-1].line, [(member.id, minor)])
-        self.note_payment(member.id, self.day)
+        line = list_open()[-1].line
+        if typed:
+            confirm_entry(line, typed.entry_id)
+        else:
+            book_members(line, [(member.id, minor)])
+        self.note_payment(member.id)
         return {member.id: -minor}
 
     def book_again(self, member):
@@ -201,12 +222,9 @@ class Life:
             raise RuleBrokenError("It was returned.")
         line = db.session.get(BankLine, made.line_id)
         in_the_bank = [balance_of(BANK, until=day) for day in (payment.received_on, self.day)]
-        reopening.reopen(line)
-        booking.book_members(line, [(member.id, line.amount_minor)], another=True)
+        with self.correcting():
+            correct_line(SYSTEM, line, [MemberPart(member.id, line.amount_minor)])
         assert [balance_of(BANK, until=day) for day in (payment.received_on, self.day)] == in_the_bank
-        self.tells(payment.member_id)
-        self.mistakes.add((payment.member_id, payment.received_on))
-        self.note_payment(member.id, payment.received_on)
         changes = Counter({payment.member_id: line.amount_minor})
         changes[member.id] -= line.amount_minor
         return changes
@@ -218,18 +236,20 @@ class Life:
         in_the_bank = balance_of(BANK)
         bring_in(camt(transaction(f"-{minor // 100}.{minor % 100:02}", "Return", day=self.day.isoformat())))
         line = list_open()[-1].line
-        booking.book_return(line, payment, reason="")
-        reopening.reopen(line)
+        book_return(line, payment, reason="")
+        with self.correcting():
+            reopen(line)
         assert balance_of(BANK) == in_the_bank
-        self.tells(payment.member_id)
         self.tells(payment.member_id)
 
     def take_payment_back(self, _member):
         payment = self.any(Payment, Payment.reversed_on.is_(None))
-        take_back_payment(SYSTEM, payment, on=self.day, reason="No", returned=bool(self.chance.randint(0, 1)))
-        self.tells(payment.member_id)
-        if payment.reversed_on == payment.received_on:
-            self.mistakes.add((payment.member_id, payment.received_on))
+        if self.chance.randint(0, 1):
+            take_back_payment(SYSTEM, payment, on=self.day, reason="No", returned=True)
+            self.tells(payment.member_id)
+        else:
+            with self.correcting():
+                take_back_payment(SYSTEM, payment, on=self.day, reason="No", returned=False)
         return {payment.member_id: payment.amount_minor}
 
     def pay_too_much(self, member):
@@ -237,14 +257,14 @@ class Life:
         minor = standing_of(member.id, self.day).owed_minor + self.amount()
         record_payment(SYSTEM, member, received_on=self.day, amount_minor=minor)
         refunded = self.refund(member)[member.id]
-        self.note_payment(member.id, self.day)
+        self.note_payment(member.id)
         return {member.id: refunded - minor}
 
     def record_again(self, _member):
         """A payment was taken back although it was right."""
         payment = self.any(Payment, Payment.reversed_on == Payment.received_on)
         record_payment(SYSTEM, payment.member, received_on=payment.received_on, amount_minor=payment.amount_minor)
-        self.note_payment(payment.member_id, payment.received_on)
+        self.note_payment(payment.member_id)
         return {payment.member_id: -payment.amount_minor}
 
     def credit(self, _member):

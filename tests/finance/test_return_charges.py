@@ -7,6 +7,8 @@ import pytest
 
 from govern.extensions import db
 from govern.finance.banking.actions.corrections import correct_typed, take_back_payment
+from govern.finance.banking.actions.posting import Origin
+from govern.finance.banking.queries.bookings import find_typed
 from govern.finance.banking.queries.candidates import list_candidates, list_unconfirmed_for
 from govern.finance.banking.queries.lines import list_open
 from govern.finance.banking.queries.returns import list_returnable
@@ -20,13 +22,14 @@ from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.invoices.actions.billing import set_billing
 from govern.finance.ledger.actions.periods import close_period
 from govern.finance.ledger.queries.balances import balance_of
+from govern.finance.ledger.queries.corrections import last_entry_id
 from govern.finance.ledger.rules.chart import BANK, BANK_CHARGES, RECEIVABLES
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.services.audit.signals import checks
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, compare_with, transaction
-from tests.support.bookings import book_account, book_members, book_return, confirm_entry, reopen
+from tests.support.bookings import book_account, book_members, book_return, confirm_entry, reopen, save, shown_values
 from tests.support.dues import SENDER, TODAY, browse, on_day
 from tests.support.mailbox import Mailbox
 from tests.support.worlds import copied
@@ -195,3 +198,38 @@ def test_lower_charges_are_pointed_out_and_the_line_is_found_again_and_untied(ap
     assert address in client.get("/bank/booked").text
     client.post(f"{address}/take-back")
     assert (balance_of(BANK_CHARGES), balance_of(RECEIVABLES), len(list_open())) == (5_00, 1565_00, 1)
+
+
+def test_a_typed_return_keeps_its_charges_when_corrected_and_their_invoice_falls_with_it(app, debits):
+    return_debit(SYSTEM, debits[0], on=COLLECT, reason="AM04", charges_minor=5_00, pass_on=True)
+    address = f"/dues/payments/{debits[0].payment_id}/reverse"
+    client = browse(app, factories.staff().id)
+    page = client.get(address, follow_redirects=True)
+    assert shown_values(page)["charges"] == "5.00"
+    assert save(client, page, charges="6").status_code == 303
+    assert [balance_of(BANK_CHARGES), balance_of(RECEIVABLES)] == [6_00, 1565_00]
+    asked = save(client, client.get(address, follow_redirects=True), reverse="1")
+    assert save(client, asked, reverse="1").status_code == 303
+    assert [balance_of(BANK_CHARGES), balance_of(RECEIVABLES)] == [0, 0]
+
+
+@pytest.mark.parametrize("is_typed", [False, True])
+def test_a_returned_debit_with_its_charges_is_booked_with_one_press(app, debits, is_typed):
+    if is_typed:
+        return_debit(SYSTEM, debits[1], on=COLLECT, reason="AM04", charges_minor=3_00)
+    address = f"/bank/lines/{line_of_return(debits[1]).id}"
+    client = browse(app, factories.staff().id)
+    assert save(client, client.get(address)).status_code == 303
+    last = last_entry_id()
+    assert save(client, client.get(f"{address}/correct")).status_code == 303
+    assert last_entry_id() == last
+    assert [balance_of(BANK_CHARGES), balance_of(RECEIVABLES, member_id=2)] == [3_00, 1560_00]
+
+
+def test_a_debit_whose_day_is_corrected_stays_collected(debits, go_to):
+    later = COLLECT + timedelta(days=1)
+    go_to(later)
+    entry_id = get_payment(debits[0].payment_id).entry_id
+    correct_typed(SYSTEM, entry_id, [find_typed(entry_id).part], Origin(BANK, later, ""))
+    assert get_payment(debits[0].payment_id).received_on == later
+    assert balance_of(BANK) == 3120_00

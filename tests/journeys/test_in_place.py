@@ -40,10 +40,10 @@ def test_a_bank_line_is_refused_and_booked_in_its_card(visitor):
     who.press("HOLDING ATLANTICO", role="link")
     stay_on(page)
     page.get_by_role("button", name="Book the payment").click()
-    assert_answered_in_place(who, within="#booking", announced="Enter the member's name")
-    page.locator("#book [name=member]").fill("M11")
+    assert_answered_in_place(who, within="#booking", announced="Enter a member")
+    page.locator("#book [name=rows-0-member]").fill("M11")
     page.get_by_role("button", name="Book the payment").click()
-    assert_answered_in_place(who, within="#booked", announced="The payment has been booked")
+    assert_answered_in_place(who, within="#booked", announced="Bank transaction booked")
 
 
 def test_evidence_is_checked_in_its_card(visitor):

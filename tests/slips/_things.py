@@ -6,7 +6,8 @@ from dataclasses import dataclass
 class Way:
     """Links to follow; the last address is that of a form, sent with ``typed``.
 
-    ``{id}`` is the thing's key, ``{meeting}`` that of the newest meeting. ``press``: the name of a button.
+    ``{id}`` is the thing's key, ``{meeting}`` that of the newest meeting, ``{entry}`` that of the newest money.
+    ``press``: the name of a button.
     """
 
     def __init__(self, *addresses, press="", **typed):
@@ -227,7 +228,7 @@ THINGS = {
             lines__1__credit="5",
         ),
         "/ledger/entries/{id}",
-        Way("/ledger/entries/{id}/reverse", reason=WHY),
+        Way("/bank/entries/{id}/correct", "/ledger/entries/{id}/reverse", reason=WHY),
     ),
     "banking.new_account": labelled(
         "bank_account", Way("/bank/accounts/new", name=TYPO, number="12345"), "/bank/", "/bank/accounts/{id}"
@@ -236,7 +237,7 @@ THINGS = {
         "payment",
         Way("/dues/payments/new", member="M11", amount="5", received_on=TODAY),
         "/members/11",
-        Way("/dues/payments/{id}/reverse", reason=WHY),
+        Way("/bank/entries/{entry}/correct", "/dues/entries/{entry}/correct", press="reverse"),
     ),
     "dues.withheld": Thing(
         "account_movement",
@@ -281,8 +282,8 @@ THINGS = {
         "account_movement",
         Way("/dues/statements/4/refund", reason=TYPO),
         "/dues/statements/4",
-        Way("/dues/movements/{id}/reverse", reason=WHY),
-        first=Way("/dues/payments/new", member="M04", amount="5", received_on=TODAY),
+        Way("/bank/entries/{entry}/correct", "/dues/entries/{entry}/correct", press="reverse"),
+        first=Way("/dues/payments/new", member="M04", amount="7", received_on=TODAY),
     ),
     "budgets.new_payer": labelled(
         "department", Way("/budgets/2027/payers/new", name=TYPO), "/budgets/2027/limits", "/settings/departments/{id}"

@@ -7,6 +7,8 @@ import pytest
 from sqlalchemy import select
 
 from govern.extensions import db
+from govern.finance.ledger.models import Leg
+from govern.finance.ledger.rules.chart import BANK
 from govern.meetings.models import Meeting
 from govern.people.accounts.models import Appointment
 from govern.services.attachments.models import Attachment
@@ -62,6 +64,7 @@ def find_form(page, address):
 def take(client, start, way, key=None):
     """Go from the page ``start`` along the way, by what each page offers, and send the form at its end."""
     keys = {"id": key, "meeting": stored(Meeting)[-1].id}
+    keys["entry"] = max(leg.entry_id for leg in stored(Leg) if leg.account_code == BANK)
     here = start.format(**keys)
     page = client.get(here)
     addresses = [address.format(**keys) for address in way.addresses]
@@ -69,7 +72,7 @@ def take(client, start, way, key=None):
         if address != here and find_form(page, address) is None:
             assert leads_to(page, address), f"{here} does not lead to {address}"
             here = address
-            page = client.get(here)
+            page = client.get(here, follow_redirects=True)
     form = find_form(page, addresses[-1])
     assert form is not None, f"{here} has no form for {addresses[-1]}"
     if way.press:

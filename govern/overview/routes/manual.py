@@ -22,6 +22,7 @@ DOCS = Path(__file__).parents[2] / "docs"
 MONEY = (
     "bill-and-collect",
     "bank-statements",
+    "book-and-correct",
     "remind",
     "keep-the-books",
     "compare-books-and-bank",

@@ -141,7 +141,7 @@ def test_a_failed_debit_is_told_once(hotels, go_to, how):
     (debit,) = list_debits(batch)
     address = f"/dues/debits/{how}/{debit.id}"
     if how == "in the ledger":
-        address = f"/dues/payments/{debit.payment_id}/reverse"
+        address = f"/dues/payments/{debit.payment_id}/return"
     staff = secretariat()
     assert "told by email. The member's vote will then be suspended" in text_in(staff.get(address), "effect")
     confirm(staff, address, on=day.isoformat(), reason="AM04", returned="y", charges="3.50", pass_on="y")
@@ -161,8 +161,7 @@ def test_delegates_hear_of_the_vote_and_a_notice_that_waited_is_up_to_date(hotel
     take_back_payment(SYSTEM, payment, on=TODAY, reason="No funds", returned=True)
     payment = aurora.pays(400_00)
     mails = Mailbox().take()
-    # The third says that a payment of the same day has taken its place.
-    assert [mail.to for mail in mails] == [aurora.email, delegate, aurora.email]
+    assert [mail.to for mail in mails] == [aurora.email, delegate]
     assert (mails[1].subject, mails[1].facts["Amount"]) == (
         "Your payment of EUR 1,000.00 has been returned",
         "EUR 600.00",

@@ -17,18 +17,20 @@ from govern.finance.banking.forms.booking import BookingForm, TypedForm
 from govern.finance.banking.queries.bookings import find_line_of, find_typed, list_booked_parts
 from govern.finance.banking.queries.lines import LineRow, count_open, get_collector, load_row, received_of
 from govern.finance.banking.queries.offers import list_offers
+from govern.finance.banking.queries.unconfirmed import list_unconfirmed, select_cleared
 from govern.finance.banking.routes.lines import flash_recoveries
 from govern.finance.banking.routes.open_lines import members_by_id
 from govern.finance.banking.rules.access import may_manage_bank
-from govern.finance.banking.rules.parts import MemberPart, Part, ReturnPart
+from govern.finance.banking.rules.parts import EntryPart, MemberPart, Part, ReturnPart
 from govern.finance.dues.forms.payments import ReversalForm, UndoForm
 from govern.finance.dues.models import Payment
-from govern.finance.dues.queries.accounts import was_refunded
+from govern.finance.dues.queries.accounts import list_active_by_mistake, was_refunded
 from govern.finance.dues.queries.forecast import Forecast
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.dues.queries.recoveries import list_recoveries_of
 from govern.finance.dues.rules.access import may_manage_dues
 from govern.finance.ledger.models import Entry
+from govern.finance.ledger.queries.corrections import last_entry_id
 from govern.finance.ledger.queries.entries import find_voucher, get_entry
 from govern.finance.ledger.queries.periods import first_bookable_day
 from govern.finance.ledger.rules.access import may_manage_books
@@ -41,6 +43,8 @@ from govern.web.forms import date_value, flash_message, prefilled, submitted, te
 from govern.web.pages import page
 
 bp = Blueprint("corrections", __name__)
+MOST_NAMED = 3
+"""How many entries a message names. Bank lists them all."""
 
 
 @bp.get("/bank/entries/<int:entry_id>/correct")
@@ -70,12 +74,18 @@ def _saved(form: BookingForm, read: Callable[[], list[Part]], save: Callable[...
         if not parts and not is_reversal:
             raise InputError(_("Enter a member or choose an account."))
         waiting = count_open()
+        after_id = last_entry_id()
         try:
             posted = save(parts, cancel_fees=form.fees_to_cancel())
         except NeedlessFeesError as question:
             form.ask_about(question.fees)
             raise
         flash_recoveries(posted, parts, text)
+        for name in list_active_by_mistake(after_id):
+            warning = _(
+                "%(name)s became an active member through this payment, and still is. Check its status.", name=name
+            )
+            flash_message(warning, kind="warn")
         if count_open() > waiting:
             reopened = _("A bank transaction is waiting to be booked again.")
             flash_message(reopened, kind="info", href=url_for("banking.queue"), href_text=_("Payments to match"))
@@ -108,14 +118,26 @@ def line(line: LineRow) -> Response:
     if not booked_parts:
         return redirect(back, code=303)
     parts = [booked.part for booked in booked_parts if booked.part]
+    confirmed = [part.entry_id for part in parts if isinstance(part, EntryPart)]
     form = BookingForm()
     form.offer(list_offers(line, parts, is_booked=True))
     save = partial(correct_line, actor(), line.line)
     if not form.is_submitted():
         form.fill(parts, line.line.amount_minor)
     elif _saved(form, lambda: form.read_line(line.line), save, received_of(line).text):
+        _point_out_unconfirmed(confirmed)
         return redirect(back, code=303)
-    return _correction_page(form, parts, line.movement.booked_on, row=line, minor=line.line.amount_minor, back=back)
+    return _correction_page(
+        form, parts, line.movement.booked_on, row=line, confirmed=confirmed, minor=line.line.amount_minor, back=back
+    )
+
+
+def _point_out_unconfirmed(entry_ids: Sequence[int]) -> None:
+    """Say that typed money still counts, although its line has let go of it."""
+    without_line = Entry.id.not_in(select(select_cleared().subquery().c.entry_id))
+    for entry in list_unconfirmed(Entry.id.in_(entry_ids), without_line, others_from=date.min)[:MOST_NAMED]:
+        text = _("This entry is still in the books: %(text)s. If it is wrong, correct it too.", text=str(entry.text))
+        flash_message(text, kind="warn", href=url_for(".correct", entry_id=entry.entry_id), href_text=_("Correct"))
 
 
 @bp.route("/dues/entries/<int:entry_id>/correct", methods=["GET", "POST"])

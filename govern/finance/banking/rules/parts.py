@@ -114,8 +114,8 @@ def confirm_in_part(parts: Sequence[Part], total_minor: int) -> list[Part]:
     fitted = list(parts)
     surplus_minor = sum_parts(parts) - total_minor
     for position, part in reversed(list(enumerate(parts))):
-        if isinstance(part, EntryPart) and is_within(surplus_minor, part.minor):
-            if surplus_minor != part.minor:
+        if isinstance(part, EntryPart):
+            if is_within(part.minor - surplus_minor, part.minor):
                 fitted[position] = replace(part, minor=part.minor - surplus_minor)
             break
     return fitted

@@ -19,8 +19,9 @@ from govern.finance.dues.rules.standing import MOVED, Due, Policy, Standing, aft
 from govern.finance.invoices.models import Instalment, Invoice
 from govern.finance.invoices.rules.claims import CREDIT_NOTE, NOTES
 from govern.kernel.errors import NotFoundError
-from govern.people.members.models import Member, Succession
-from govern.services.cluster.queries import get_cluster
+from govern.people.members.models import Member, StatusChange, Succession
+from govern.people.members.rules.status import MemberStatus
+from govern.services.cluster.queries import get_cluster, today_here
 
 DAY = timedelta(days=1)
 
@@ -309,3 +310,20 @@ def has_waiting_plan(invoice: Invoice) -> bool:
     """Return whether other instalments of the invoice wait for a second person's approval."""
     waits = (Relief.approved_at.is_(None), Relief.refused_at.is_(None), InvoicePlan.invoice_id == invoice.id)
     return db.session.scalar(select(Relief.id).join(InvoicePlan).where(*waits).limit(1)) is not None
+
+
+def list_active_by_mistake(after_entry_id: int) -> list[str]:
+    """Name the members that became active when a payment came, which a later entry than this has reversed."""
+    statement = (
+        select(Member)
+        .join(Payment, Payment.member_id == Member.id)
+        .join(StatusChange, StatusChange.member_id == Member.id)
+        .where(
+            Payment.reversal_entry_id > after_entry_id,
+            StatusChange.before == MemberStatus.ADMITTED,
+            StatusChange.valid_from >= Payment.received_on,
+            Member.status == MemberStatus.ACTIVE,
+        )
+    )
+    members = db.session.scalars(statement).unique().all()
+    return [member.name for member in members if standing_of(member.id, today_here()).owed_minor]

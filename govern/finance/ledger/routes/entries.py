@@ -26,7 +26,7 @@ from govern.finance.ledger.rules.chart import KEPT_BY_DUES, OPENING_BALANCES, Ac
 from govern.finance.ledger.rules.entries import LegDraft, Use, source_of
 from govern.kernel import messages
 from govern.kernel.currency import major_text
-from govern.kernel.errors import NotFoundError
+from govern.kernel.errors import InputError, NotFoundError
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.services.files.actions.storage import put_file
 from govern.services.files.queries import get_file
@@ -174,12 +174,20 @@ def _book(form: EntryForm, wrong: Entry | None) -> Entry:
         return book_by_hand(actor(), booked_on=on, text=text, document=paper, legs=legs, file=file, key=key)
 
     if wrong is not None and find_made(key) is None:
+        if file is None and _is_unchanged(wrong, on, text_value(form.text), paper, legs):
+            raise InputError(_("You have not changed anything."))
         return correct_by_hand(actor(), wrong, post)
     if not _opening(wrong):
         for account in list_money_accounts():
             if minor := sum(leg.minor for leg in legs if leg.account == account.code):
                 form.ask_if_known(key, account.code, minor, on)
     return post()
+
+
+def _is_unchanged(entry: Entry, on: date, text: str, document: str, legs: list[LegDraft]) -> bool:
+    voucher = find_voucher(entry)
+    has_same_words = voucher is not None and voucher.document == document and entry.text == text
+    return has_same_words and on == first_bookable_day(entry.booked_on) and legs == legs_with_uses(entry.id)
 
 
 @bp.get("/entries/<int:entry_id>/document")

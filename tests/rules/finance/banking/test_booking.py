@@ -1,37 +1,66 @@
 """How money received may be shared out among members, and who may see and book it."""
 
+from datetime import date, timedelta
+
 import pytest
 
 from govern.finance.banking.rules.access import may_manage_bank, may_read_bank
-from govern.finance.banking.rules.parts import check_parts
+from govern.finance.banking.rules.confirming import Matcher, Unconfirmed, is_sure
+from govern.finance.banking.rules.parts import (
+    AccountPart,
+    EntryPart,
+    MemberPart,
+    WithheldPart,
+    check_parts,
+    confirm_in_part,
+)
 from govern.kernel.actor import Actor, Capacity, Role
 from tests.rules.finance.refusals import refusal, says
 
 
 @pytest.mark.parametrize(
-    ("arrived", "parts", "charges", "why_not"),
+    ("total", "parts", "why_not"),
     [
-        pytest.param(100_00, [(1, 100_00)], (), "", id="all of it is one member's"),
-        pytest.param(1, [(1, 1)], (), "", id="a cent is a payment"),
-        pytest.param(100_00, [(1, 50_00), (2, 50_00)], (), "", id="one transfer for two members"),
-        pytest.param(95_00, [(1, 100_00)], (5_00,), "", id="the member paid what the banks kept too"),
-        pytest.param(100, [(1, 199)], (99,), "", id="charges a cent below what arrived"),
-        pytest.param(100, [(1, 200)], (100,), "charges must be less", id="charges as high as what arrived"),
-        pytest.param(1, [(1, 2)], (1,), "charges must be less", id="a cent of charges on a cent"),
-        pytest.param(100, [(1, 99)], (-1,), "charges must be less", id="charges below zero"),
-        pytest.param(0, [(1, 1)], (), "Only incoming money", id="nothing arrived"),
-        pytest.param(-100, [(1, 100)], (), "Only incoming money", id="money went out"),
-        pytest.param(100, [], (), "more than 0", id="nobody is named"),
-        pytest.param(100, [(1, 100), (2, 0)], (), "more than 0", id="a share of nothing"),
-        pytest.param(100, [(1, 101), (2, -1)], (), "more than 0", id="a share below zero"),
-        pytest.param(100, [(1, 60), (1, 40)], (), "each member only once", id="a member twice"),
-        pytest.param(100, [(1, 99)], (), "do not add up to the full", id="a cent is left over"),
-        pytest.param(100, [(1, 101)], (), "do not add up to the full", id="a cent too many"),
-        pytest.param(95, [(1, 95)], (5,), "do not add up to the full", id="the charges are forgotten"),
+        (1, [MemberPart(1, 1)], ""),
+        (-100, [MemberPart(1, -60), MemberPart(2, -40)], ""),
+        (95, [MemberPart(1, 100), AccountPart("6800", -5), WithheldPart(1, 20)], ""),
+        (100, [], "Enter a member"),
+        (100, [MemberPart(1, 100), MemberPart(2, 0)], "more than 0"),
+        (100, [MemberPart(1, 50), MemberPart(1, 50)], "only once"),
+        (100, [MemberPart(1, 99)], "add up to"),
+        (100, [MemberPart(1, 101)], "add up to"),
     ],
 )
-def test_the_shares_are_the_whole_payment(arrived, parts, charges, why_not):
-    assert says(refusal(check_parts, arrived, parts, *charges), why_not)
+def test_the_parts_are_the_whole_transaction(total, parts, why_not):
+    assert says(refusal(check_parts, parts, total, "EUR"), why_not)
+
+
+@pytest.mark.parametrize("sign", [1, -1])
+@pytest.mark.parametrize(("total", "last"), [(101, 40), (100, 40), (99, 39), (61, 1), (60, 40), (50, 40)])
+def test_only_the_last_entry_is_confirmed_in_part(sign, total, last):
+    parts = confirm_in_part([EntryPart(1, sign * 60), EntryPart(2, sign * 40)], sign * total)
+    assert parts == [EntryPart(1, sign * 60), EntryPart(2, sign * last)]
+
+
+@pytest.mark.parametrize(
+    ("is_awaited", "account", "days_later", "owed", "is_offered", "sure"),
+    [
+        (True, "1000", 400, 100, True, True),
+        (True, "1001", 0, 100, True, True),
+        (True, "1000", -7, 100, True, True),
+        (True, "1000", -8, 0, True, False),
+        (False, "1000", 7, 100, True, True),
+        (False, "1000", 8, 100, True, False),
+        (False, "1000", 90, 99, True, True),
+        (False, "1010", 0, 0, True, False),
+        (False, "1000", 91, 100, False, False),
+    ],
+)
+def test_when_a_line_is_a_members_typed_payment(*, is_awaited, account, days_later, owed, is_offered, sure):  # noqa: PLR0913
+    entry = Unconfirmed(1, date(2026, 2, 10), "Payment", account, 100, member_id=1, is_awaited=is_awaited)
+    day = entry.on + timedelta(days=days_later)
+    assert bool(Matcher([entry]).find(100, "1000", day, [1])) is is_offered
+    assert is_sure(entry, "1000", day, member_id=1, owed_minor=owed) is sure
 
 
 @pytest.mark.parametrize(

@@ -5,18 +5,18 @@ from datetime import date, timedelta
 import pytest
 from stdnum import iso11649
 
+from govern.finance.banking.rules.confirming import Unconfirmed
 from govern.finance.banking.rules.matching import (
     Known,
     OpenInvoice,
     ProposedBooking,
     Received,
     Sender,
+    as_confirming,
     propose,
     with_purpose_in_doubt,
 )
 from govern.finance.banking.rules.names import Names, plain_name
-from govern.kernel.messages import shown
-from govern.people.members.rules.import_columns import recognise
 from tests.rules.finance.refusals import says
 
 DAY = date(2026, 3, 2)
@@ -214,43 +214,27 @@ def test_how_sure_a_proposal_is(score, likely, certain):
     assert (proposal.likely, proposal.certain) == (likely, certain)
 
 
-@pytest.mark.parametrize(
-    ("parts", "known", "key"), [(((1, 60), (2, 40)), False, "1=60,2=40"), (((1, 100),), True, "1=100,known")]
-)
-def test_a_proposal_is_told_from_another_by_whose_money_it_is(parts, known, key):
-    assert ProposedBooking(7, parts, (), 90, (), known=known).key == key
+def test_a_proposal_is_told_from_another_by_whose_money_it_is():
+    assert ProposedBooking(7, ((1, 60), (2, 40)), (), 90, ()).key == "1=60,2=40"
 
 
 def proposed(score, *members):
     return ProposedBooking(7, tuple((member, 100) for member in members), (FIRST,), score, ("the hint",))
 
 
-LATER = DAY + timedelta(days=1)
-BY_HAND = [(1, DAY), (2, LATER), (2, LATER + timedelta(days=1))]
-
-
 @pytest.mark.parametrize(
-    ("proposal", "member", "day", "score", "hints"),
+    ("proposal", "score", "key"),
     [
-        pytest.param(None, 1, DAY, 30, [], id="the line names nobody"),
-        pytest.param(proposed(30, 2), 1, DAY, 30, [], id="an amount alone names nobody"),
-        pytest.param(proposed(31, 2), 2, LATER, 71, ["the hint"], id="anything more does"),
-        pytest.param(proposed(50, 2), 2, LATER, 90, ["the hint"], id="an invoice number makes it certain"),
-        pytest.param(proposed(100, 1), 1, DAY, 100, ["the hint"], id="never above a hundred"),
+        (None, 75, ",entry=9"),
+        (proposed(30, 2), 75, ",entry=9"),
+        (proposed(50, 2), 90, "2=100,entry=9"),
+        (proposed(100, 1), 100, "1=100,entry=9"),
     ],
 )
-def test_a_payment_recorded_by_hand_is_not_booked_twice(proposal, member, day, score, hints):
-    found = recognise(proposal, Received(7, 100, ""), BY_HAND)
-    assert found == ProposedBooking(7, ((member, 100),), (), score, found.reasons, known=True, recorded_on=day)
-    assert gives_reasons(found, [f"recorded on {shown(day)}", *hints])
-
-
-@pytest.mark.parametrize(
-    ("proposal", "recorded"),
-    [(None, []), (proposed(90, 1), []), (proposed(90, 3), BY_HAND), (proposed(90, 1, 2), BY_HAND)],
-)
-def test_other_money_is_not_taken_for_a_recorded_payment(proposal, recorded):
-    assert recognise(proposal, Received(7, 100, ""), recorded) is None
+def test_an_unconfirmed_entry_of_its_amount_speaks_for_a_line(proposal, score, key):
+    found = as_confirming(proposal, 7, Unconfirmed(9, DAY, "Payment", "1000", 100))
+    assert found.score == score
+    assert found.key == key
 
 
 @pytest.mark.parametrize("sharing", [2, 3, 4])
