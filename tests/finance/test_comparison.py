@@ -4,13 +4,14 @@ import re
 from datetime import date
 
 import pytest
-from sqlalchemy import select, update
+from sqlalchemy import delete, select, update
 
 from govern.extensions import db
 from govern.finance.banking.actions.accounts import add_account, close_account
 from govern.finance.banking.actions.booking import book_line, set_aside
-from govern.finance.banking.actions.corrections import correct_typed
+from govern.finance.banking.actions.corrections import correct_typed, take_back_payment
 from govern.finance.banking.actions.imports import undo_import
+from govern.finance.banking.actions.upgrading import link_earlier_books
 from govern.finance.banking.models import BankImport, Clearing, EarlierBooks
 from govern.finance.banking.queries.agreement import closing_points
 from govern.finance.banking.queries.comparison import list_comparisons
@@ -18,12 +19,15 @@ from govern.finance.banking.queries.invariants import check_clearings
 from govern.finance.banking.queries.lines import list_open
 from govern.finance.banking.rules.parts import AccountPart, EntryPart, MemberPart
 from govern.finance.dues.actions.payments import record_payment
+from govern.finance.ledger.actions import posting
 from govern.finance.ledger.actions.manual_entries import book_by_hand, book_opening
 from govern.finance.ledger.actions.periods import close_period
 from govern.finance.ledger.actions.posting import reverse_entry
 from govern.finance.ledger.models import Closing
+from govern.finance.ledger.queries.entries import get_entry
 from govern.finance.ledger.rules.chart import BANK, CASH_IN_HAND
 from govern.finance.ledger.rules.entries import LegDraft
+from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Role
 from tests.support import factories
 from tests.support.banking import SAVINGS, billed, bring_in, bring_statement, camt, transaction
@@ -74,6 +78,7 @@ def test_rent_that_was_typed_again_is_named_although_the_accounts_end_on_differe
     assert "Stamps" not in text_in(closing, "points")
     assert [point.holds for point in closing_points(march(29))] == [False, True, False, False]
     assert [point.compared_account for point in closing_points(march(29))[:2]] == [BANK, ""]
+    assert staff.post("/ledger/closings", data={"last_on": march(29), "balance_1001": "0"}).status_code == 422
     finding = check_clearings()
     assert not finding.faults
     assert finding.notes == ("Main account: 2 entries, together EUR\xa0-14,408.00, are not yet on a statement.",)
@@ -194,3 +199,33 @@ def test_money_from_before_the_statements_awaits_no_line_when_it_is_corrected_af
         for day in (10, 11):
             [main] = list_comparisons(march(day))
             assert (main.unexplained_minor, main.unconfirmed) == (0, [])
+
+
+def test_a_real_balance_stands_in_for_statements_that_begin_later(staff):
+    book_opening(SYSTEM, booked_on=march(1), document="Statement", legs=[LegDraft(BANK, 100_00)])
+    bring_statement(march(20), opening=100_00)
+    db.session.commit()
+    assert staff.post("/ledger/closings", data={"last_on": march(19)}).status_code == 422
+    assert staff.post("/ledger/closings", data={"last_on": march(19), "balance_1000": "100"}).status_code == 303
+
+
+def test_the_upgrade_copes_with_how_the_first_releases_reversed_money(app, at_d, monkeypatch):
+    """Their entries had no wording, a mistake was reversed on any day, and its line stayed booked."""
+    [member], _invoices, _account = billed(1)
+    monkeypatch.setattr(posting, "wording_of", lambda _text: None)
+    [line] = bring_statement(march(20), (march(1), -5_00, "Tea"))
+    [tea] = book_line(SYSTEM, line, [AccountPart("6900", -5_00)])
+    reverse_entry(SYSTEM, get_entry(tea.entry_id), booked_on=march(2), text="Slip", currency="EUR")
+    payment = record_payment(SYSTEM, member, received_on=march(3), amount_minor=9_00)
+    take_back_payment(SYSTEM, payment, on=march(8), reason="Slip", returned=True)
+    # Its period is closed, but its line may still come.
+    rent = type_cost(march(1), 70_00)
+    db.session.execute(delete(Clearing))
+    db.session.add(
+        EarlierBooks(last_entry_id=rent.id, last_booked_at=clock.now(), closed_through=march(9), is_linked=False)
+    )
+
+    assert link_earlier_books(dict)[0].startswith(f"Bank transaction {line.id} ")
+    [main] = list_comparisons()
+    assert [money.entry_id for money in main.unconfirmed] == [rent.id]
+    assert (main.brought_minor, main.unexplained_minor, check_clearings().faults) == (5_00, 0, ())

@@ -298,7 +298,10 @@ class Treasurer:
         if record.minor > 0:
             right.member_id = self.pick(self.members)
         right.entry_id = self.replace(record, right)
-        # The lines that confirmed the mistake now confirm what replaces it.
+        # The lines that confirmed the mistake now confirm what replaces it, unless that is said to be elsewhere.
+        for move in self.model.moves:
+            if record in move.booked and right.account not in {record.account, self.model.ledger_of(move)}:
+                self.model.reopen(move)
         vars(record).update(vars(right))
 
     def reverse(self, record):

@@ -19,7 +19,7 @@ LOCKS_OR_MIGRATES = re.compile(
 """Files whose tests ``--ci`` runs on PostgreSQL too."""
 DIFFERS_BY_ENGINE = re.compile(
     r"faults/|arch/|_checks|audit_|allocation|banking\.py|books\.py|checking|contests\.py|_counts|import|init"
-    r"|record_safe|refused|search|secrecy\.py|settings|who_reads|test_names|test_accounts\.py|sessions"
+    r"|record_safe|refused|search|secrecy\.py|settings|who_reads|test_names|test_accounts\.py|sessions|test_comparison"
 )
 """Those that ``--all`` adds: they count, or ask what the two engines answer in different ways."""
 

@@ -26,6 +26,7 @@ def closing_points(last_on: date) -> list[ClosingPoint]:
             doubt or _describe_agreement(comparison),
             holds=not doubt,
             compared_account=comparison.code if comparison.on == last_on else "",
+            lacking_account="" if has_figures else comparison.code,
             workings=Workings("banking/comparison.html", comparison) if has_figures else None,
         )
         points.append(point)

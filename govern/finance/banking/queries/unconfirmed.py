@@ -7,6 +7,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, ScalarSelect, Select, Subquery, exists, func, select, union_all
 from sqlalchemy.orm import aliased
 
+from govern.database.statements import build_once
 from govern.extensions import db
 from govern.finance.banking.models import (
     BankAccount,
@@ -34,6 +35,7 @@ def select_cleared() -> Select[*tuple[Any, ...]]:
     )
 
 
+@build_once
 def is_money_leg() -> ColumnElement[bool]:
     """Return the condition that a Leg is on the account of a bank, a cash box or a payment provider."""
     of_banks = select(BankAccount.ledger_account).correlate(None)
@@ -41,6 +43,7 @@ def is_money_leg() -> ColumnElement[bool]:
     return Leg.account_code.in_(accounts)
 
 
+@build_once
 def is_opening() -> ColumnElement[bool]:
     """Return the condition that an Entry sets opening balances, or moves them between accounts. No money moved."""
     # The source of a payment is whatever its payer wrote, but only an entry by hand has a voucher.
@@ -70,6 +73,7 @@ def select_member_of(entry_id: Any) -> ScalarSelect[Any]:
     return select(func.max(leg.member_id)).where(leg.entry_id == entry_id).scalar_subquery()
 
 
+@build_once
 def _select_first_days() -> Select[*tuple[Any, ...]]:
     """Select (account_code, first_on): from which day the entries on a ledger account need confirming."""
     statements = select(BankStatement.account_id, BankStatement.last_day.label("on")).join(BankImport)
@@ -90,15 +94,16 @@ def select_remainders(*where: ColumnElement[bool]) -> Select[*tuple[Any, ...]]:
     On an account with statements, each such remainder is one of three: ``is_early``, from before the first statement;
     ``is_brought``, left in a closed period by an earlier version; or else ``is_awaited``.
     """
-    money = select_money(*where).subquery()
-    cleared = select_cleared().subquery()
+    clearings = select_cleared().where(Clearing.entry_id == Leg.entry_id, Clearing.account_code == Leg.account_code)
+    cleared = clearings.with_only_columns(func.sum(Clearing.amount_minor)).scalar_subquery()
+    money = select_money(*where).add_columns(cleared.label("cleared_minor")).subquery()
     first_days = _select_first_days().subquery()
     origins = select_origins().subquery()
-    open_minor = money.c.minor - func.coalesce(cleared.c.minor, 0)
+    open_minor = money.c.minor - func.coalesce(money.c.cleared_minor, 0)
     # A correction does not turn old money into new.
     moved_on = func.coalesce(origins.c.first_on, Entry.booked_on)
     is_covered = first_days.c.first_on.is_not(None) & (
-        (moved_on >= first_days.c.first_on) | cleared.c.minor.is_not(None)
+        (moved_on >= first_days.c.first_on) | money.c.cleared_minor.is_not(None)
     )
     first_id = func.coalesce(origins.c.first_id, Entry.id)
     was_closed = exists().where(moved_on <= EarlierBooks.closed_through, first_id <= EarlierBooks.last_entry_id)
@@ -117,7 +122,6 @@ def select_remainders(*where: ColumnElement[bool]) -> Select[*tuple[Any, ...]]:
             (is_covered & ~was_left).label("is_awaited"),
         )
         .join(money, money.c.entry_id == Entry.id)
-        .outerjoin(cleared, (cleared.c.entry_id == Entry.id) & (cleared.c.account_code == money.c.account_code))
         .outerjoin(first_days, first_days.c.account_code == money.c.account_code)
         .outerjoin(origins, origins.c.entry_id == Entry.id)
         .where(open_minor != 0)

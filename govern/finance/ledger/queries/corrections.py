@@ -6,10 +6,12 @@ from typing import Any
 from sqlalchemy import ColumnElement, CompoundSelect, Select, and_, exists, func, select, union
 from sqlalchemy.orm import aliased
 
+from govern.database.statements import build_once
 from govern.extensions import db
 from govern.finance.ledger.models import Entry, EntryCorrection
 
 
+@build_once
 def _select_reinstatements() -> Select[Any]:
     """Select the entries that reverse a reversal, and so book the first entry's money again."""
     first = aliased(Entry)
@@ -22,6 +24,7 @@ def _select_reinstatements() -> Select[Any]:
     return select(found.c.id)
 
 
+@build_once
 def select_origins() -> Select[*tuple[Any, ...]]:
     """Select (entry_id, first_id, first_on) of each replacement that kept its day: where its money was first booked.
 
@@ -43,6 +46,7 @@ def select_origins() -> Select[*tuple[Any, ...]]:
     return select(found.c.entry_id, *firsts).group_by(found.c.entry_id)
 
 
+@build_once
 def select_cancellations() -> CompoundSelect[*tuple[Any, ...]]:
     """Select (entry_id, reversal_id) of every pair of entries that cancel each other. No money moved for either."""
     opposites = select(Entry.reverses_id.label("entry_id"), Entry.id.label("reversal_id"))
@@ -52,6 +56,7 @@ def select_cancellations() -> CompoundSelect[*tuple[Any, ...]]:
     )
 
 
+@build_once
 def is_standing() -> ColumnElement[bool]:
     """Return the condition that an Entry is neither a mistake that was reversed, nor the reversal of one."""
     reversal = aliased(Entry)

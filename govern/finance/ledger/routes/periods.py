@@ -57,6 +57,8 @@ def _build_checklist(last_on: date | None) -> Checklist:
                 real[account] = balance_typed(typed, currency)
             except InputError as wrong:
                 field.errors = list(wrong.faults)
+    given = {account.code for account in real}
+    points = [point for point in points if point.lacking_account not in given]
     return Checklist([*points, *compare_balances(real, last_on, currency)], balances)
 
 

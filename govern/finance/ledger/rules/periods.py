@@ -21,12 +21,14 @@ class ClosingPoint:
     """A line of the checklist before a period is closed; a ``blocking`` one that does not hold stops it.
 
     ``compared_account``: the account whose balance on the last day it compares with the real one.
+    ``lacking_account``: the account whose real balance is all that it lacks.
     """
 
     text: str
     holds: bool
     blocking: bool = False
     compared_account: str = ""
+    lacking_account: str = ""
     workings: Workings | None = None
 
 
