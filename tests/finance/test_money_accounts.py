@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 
 from govern.extensions import db
-from govern.finance.banking.actions.accounts import add_account, close_account, delete_account, rename_account
+from govern.finance.banking.actions.accounts import close_account, delete_account, rename_account
 from govern.finance.banking.actions.booking import book_line
 from govern.finance.banking.actions.past import record_past, undo_past, upload_past
 from govern.finance.banking.models import BankAccount

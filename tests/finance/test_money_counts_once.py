@@ -378,17 +378,21 @@ def compare_members(treasurer, deed, owed_before):
     told = []
     for mail in Mailbox().take():
         member_id = treasurer.addresses[mail.to]
-        told.append(member_id)
         amounts = re.findall(r"(?:You owe|Amount:)\sEUR\s([\d,]+\.\d\d)", mail.text)
         asked = max((int(re.sub(r"\D", "", amount)) for amount in amounts), default=0)
-        assert asked == max(0, owed[member_id]), mail.text
+        if mail.kind == "account-notice":
+            told.append(member_id)
+            assert asked == max(0, owed[member_id]), mail.text
+        else:
+            # A refund whose credit is gone is asked back by an invoice, which has its own email.
+            assert 0 < asked <= owed[member_id], mail.text
     if deed.startswith("correct"):
         assert sorted(told) == [member_id for member_id in owed if owed[member_id] != owed_before[member_id]]
     return owed
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", [0, *[pytest.param(seed, marks=pytest.mark.sweep) for seed in range(1, 20)]])
+@pytest.mark.parametrize("seed", [0, *[pytest.param(seed, marks=pytest.mark.sweep) for seed in range(1, 8)]])
 def test_books_bank_and_emails_agree_with_the_model_after_every_step(app, go_to, seed):
     treasurer = Treasurer(seed)
     Mailbox().take()

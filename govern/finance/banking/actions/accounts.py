@@ -36,11 +36,11 @@ def add_account(actor: Actor, *, name: str, number: str, currency: str, ledger_a
     One that was closed is used again, with its transactions. RuleBrokenError when the account is there already.
     """
     plain = plain_number(number)
-    account = db.session.scalar(select(BankAccount).where(BankAccount.number == plain)) or BankAccount(number=plain)
-    if account.id is not None and account.closed_on is None:
+    account = db.session.scalar(select(BankAccount).where(BankAccount.number == plain))
+    if account is None:
+        account = BankAccount(number=plain, ledger_account=_choose_ledger_account(actor, name, ledger_account))
+    elif account.closed_on is None:
         raise RuleBrokenError(_("Account %(plain)s already exists.", plain=plain))
-    if account.closed_on is None:
-        account.ledger_account = _choose_ledger_account(actor, name, ledger_account)
     else:
         chart.reopen_account(actor, get_ledger_account(account.ledger_account))
     account.name = name

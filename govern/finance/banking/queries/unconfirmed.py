@@ -35,7 +35,6 @@ def select_cleared() -> Select[*tuple[Any, ...]]:
     )
 
 
-@build_once
 def is_money_leg() -> ColumnElement[bool]:
     """Return the condition that a Leg is on the account of a bank, a cash box or a payment provider."""
     of_banks = select(BankAccount.ledger_account).correlate(None)
@@ -43,7 +42,6 @@ def is_money_leg() -> ColumnElement[bool]:
     return Leg.account_code.in_(accounts)
 
 
-@build_once
 def is_opening() -> ColumnElement[bool]:
     """Return the condition that an Entry sets opening balances, or moves them between accounts. No money moved."""
     # The source of a payment is whatever its payer wrote, but only an entry by hand has a voucher.

@@ -56,7 +56,6 @@ def select_cancellations() -> CompoundSelect[*tuple[Any, ...]]:
     )
 
 
-@build_once
 def is_standing() -> ColumnElement[bool]:
     """Return the condition that an Entry is neither a mistake that was reversed, nor the reversal of one."""
     reversal = aliased(Entry)
