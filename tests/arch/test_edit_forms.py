@@ -19,6 +19,7 @@ WHY_UNGUARDED = {
         *("dues.new_draft", "dues.new_draft_text", "dues.record_units", "elections.new", "meetings.new_item"),
         *("members.invitations", "members.new_class", "members.new_units", "members.renew_licence"),
         "patients.new_round",
+        "banking.split_account",
     },
     "it is one person's own": {
         *("accounts.password", "secret_ballots.open_ballots", "secret_ballots.passphrase"),

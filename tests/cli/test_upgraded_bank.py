@@ -9,6 +9,7 @@ import shutil
 import sqlite3
 from contextlib import closing
 from datetime import date
+from pathlib import Path
 
 import pytest
 from sqlalchemy import select
@@ -21,10 +22,11 @@ from govern.finance.banking.queries.invariants import check_clearings
 from govern.finance.banking.queries.lines import is_open
 from govern.finance.ledger.models import Entry
 from govern.kernel.actor import SYSTEM
-from tests.cli.test_released import SAMPLES, point_commands_at, run
 from tests.conftest import running_app
+from tests.support.commands import run
 
 pytestmark = pytest.mark.slow
+SAMPLES = Path(__file__).parents[1] / "samples"
 MONEY = (
     "SELECT id, entry_id, account_code, minor FROM leg WHERE account_code LIKE '10%'",
     "SELECT id, amount_minor, received_on, reversed_on FROM payment",
@@ -35,7 +37,10 @@ MONEY = (
 
 @pytest.fixture
 def folder(tmp_path, monkeypatch, at_d):
-    point_commands_at(tmp_path / "instance", monkeypatch)
+    monkeypatch.setenv("HOME", str(tmp_path))
+    monkeypatch.setenv("GOVERN_MODE", "test")
+    monkeypatch.setenv("GOVERN_SECRET_KEY", "t" * 40)
+    monkeypatch.delenv("GOVERN_DATABASE_URL", raising=False)
     return tmp_path / "instance"
 
 
@@ -48,7 +53,7 @@ def upgrade(folder):
     for key in folder.glob("*.key"):
         key.chmod(0o600)
     before = read_money(folder)
-    printed = run("upgrade", "--no-backup")
+    printed = run(folder, "upgrade", "--no-backup")
     assert read_money(folder) == before
     return printed
 
@@ -65,7 +70,7 @@ def test_what_is_left_over_is_listed_or_brought_forward(folder):
     shutil.unpack_archive(SAMPLES / "1de8ad2" / "pooled_bank.zip", folder)
     assert "2026-08-03  EUR -900.00  Rent" in upgrade(folder)
     assert "Rent" not in upgrade(folder)
-    assert "Main account + Savings: 3 entries" in run("check")
+    assert "Main account + Savings: 3 entries" in run(folder, "check")
     with running_app(folder, f"sqlite:///{folder / 'govern.db'}"):
         [pool] = list_comparisons()
         assert [money.minor for money in pool.unconfirmed] == [-900_00, 22_00, -22_00]

@@ -1,13 +1,12 @@
 """Bank, the closing and the check compare each account with its statements, and name what lies between."""
 
 import re
-from datetime import date
 
 import pytest
 from sqlalchemy import delete, select, update
 
 from govern.extensions import db
-from govern.finance.banking.actions.accounts import add_account, close_account
+from govern.finance.banking.actions.accounts import close_account
 from govern.finance.banking.actions.booking import book_line, set_aside
 from govern.finance.banking.actions.corrections import correct_typed, take_back_payment
 from govern.finance.banking.actions.imports import undo_import
@@ -30,22 +29,14 @@ from govern.finance.ledger.rules.entries import LegDraft
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Role
 from tests.support import factories
-from tests.support.banking import SAVINGS, billed, bring_in, bring_statement, camt, transaction
+from tests.support.banking import SAVINGS, add_savings, billed, bring_in, bring_statement, camt, march, transaction
 from tests.support.dues import browse
 from tests.support.pages import figures, figures_in, leads_to, notices, tags, text_in
-
-
-def march(day):
-    return date(2026, 3, day)
 
 
 def type_cost(day, minor, text="Rent", account=BANK):
     legs = [LegDraft("6900", minor), LegDraft(account, -minor)]
     return book_by_hand(SYSTEM, booked_on=day, text=text, document="Bill", legs=legs)
-
-
-def add_savings():
-    return add_account(SYSTEM, name="Savings", number=SAVINGS, currency="EUR")
 
 
 @pytest.fixture

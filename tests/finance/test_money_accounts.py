@@ -24,9 +24,8 @@ from govern.finance.ledger.queries.chart import get_account, list_money_accounts
 from govern.finance.ledger.rules.chart import BANK, CASH_IN_HAND, AccountKind
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import RuleBrokenError
-from tests.finance.test_comparison import add_savings, march
 from tests.support import factories
-from tests.support.banking import SAVINGS, billed, bring_statement
+from tests.support.banking import SAVINGS, add_savings, billed, bring_statement, march
 from tests.support.dues import SENDER, TODAY, browse
 from tests.support.pages import leads_to
 

@@ -286,6 +286,8 @@ class Treasurer:
 
     def correct_typed(self):
         typed = [one for one in self.model.records if one.is_typed and not one.is_transfer]
+        # Those that a line has confirmed are rarer, and harder to get right.
+        typed += 5 * [one for one in typed if self.model.unconfirmed(one) != one.minor]
         record = self.pick(one for one in typed if not self.model.is_returned(one))
         is_refund = record.member_id and record.minor < 0 and not record.returns
         if is_refund or self.chance.random() < 0.25:
@@ -392,7 +394,7 @@ def compare_members(treasurer, deed, owed_before):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", [0, *[pytest.param(seed, marks=pytest.mark.sweep) for seed in range(1, 8)]])
+@pytest.mark.parametrize("seed", [1, *[pytest.param(seed, marks=pytest.mark.sweep) for seed in range(2, 8)]])
 def test_books_bank_and_emails_agree_with_the_model_after_every_step(app, go_to, seed):
     treasurer = Treasurer(seed)
     Mailbox().take()

@@ -105,3 +105,11 @@ def compare_with(balance_minor):
     [comparison] = list_comparisons()
     assert comparison.on
     return comparison
+
+
+def march(day):
+    return date(2026, 3, day)
+
+
+def add_savings():
+    return add_account(SYSTEM, name="Savings", number=SAVINGS, currency="EUR")
