@@ -80,7 +80,7 @@ def test_the_cluster_and_its_first_administrator_are_there(installed):
     told = list(
         db.session.scalars(select(AuditEntry.action).where(AuditEntry.object_kind != "table").order_by(AuditEntry.id))
     )
-    begun = ["cluster.founded", "body.added", "rule.adopted"]
+    begun = ["cluster.founded", "accounts.added", "body.added", "rule.adopted"]
     assert told == [*begun, "user.added", "appointment.made", "appointment.made", "invitation.made"]
     db.session.rollback()
     checked = invoke(check)
