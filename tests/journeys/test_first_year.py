@@ -213,8 +213,6 @@ def test_from_a_spreadsheet_to_the_first_year_on_paper(founded, ada):
     ada.press("Bank", role="link")
     ada.upload(("february.csv", february), ("march.sta", march))
     ada.press("Check the file")
-    ada.tick('#question-1 [value="1"]')
-    ada.press("Continue")
     ada.press("Add 37 transactions")
     ada.press("Book as proposed")
     ada.press("Money", role="link")

@@ -31,7 +31,7 @@ def test_a_bank_line_is_booked_in_its_row(visitor):
     stay_on(page)
     page.locator("button[name=only]").first.click()
     assert_answered_in_place(who, within="tbody tr:has(.tag.ok)", announced="booked")
-    assert (page.locator("button[name=only]").count(), page.locator("[data-selected]").inner_text()) == (0, "0")
+    assert (page.locator("button[name=only]").count(), page.locator("[data-selected]").inner_text()) == (2, "0")
 
 
 def test_a_bank_line_is_refused_and_booked_in_its_card(visitor):
@@ -95,7 +95,7 @@ def test_all_three_work_without_a_script(visitor, discussion):
     who = visitor(javascript=False).sign_in(BUTTONS["secretariat"])
     page = who.goto("/bank/queue")
     page.locator("button[name=only]").first.click()
-    expect(page.locator("button[name=only]")).to_have_count(0)
+    expect(page.locator("button[name=only]")).to_have_count(2)
     who.goto("/standards/checks")
     waiting = page.locator("#evidence a").count()
     page.locator("#evidence a").first.click()
