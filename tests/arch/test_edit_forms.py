@@ -8,7 +8,7 @@ from tests.support.edits import forms_of, guarded, mark_of, meanwhile, opened, s
 WHY_UNGUARDED = {
     "it adds something new; what is filled in is a proposal": {
         *(
-            "banking.book",
+            "banking.line",
             "bodies.new_seat",
             "budgets.add_limit",
             "bylaws.new",
@@ -24,6 +24,8 @@ WHY_UNGUARDED = {
     "it is one person's own": {
         *("accounts.password", "secret_ballots.open_ballots", "secret_ballots.passphrase"),
     },
+    "an entry is replaced only once": {"ledger.correct", "corrections.typed"},
+    "it checks the booking that it showed": {"corrections.line"},
     "the earlier version stays": {"attachments.edit"},
     "its action checks the text that it was written on": {"meetings.answer_correction"},
 }

@@ -248,3 +248,13 @@ def test_a_new_member_that_the_slip_made_active_is_pointed_out(office, row, is_w
     charge_costs(SYSTEM, joiner, amount_minor=50_00, text="Joining", issued_on=today_here())
     office.save(correction_of(office.pay("M009", "50", str(today_here()))), row)
     assert ("Clinic Nova" in flashed(office.get("/bank/"), "warn")) is is_warned
+
+
+def test_a_second_correction_from_an_old_page_replaces_the_first_only_when_saved_again(office):
+    correction = office.booked("1560.00", BOREALIS)
+    old_page = office.get(correction)
+    office.save(correction, AURORA)
+    refused = save(office.client, old_page, {"member": "M003"})
+    assert office.owed()[:3] == [0, 1560, 1560]
+    save(office.client, refused)
+    assert office.owed()[:3] == [1560, 1560, 0]

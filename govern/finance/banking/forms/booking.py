@@ -100,6 +100,7 @@ class BookingForm(FlaskForm):
     withheld = StringField(_l("Tax withheld by the payer"), [Length(max=40)])
     fees = CheckboxList(_l("Cancel these fees"), validate_choice=False)
     fees_asked = HiddenField()
+    seen = HiddenField()
     offers: Sequence[Offer] = ()
 
     def offer(self, offers: Sequence[Offer]) -> None:
@@ -205,6 +206,15 @@ class BookingForm(FlaskForm):
                 _("Tax can be withheld by one member only. Otherwise record it on each member's statement.")
             )
         return [WithheldPart(members.pop(), tax_minor)]
+
+    def check_seen(self, newest_booking_id: int) -> None:
+        """Refuse once if the line has another booking than when the form was opened."""
+        seen = self.seen.data
+        self.seen.data = str(newest_booking_id)
+        if seen != self.seen.data:
+            raise InputError(
+                _("This booking has changed since you opened the page. Cancel to see it, or save again to replace it.")
+            )
 
     def fees_to_cancel(self) -> list[int] | None:
         """Return the ticked invoices, or None while the form has not asked about any."""

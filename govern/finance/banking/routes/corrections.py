@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Collection, Sequence
 from datetime import date
-from functools import partial
 from typing import Any
 
 from flask import Blueprint, redirect, request, url_for
@@ -119,9 +118,14 @@ def line(line: LineRow) -> Response:
         return redirect(back, code=303)
     parts = [booked.part for booked in booked_parts if booked.part]
     confirmed = [part.entry_id for part in parts if isinstance(part, EntryPart)]
-    form = BookingForm()
+    newest_id = max(booking.id for booked in booked_parts for booking in booked.bookings)
+    form = BookingForm(seen=str(newest_id))
     form.offer(list_offers(line, parts, is_booked=True))
-    save = partial(correct_line, actor(), line.line)
+
+    def save(right: Sequence[Part], cancel_fees: Collection[int] | None) -> list[Posted]:
+        form.check_seen(newest_id)
+        return correct_line(actor(), line.line, right, cancel_fees=cancel_fees)
+
     if not form.is_submitted():
         form.fill(parts, line.line.amount_minor)
     elif _saved(form, lambda: form.read_line(line.line), save, received_of(line).text):
