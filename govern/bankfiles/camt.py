@@ -154,6 +154,7 @@ def _balances(draft: Draft, node: Node) -> None:
         opening = interim[0]
     if opening is not None:
         draft.opening = opening.minor
+        draft.opened_on = opening.day
     if closing is not None:
         draft.closing = closing.minor
         draft.closed_on = closing.day

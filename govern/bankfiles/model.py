@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date as Day  # noqa: N812 - an entry has a field named date
+from datetime import timedelta
 from typing import Any
 
 from govern.kernel.currency import grouped
@@ -90,6 +91,14 @@ class Statement:
     warnings: tuple[str, ...] = ()
     number: str = ""
     closed_on: Day | None = None
+    opened_on: Day | None = None
+
+    @property
+    def first_day(self) -> Day | None:
+        """Return the first day that surely follows the opening balance. Many banks date that the evening before."""
+        if self.opened_on is None or self.last_day is None or self.opened_on >= self.last_day:
+            return None
+        return self.opened_on + timedelta(days=1)
 
     @property
     def credits_minor(self) -> int:
@@ -191,6 +200,7 @@ class Draft:
     chainable: bool = True
     listed_until: Day | None = None
     """The end of the period whose entries were asked for, where the file states it apart from its balance."""
+    opened_on: Day | None = None
 
     def warn(self, text: str) -> None:
         """Note something doubtful, once."""
@@ -228,6 +238,7 @@ class Draft:
             warnings=tuple(self.warnings),
             number=self.number,
             closed_on=self.closed_on,
+            opened_on=self.opened_on,
         )
 
 

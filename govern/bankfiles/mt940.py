@@ -156,7 +156,7 @@ def _read_head(draft: Draft, message: list[Field]) -> None:
         elif item.tag in {"28", "28C"}:
             draft.number = item.text.strip()
         elif item.tag in OPENING and draft.opening is None:
-            draft.opening, currency, _day = _balance(draft, item)
+            draft.opening, currency, draft.opened_on = _balance(draft, item)
             draft.currency = draft.currency or currency
     for item in message:
         if item.tag in CLOSING:

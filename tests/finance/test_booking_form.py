@@ -18,7 +18,7 @@ from govern.kernel.errors import RuleBrokenError
 from govern.services.cluster.queries import today_here
 from tests.support.banking import bring_in, camt, transaction
 from tests.support.bookings import save, shown_values
-from tests.support.pages import figures, notices
+from tests.support.pages import figures, notices, refusal
 
 AURORA = {"member": "M001"}
 
@@ -73,7 +73,9 @@ def test_a_cost_that_was_typed_on_the_date_of_its_bill_is_confirmed_from_the_lis
 def test_a_payment_arrives_in_parts(office):
     entry = f"entry-{office.pay('M001')}"
     first = office.line("1000.00", "2026-0001")
-    office.save(first, known=entry)
+    asked = office.send(first, known=entry)
+    assert figures(refusal(asked)) == ["560.00"]
+    save(office.client, asked)
     assert office.unconfirmed() == [560]
     assert figures(notices(office.get(first), "info")) == ["560.00"]
     office.save(office.line("560.00", "2026-0001"))

@@ -1,6 +1,7 @@
 """Bank, the closing and the check compare each account with its statements, and name what lies between."""
 
 import re
+from datetime import date
 
 import pytest
 from sqlalchemy import delete, select, update
@@ -29,7 +30,17 @@ from govern.finance.ledger.rules.entries import LegDraft
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Role
 from tests.support import factories
-from tests.support.banking import SAVINGS, add_savings, billed, bring_in, bring_statement, camt, march, transaction
+from tests.support.banking import (
+    IBAN,
+    SAVINGS,
+    add_savings,
+    billed,
+    bring_in,
+    bring_statement,
+    camt,
+    march,
+    transaction,
+)
 from tests.support.dues import browse
 from tests.support.pages import figures, figures_in, leads_to, notices, tags, text_in
 
@@ -220,3 +231,14 @@ def test_the_upgrade_copes_with_how_the_first_releases_reversed_money(app, at_d,
     [main] = list_comparisons()
     assert [money.entry_id for money in main.unconfirmed] == [rent.id]
     assert (main.brought_minor, main.unexplained_minor, check_clearings().faults) == (5_00, 0, ())
+
+
+def test_a_statement_covers_the_quiet_days_after_its_opening_balance(app, at_d):
+    (member,), _invoices, _account = billed(1)
+    for day in (15, 16):
+        record_payment(SYSTEM, member, received_on=date(2026, 1, day), amount_minor=day * 100)
+    lines = [":20:1", f":25:{IBAN}", ":60F:C260115EUR15,00", ":61:2607010701C5,00NTRFNONREF", ":62F:C260701EUR20,00"]
+    bring_in("\n".join(lines).encode(), "savings.sta")
+    (comparison,) = list_comparisons(date(2026, 3, 31))
+    assert comparison.bank_minor == 15_00
+    assert [money.minor for money in comparison.unconfirmed] == [16_00]

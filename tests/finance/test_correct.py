@@ -9,6 +9,7 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.finance.banking.models import AccountMemory
 from govern.finance.banking.queries.lines import count_open
+from govern.finance.banking.queries.unconfirmed import list_unconfirmed
 from govern.finance.dues.actions.invoicing import charge_costs
 from govern.finance.dues.actions.payments import reverse_payments
 from govern.finance.dues.models import AccountMovement
@@ -19,12 +20,14 @@ from govern.finance.dunning.actions.terms import set_terms
 from govern.finance.dunning.rules.schedule import Level, Terms
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.rules.claims import CHARGE
+from govern.finance.ledger.actions.manual_entries import book_opening
 from govern.finance.ledger.actions.periods import close_period
 from govern.finance.ledger.models import EntryCorrection
 from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.queries.corrections import last_entry_id
 from govern.finance.ledger.queries.scans import find_scan_id
 from govern.finance.ledger.rules.chart import BANK, RECEIVABLES
+from govern.finance.ledger.rules.entries import LegDraft
 from govern.kernel.actor import SYSTEM, Role
 from govern.people.members.queries.register import get_member
 from govern.people.members.rules.status import MemberStatus
@@ -32,7 +35,7 @@ from govern.services.cluster.queries import today_here
 from tests.support import factories
 from tests.support.bookings import save
 from tests.support.office import correction_of
-from tests.support.pages import flashed, leads_to, text_in
+from tests.support.pages import figures, flashed, leads_to, refusal, text_in
 
 AURORA = {"member": "M001"}
 BOREALIS = {"member": "M002"}
@@ -78,7 +81,8 @@ def test_saving_without_a_change_posts_nothing(office):
     tickets = {"account": "4900", "amount": "300", "text": "Tickets"}
     office.save(line, AURORA, tickets, kept="10", withheld="60")
     partly = office.line("40.00", account="")
-    office.save(partly, others=f"entry-{typed}")
+    save(office.client, office.send(partly, others=f"entry-{typed}"))
+    assert leads_to(office.get(correction_of(typed)), f"{partly}/correct")
     last = last_entry_id()
     for address in (f"{line}/correct", f"{partly}/correct", correction_of(typed)):
         office.save(address)
@@ -174,6 +178,7 @@ def test_a_return_moves_to_the_right_payment(office, is_closed):
     if is_closed:
         close_first_half()
     office.save(f"{line}/correct", known="return-2")
+    assert [standing_of(key, MIDYEAR).owed_minor for key in (1, 2)] == [0, 1560_00]
     assert office.owed()[:2] == [0, 1560]
     assert office.told() == [1, 2]
     assert office.faults() == []
@@ -258,3 +263,48 @@ def test_a_second_correction_from_an_old_page_replaces_the_first_only_when_saved
     assert office.owed()[:3] == [0, 1560, 1560]
     save(office.client, refused)
     assert office.owed()[:3] == [1560, 1560, 0]
+
+
+def test_a_transfer_for_several_members_is_reversed_only_after_a_question(office):
+    asked = office.send(office.booked("3120.00", AURORA | {"amount": "1560"}, BOREALIS), reverse="1")
+    assert office.owed()[:2] == [0, 0]
+    save(office.client, asked, reverse="1")
+    assert office.owed()[:2] == [1560, 1560]
+
+
+def test_a_mistyped_cost_is_found_by_its_payee_and_is_not_corrected_into_a_twin_unasked(office):
+    typed = office.spend(283_00)
+    line = office.line("-238.00", name="HALL")
+    assert "Hall" in text_in(office.get(line), "known")
+    office.save(line, {"account": "6900"})
+    answer = office.send(correction_of(typed), **{"lines-0-debit": "238", "lines-1-credit": "238"})
+    assert "238.00" in figures(refusal(answer))
+
+
+@pytest.mark.parametrize(("is_closed", "balance"), [(False, 2000_00), (True, 2200_00)])
+def test_opening_balances_are_corrected_only_on_their_own_day(office, is_closed, balance):
+    entry_id = book_opening(SYSTEM, booked_on=date(2026, 1, 1), document="List", legs=[LegDraft(BANK, 2200_00)]).id
+    if is_closed:
+        close_first_half()
+    office.send(correction_of(entry_id), **{"lines-0-debit": "2000"})
+    assert balance_of(BANK, until=MIDYEAR) == balance_of(BANK) == balance
+
+
+def test_a_return_leaves_the_account_on_which_the_bank_had_the_payment(office):
+    typed = office.pay("M001", account="1010")
+    office.save(office.line("1560.00", "2026-0001"), known=f"entry-{typed}")
+    close_first_half()
+    assert office.send("/dues/payments/1/return", on=str(MIDYEAR), reason="No cover").status_code == 422
+    office.save("/dues/payments/1/return", reason="No cover")
+    assert [balance_of(BANK), balance_of("1010")] == [0, 0]
+    (waiting,) = list_unconfirmed()
+    assert "Clinic Aurora" in waiting.text
+
+
+def test_a_member_that_owes_again_because_of_a_refund_is_told_why(office):
+    office.pay("M001")
+    correction = office.booked("1560.00", AURORA)
+    office.save("/dues/statements/1/refund", reason="Paid twice")
+    office.save(correction, BOREALIS)
+    _refund, removed, _added = office.mailbox.take("account-notice")
+    removed.says("refunded to you", "You owe EUR 1,560.00 in total.")

@@ -74,6 +74,7 @@ class BankStatement(Model):
     number: Mapped[str] = mapped_column(default="")
     opening_minor: Mapped[int | None] = mapped_column(BigInteger)
     closing_minor: Mapped[int | None] = mapped_column(BigInteger)
+    first_day: Mapped[date | None]
     last_day: Mapped[date | None]
     chain_ok: Mapped[bool | None]
 

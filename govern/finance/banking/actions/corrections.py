@@ -20,6 +20,8 @@ from govern.finance.dues.models import Payment
 from govern.finance.invoices.models import Invoice
 from govern.finance.ledger.actions.corrections import note_replacement
 from govern.finance.ledger.queries.corrections import last_entry_id
+from govern.finance.ledger.queries.periods import closed_through
+from govern.finance.ledger.rules.periods import check_open
 from govern.kernel.actor import Actor
 from govern.kernel.currency import Money
 from govern.kernel.errors import RuleBrokenError
@@ -106,6 +108,7 @@ def take_back_payment(  # noqa: PLR0913 - the fields of the form
     if find_made(key) is not None:
         return
     if returned:
+        check_open(on, closed_through())
         return_payment(actor, payment, on=on, reason=reason)
     else:
         check_reversal(payment, payment.received_on, reason)

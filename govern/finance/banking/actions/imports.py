@@ -147,6 +147,7 @@ def _add_statement(run: BankImport, previewed: PreviewStatement, wanted: set[Fou
             number=statement.number,
             opening_minor=statement.opening_minor,
             closing_minor=statement.closing_minor,
+            first_day=statement.first_day,
             last_day=statement.last_day,
             chain_ok=statement.chain_ok,
         )

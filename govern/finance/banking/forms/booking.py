@@ -39,6 +39,7 @@ from govern.people.members.queries.register import list_names
 from govern.people.members.rules.lookup import index_by_code_and_name
 from govern.services.cluster.queries import get_cluster
 from govern.tables.headings import key_of
+from govern.web import formats
 from govern.web.amounts import minor_typed, read_amount
 from govern.web.forms import CheckboxList, Required, text_value
 
@@ -94,13 +95,14 @@ class BookingForm(FlaskForm):
     """Boxes for what Govern knows already, and rows for the rest."""
 
     known = CheckboxList(_l("Is it one of these?"))
-    others = CheckboxList(_l("Other entries that are not yet on a statement"))
+    others = CheckboxList(_l("Other entries in the books"))
     rows = FieldList(FormField(PartForm), max_entries=MOST_PARTS)
     kept = StringField(_l("Bank charges deducted"), [Length(max=40)])
     withheld = StringField(_l("Tax withheld by the payer"), [Length(max=40)])
     fees = CheckboxList(_l("Cancel these fees"), validate_choice=False)
     fees_asked = HiddenField()
     seen = HiddenField()
+    asked = HiddenField()
     offers: Sequence[Offer] = ()
 
     def offer(self, offers: Sequence[Offer]) -> None:
@@ -172,7 +174,23 @@ class BookingForm(FlaskForm):
         returned = [offer.parts[0] for offer in ticked if offer.is_return]
         if returned and not rows and sum_parts(returned) >= total_minor:
             parts = with_charges(parts, total_minor)
-        return [*confirm_in_part(parts, total_minor), *self._read_withheld(rows, ticked)]
+        fitted = confirm_in_part(parts, total_minor)
+        if fitted != parts and not all(offer.is_ticked for offer in ticked):
+            missing = formats.current().money(abs(sum_parts(parts) - total_minor), get_cluster().currency)
+            self.ask_once(
+                _(
+                    "This is %(amount)s less than you ticked. If that is a fee, enter it as bank charges. If the "
+                    "rest is still to come, press the button again.",
+                    amount=missing,
+                )
+            )
+        return [*fitted, *self._read_withheld(rows, ticked)]
+
+    def ask_once(self, question: str) -> None:
+        """Refuse the form with a question, and let it through when it is sent again."""
+        if self.asked.data != question:
+            self.asked.data = question
+            raise InputError(question)
 
     def _ticked(self) -> list[Offer]:
         keys = {*(self.known.data or ()), *(self.others.data or ())}
@@ -259,6 +277,10 @@ def _with_rest(
     if isinstance(row, MemberPart) and row.member_id in {offer.member_id for offer in ticked}:
         # The row only repeats whose money the ticked entry is.
         return []
+    if ticked:
+        raise InputError(
+            _("What you ticked already covers this transaction. Clear the member or account, or remove the tick.")
+        )
     raise InputError(_("Nothing is left for the part without an amount. Clear it, or change the other parts."))
 
 

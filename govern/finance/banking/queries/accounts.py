@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
-from sqlalchemy import and_, func, select
+from sqlalchemy import CompoundSelect, and_, func, select, union_all
 
 from govern.database import fetch
 from govern.extensions import db
@@ -117,3 +117,11 @@ def list_bank_days() -> list[tuple[str, date | None]]:
     Whoever reminds of what is unpaid asks this first: a payment of a later day may be on its way.
     """
     return [(row.account.name, row.last_day) for row in list_account_rows()]
+
+
+def select_known_days() -> CompoundSelect[*tuple[Any, ...]]:
+    """Select (account_id, on): days that statements cover, among them the first of each account."""
+    begin = func.coalesce(BankStatement.first_day, BankStatement.last_day)
+    statements = select(BankStatement.account_id, begin.label("on")).join(BankImport)
+    movements = select(BankMovement.account_id, func.min(BankMovement.booked_on)).group_by(BankMovement.account_id)
+    return union_all(statements.where(BankImport.undone_at.is_(None), begin.is_not(None)), movements)

@@ -78,6 +78,10 @@ def select_bookings_of(entry_ids: Collection[int] | Select[int]) -> Select[LineB
     return select(LineBooking).where(is_linked, LineBooking.undone_at.is_(None)).order_by(LineBooking.id)
 
 
+def find_booking_of(entry_id: int) -> LineBooking | None:
+    return db.session.scalar(select_bookings_of([entry_id]).limit(1))
+
+
 def find_line_of(entry_id: int) -> int | None:
     """Return the line whose booking made an entry, or None if it was typed."""
     for booking in db.session.scalars(select_bookings_of([entry_id])):

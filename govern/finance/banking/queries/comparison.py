@@ -9,7 +9,7 @@ from sqlalchemy.orm import aliased
 
 from govern.extensions import db
 from govern.finance.banking.models import BankAccount, BankLine, BankMovement, Clearing, EarlierBooks, LineBooking
-from govern.finance.banking.queries.accounts import AccountRow, read_statements, rows_up_to
+from govern.finance.banking.queries.accounts import AccountRow, read_statements, rows_up_to, select_known_days
 from govern.finance.banking.queries.lines import is_open
 from govern.finance.banking.queries.unconfirmed import (
     is_opening,
@@ -38,8 +38,7 @@ def list_comparisons(until: date = date.max) -> list[Comparison]:
         return []
     rows = rows_up_to(statements, until)
     lines = _sum_lines()
-    known_days = [(line.account_id, line.on) for line in lines]
-    known_days += [(account.id, last_day) for account, last_day, _closing in statements if last_day]
+    known_days = [(account_id, day) for account_id, day in db.session.execute(select_known_days())]
     first_days = dict(sorted(known_days, reverse=True))
 
     comparisons = {}

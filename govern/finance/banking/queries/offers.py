@@ -44,13 +44,18 @@ class Offer:
 def list_offers(row: LineRow, parts: Sequence[Part], *, is_booked: bool) -> list[Offer]:
     """Return the boxes for a line. Those for ``parts``, which it is booked or proposed as, are ticked."""
     day = row.movement.booked_on
-    unconfirmed = [entry for entry in list_unconfirmed_for([row]) if can_confirm(entry, row.ledger_account, day)]
+    # A correction in a closed period can have dated an entry long after its line.
+    unconfirmed = [
+        entry for entry in list_unconfirmed_for([row]) if can_confirm(entry, row.ledger_account, max(day, entry.on))
+    ]
     offers = _offer_parts(parts, unconfirmed if is_booked else ())
     if row.line.amount_minor < 0:
         offers += _offer_returns(row, unconfirmed, may_tick=not parts)
 
     members = [part.member_id for part in parts if isinstance(part, MemberPart)]
-    likely = set(Matcher(unconfirmed).find(row.line.amount_minor, row.ledger_account, day, members))
+    likely = set(
+        Matcher(unconfirmed).find(row.line.amount_minor, row.ledger_account, day, members, row.line.counterparty)
+    )
     offered = {offer.parts[0].entry_id for offer in offers if isinstance(offer.parts[0], EntryPart)}
     others = [entry for entry in unconfirmed if entry.entry_id not in offered]
     others.sort(key=lambda entry: (entry not in likely, abs(entry.on - day)))
@@ -117,6 +122,7 @@ def _offer_returns(row: LineRow, unconfirmed: Sequence[Unconfirmed], *, may_tick
         else:
             notes += forecast.of_money(payment.member_id, -payment.amount_minor).sentences
         offer = _offer_return(payment, found.name, parts_of_return(row, payment, unconfirmed), notes)
+        offer = replace(offer, is_likely=not pointed_to or payment.id in pointed_to)
         # Without any of these signs, money that goes back to its sender may as well be a refund.
         is_return = bool(row.movement.reversal or charges or payment.reversed_on)
         # A payment that came in several lines is found once for each.

@@ -187,7 +187,9 @@ def _match_unconfirmed(
         return proposal.named_members if proposal else []
 
     def candidates(row: LineRow) -> list[Unconfirmed]:
-        return matcher.find(row.line.amount_minor, row.ledger_account, row.movement.booked_on, members_of(row))
+        return matcher.find(
+            row.line.amount_minor, row.ledger_account, row.movement.booked_on, members_of(row), row.line.counterparty
+        )
 
     def distance(row: LineRow) -> timedelta:
         return min((abs(entry.on - row.movement.booked_on) for entry in candidates(row)), default=timedelta.max)

@@ -4,20 +4,13 @@ from collections.abc import Collection
 from datetime import date
 from typing import Any
 
-from sqlalchemy import ColumnElement, ScalarSelect, Select, Subquery, exists, func, select, union_all
+from sqlalchemy import ColumnElement, ScalarSelect, Select, Subquery, exists, func, select
 from sqlalchemy.orm import aliased
 
 from govern.database.statements import build_once
 from govern.extensions import db
-from govern.finance.banking.models import (
-    BankAccount,
-    BankImport,
-    BankMovement,
-    BankStatement,
-    Clearing,
-    EarlierBooks,
-    LineBooking,
-)
+from govern.finance.banking.models import BankAccount, Clearing, EarlierBooks, LineBooking
+from govern.finance.banking.queries.accounts import select_known_days
 from govern.finance.banking.rules.confirming import Unconfirmed
 from govern.finance.ledger.models import Account, Entry, Leg, Voucher
 from govern.finance.ledger.queries.corrections import is_standing, select_origins
@@ -74,9 +67,7 @@ def select_member_of(entry_id: Any) -> ScalarSelect[Any]:
 @build_once
 def _select_first_days() -> Select[*tuple[Any, ...]]:
     """Select (account_code, first_on): from which day the entries on a ledger account need confirming."""
-    statements = select(BankStatement.account_id, BankStatement.last_day.label("on")).join(BankImport)
-    movements = select(BankMovement.account_id, func.min(BankMovement.booked_on)).group_by(BankMovement.account_id)
-    days = union_all(statements.where(BankImport.undone_at.is_(None)), movements).subquery()
+    days = select_known_days().subquery()
     was_shared = (Account.code == BankAccount.shared_account) & (days.c.on <= BankAccount.shared_until)
     return (
         select(Account.code.label("account_code"), func.min(days.c.on).label("first_on"))

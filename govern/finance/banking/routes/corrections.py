@@ -13,7 +13,7 @@ from govern.extensions import db
 from govern.finance.banking.actions.corrections import NeedlessFeesError, correct_line, correct_typed, take_back_payment
 from govern.finance.banking.actions.posting import Origin, Posted
 from govern.finance.banking.forms.booking import BookingForm, TypedForm
-from govern.finance.banking.queries.bookings import find_line_of, find_typed, list_booked_parts
+from govern.finance.banking.queries.bookings import find_booking_of, find_line_of, find_typed, list_booked_parts
 from govern.finance.banking.queries.lines import LineRow, count_open, get_collector, load_row, received_of
 from govern.finance.banking.queries.offers import list_offers
 from govern.finance.banking.queries.unconfirmed import list_unconfirmed, select_cleared
@@ -89,9 +89,7 @@ def _saved(form: BookingForm, read: Callable[[], list[Part]], save: Callable[...
             reopened = _("A bank transaction is waiting to be booked again.")
             flash_message(reopened, kind="info", href=url_for("banking.queue"), href_text=_("Payments to match"))
 
-    return submitted(
-        form, act, _("The entry has been reversed.") if is_reversal else _("The correction has been saved.")
-    )
+    return submitted(form, act, _("The correction has been saved."))
 
 
 def _correction_page(form: BookingForm, parts: Sequence[Part], day: date, **values: Any) -> Response:
@@ -124,6 +122,11 @@ def line(line: LineRow) -> Response:
 
     def save(right: Sequence[Part], cancel_fees: Collection[int] | None) -> list[Posted]:
         form.check_seen(newest_id)
+        payments = {booking.payment_id for booked in booked_parts for booking in booked.bookings} - {None}
+        if not right and len(payments) > 1:
+            form.ask_once(
+                _("This transaction is for several members. To reverse it for all of them, press the button again.")
+            )
         return correct_line(actor(), line.line, right, cancel_fees=cancel_fees)
 
     if not form.is_submitted():
@@ -171,6 +174,7 @@ def typed(entry: Entry) -> Response:
         [found.part],
         found.day,
         typed=found,
+        confirming=find_booking_of(entry.id),
         is_return=isinstance(found.part, ReturnPart),
         minor=found.part.minor,
         back=back,

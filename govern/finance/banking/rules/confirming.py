@@ -46,7 +46,7 @@ def can_confirm(entry: Unconfirmed, account: str, day: date) -> bool:
 
 
 class Matcher:
-    """Finds the unconfirmed entries that have the member or the amount of a line."""
+    """Finds the unconfirmed entries that have the member, the payee or the amount of a line."""
 
     def __init__(self, entries: Iterable[Unconfirmed]) -> None:
         self.by_member: dict[int | None, list[Unconfirmed]] = defaultdict(list)
@@ -55,13 +55,16 @@ class Matcher:
             self.by_member[entry.member_id].append(entry)
             self.by_amount[entry.minor].append(entry)
 
-    def find(self, minor: int, account: str, day: date, members: Collection[int]) -> list[Unconfirmed]:
+    def find(self, minor: int, account: str, day: date, members: Collection[int], payee: str = "") -> list[Unconfirmed]:
         """Return what a line may be: the same amount first, then by date. ``members``: those that it points to."""
         # Many members pay the same dues, so another member's equal payment is no candidate.
         found = [entry for entry in self.by_amount[minor] if not members or entry.member_id in {None, *members}]
-        for member_id in members:
-            own = [entry for entry in self.by_member[member_id] if is_expected(entry, account, day)]
-            found += [entry for entry in own if entry.minor != minor and entry.minor * minor > 0]
+        own = [entry for member_id in members for entry in self.by_member[member_id]]
+        if payee:
+            own += [entry for entry in self.by_member[None] if payee.casefold() in entry.text.casefold()]
+        for entry in own:
+            if entry.minor != minor and entry.minor * minor > 0 and is_expected(entry, account, day):
+                found.append(entry)
         found = [entry for entry in found if can_confirm(entry, account, day)]
         return sorted(found, key=lambda entry: (entry.minor != minor, not entry.is_awaited, abs(day - entry.on)))
 

@@ -140,7 +140,7 @@ def return_debit(  # noqa: PLR0913 - what came back, why, and at what cost
     if charges_minor:
         post_entry(
             actor,
-            booked_on=on,
+            booked_on=first_bookable_day(on),
             text=text,
             source=compose_text("from_debit", number=debit.id),
             currency=invoice.currency,

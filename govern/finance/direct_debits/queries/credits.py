@@ -55,7 +55,7 @@ def select_charge_entries() -> Select[int | None, int]:
     """Select the payment of each debit that came back with charges, and the entry of those charges."""
     # The entry names its debit in its source, whose stored words never change.
     source = str(compose_text("from_debit", number="")) + cast(Debit.id, String)
-    is_its_entry = and_(Entry.booked_on == Debit.ended_on, Entry.source == source)
+    is_its_entry = and_(Entry.booked_on >= Debit.ended_on, Entry.source == source)
     reversed_entries = select(Entry.reverses_id).where(Entry.reverses_id.is_not(None)).correlate(None)
     entries = select(Debit.payment_id, Entry.id).join_from(Debit, Entry, is_its_entry)
     return entries.where(Entry.id.not_in(reversed_entries))

@@ -11,6 +11,8 @@ from govern.finance.direct_debits.queries.batches import get_debit
 from govern.finance.direct_debits.routes.blueprint import bp
 from govern.finance.dues.queries.forecast import Forecast
 from govern.finance.dues.rules.access import may_manage_dues
+from govern.finance.ledger.queries.periods import closed_through
+from govern.finance.ledger.rules.periods import check_open
 from govern.people.members.queries.register import get_card
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.web.access import actor, allow
@@ -25,6 +27,7 @@ def return_debit(debit: Debit) -> Response:
     form = prefilled(ReturnForm, on=today_here())
 
     def act() -> None:
+        check_open(date_value(form.on), closed_through())
         outcomes.return_debit(
             actor(),
             debit,

@@ -5,7 +5,7 @@ from contextlib import contextmanager
 
 from govern.finance.dues.actions.accounts import recompute_accounts
 from govern.finance.dues.actions.notices import CORRECTED, REMOVED, Change, HeldNotices, held_notices, tell_member
-from govern.finance.dues.queries.accounts import standing_of
+from govern.finance.dues.queries.accounts import standing_of, was_refunded
 from govern.finance.dues.rules.standing import Standing
 from govern.finance.ledger.queries.corrections import last_entry_id
 from govern.kernel.actor import Actor
@@ -39,6 +39,8 @@ def _tell_result(member_id: int, before: Standing, changes: Sequence[Change]) ->
     if len(changes) == 1:
         subject = changes[0].subject
     text, *others = [change.text for change in changes] or [_("We have corrected your account.")]
+    if after.owed_minor > before.owed_minor and was_refunded(member_id):
+        others.append(_("Money that we have refunded to you does not count towards your dues."))
     for other in others:
         text = _("%(first)s %(second)s", first=text, second=other)
     kind = REMOVED if after.balance_minor > before.balance_minor else CORRECTED

@@ -26,9 +26,9 @@ def restore_payment(actor: Actor, payment: Payment, *, reason: str) -> None:
         # The payment would change how much of that debt was lost.
         raise RuleBrokenError(_("This member has a debt that was written off. Reverse the write-off first."))
     entry = get_entry(payment.reversal_entry_id)
-    day = entry.booked_on
+    day = payment.reversed_on or entry.booked_on
     had_vote = has_vote(payment.member_id, day)
-    reverse_entry(actor, entry, booked_on=first_bookable_day(day), text=reason, currency=payment.currency)
+    reverse_entry(actor, entry, booked_on=first_bookable_day(entry.booked_on), text=reason, currency=payment.currency)
     payment.reversed_on = None
     payment.reversal_entry_id = None
     db.session.flush()

@@ -176,8 +176,10 @@ def _payments(members: Collection[int]) -> Iterator[StatementLine]:
             continue
         if is_discount:
             name = _("Taken back: %(text)s", text=line.name)
-        else:
+        elif is_mistake:
             name = _("Payment reversed")
+        else:
+            name = _("Payment returned by the bank")
         yield line._replace(
             on=payment.reversed_on,
             name=name,

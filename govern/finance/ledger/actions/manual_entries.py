@@ -157,6 +157,9 @@ def reverse_by_hand(actor: Actor, entry: Entry, *, booked_on: date, reason: str,
 
 def correct_by_hand(actor: Actor, entry: Entry, book_anew: Callable[[], Entry]) -> Entry:
     """Replace an entry that was written by hand by the one that ``book_anew`` posts, and return that."""
+    if entry.source == OPENING and first_bookable_day(entry.booked_on) != entry.booked_on:
+        # On a later day, the difference would read as money that came in or went out.
+        raise RuleBrokenError(_("These opening balances are in a closed period. Reopen it to correct them."))
     after_id = last_entry_id()
     _reverse(actor, entry, first_bookable_day(entry.booked_on), in_cluster_language(_("Correction")))
     replacement = book_anew()

@@ -17,7 +17,7 @@ from govern.finance.ledger.queries import reports
 from govern.finance.ledger.queries.chart import list_accounts, list_funds, list_money_accounts
 from govern.finance.ledger.queries.corrections import list_replacements, stands
 from govern.finance.ledger.queries.costs import legs_with_uses, offer_uses
-from govern.finance.ledger.queries.entries import find_moved, find_reversal, find_voucher, get_entry
+from govern.finance.ledger.queries.entries import find_moved, find_reversal, find_voucher, get_entry, legs_of
 from govern.finance.ledger.queries.periods import closed_through, first_bookable_day
 from govern.finance.ledger.queries.scans import find_scan_id
 from govern.finance.ledger.routes.blueprint import bp
@@ -173,15 +173,22 @@ def _book(form: EntryForm, wrong: Entry | None) -> Entry:
         text = text_value(form.text)
         return book_by_hand(actor(), booked_on=on, text=text, document=paper, legs=legs, file=file, key=key)
 
+    if not _opening(wrong):
+        _ask_if_known(form, key, legs, legs_of(wrong) if wrong else [])
     if wrong is not None and find_made(key) is None:
         if file is None and _is_unchanged(wrong, on, text_value(form.text), paper, legs):
             raise InputError(_("You have not changed anything."))
         return correct_by_hand(actor(), wrong, post)
-    if not _opening(wrong):
-        for account in list_money_accounts():
-            if minor := sum(leg.minor for leg in legs if leg.account == account.code):
-                form.ask_if_known(key, account.code, minor, on)
     return post()
+
+
+def _ask_if_known(form: EntryForm, key: str, legs: list[LegDraft], replaced: list[LegDraft]) -> None:
+    """Ask about the money that an entry moves, unless the entry that it replaces moved the same."""
+    for account in list_money_accounts():
+        minor = sum(leg.minor for leg in legs if leg.account == account.code)
+        minor_before = sum(leg.minor for leg in replaced if leg.account == account.code)
+        if minor and minor != minor_before:
+            form.ask_if_known(key, account.code, minor, date_value(form.booked_on))
 
 
 def _is_unchanged(entry: Entry, on: date, text: str, document: str, legs: list[LegDraft]) -> bool:

@@ -45,6 +45,7 @@ PHRASES = {
     "income_of_year": Phrase("{text}: income of {year}", _("%(text)s: income of %(year)s")),
     "payment": Phrase("Payment by {member}", _("Payment by %(member)s")),
     "payment_taken_back": Phrase("Payment taken back: {why}", _("Payment taken back: %(why)s")),
+    "payment_returned": Phrase("Payment by {member} returned: {why}", _("Payment by %(member)s returned: %(why)s")),
     "discount": Phrase("Discount for early payment by {member}", _("Discount for early payment by %(member)s")),
     "discount_lost": Phrase("The discount is not earned any more", _("The discount is not earned any more")),
     "write_off": Phrase("Write-off: {text}", _("Write-off: %(text)s")),
