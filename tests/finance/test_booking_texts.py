@@ -56,6 +56,9 @@ def test_a_new_entry_of_each_kind_reads_in_portuguese_without_any_pattern(app, a
     factories.cluster()
     examples = [example_of(kind) for kind in PHRASES]
     as_old_rows = [in_portuguese(str(text), None) for text in examples]
+    # No earlier version wrote this kind, so it has no pattern.
+    returned = list(PHRASES).index("payment_returned")
+    as_old_rows[returned] = "Pagamento de {member} devolvido: {why}".format_map(examples[returned].values)
     monkeypatch.setattr(old_texts, "OLD_PATTERNS", ())
 
     for text in examples:

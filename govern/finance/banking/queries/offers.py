@@ -8,7 +8,6 @@ from flask_babel import ngettext
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.banking.queries.candidates import list_unconfirmed_for
 from govern.finance.banking.queries.lines import LineRow
 from govern.finance.banking.queries.returns import list_returnable, parts_of_return
 from govern.finance.banking.queries.unconfirmed import select_member_of
@@ -41,13 +40,13 @@ class Offer:
     is_return: bool = False
 
 
-def list_offers(row: LineRow, parts: Sequence[Part], *, is_booked: bool) -> list[Offer]:
+def list_offers(
+    row: LineRow, parts: Sequence[Part], unconfirmed: Sequence[Unconfirmed], *, is_booked: bool
+) -> list[Offer]:
     """Return the boxes for a line. Those for ``parts``, which it is booked or proposed as, are ticked."""
     day = row.movement.booked_on
     # A correction in a closed period can have dated an entry long after its line.
-    unconfirmed = [
-        entry for entry in list_unconfirmed_for([row]) if can_confirm(entry, row.ledger_account, max(day, entry.on))
-    ]
+    unconfirmed = [entry for entry in unconfirmed if can_confirm(entry, row.ledger_account, max(day, entry.on))]
     offers = _offer_parts(parts, unconfirmed if is_booked else ())
     if row.line.amount_minor < 0:
         offers += _offer_returns(row, unconfirmed, may_tick=not parts)

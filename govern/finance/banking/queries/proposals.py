@@ -43,11 +43,14 @@ from govern.people.members.queries.register import list_names
 from govern.services.cluster.queries import today_here
 
 
-def propose_bookings(rows: Sequence[LineRow]) -> dict[int, ProposedBooking]:
-    """Return whose money these lines are, or what they were for, by line."""
+def propose_bookings(
+    rows: Sequence[LineRow], unconfirmed: Sequence[Unconfirmed] | None = None
+) -> dict[int, ProposedBooking]:
+    """Return whose money these lines are, or what they were for, by line. Pass ``unconfirmed`` if it is at hand."""
     if not rows:
         return {}
-    unconfirmed = list_unconfirmed_for(rows)
+    if unconfirmed is None:
+        unconfirmed = list_unconfirmed_for(rows)
     proposals = _propose_members(rows, unconfirmed)
     return proposals | propose_accounts(rows, proposals, unconfirmed)
 

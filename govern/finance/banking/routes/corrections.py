@@ -14,6 +14,7 @@ from govern.finance.banking.actions.corrections import NeedlessFeesError, correc
 from govern.finance.banking.actions.posting import Origin, Posted
 from govern.finance.banking.forms.booking import BookingForm, TypedForm
 from govern.finance.banking.queries.bookings import find_booking_of, find_line_of, find_typed, list_booked_parts
+from govern.finance.banking.queries.candidates import list_unconfirmed_for
 from govern.finance.banking.queries.lines import LineRow, count_open, get_collector, load_row, received_of
 from govern.finance.banking.queries.offers import list_offers
 from govern.finance.banking.queries.unconfirmed import list_unconfirmed, select_cleared
@@ -118,7 +119,7 @@ def line(line: LineRow) -> Response:
     confirmed = [part.entry_id for part in parts if isinstance(part, EntryPart)]
     newest_id = max(booking.id for booked in booked_parts for booking in booked.bookings)
     form = BookingForm(seen=str(newest_id))
-    form.offer(list_offers(line, parts, is_booked=True))
+    form.offer(list_offers(line, parts, list_unconfirmed_for([line]), is_booked=True))
 
     def save(right: Sequence[Part], cancel_fees: Collection[int] | None) -> list[Posted]:
         form.check_seen(newest_id)

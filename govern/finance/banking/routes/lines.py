@@ -13,6 +13,7 @@ from govern.finance.banking.actions.posting import Posted
 from govern.finance.banking.forms.booking import BookingForm
 from govern.finance.banking.forms.statements import AsideForm
 from govern.finance.banking.queries.bookings import entry_of
+from govern.finance.banking.queries.candidates import list_unconfirmed_for
 from govern.finance.banking.queries.lines import (
     LineRow,
     get_collector,
@@ -59,8 +60,9 @@ def line(line: LineRow) -> Response:
 
 def _offer(row: LineRow, form: BookingForm) -> ProposedBooking | None:
     """Give the form its boxes, and return what is proposed for the line."""
-    proposal = propose_bookings([row]).get(row.line.id)
-    form.offer(list_offers(row, parts_of(proposal) if proposal else [], is_booked=False))
+    unconfirmed = list_unconfirmed_for([row])
+    proposal = propose_bookings([row], unconfirmed).get(row.line.id)
+    form.offer(list_offers(row, parts_of(proposal) if proposal else [], unconfirmed, is_booked=False))
     return proposal
 
 
