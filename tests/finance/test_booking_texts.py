@@ -19,7 +19,7 @@ from govern.finance.ledger.actions.manual_entries import book_by_hand
 from govern.finance.ledger.actions.posting import post_entries, post_entry
 from govern.finance.ledger.models import Entry
 from govern.finance.ledger.rules import old_texts
-from govern.finance.ledger.rules.booking_texts import PHRASES, compose_text, read_text
+from govern.finance.ledger.rules.booking_texts import PHRASES, compose_text, read_text, wording_of
 from govern.finance.ledger.rules.chart import BANK, BANK_CHARGES
 from govern.finance.ledger.rules.entries import EntryDraft, LegDraft
 from govern.kernel.actor import SYSTEM
@@ -56,9 +56,10 @@ def test_a_new_entry_of_each_kind_reads_in_portuguese_without_any_pattern(app, a
     factories.cluster()
     examples = [example_of(kind) for kind in PHRASES]
     as_old_rows = [in_portuguese(str(text), None) for text in examples]
-    # No earlier version wrote this kind, so it has no pattern.
-    returned = list(PHRASES).index("payment_returned")
-    as_old_rows[returned] = "Pagamento de {member} devolvido: {why}".format_map(examples[returned].values)
+    for position, text in enumerate(examples):
+        # No earlier version wrote these kinds, so they have no pattern to agree with.
+        if text.kind in {"payment_returned", "split"}:
+            as_old_rows[position] = in_portuguese(str(text), wording_of(text))
     monkeypatch.setattr(old_texts, "OLD_PATTERNS", ())
 
     for text in examples:

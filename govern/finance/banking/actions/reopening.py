@@ -20,6 +20,7 @@ from govern.finance.banking.queries.lines import load_row
 from govern.finance.banking.queries.unconfirmed import list_unconfirmed
 from govern.finance.banking.rules.confirming import fit_replacements
 from govern.finance.banking.rules.parts import AccountPart, EntryPart
+from govern.finance.dues.actions.accounts import lock_accounts
 from govern.finance.ledger.models import Entry
 from govern.finance.ledger.queries.corrections import select_cancellations
 from govern.kernel import clock
@@ -52,6 +53,7 @@ def follow_reversals(actor: Actor, after_id: int) -> None:
 
     The line then confirms the replacement, if that fits. Otherwise it is open again.
     """
+    lock_accounts()
     pairs = select_cancellations().subquery()
     mistakes = select(pairs.c.entry_id).where(pairs.c.reversal_id > after_id)
     # Reopening one line can reverse a transfer that a line of the other account confirms.
