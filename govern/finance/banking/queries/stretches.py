@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Sequence
 from datetime import date
+from itertools import pairwise
 
 from sqlalchemy import func, select
 
@@ -17,6 +18,8 @@ def stretch_of(statements: Sequence[Statement]) -> Stretch | None:
     if not days or not all(statement.chain_ok for statement in statements):
         return None
     ordered = sorted(statements, key=lambda statement: statement.last_day or date.min)
+    if any(before.closing_minor != after.opening_minor for before, after in pairwise(ordered)):
+        return None
     return Stretch(min(days), ordered[0].opening_minor or 0, max(days), ordered[-1].closing_minor or 0)
 
 
