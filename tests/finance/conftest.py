@@ -5,6 +5,7 @@ from contextlib import ExitStack
 import pytest
 
 from tests.support.dues import cluster, needs_pdf, on_day
+from tests.support.march import four_clinics
 from tests.support.office import Office
 
 __all__ = ["cluster", "needs_pdf"]
@@ -20,3 +21,8 @@ def go_to(at_d):
 @pytest.fixture
 def office(app, at_d):
     return Office(app)
+
+
+@pytest.fixture
+def clinics(app, at_d):
+    four_clinics()
