@@ -17,7 +17,7 @@ from govern.finance.ledger.models import Account
 from govern.finance.ledger.queries.chart import get_account as get_ledger_account
 from govern.finance.ledger.queries.chart import used_accounts
 from govern.finance.ledger.rules.booking_texts import compose_text
-from govern.finance.ledger.rules.chart import BANK, LONGEST_NAME
+from govern.finance.ledger.rules.chart import BANK, fit_name
 from govern.finance.ledger.rules.entries import LegDraft
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
@@ -116,14 +116,14 @@ def add_billed_account(actor: Actor) -> None:
 
 def rename_account(actor: Actor, account: BankAccount, *, name: str) -> None:
     if unused := _find_unused_ledger_account(account):
-        chart.rename_account(actor, unused, name=name[:LONGEST_NAME])
+        chart.rename_account(actor, unused, name=fit_name(name))
     change_and_record(actor, "bank_account.renamed", account, {"name": name})
 
 
 def _find_unused_ledger_account(account: BankAccount) -> Account | None:
     """Return the ledger account that was added for this account, while nothing is booked on it."""
     own = get_ledger_account(account.ledger_account)
-    if own.code == BANK or own.closed_on or own.name != account.name or own.code in used_accounts():
+    if own.code == BANK or own.closed_on or own.name != fit_name(account.name) or own.code in used_accounts():
         return None
     return own
 

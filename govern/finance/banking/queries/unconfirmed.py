@@ -128,10 +128,12 @@ def list_unconfirmed(*where: ColumnElement[bool], others_from: date = date.max) 
 
 
 def list_before_statements(codes: Collection[str], limit: int) -> list[Unconfirmed]:
-    """Return the last unconfirmed entries from before the first statement of these ledger accounts, newest first."""
+    """Return the last unconfirmed entries from before the first statement of each ledger account, newest first."""
     left = select_remainders(Leg.account_code.in_(codes)).subquery()
-    statement = _select_described(left).where(left.c.is_early)
-    return _read(statement.order_by(left.c.booked_on.desc(), left.c.id.desc()).limit(limit))
+    newest_first = (left.c.booked_on.desc(), left.c.id.desc())
+    position = func.row_number().over(partition_by=left.c.account_code, order_by=newest_first)
+    early = select(left, position.label("position")).where(left.c.is_early).subquery()
+    return _read(_select_described(early).where(early.c.position <= limit).order_by(early.c.position))
 
 
 def _select_described(left: Subquery) -> Select[*tuple[Any, ...]]:

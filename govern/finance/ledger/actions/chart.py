@@ -17,12 +17,12 @@ from govern.finance.ledger.rules.chart import (
     CASH,
     CHART,
     DUES_FUND,
-    LONGEST_NAME,
     RESULT,
     AccountKind,
     FundKind,
     check_code,
     check_name,
+    fit_name,
 )
 from govern.kernel.actor import Actor
 from govern.kernel.currency import Money
@@ -53,7 +53,7 @@ def add_money_account(actor: Actor, name: str) -> Account:
     """Add an account for a bank or a payment provider, with the first free code after that of the first bank."""
     taken = set(db.session.scalars(select(Account.code)))
     code = next(str(number) for number in count(int(BANK)) if str(number) not in taken)
-    return add_account(actor, code=code, name=name[:LONGEST_NAME], kind=AccountKind.ASSET, cash=True)
+    return add_account(actor, code=code, name=fit_name(name), kind=AccountKind.ASSET, cash=True)
 
 
 def reopen_account(actor: Actor, account: Account) -> None:

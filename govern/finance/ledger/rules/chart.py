@@ -89,6 +89,11 @@ def check_code(code: str) -> str:
     return plain
 
 
+def fit_name(name: str) -> str:
+    """Return the name of something else, such as a bank account, as the chart can hold it."""
+    return " ".join(name.split())[:LONGEST_NAME].rstrip()
+
+
 def check_name(name: str) -> str:
     """Return a typed name with single blanks; InputError when it is empty or does not fit on a line."""
     plain = " ".join(name.split())
