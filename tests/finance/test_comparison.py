@@ -20,7 +20,7 @@ from govern.finance.banking.queries.lines import list_open
 from govern.finance.banking.rules.parts import AccountPart, EntryPart, MemberPart
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.ledger.actions import posting
-from govern.finance.ledger.actions.manual_entries import book_by_hand, book_opening
+from govern.finance.ledger.actions.manual_entries import book_opening
 from govern.finance.ledger.actions.periods import close_period
 from govern.finance.ledger.actions.posting import reverse_entry
 from govern.finance.ledger.models import Closing
@@ -41,13 +41,9 @@ from tests.support.banking import (
     march,
     transaction,
 )
+from tests.support.bookings import type_cost
 from tests.support.dues import browse
 from tests.support.pages import figures, figures_in, leads_to, notices, tags, text_in
-
-
-def type_cost(day, minor, text="Rent", account=BANK):
-    legs = [LegDraft("6900", minor), LegDraft(account, -minor)]
-    return book_by_hand(SYSTEM, booked_on=day, text=text, document="Bill", legs=legs)
 
 
 @pytest.fixture

@@ -10,7 +10,10 @@ from govern.finance.banking.queries.lines import load_row
 from govern.finance.banking.queries.returns import parts_of_return
 from govern.finance.banking.rules.parts import AccountPart, EntryPart, MemberPart, with_charges
 from govern.finance.dues.queries.invoices import get_payment
-from govern.finance.ledger.rules.chart import BANK_CHARGES
+from govern.finance.ledger.actions.manual_entries import book_by_hand
+from govern.finance.ledger.actions.posting import reverse_entry
+from govern.finance.ledger.rules.chart import BANK, BANK_CHARGES
+from govern.finance.ledger.rules.entries import LegDraft
 from govern.kernel.actor import SYSTEM
 
 
@@ -40,6 +43,16 @@ def confirm_entry(line, entry_id):
 
 def reopen(line, reason=""):
     correct_line(SYSTEM, line, [], reason=reason)
+
+
+def type_cost(day, minor, text="Rent", account=BANK, against="6900"):
+    legs = [LegDraft(against, minor), LegDraft(account, -minor)]
+    return book_by_hand(SYSTEM, booked_on=day, text=text, document="Bill", legs=legs)
+
+
+def reverse_on(entry, day):
+    """Post the opposite of any entry, as earlier versions allowed."""
+    return reverse_entry(SYSTEM, entry, booked_on=day, text="Slip", currency="EUR")
 
 
 def _main_form(page):
