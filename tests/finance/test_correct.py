@@ -28,6 +28,7 @@ from govern.finance.ledger.queries.corrections import last_entry_id
 from govern.finance.ledger.queries.scans import find_scan_id
 from govern.finance.ledger.rules.chart import BANK, RECEIVABLES
 from govern.finance.ledger.rules.entries import LegDraft
+from govern.full_export.queries.finances import list_vouchers
 from govern.kernel.actor import SYSTEM, Role
 from govern.people.members.queries.register import get_member
 from govern.people.members.rules.status import MemberStatus
@@ -150,6 +151,7 @@ def test_a_cost_moves_to_the_right_account_with_its_scan(office):
     office.save(correction, {"account": "6100"})
     assert [balance_of("6900"), balance_of("6100")] == [0, 80_00]
     assert find_scan_id(last_entry_id())
+    assert [len(list(list_vouchers(year))) for year in (2025, 2026)] == [0, 2]
 
 
 @pytest.mark.parametrize("is_closed", [False, True])

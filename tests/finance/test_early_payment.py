@@ -8,6 +8,9 @@ from flask import current_app
 from sqlalchemy import select
 
 from govern.extensions import db
+from govern.finance.banking.actions.accounts import add_account
+from govern.finance.banking.queries.lines import list_open
+from govern.finance.banking.queries.returns import list_returnable
 from govern.finance.dues.actions.invoicing import cancel_invoice, issue_invoices
 from govern.finance.dues.actions.payments import record_payment, reverse_payment
 from govern.finance.dues.actions.tariffs import adopt_document, open_year
@@ -29,6 +32,7 @@ from govern.services.audit.signals import checks
 from govern.services.documents.handlers.rendering import print_html
 from govern.web.pdf import render_print
 from tests.support import factories
+from tests.support.banking import IBAN, bring_in, camt, transaction
 from tests.support.pages import text_in
 
 STAFF = Actor(
@@ -84,6 +88,9 @@ def test_it_is_credited_when_all_is_paid_in_time_and_taken_back_with_the_payment
     assert "Early payment discount" in render_print(RECEIPT, **receipt_paper(credit))
     with pytest.raises(RuleBrokenError, match="the payment that earned it"):
         reverse_payment(SYSTEM, credit, on=ON, reason="x")
+    add_account(SYSTEM, name="Main account", number=IBAN, currency="EUR")
+    bring_in(camt(transaction("-50.00")))
+    assert list_returnable(list_open()[0], []) == [], "no bank can return a discount"
     reverse_payment(SYSTEM, first, on=date(2026, 2, 5), reason="Returned by the bank")
     assert owed(member) == (650_00, 0)
     assert not [fault for check in checks.receivers() for fault in check().faults if "dues" in check().name]
