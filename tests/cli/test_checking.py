@@ -21,8 +21,8 @@ from govern.services.cluster.models import Cluster
 from tests.support import factories
 from tests.support.commands import invoke
 
-LOGGED = 7
-"""Three tasks, and four entries with the facts of the cluster."""
+LOGGED = 8
+"""Three tasks, and five entries with the facts of the cluster and its chart of accounts."""
 
 
 @pytest.fixture

@@ -111,8 +111,9 @@ def test_ballots_are_counted_while_budgets_balances_and_papers_are_read(room):
 
 def test_every_form_that_sends_a_file_is_read_before_the_lock_is_taken(lite_app):
     templates = "".join(path.read_text() for path in (config.ROOT / "templates").rglob("*.html"))
-    endpoints = re.findall(r'ui\.form\(url_for\("([\w.]+)"[^\n]*upload=True', templates)
-    assert len(endpoints) == templates.count("upload=True") > 0
+    forms = re.findall(r"ui\.form\((url_for[^%]*)upload=True", templates)
+    assert len(forms) == templates.count("upload=True") > 0
+    endpoints = re.findall(r'url_for\("([\w.]+)"', " ".join(forms))
     endpoints.remove("first_start.restore")  # of another application, which answers while there is no database
     assert [name for name in endpoints if not hasattr(lite_app.view_functions[name], "reads_first")] == []
 

@@ -55,7 +55,7 @@ def test_the_end_to_end_reference_names_one_debit(text, named):
 def test_a_credit_is_shared_out_among_the_debits(line, debits, parts, score, reason):
     found = propose_collections([line], DEBITS, {})
     invoices = tuple(debit.number for debit in DEBITS if debit.id in debits)
-    assert found == {7: ProposedBooking(7, parts, invoices, score, found[7].reasons, debits, known=False)}
+    assert found == {7: ProposedBooking(7, parts, invoices, score, found[7].reasons, debits)}
     assert [says(str(given), reason) for given in found[7].reasons] == [True]
 
 
