@@ -59,6 +59,12 @@ def _one_line(field: Field) -> str:
     return " ".join(text_value(field).split())
 
 
+def _ticked(field: CheckboxList, stored: tuple[str, ...]) -> tuple[str, ...]:
+    """Return the ticked categories. The same ones keep their stored order, or the text would seem to have changed."""
+    ticked = tuple(field.data or ())
+    return stored if set(stored) == set(ticked) else ticked
+
+
 def _chosen_level(field: SelectField, words: str, lead: str) -> Level:
     """Return the level that was chosen, or else the one that the words name beyond doubt. No level is a default."""
     level = field.data or suggest_level(words, lead)
@@ -125,7 +131,10 @@ class ParagraphForm(EditForm, PassageForm):
     why = TextAreaField(_l("Why"), [Length(max=LONGEST)])
     judged = TextAreaField(_l("Judged by"), [Length(max=LONGEST)])
     proof = StringField(_l("Proof"), [Length(max=LONGEST)])
-    partner = BooleanField(_l("Another member must confirm it"))
+    partner_categories = CheckboxList(
+        _l("Needs an agreement with"), description=_l("One partner from any of the categories you select is enough.")
+    )
+    partner = BooleanField(_l("If no category is selected, it needs an agreement with any member"))
     sources = FieldList(FormField(SourceFields), max_entries=10)
     added = TextAreaField(_l("Wording of the new clause"), [Length(max=LONGEST_PARAGRAPH)])
     added_level = SelectField(_l("Level of the new clause"), choices=as_choices(_LEVELS_OR_WORDS), default="")
@@ -142,12 +151,15 @@ class ParagraphForm(EditForm, PassageForm):
             # A new clause has no words yet, and takes its level from those that will be typed.
             data["level"] = clause.level.value if block.text else ""
             data["binds"] = list(clause.binds)
+            data["partner_categories"] = list(clause.partner_categories)
+            data["partner"] = clause.partner and not clause.partner_categories
             # The empty row is for one more source.
             data["sources"] = [asdict(basis) for basis in clause.bases] + [{}]
         form = cls() if sent else cls(formdata=None, data=data)
         form.block = block
         # A category that the clause names stays on offer under its code, even if the cluster does not have it.
-        form.binds.offer({code: code for code in data.get("binds", ())} | dict(categories))
+        for field in (form.binds, form.partner_categories):
+            field.offer({code: code for code in data.get(field.name, ())} | dict(categories))
         for row in form.sources:
             row.form.offer(laws)
         return form
@@ -202,14 +214,14 @@ class ParagraphForm(EditForm, PassageForm):
         if self.kind.data == Kind.EXPLANATION:
             return explanation("\n".join(part for part in (lead, words) if part), confirmed=True)
         level = _chosen_level(self.level, words, lead)
-        proof = _one_line(self.proof)
         stored = self.block.clause if self.block else None
         clause = replace(
             self._clause(self.code, level),
             why=_one_line(self.why),
             judged=_one_line(self.judged),
-            proof=proof,
-            partner=bool(self.partner.data and proof),
+            proof=_one_line(self.proof),
+            partner=bool(self.partner.data or self.partner_categories.data),
+            partner_categories=_ticked(self.partner_categories, stored.partner_categories if stored else ()),
             confirmed=stored.confirmed if stored else "",
         )
         if stored and not stored.written and stored.level == level and stored.words == words and not lead:
@@ -222,9 +234,6 @@ class ParagraphForm(EditForm, PassageForm):
         if not is_code(text_value(code)):
             raise InputError(_("Give the clause a code such as C-11 or 4.2."))
         bases = tuple(row.form.basis for row in self.sources if row.form.basis)
-        binds = tuple(self.binds.data or ())
         stored = self.block.clause if self.block else None
-        # The same categories keep their stored order, or the text would seem to have changed.
-        if stored and set(stored.binds) == set(binds):
-            binds = stored.binds
+        binds = _ticked(self.binds, stored.binds if stored else ())
         return Clause(code=text_value(code), level=level, words="", binds=binds, bases=bases)

@@ -120,6 +120,7 @@ def _hash_clauses(text: str) -> tuple[tuple[Clause, str, str], ...]:
     hashed = []
     for clause in read_clauses(text):
         if clause.level.is_answered:
+            # The partner's categories are left out, so that an edition which names them keeps the agreements that fit.
             question = canonical_text([clause.hash, clause.judged, clause.proof, clause.partner])
             hashed.append((clause, clause.hash, sha256_hex(question.encode())))
     return tuple(hashed)

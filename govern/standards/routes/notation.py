@@ -72,25 +72,32 @@ class Wording:
                 sentences.append(_("Reason: %(reason)s", reason=basis.reason))
         return " ".join(sentences)
 
+    def category_names(self, codes: Sequence[str]) -> list[str]:
+        return [self.spelled.get(code) or self.categories.get(code, code) for code in codes]
+
+    def partners(self, clause: Clause) -> str:
+        """Return with whom a clause needs an agreement, or "" if it needs none."""
+        if not clause.partner:
+            return ""
+        names = self.category_names(clause.partner_categories)
+        return f" {_('or')} ".join(names) or str(_("any member (no category named)"))
+
     def details(self, clause: Clause, common: Sequence[Basis] = ()) -> list[tuple[str, str]]:
         """Return (name, value) of all that is decided about a clause beside its words.
 
         Its source is left out if it is ``common``, the one that is named once for the whole text.
         """
-        binds = ", ".join(self.spelled.get(code) or self.categories.get(code, code) for code in clause.binds)
-        proof = clause.proof
-        if clause.partner:
-            proof = f"{proof} ({_('Another member confirms it.')})"
         source = ""
         if clause.bases != common:
             source = self.source(clause.bases) or _("No source.")
         insisted = _("Confirmed, although the words seem to say the opposite.") if clause.is_insisted_on else ""
         details = [
             (_("Level"), insisted),
-            (_("Applies to"), binds),
+            (_("Applies to"), ", ".join(self.category_names(clause.binds))),
+            (_("Needs an agreement with"), self.partners(clause)),
             (_("Why"), clause.why),
             (_("Judged by"), clause.judged),
-            (_("Proof"), proof),
+            (_("Proof"), clause.proof),
             (_("Source"), source),
         ]
         return [(name, value) for name, value in details if value]

@@ -17,6 +17,7 @@ from govern.standards.queries.laws import list_instruments
 from govern.standards.routes import labels
 from govern.standards.routes.blueprint import bp
 from govern.standards.routes.commitments import links
+from govern.standards.routes.notation import Wording
 from govern.standards.rules.access import may_draft_standard, may_manage_standards, may_read_standards
 from govern.standards.rules.blocks import read_blocks
 from govern.standards.rules.faults import turned_round
@@ -113,7 +114,7 @@ def clause(standard_id: str, code: str) -> Response:
         raise NotFoundError
     # A clause that is not in force today is shown in its latest version.
     version = next((version for version in versions if version.holds), versions[-1])
-    category_names = {category.code: category.name for category in list_categories()}
+    wording = Wording()
     return page(
         "standards/clause.html",
         versions=versions,
@@ -121,7 +122,8 @@ def clause(standard_id: str, code: str) -> Response:
         asked=code,
         proposed=list_proposed(courses, version.clause),
         is_turned=version.clause in turned_round(read_blocks(version.adopted.text)),
-        binds=[category_names.get(category, category) for category in version.clause.binds],
+        binds=wording.category_names(version.clause.binds),
+        partners=wording.partners(version.clause),
         instruments=list_instruments(),
         standard_labels=labels,
     )

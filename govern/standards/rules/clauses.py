@@ -6,6 +6,7 @@
     Why: Nobody can.
     Judged by: the adverts of a year
     Proof: the adverts
+    Needs an agreement with: REC, TOU
     Level confirmed: 5f0c1e77a2b9
 
 After ">" come the author's words as they were written, and after ">>" those that lead to them. A clause without
@@ -58,7 +59,8 @@ class Basis:
 class Clause:
     """One duty. ``binds``: codes of the categories, none for everybody; ``section``: the heading above it.
 
-    ``partner``: another member has to confirm the agreement that proves it. ``words``: what a member reads, in one
+    ``partner``: only an agreement with another member proves it. ``partner_categories``: the codes of the categories
+    that this member may have; earlier texts name none, and accept any. ``words``: what a member reads, in one
     line and without numbers. ``written`` and ``lead``: the author's Markdown that they come from; "" in earlier texts.
     ``confirmed``: the mark that it had when somebody insisted on a level that its words seem to contradict.
     """
@@ -76,6 +78,7 @@ class Clause:
     written: str = ""
     lead: str = ""
     confirmed: str = ""
+    partner_categories: tuple[str, ...] = ()
 
     def worded(self, written: str, lead: str = "") -> "Clause":
         """Return the clause with the author's Markdown ``written``, led to by ``lead``, and the plain words of both."""
@@ -110,11 +113,15 @@ class Clause:
     def binds_category(self, code: str) -> bool:
         return not self.binds or code in self.binds
 
+    def accepts_partner(self, category: str) -> bool:
+        return not self.partner_categories or category in self.partner_categories
+
 
 WHY = "Why"
 JUDGED = "Judged by"
 PROOF = "Proof"
 PARTNER = "Proof by another member"
+AGREEMENT = "Needs an agreement with"
 CONFIRMED = "Level confirmed"
 CODES = "Codes of members and laws:"
 _CODES = re.compile(rf"^{CODES} .*\n*", re.MULTILINE)
@@ -127,7 +134,7 @@ _QUOTED = re.compile(
     r"(?P<lead>(?>\n>>.*)*+)(?P<written>(?:\n>.*)+)\s*"
 )
 _BECAUSE = ", because "
-_FIELD = re.compile(rf"^\s*(?P<name>{PARTNER}|{PROOF}|{JUDGED}|{WHY}|{CONFIRMED}):\s*", re.MULTILINE)
+_FIELD = re.compile(rf"^\s*(?P<name>{PARTNER}|{AGREEMENT}|{PROOF}|{JUDGED}|{WHY}|{CONFIRMED}):\s*", re.MULTILINE)
 
 
 @lru_cache(maxsize=256)
@@ -148,17 +155,17 @@ def read_clause(passage: str, section: str = "") -> Clause | None:
     if found is None or not texts.marker_of(passage):
         return None
     fields = {name: " ".join(value.split()) for name, value in zip(rest[::2], rest[1::2], strict=True)}
-    categories = [code.strip() for code in (found["binds"] or "").split(",")]
     clause = Clause(
         code=found["code"],
         level=Level(found["level"]),
         words=" ".join(_BASIS.sub("", found["words"]).split()),
-        binds=tuple(code for code in categories if code),
+        binds=_read_categories(found["binds"] or ""),
         bases=tuple(_read_basis(basis) for basis in _BASIS.finditer(found["words"])),
         why=fields.get(WHY, ""),
         judged=fields.get(JUDGED, ""),
         proof=fields.get(PARTNER, fields.get(PROOF, "")),
-        partner=PARTNER in fields,
+        partner=PARTNER in fields or AGREEMENT in fields,
+        partner_categories=_read_categories(fields.get(AGREEMENT, "")),
         section=section,
         confirmed=fields.get(CONFIRMED, ""),
     )
@@ -166,6 +173,10 @@ def read_clause(passage: str, section: str = "") -> Clause | None:
         return clause.worded(unquote(found["written"]), unquote(found["lead"]))
     # The earlier notation has the words in the first line.
     return clause
+
+
+def _read_categories(codes: str) -> tuple[str, ...]:
+    return tuple(code.strip() for code in codes.split(",") if code.strip())
 
 
 def quote(words: str, sign: str = ">") -> list[str]:
@@ -199,10 +210,13 @@ def write_clause(clause: Clause) -> str:
         head.append(clause.words)
     head += [_write_basis(basis) for basis in clause.bases]
     lines = [" ".join(part for part in head if part), *quote(clause.lead, ">>"), *quote(clause.written)]
-    proof_name = PARTNER if clause.partner else PROOF
+    proof_name = PARTNER if clause.partner and not clause.partner_categories else PROOF
     for name, value in ((WHY, clause.why), (JUDGED, clause.judged), (proof_name, clause.proof)):
-        if value:
-            lines.append(f"{name}: {value}")
+        # Even without a value, that name says that an agreement is needed.
+        if value or name == PARTNER:
+            lines.append(f"{name}: {value}".rstrip())
+    if clause.partner_categories:
+        lines.append(f"{AGREEMENT}: {', '.join(clause.partner_categories)}")
     if clause.is_insisted_on:
         lines.append(f"{CONFIRMED}: {clause.confirmed}")
     return "\n".join(lines)
@@ -221,7 +235,7 @@ def spell_out(text: str, names: Mapping[str, str]) -> str:
     """Return the text with a last line that explains its codes of categories and laws. ``names`` has them by code."""
     codes: list[str] = []
     for clause in read_clauses(text):
-        codes += clause.binds
+        codes += clause.binds + clause.partner_categories
         codes += [basis.instrument for basis in clause.bases]
     legend = "; ".join(f"{code} = {names[code]}" for code in dict.fromkeys(codes) if code in names)
     without_old_legend = _CODES.sub("", text).strip()

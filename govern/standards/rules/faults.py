@@ -52,7 +52,7 @@ def _clause_faults(
             yield _("%(code)s: add “%(law)s” to the list of laws first.", code=code, law=basis.instrument)
         if basis.relation in REASONED and not basis.reason:
             yield _("Say why %(code)s goes beyond the law, or which gap it fills.", code=code)
-    for category in clause.binds:
+    for category in dict.fromkeys(clause.binds + clause.partner_categories):
         if category not in categories:
             yield _("%(code)s: “%(name)s” is not one of %(all)s.", code=code, name=category, all=sorted(categories))
 

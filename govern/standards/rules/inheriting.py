@@ -50,7 +50,7 @@ def _with_details(new: Clause, old: Clause, taken: set[str]) -> Clause:
     if not code and old.code not in taken:
         code = old.code
     # A clause that names sources or categories itself is in the notation, and complete.
-    if new.bases or new.binds:
+    if new.bases or new.binds or new.partner_categories:
         return replace(new, code=code)
     confirmed = new.confirmed or old.confirmed
     return replace(old, code=code, level=new.level, confirmed=confirmed).worded(new.written, new.lead)
