@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 
 class Why(StrEnum):
-    """Why words of a file are named beside its text. Those that were inserted stand in the text as well."""
+    """Why words of a file are named beside its text. Inserted and broken ones stand in the text as well."""
 
     MARGIN = "header or footer"
     CONTENTS = "table of contents"
@@ -14,6 +14,7 @@ class Why(StrEnum):
     PICTURE = "picture"
     DELETED = "deleted"
     INSERTED = "inserted"
+    HYPHEN = "broken at the end of a line"
 
 
 class Aside(NamedTuple):

@@ -305,6 +305,9 @@ class _Document:
 
     def _table(self, table: Element) -> str:
         """Return a table as Markdown, without its empty rows. The first row becomes the head."""
+        # A table of one column is only a frame around paragraphs.
+        if not table.xpath("(tr | sdt/sdtContent/tr)[count(tc | sdt/sdtContent/tc) > 1]"):
+            return "\n\n".join(filter(None, self._blocks(table)))
         rows = []
         for row in table.xpath("tr | sdt/sdtContent/tr"):
             cells = []

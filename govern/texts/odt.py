@@ -163,6 +163,9 @@ class _Document:
         return " ".join(["#" * (rank + 1), *marker.split(), *words.split()])
 
     def _table(self, table: Element) -> str:
+        # A table of one column is only a frame around paragraphs.
+        if not table.xpath("(table-row | */table-row)[count(table-cell) > 1]"):
+            return "\n\n".join(filter(None, self._blocks(table)))
         rows = []
         for row in table.xpath("table-row | */table-row"):
             cells = [self._flat(cell).replace("|", "\\|") for cell in row]

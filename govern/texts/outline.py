@@ -12,6 +12,7 @@ from statistics import median_high
 from govern.tables.days import is_month
 from govern.texts.asides import Aside, Why
 from govern.texts.clauses import is_coded
+from govern.texts.hyphens import BREAK, Hyphens
 from govern.texts.markers import ARTICLE, BULLET, CHAPTER, DOTTED, Marker, read_marker, without_marker
 from govern.texts.words import plain, table_lines
 
@@ -107,8 +108,11 @@ def read_outline(text: str, is_sentence: Callable[[str], object]) -> tuple[list[
         else:
             lines.append((number, line.rstrip()))
     paragraphs = _paragraphs(list(_with_tables(lines)), is_sentence)
+    hyphens = Hyphens("\n".join(paragraph.text for paragraph in paragraphs))
+    for paragraph in paragraphs:
+        paragraph.text = hyphens.mend(paragraph.text)
     paragraphs = _with_headings(paragraphs, is_sentence)
-    return _nest(paragraphs, is_sentence), asides
+    return _nest(paragraphs, is_sentence), asides + hyphens.asides
 
 
 def _stands_alone(lines: list[tuple[int, str]]) -> bool:
@@ -182,6 +186,8 @@ def _paragraphs(lines: list[tuple[int, str]], is_sentence: Callable[[str], objec
         if last and not after_gap and (last.is_stored or last.is_table) and _belongs(new, last):
             # In the notation, the indentation of a line has a meaning.
             last.text += "\n" + (line if last.is_stored else words)
+        elif last and _is_broken_word(last, new):
+            last.text = last.text.removesuffix("-") + BREAK + words
         elif last and _is_wrapped_date(last, new, apart=after_gap):
             last.text += " " + words
         elif last and _goes_on(last, new, is_sentence, is_broken=was_full and not begins_anew, apart=after_gap):
@@ -223,6 +229,11 @@ def _belongs(new: Paragraph, last: Paragraph) -> bool:
     if last.is_table:
         return new.is_table
     return bool(new.indent) or not (new.is_stored or new.marker)
+
+
+def _is_broken_word(last: Paragraph, new: Paragraph) -> bool:
+    ends_in_hyphen = last.text.endswith("-") and last.text[-2:-1].isalpha()
+    return ends_in_hyphen and not last.is_stored and not new.marker and new.text.removeprefix("-")[:1].islower()
 
 
 def _begins_with_date(words: str) -> bool:
@@ -371,7 +382,12 @@ def _rank(title: Paragraph, *, is_first: bool, is_listed: bool, has_signs: bool)
 def _style(paragraph: Paragraph) -> str:
     """Return the kind of list that a paragraph is a point of, with a dot for each level of a number such as 3.1."""
     marker = paragraph.marker
-    return marker.style + "." * marker.label.count(".") if marker else ""
+    if marker is None:
+        return ""
+    # Laws count their paragraphs as "(1)", and the points in them as "1.".
+    if marker.style == "number" and paragraph.text.lstrip("*").startswith("("):
+        return "number in brackets"
+    return marker.style + "." * marker.label.count(".")
 
 
 def _nest(paragraphs: list[Paragraph], is_sentence: Callable[[str], object]) -> list[Paragraph]:

@@ -10,6 +10,7 @@ from pathlib import Path
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.texts.asides import Aside, Brought, Why
+from govern.texts.hyphens import Hyphens
 from govern.texts.limits import NO_LIMIT, too_long
 from govern.texts.markers import read_marker
 from govern.texts.pdf_lines import Line, cut_footnotes, usual_size, with_raised_signs, write_pages
@@ -35,7 +36,11 @@ def read_pdf(content: bytes, longest: int = NO_LIMIT) -> Brought:
         bodies.append(with_raised_signs(body, notes))
         footnotes += [f"[{number}] {words}" for number, words in notes.items()]
     # Footnotes follow the text, as those of a Word file do.
-    return Brought("\n\n".join([write_pages(bodies, size), *footnotes]), tuple(dict.fromkeys(asides)))
+    text = "\n\n".join([write_pages(bodies, size), *footnotes])
+    hyphens = Hyphens(text)
+    text = hyphens.mend(text)
+    asides = [Aside(why, hyphens.mend(words)) for why, words in asides]
+    return Brought(text, tuple(dict.fromkeys(asides + hyphens.asides)))
 
 
 def _without_margins(pages: list[list[Line]], asides: list[Aside]) -> list[list[Line]]:

@@ -65,8 +65,8 @@ def _line(text_page: Any, found: re.Match[str], tags: dict[int, Tag]) -> dict[st
     block, role, depth = tags.get(content_id, NO_TAG)
     _small, size, _large = sorted(_size_of(text_page, sign) for sign in signs)
     return {
-        # PDFium marks a hyphen at the end of a line with U+FFFE. A space without width would hide a marker.
-        "words": found[0].replace("\ufffe", "-").replace("\u200b", ""),
+        # A space without width would hide a marker.
+        "words": found[0].replace("\u200b", ""),
         "top": _baseline_of(text_page, first),
         "bottom": _baseline_of(text_page, last),
         "size": size,

@@ -163,7 +163,9 @@ def _write(lines: Sequence[Line], size: float, *, is_tagged: bool) -> str:
     for before, line in pairwise(lines):
         begins_point = before.words.endswith((".", ":", ";")) and (read_marker(line.words) or _is_bullet(line))
         is_broken = not is_tagged or not line.block or begins_point
-        text += "\n" if is_broken else " "
+        # A word that is still in two halves is mended where lines are joined.
+        splits_word = before.words.endswith("-") and line.words[0].islower()
+        text += "\n" if is_broken or splits_word else " "
         text += _OWN_BULLET.sub("- ", line.words, count=1) if _is_bullet(line) else line.words
     if is_tagged and first.role == "LI":
         # Some programs draw the bullet, so that it is not among the words.

@@ -116,3 +116,49 @@ def test_statutes_of_a_hundred_pages_go_in():
     pages = [[(800 - 14 * line, 9, f"{page}.{line} {SENTENCE * 2}") for line in range(1, 31)] for page in range(1, 101)]
     read = read_standard(read_file(_pdf(*pages), LONGEST))
     assert (read.refused, len(read.passages)) == ([], 3000)
+
+
+@pytest.mark.parametrize(
+    ("head", "tail", "word", "is_guessed"),
+    [
+        ("hos", "pital", "hospital", False),
+        ("hand", "over", "hand-over", False),
+        ("accom", "modation", "accommodation", True),
+        ("step", "free", "step-free", True),
+        ("night", "nurse", "night-nurse", True),
+        ("obriga", "se", "obriga-se", True),
+        ("pre", "and", "pre- and", True),
+    ],
+)
+def test_a_word_that_is_broken_at_the_end_of_a_line_is_mended(head, tail, word, is_guessed):
+    start = "At night the hospital nurse signs the hand-over for"
+    lines = [f"{start} {head}-", f"{tail} care."]
+    pdf = _pdf([(700, 11, lines[0]), (686, 11, lines[1])])
+    for brought in (read_file(pdf), "\n".join(lines)):
+        reading = read_standard(brought)
+        assert [passage["text"] for passage in reading.passages] == [f"{start} {word} care."]
+        assert [aside.words for aside in reading.asides] == [word] * is_guessed
+
+
+def test_a_long_text_that_breaks_no_syllables_keeps_its_hyphens():
+    filler = " ".join(f"word{number}" for number in range(200))
+    assert "decision-making" in read_standard(f"See {filler} on decision-\nmaking.").text
+
+
+@pytest.mark.parametrize(
+    ("name", "frame", "paragraph"),
+    [
+        ("word/document.xml", "<document><tbl><tr><tc>{}</tc></tr></tbl></document>", "<p><r><t>{}</t></r></p>"),
+        (
+            "content.xml",
+            "<d><body><text><table><table-row><table-cell>{}</table-cell></table-row></table></text></body></d>",
+            "<p>{}</p>",
+        ),
+    ],
+)
+def test_a_table_of_one_column_is_only_a_frame(name, frame, paragraph):
+    articles = ["Article 1. The door is locked.", "Article 2. No key is lent."]
+    file = io.BytesIO()
+    with ZipFile(file, "w") as archive:
+        archive.writestr(name, frame.format("".join(map(paragraph.format, articles))))
+    assert read_file(file.getvalue()).text.split("\n\n") == articles

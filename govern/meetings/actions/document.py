@@ -72,7 +72,8 @@ def read_document(file: Upload | None, pasted: str) -> MinutesUpload:
     else:
         brought = read_file(file.content, LONGEST_DOCUMENT)
         file.checked()
-        asides = "\n".join(aside.words for aside in brought.asides if aside.words and aside.why is not Why.INSERTED)
+        left_out = [aside for aside in brought.asides if aside.why not in {Why.INSERTED, Why.HYPHEN}]
+        asides = "\n".join(aside.words for aside in left_out if aside.words)
         upload = MinutesUpload(
             text=_tidy(brought.text), asides=asides[:LONGEST_DOCUMENT], file_name=file.name, content=file.content
         )

@@ -28,6 +28,7 @@ ASIDES = {
     Why.COMMENT: lazy("Comment, left out"),
     Why.PICTURE: lazy("Picture, left out"),
     Why.DELETED: lazy("Deleted, struck through or hidden in the file, left out"),
+    Why.HYPHEN: lazy("Broken at the end of a line. Check the spelling"),
     Why.INSERTED: lazy("Inserted as a tracked change, and now in the text"),
 }
 REACHES = {Reach.NATIONAL: lazy("National"), Reach.REGIONAL: lazy("Regional"), Reach.CITY: lazy("City")}
