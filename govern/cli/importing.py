@@ -238,12 +238,8 @@ def standard(file: Path, *, dry_run: bool, as_json: bool) -> None:
         click.echo(
             f"{read.title}, edition {read.edition}: {len(read.passages)} passages, {duties} of them with a duty."
         )
-        if suggested := sum(block.suggested is not None for block in read.blocks):
-            click.echo(f"Levels that the words only suggest: {suggested}. Confirm them in the draft.")
-        for question in read.report["questions"]:
-            click.echo(f"open question, which level or explanation: {question['lead']}".rstrip())
-            for point in question["points"]:
-                click.echo(f"    {point}")
+        if unconfirmed := sum(block.pending is not None for block in read.blocks):
+            click.echo(f"Paragraphs to confirm: {unconfirmed}. Choose in the draft who they apply to.")
         for why, words in read.asides:
             click.echo(f"{why}: {words}")
         for block in stray_duties(read.blocks):

@@ -61,7 +61,7 @@ def list_standards(today: date) -> list[Row]:
     rows = []
     for standard_in_force in in_force(today):
         clauses = [
-            {"code": each.code, "level": each.level.value, "text": each.words, "categories": list(each.binds)}
+            {"code": each.code, "level": each.nearest_level.value, "text": each.words, "categories": list(each.binds)}
             for each in standard_in_force.clauses
         ]
         facts = {"edition": standard_in_force.edition.label, "since": standard_in_force.since, "clauses": clauses}

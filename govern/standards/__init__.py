@@ -1,8 +1,9 @@
 """Standards: what binds whom since when, where each duty comes from, and who complies with it.
 
 A *standard* has *editions*, and an edition is a text of headings, explanations and *clauses*. Each clause has a *code*,
-a *level* (duty, ban, advice for or against, or permission) and a *source*: an article of an *instrument*, such as a law
-or a licence regulation, with its *relation* to that. A member *commits* itself to a *question*, which is the words, the
+an *audience* that it binds as it is worded, an optional *level* (duty, ban, advice for or against, or permission)
+and a *source*: an article of an *instrument*, such as a law or a licence regulation, with its *relation* to that.
+A member *commits* itself to a *question*, which is the words, the
 test and the proof of a clause, whatever its code. It complies, *dissents*, or *requests* an exception or an exemption.
 *Evidence* covers a period. A *checker* who is no competitor accepts evidence and grants requests.
 

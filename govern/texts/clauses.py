@@ -16,13 +16,13 @@ Kind = Literal["heading", "point", "paragraph"]
 _HEADING = re.compile(r"#{1,6}\s+(.+?)\s*#*$")
 _ROMAN = r"(?=[ivx])x{0,3}(?:ix|iv|v?i{0,3})"
 _MARKER = re.compile(
-    r"\s{0,3}(?:(?P<code>[A-Z]{1,3}-?\d{1,3}|\d{1,3}(?:\.\d{1,3})*(?:\.[a-z]{1,5})?)(?=\s+(?:MUST|SHOULD|MAY)\b)"
+    r"\s{0,3}(?:(?P<code>[A-Z]{1,3}-?\d{1,3}|\d{1,3}(?:\.\d{1,3})*(?:\.[a-z]{1,5})?)(?=\s+(?:MUST|SHOULD|MAY|BINDS)\b)"
     rf"|(?P<name>\d{{1,4}}(?:\.\d{{1,3}})*|{_ROMAN}|[A-Za-z]{{1,2}})[.)]"
     rf"|\((?P<inner>\d{{1,4}}|{_ROMAN}|[A-Za-z])\)"
     r"|(?P<level>\d{1,3}(?:\.\d{1,3})+)"
     r"|[-*+•])\s+(?=\S)"
 )
-"""``C-05`` before MUST, SHOULD or MAY, ``3.``, ``3.1.``, ``a)``, ``iii.``, ``(2)``, ``3.1`` or a bullet."""
+"""``C-05`` before MUST or the like, ``3.``, ``3.1.``, ``a)``, ``iii.``, ``(2)``, ``3.1`` or a bullet."""
 _SIGNS = re.compile(r"#{1,6}\s+")
 
 

@@ -25,7 +25,7 @@ _PATTERNS = {
     "capital roman": rf"\(?({_ROMAN.upper()})(?:[.)]|\s{_DASH})\s+",
     "letter": r"\(?([a-z]|aa|bb|cc)[.)]\s+",
     "capital letter": r"\(?([A-Z])[.)]\s+",
-    BULLET: rf"[{BULLETS}\u2013\u25e6\u25cf]\s+()",
+    BULLET: rf"[{BULLETS}\u2013\u2014\u25e6\u25cf]\s+()",
 }
 _MARKERS = {style: re.compile(pattern) for style, pattern in _PATTERNS.items()}
 

@@ -25,7 +25,7 @@ _HEADING = re.compile(r"(#{1,6})\s+(?=\S)")
 _FOOT = re.compile(
     r"(?i)(?:.{0,90}\b)?(?:page|página|pág\.) \d+ ?(?:of|de|/) ?\d+\W{0,3}|\W{0,3}(?:page|página) \d+\W{0,3}"
 )
-_DRAWN = re.compile(r"(?:\\?[_*=-]\s*){3,}")
+_DRAWN = re.compile(r"(?:\\?[_*=:-]\s*){3,}")
 _UNDERLINE = re.compile(r"(?:={3,}|-{3,})\s*")
 _BOLD = re.compile(r"\*\*([^*]+)\*\*|__([^_]+)__")
 _STORED = re.compile(r"[A-Z]{1,3}-?\d{1,3}\s+SHALL\b")

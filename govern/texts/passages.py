@@ -18,7 +18,7 @@ _BOLD = re.compile(r"\s*(?:\*\*[^*]+[^*:]\*\*|__[^_]+[^_:]__)\s*")
 _DRAWN = re.compile(r"\s*(?:\\?[_*=-]\s*){3,}")
 _CODED = re.compile(
     r"\s{0,3}(?P<code>[A-Z]{1,3}-?\d{1,3}(?=\s+\()"
-    r"|(?:[A-Z]{1,3}-?\d{1,3}|\d{1,3}(?:\.\d{1,3})*(?:\.[a-z]{1,5})?)(?=\s+(?:MUST|SHALL|SHOULD|MAY)\b))\s+"
+    r"|(?:[A-Z]{1,3}-?\d{1,3}|\d{1,3}(?:\.\d{1,3})*(?:\.[a-z]{1,5})?)(?=\s+(?:MUST|SHALL|SHOULD|MAY|BINDS)\b))\s+"
 )
 _ARTICLE = re.compile(r"\s{0,3}(?P<code>\d{1,3}(?:\.\d{1,2})+)\.?\s+(?=[^\W\d_a-z]|[*_\"(])(?![A-Z]{3}\b)")
 """``3.1 The clinic``, and neither "1.5 million" nor "12.50 EUR"."""

@@ -34,7 +34,7 @@ def test_from_a_word_file_of_forty_clauses_to_an_open_vote_in_ten_clicks(house, 
     chooser.value.set_files(WORD)
     petra.press("Mostrar as cláusulas")
     assert page.locator("[data-open]").count() == 40
-    assert BAN in page.locator('[data-open="MUST NOT"]').first.inner_text()
+    assert BAN in page.locator("[data-open]").nth(1).inner_text()
     petra.check_on_a_phone()
     page.get_by_label("Relação com a lei").select_option("fills a gap")
     page.get_by_label("Motivo").fill("A lei não trata do acolhimento")

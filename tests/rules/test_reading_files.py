@@ -57,8 +57,8 @@ def test_a_footnote_follows_the_text_and_shifts_no_code():
     first = [(800, 12, "Artigo 2.ª"), (780, 12, "1. São vícios:"), (766, 12, "a. mentir;"), (752, 12, "b. furtar;")]
     note = [(60, 8, "1 Ver a lei."), (50, 8, "2 Idem.")]
     found = _passages(_pdf([*first, *note], [(800, 12, "c. insultar.")]))
-    assert [code for code, _text in found[:4]] == ["2.1", "2.1.a", "2.1.b", "2.1.c"]
-    assert [text for _code, text in found[4:]] == ["[1] Ver a lei.", "[2] Idem."]
+    assert found[0] == ("2.1", "São vícios: a. mentir; b. furtar; c. insultar.")
+    assert [text for _code, text in found[1:]] == ["[1] Ver a lei.", "[2] Idem."]
 
 
 @pytest.mark.parametrize(("days", "changed"), [("two", 0), ("ten", 1)])

@@ -21,7 +21,7 @@ from tests.support.pages import refusal, text_in
 from tests.support.standards import edition_without_decision, preview
 
 NOTATION = re.compile(
-    r"\d MUST|\d SHOULD|\[restates|\[fills a gap|\[exceeds|Codes of members|reviewed by health|&gt;&gt;"
+    r"\d MUST|\d BINDS|\d SHOULD|\[restates|\[fills a gap|\[exceeds|Codes of members|reviewed by health|&gt;&gt;"
 )
 GAP = {"relation": "fills a gap", "reason": "Patients ask for it"}
 ADVERTS = (
@@ -40,7 +40,7 @@ def _newest(column):
 
 
 def _press(client, draft, at, kind):
-    choice = re.search(rf'value="({at} \w+ {kind})"', client.get(draft).text)[1]
+    choice = re.search(rf'value="({at} \w+ )edit"', client.get(draft).text)[1] + kind
     assert client.post(f"{draft}/kind", data={"choice": choice}).status_code == 303
     return [(each.code, each.level) for each in read_clauses(_newest(Edition.text))]
 
@@ -54,14 +54,26 @@ def _amend(client, vote, key, **fields):
 
 
 @pytest.mark.slow
-def test_a_pasted_text_is_checked_paragraph_by_paragraph_and_amended_in_its_own_words(demo_app):
+def test_stored_points_are_edited_and_amended_in_their_own_words(demo_app):
     _staff, client = _office(demo_app)
-    draft = client.post("/standards/new", data={"text": f"{ADVERTS}\n\nPage 1 of 1"}).location
+    points = "3.a MUST NOT\n>> Members must not:\n> a) guarantee a result;\n\n"
+    points += "3.b MUST NOT\n>> Members must not:\n> b) pay a doctor."
+    text = f"# Advertising Code\n\n## 3. Adverts\n\n{points}\n\nNote: it is so.\n\nPage 1 of 1"
+    draft = client.post("/standards/new", data={"text": text}).location
     assert "Page 1 of 1" in client.get(draft).text
-    assert client.post(f"{draft}/sources", data=preview(client, draft, "explanation")).status_code == 303
+    assert (
+        client.post(
+            f"{draft}/sources",
+            data=preview(
+                client,
+                draft,
+            ),
+        ).status_code
+        == 303
+    )
     bans = [("3.a", "MUST NOT"), ("3.b", "MUST NOT")]
     assert _press(client, draft, 3, "explanation") == bans[1:]
-    assert _press(client, draft, 3, "clause") == [("C-01", "MUST NOT"), bans[1]]
+    assert _press(client, draft, 3, "clause") == [("3.a", "BINDS"), bans[1]]
     assert read_clauses(_newest(Edition.text))[0].words == "Members must not: guarantee a result;"
     assert client.post(f"{draft}/kind", data={"choice": "3 000000 heading"}).status_code == 409  # changed meanwhile
     turned = {"code": "3.b", "level": "MUST", "lead": "Members must not:", "text": "b) pay a doctor."}
@@ -83,12 +95,11 @@ def test_a_pasted_text_is_checked_paragraph_by_paragraph_and_amended_in_its_own_
     softened = changed | source | {"level": "MUST NOT", "lead": "Members should not:"}
     asked = _amend(client, vote, "3.b", **softened)
     assert (asked.status_code, re.findall(r'<option selected value="((?:MUST|SHOULD)[^"]*)', asked.text)) == (422, [])
-    assert _amend(client, vote, "3.b", **softened | {"level": "", "level_asked": "yes"}).status_code == 422
     assert _amend(client, vote, "3.b", **softened, level_asked="yes").status_code == 303
     proposed = _amend(client, vote, "3.b", **changed, **source, added="c) lie.", added_code="3.c").location
     assert [(each.code, each.level) for each in read_clauses(_newest(Amendment.new_text))] == [
-        bans[1],
-        ("3.c", "MUST NOT"),
+        ("3.b", "BINDS"),
+        ("3.c", "BINDS"),
     ]
     assert client.post(f"{proposed}/accept").status_code == 303
     for address in (vote, proposed, f"{vote}/discussion", f"{vote}/versions", f"{vote}/edit", draft):
@@ -98,42 +109,15 @@ def test_a_pasted_text_is_checked_paragraph_by_paragraph_and_amended_in_its_own_
     edit = client.get(f"{vote}/edit").text
     assert (f'href="{draft}"' in edit, 'name="text"' in edit) == (True, False)
     assert client.post(f"{draft}/clause?code=3.c", data={"text": ""}).status_code == 303
-    assert [each.code for each in read_clauses(_newest(Motion.text))] == ["C-01", "3.b"]
-
-
-def test_no_text_goes_to_the_vote_before_its_questions_are_answered_and_its_name_is_its_own(demo_app):
-    _staff, client = _office(demo_app)
-    text = "Larch Bay Hotels\n\nStaff must wash.\n\nThis is unacceptable:\n\na) reading papers;\nb) lying."
-    draft = client.post("/standards/new", data={"text": text}).location
-    assert not re.search(r"<(?:input|option)[^>]*value=\"MUST[^>]*(?:checked|selected)", client.get(draft).text)
-    answered = preview(client, draft, "MUST NOT") | GAP | {"title": "Guest Code"}
-    for wrong in ({"shown": "0"}, {"shown": ""}, {"title": get_by_code("CARE").title}, {"title": ""}):
-        refused = client.post(f"{draft}/vote", data=answered | wrong)
-        assert (refused.status_code, 'value="MUST NOT" checked' in refused.text) == (422, True), wrong
-    assert client.post(f"{draft}/vote", data=preview(client, draft) | GAP).status_code == 422
-    assert client.post(f"{draft}/vote", data=answered).status_code == 303
-    assert [each.level for each in read_clauses(_newest(Motion.text))] == ["MUST", "MUST NOT", "MUST NOT"]
-    assert "Guest Code" in _newest(Motion.title)
+    assert [each.code for each in read_clauses(_newest(Motion.text))] == ["3.a", "3.b"]
 
 
 @pytest.mark.slow
-def test_a_long_text_is_answered_and_discussed_in_parts_and_no_press_loses_an_answer(demo_app):
+def test_a_long_text_is_confirmed_on_one_page_and_discussed_in_parts(demo_app):
     _staff, client = _office(demo_app)
     chapters = "".join(f"\n\n## Room {number}\n\nStaff must air room{number}x." for number in range(130))
     draft = client.post("/standards/new", data={"text": f"# Statutes\n\nBe kind.{chapters}"}).location
-    first = client.get(draft).text
-    assert ("room1x" in first, "room129x" in first, "room129x" in client.get(f"{draft}?at=260").text) == (
-        True,
-        False,
-        True,
-    )
-    edit = re.search(r'value="(3 \w+ edit)"', first)[1]
-    editor = client.post(f"{draft}/kind", data=preview(client, draft, "SHOULD") | {"choice": edit}).location
-    assert "room0x" in client.get(editor).text
-    assert [each.level for each in read_clauses(_newest(Edition.text))] == ["SHOULD"]  # nothing is confirmed by it
-    assert client.post(f"{draft}/sources?at=260", data=preview(client, draft)).location.endswith("#p3")
-    confirmed_words = " ".join(each.words for each in read_clauses(_newest(Edition.text)))
-    assert ("room1x" in confirmed_words, "room129x" in confirmed_words) == (False, True)  # only the part in view
+    assert "room129x" in client.get(draft).text
     vote = client.post(f"{draft}/vote", data=preview(client, draft) | GAP).location.removesuffix("/notice")
     client.post(f"{vote}/notice", data={})
     source = {f"sources-0-{name}": value for name, value in GAP.items()}
@@ -145,11 +129,10 @@ def test_a_long_text_is_answered_and_discussed_in_parts_and_no_press_loses_an_an
 
 
 @pytest.mark.slow
-def test_an_answer_against_the_words_is_confirmed_and_a_withdrawn_text_is_edited_again(demo_app):
+def test_a_level_against_the_words_is_confirmed_and_a_withdrawn_text_is_edited_again(demo_app):
     _staff, client = _office(demo_app)
-    draft = client.post("/standards/new", data={"text": "# Odd Code\n\nMembers must:\n\na) forge."}).location
-    point = re.search(r'name="(point-[\w-]+)"', client.get(draft).text)[1]
-    answered = preview(client, draft) | GAP | {point: "MUST NOT"}
+    draft = client.post("/standards/new", data={"text": "# Odd Code\n\n1 MUST NOT\n> Members must forge."}).location
+    answered = preview(client, draft) | GAP
     marks = re.search(r'name="insisted" value="(\w+)"', client.post(f"{draft}/vote", data=answered).text)[1]
     vote = client.post(f"{draft}/vote", data=answered | {"insisted": marks}).location.removesuffix("/notice")
     assert [each.level for each in read_clauses(_newest(Motion.text))] == ["MUST NOT"]
@@ -163,7 +146,7 @@ def test_an_answer_against_the_words_is_confirmed_and_a_withdrawn_text_is_edited
 def test_a_text_without_clauses_goes_to_the_vote_only_with_a_word_about_that(demo_app):
     _staff, client = _office(demo_app)
     draft = client.post("/standards/new", data={"text": "# Values\n\nWe like our guests."}).location
-    client.post(f"{draft}/sources", data=preview(client, draft, "explanation"))
+    client.post(f"{draft}/sources", data=preview(client, draft) | {"binds": "nobody"})
     assert 'id="no-clauses"' in client.get(draft).text
     assert client.post(f"{draft}/vote").status_code == 422
     vote = client.post(f"{draft}/vote", data={"without_clauses": "y"}).location.removesuffix("/notice")
@@ -224,9 +207,69 @@ def test_a_standard_gets_other_reviewers_and_is_deleted_until_it_was_moved(demo_
     assert [fault for finding in checks.send() for fault in finding.faults] == []
 
 
-@pytest.mark.slow
-def test_a_short_rule_that_looks_like_a_heading_is_put_to_the_drafter(demo_app):
+STAYS = """# Guest Code
+
+## 1. Hospitals
+
+1.1 A hospital must send the letter.
+
+## 2. Recovery hotels
+
+A recovery hotel must:
+
+a) keep a nurse;
+b) offer a room.
+
+## 3. All
+
+Members should smile.
+"""
+
+
+def test_no_text_goes_to_the_vote_before_it_is_known_whom_it_binds(demo_app):
     _staff, client = _office(demo_app)
-    text = "Kodex\n\nEr gilt für alle.\n\nKeine Provisionen annehmen\n\nDas schadet allen."
-    draft = client.post("/standards/new", data={"text": text}).location
-    assert "Keine Provisionen annehmen" in text_in(client.get(draft), "headings")
+    draft = client.post("/standards/new", data={"text": STAYS}).location
+    assert "2. Recovery hotels" in text_in(client.get(draft), "questions")
+    untouched = preview(client, draft) | GAP
+    assert "Choose who 1 paragraph applies to" in refusal(client.post(f"{draft}/vote", data=untouched))
+    answered = untouched | {"binds-3": "several", "binds-3-categories": ["REC", "TOU"], "title": "Stays"}
+    for outdated in ({"shown": "0"}, {"shown": ""}, {"list-2-0": "MUST"}):
+        assert client.post(f"{draft}/vote", data=answered | outdated).status_code == 422
+    for wrong in ({"title": get_by_code("CARE").title}, {"title": ""}, {"binds": "several"}, {"binds": "only:X"}):
+        refused = client.post(f"{draft}/sources", data=answered | wrong)
+        assert (refused.status_code, 'value="only:REC,TOU" selected' in refused.text) == (422, True), wrong
+
+    vote = client.post(f"{draft}/vote", data=answered).location.removesuffix("/notice")
+    assert [(each.code, each.level, each.binds) for each in read_clauses(_newest(Motion.text))] == [
+        ("1.1", "BINDS", ("HOS",)),
+        ("2", "BINDS", ("REC", "TOU")),
+        ("3", "SHOULD", ()),
+    ]
+    assert "Stays" in _newest(Motion.title)
+    for address in (vote, draft):
+        shown = re.findall(r"Applies to:</b> ([^<]*)", client.get(address).text)
+        assert shown == ["Hospitals", "Recovery places, Travel operators", "every member"]
+
+
+def test_going_to_edit_a_paragraph_keeps_the_choices_and_a_proposed_label_can_be_refused(demo_app):
+    _staff, client = _office(demo_app)
+    draft = client.post("/standards/new", data={"text": STAYS}).location
+    fields = preview(client, draft)
+    [label] = [name for name in fields if name.startswith("point-")]
+    edit = re.search(r'value="(2 \w+ edit)"', client.get(draft).text)[1]
+    editor = client.post(f"{draft}/kind", data=fields | {"binds": "only:CLI", label: "BINDS", "choice": edit}).location
+    assert "send the letter" in client.get(editor).text
+    clauses = read_clauses(_newest(Edition.text))
+    assert [(each.level, each.binds) for each in clauses] == [("BINDS", ("HOS",)), ("BINDS", ("CLI",))]
+
+
+def test_a_short_rule_that_was_taken_for_a_heading_is_made_a_clause(demo_app):
+    _staff, client = _office(demo_app)
+    rule = "Keine Provisionen annehmen"
+    draft = client.post("/standards/new", data={"text": f"Kodex\n\nEr gilt.\n\n{rule}\n\nDas schadet."}).location
+    edit = re.search(r'value="(2 \w+ edit)"', client.get(draft).text)[1]
+    editor = client.post(f"{draft}/kind", data=preview(client, draft) | {"binds": "only:CLI", "choice": edit}).location
+    client.post(editor, data={"kind": "clause", "text": rule})
+    client.post(f"{draft}/sources", data=preview(client, draft))
+    clause = read_clauses(_newest(Edition.text))[1]
+    assert (clause.words, clause.binds) == (rule, ("CLI",))

@@ -16,8 +16,6 @@ from govern.people.accounts.models import Appointment
 from govern.services.cluster.queries import today_here
 from govern.standards.models import Edition, Standard
 from govern.standards.queries.editions import in_force
-from govern.standards.rules.blocks import read_blocks
-from govern.standards.rules.choices import open_questions
 from govern.standards.rules.clauses import read_clauses
 from govern.standards.rules.reading import read_standard
 from govern.texts.files import read_file
@@ -47,7 +45,7 @@ The porter SHOULD speak two languages.
 
 # Definitions
 
-**Porter:** Who SHALL be called so.
+**Porter:** It SHALL mean who is called so.
 """
 CODED = """---
 title: Care Standard
@@ -68,18 +66,14 @@ def test_a_standard_without_codes_gets_the_numbers_it_has():
     read = read_standard(KEYS)
     assert (read.title, read.edition, read.refused) == ("HOUSE KEYS STANDARD", "2.1", [])
     assert [(each["code"], each["level"]) for each in read.passages] == [
-        ("3.2.1", None),
-        ("3.2.1.a", "MUST"),
-        ("3.2.1.b", "MUST"),
+        ("3.2.1", "MUST"),
         ("4", "SHOULD"),
         ("Porter", None),
     ]
     clauses = {clause.code: clause for clause in read_clauses(confirmed(read.text))}
-    assert list(clauses) == ["3.2.1.a", "3.2.1.b", "4"]
-    assert (
-        clauses["3.2.1.b"].words == "Each hotel SHALL: lend them only to i. guests, and ii. porters who MAY keep them."
-    )
-    assert "Who SHALL be called so." in read.text
+    assert list(clauses) == ["3.2.1", "4"]
+    assert clauses["3.2.1"].words.endswith("b. lend them only to i. guests, and ii. porters who MAY keep them.")
+    assert "It SHALL mean who is called so." in read.text
 
 
 def test_codes_and_sources_stay_as_they_were_written():
@@ -113,10 +107,9 @@ def test_a_text_pasted_from_a_word_processor_has_its_chapters_and_articles():
     read = read_standard(PASTED)
     told = [(each.code, each.level, each.section) for each in read_clauses(confirmed(read.text))]
     assert told == [
-        ("2.1", "MUST", "2. Rooms"),
+        ("2.1", "BINDS", "2. Rooms"),
         ("2.2", "SHOULD", "2. Rooms"),
-        ("3.a", "MUST", "3. Nights"),
-        ("3.b", "MUST", "3. Nights"),
+        ("3", "BINDS", "3. Nights"),
     ]
 
 
@@ -150,8 +143,8 @@ def test_the_command_drafts_an_edition_and_the_next_one(lite_app, at_d, monkeypa
     assert db.session.scalar(select(Standard.id)) is None
     told = run(KEYS).stdout
     assert "/standards/editions/" in told
-    assert "Porter: Who SHALL be called so." in told.partition("open question")[2]
-    assert len(open_questions(read_blocks(db.session.scalar(select(Edition.text))))) == 1
+    assert "Paragraphs to confirm: 3." in told
+    assert not read_clauses(db.session.scalar(select(Edition.text)))
     assert run(KEYS.replace("2.1 -", "2.2 -")).exit_code == 0
     assert "no other edition" in str(run(KEYS).exception)
     found = db.session.execute(select(Standard.code, Edition.label, Edition.motion_id).join_from(Standard, Edition))

@@ -123,8 +123,6 @@ def test_whoever_sits_in_the_committee_drafts_the_next_edition(demo_app):
     assert _client(demo_app, "M05").get(draft).status_code == 403
 
     new = {"code": "C-11", "text": "The water is tested.", "binds": ["HOS", "CLI"], "why": "Fever."}
-    assert committee.post(f"{draft}/clause", data=new).status_code == 422  # its words name no level
-    new["level"] = "MUST"
     assert committee.post(f"{draft}/clause", data=new).status_code == 303
     assert committee.post(f"{draft}/vote").status_code == 422  # it would be a motion that gets no notice
     assert (

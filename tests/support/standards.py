@@ -1,24 +1,27 @@
 """What a drafter does in the preview of a standard."""
 
-import re
+from dataclasses import replace
+
+import lxml.html
 
 from govern.standards.actions.editions import draft_edition
 from govern.standards.rules.blocks import read_blocks, write_blocks
-from govern.standards.rules.choices import open_questions, settle
+from govern.standards.rules.choices import list_choices, resolve, settle
 
 
-def confirmed(text, *answers, taken=()):
-    """The stored text after the suggestions were confirmed, and its first questions got these answers."""
+def confirmed(text, answers=None, *, categories=None, taken=()):
+    """The stored text after its page was confirmed, with these audiences chosen by place."""
     blocks = read_blocks(text)
-    given = {question.key: answer for question, answer in zip(open_questions(blocks), answers, strict=False)}
-    return write_blocks(settle(blocks, given, confirm=True, taken=set(taken)))
+    choices = list_choices(blocks, categories or {})
+    for place, audience in (answers or {}).items():
+        choices[place] = replace(choices[place], own=audience)
+    return write_blocks(settle(blocks, resolve(choices), levels={}, taken=set(taken)))
 
 
-def preview(client, draft, *answers):
-    """The fields that the page of a draft sends when its first questions got these answers."""
-    page = client.get(draft).text
-    questions = dict.fromkeys(re.findall(r'type="radio" name="(list-[\w-]+)"', page))
-    return {"shown": re.search(r'name="shown" value="(\w+)"', page)[1], **dict(zip(questions, answers, strict=False))}
+def preview(client, draft):
+    """The choices that the page of a draft sends if none is touched."""
+    form = lxml.html.fromstring(client.get(draft).text).get_element_by_id("source-form")
+    return {name: value for name, value in form.form_values() if name.startswith(("shown", "binds", "point-"))}
 
 
 def edition_without_decision(actor, standard, *, adopted_on, adopted_by, **given):

@@ -171,7 +171,7 @@ def _set_clauses(move: StepInProgress, keys: Sequence[str]) -> None:
             standard_id=standard.id,
             clause=f"{standard.title}, {question.clause.code}",
             edition=question.adopted.edition.label,
-            words=question.clause.words,
+            words=question.clause.quotation,
             question=question.key,
             promise=promise_of(case, question) if in_force else Promise.NOT_IN_FORCE,
             few_bound=len(bound) < FEWEST_BOUND,

@@ -90,7 +90,7 @@ def _admit(form: StepForm, reading: CaseReading, at: Position) -> Notes:
     ticked = []
     for key, (question, in_force) in list_clauses(reading.case).items():
         later = "" if in_force else " " + _("(not yet in force on that date)")
-        names[key] = f"{question.adopted.standard.title}, {question.clause.code}{later}: {question.clause.words}"
+        names[key] = f"{question.adopted.standard.title}, {question.clause.code}{later}: {question.clause.quotation}"
         if (question.adopted.standard.id, question.key) in admitted:
             ticked.append(key)
     offer(form.clause, names)

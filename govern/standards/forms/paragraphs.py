@@ -28,7 +28,7 @@ from govern.standards.rules.clauses import Basis, Clause, Relation
 from govern.standards.rules.codes import is_code
 from govern.standards.rules.faults import REASONED, insist, says_opposite, turned_round
 from govern.standards.rules.levels import Level
-from govern.standards.rules.suggestions import needs_level_again, suggest_level
+from govern.standards.rules.suggestions import signs_of_level
 from govern.texts.markers import read_marker
 from govern.voting.votes.forms.motions import PassageForm
 from govern.web.forms import CheckboxList, EditForm, text_value
@@ -41,7 +41,8 @@ LEVEL_NAMES = {
     Level.SHOULD_NOT: _l("Advice against"),
     Level.MAY: _l("Permission"),
 }
-_LEVELS_OR_WORDS = {"": _l("As worded")} | LEVEL_NAMES
+NO_LEVEL = _l("No label: binding as worded")
+_LEVELS_OR_WORDS = {"": NO_LEVEL} | LEVEL_NAMES
 PARAGRAPH_KINDS = {Kind.HEADING: _l("Heading"), Kind.CLAUSE: _l("Clause"), Kind.EXPLANATION: _l("Explanation")}
 RELATION_NAMES = {
     Relation.RESTATES: _l("It restates the law."),
@@ -63,14 +64,6 @@ def _ticked(field: CheckboxList, stored: tuple[str, ...]) -> tuple[str, ...]:
     """Return the ticked categories. The same ones keep their stored order, or the text would seem to have changed."""
     ticked = tuple(field.data or ())
     return stored if set(stored) == set(ticked) else ticked
-
-
-def _chosen_level(field: SelectField, words: str, lead: str) -> Level:
-    """Return the level that was chosen, or else the one that the words name beyond doubt. No level is a default."""
-    level = field.data or suggest_level(words, lead)
-    if not level:
-        raise InputError(_("The wording does not make clear whether this is a duty or a ban. Choose its level."))
-    return Level(level)
 
 
 class SourceFields(Form):
@@ -148,8 +141,7 @@ class ParagraphForm(EditForm, PassageForm):
             data["kind"] = Kind.CLAUSE.value
         if clause := block.clause:
             data |= asdict(clause)
-            # A new clause has no words yet, and takes its level from those that will be typed.
-            data["level"] = clause.level.value if block.text else ""
+            data["level"] = "" if clause.level is Level.AS_WORDED else clause.level.value
             data["binds"] = list(clause.binds)
             data["partner_categories"] = list(clause.partner_categories)
             data["partner"] = clause.partner and not clause.partner_categories
@@ -165,21 +157,17 @@ class ParagraphForm(EditForm, PassageForm):
         return form
 
     def validate_level(self, level: SelectField) -> None:
-        """Ask for the level again where the stored one was only left standing beside words that may need another."""
+        """Take away a label that was only left standing beside words that it may no longer fit, and say so."""
         stored = self.block.clause if self.block and self.block.text else None
         words = text_value(self.text)
         if stored is None or not words or self.kind.data != Kind.CLAUSE:
             return
         is_left = level.data == stored.level and not self.level_asked.data
-        if is_left and needs_level_again(stored, words, self._lead()):
+        signs_before = signs_of_level(stored.written or stored.words, stored.lead)
+        if is_left and signs_before != signs_of_level(words, self._lead()):
             self.level_asked.data = "yes"
             level.data = ""
-        if not self.level_asked.data:
-            return
-        # "As the words say" would be an answer that is preselected.
-        level.choices = as_choices({"": ""} | LEVEL_NAMES)
-        if not level.data:
-            raise ValidationError(_("The new wording may need a different level. Choose the level."))
+            raise ValidationError(_("The level may not fit the new wording. Choose it again, or go on without one."))
 
     def blocks(self) -> list[Block]:
         """Return what was typed: nothing where the words were deleted. InputError for a code that cannot be."""
@@ -187,7 +175,7 @@ class ParagraphForm(EditForm, PassageForm):
         found = [self._block(words)] if words else []
         if added := "\n".join(text_value(self.added).splitlines()):
             lead = self._lead() if read_marker(added) else ""
-            level = _chosen_level(self.added_level, added, lead)
+            level = Level(self.added_level.data or Level.AS_WORDED)
             found.append(clause_block(self._clause(self.added_code, level).worded(added, lead)))
         turned = turned_round(found)
         if turned and not self.insisted.data:
@@ -203,8 +191,8 @@ class ParagraphForm(EditForm, PassageForm):
 
     def _block(self, words: str) -> Block:
         """Return these words as the kind of paragraph that was chosen."""
-        if self.block and self.block.pending:
-            # Its level is chosen with those of its list.
+        if self.block and self.block.pending and self.kind.data == Kind.CLAUSE:
+            # Whom it binds is chosen on the page of the draft.
             return ask_about(self.block.pending.worded(words, self.block.lead))
         lead = self._lead()
         if self.kind.data == Kind.HEADING:
@@ -213,7 +201,10 @@ class ParagraphForm(EditForm, PassageForm):
             return heading(words)
         if self.kind.data == Kind.EXPLANATION:
             return explanation("\n".join(part for part in (lead, words) if part), confirmed=True)
-        level = _chosen_level(self.level, words, lead)
+        if self.block and not self.block.clause and not self.code.raw_data:
+            # The form of a heading or explanation has no details, so the draft asks whom this new clause binds.
+            return ask_about(Clause("", Level.AS_WORDED, "").worded(words, lead))
+        level = Level(self.level.data or Level.AS_WORDED)
         stored = self.block.clause if self.block else None
         clause = replace(
             self._clause(self.code, level),

@@ -25,8 +25,8 @@ from govern.standards.actions.editions import (
 )
 from govern.standards.actions.standards import delete_edition, deletion_of_edition, name_standard
 from govern.standards.forms.editions import EditionForm
-from govern.standards.forms.levels import CHOICE_NAMES, EDIT, REOPEN, PreviewForm
 from govern.standards.forms.paragraphs import ParagraphForm
+from govern.standards.forms.preview import EDIT, PreviewForm, name_of, value_of
 from govern.standards.models import Standard
 from govern.standards.queries.editions import (
     Course,
@@ -46,23 +46,22 @@ from govern.standards.routes import labels
 from govern.standards.routes.blueprint import bp
 from govern.standards.routes.notation import wording
 from govern.standards.rules.access import may_draft_standard, may_manage_standards
+from govern.standards.rules.audiences import EVERY_MEMBER
 from govern.standards.rules.blocks import (
     Block,
     Kind,
-    as_kind,
+    as_explanation,
     clause_block,
-    leads_at,
+    heading,
     put_block,
     read_asides,
     read_blocks,
-    reopen_section,
 )
-from govern.standards.rules.choices import in_parts, list_runs, part_at, settle
+from govern.standards.rules.choices import TEXT, list_choices, list_questions, resolve, settle
 from govern.standards.rules.clauses import Clause, common_bases, read_clauses
 from govern.standards.rules.codes import free_code, next_code
 from govern.standards.rules.faults import insist, lacks_source, says_opposite, still_open, stray_duties, turned_round
 from govern.standards.rules.levels import Level
-from govern.standards.rules.suggestions import is_two_sided
 from govern.voting.bylaws.rules.access import may_write_bylaws
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.votes import get_motion
@@ -130,14 +129,10 @@ def draft_page(draft: Draft, whole: EditionForm | None = None, source: PreviewFo
         basis = asdict(common[0]) if len(common) == 1 else {}
         source = PreviewForm(None, data=basis | {"title": draft.standard.title})
     source.offer(clause_wording.laws)
-    # The page asks for a missing source once for the whole text, and for the levels beside their paragraphs.
+    # The page asks for a missing source once for the whole text, and whom it binds beside its paragraphs.
     unsourced = [clause for clause in clauses if clause.level.is_binding and not clause.bases]
     unsettled = still_open(blocks)
-    # Answers that were just refused are not stored, and may be the ones that contradict the words.
-    answered = blocks
-    if source.answers:
-        answered = tuple(settle(blocks, source.answers, confirm=False, taken=_taken_codes(draft)))
-    turned = turned_round(answered)
+    turned = turned_round(blocks)
     asked_elsewhere = {unsettled, *map(lacks_source, unsourced), *map(says_opposite, turned)}
     all_faults = faults_of(text, draft.standard.code, clause_wording.laws, clause_wording.courses)
     course = None
@@ -148,7 +143,6 @@ def draft_page(draft: Draft, whole: EditionForm | None = None, source: PreviewFo
         form=refused_form,
         whole=whole,
         source=source,
-        answers=source.answers,
         text_hash=texts.hash_of(text),
         draft=draft,
         blocks=blocks,
@@ -168,7 +162,7 @@ def draft_page(draft: Draft, whole: EditionForm | None = None, source: PreviewFo
         clause_wording=clause_wording,
         standard_labels=labels,
         **_naming(draft),
-        **_paragraphs(draft, blocks),
+        **_choices(draft, source),
         **clause_wording.changes(edition, text),
     )
 
@@ -188,45 +182,22 @@ def _naming(draft: Draft) -> dict[str, Any]:
     return {"asks_name": True, "name_hint": hint}
 
 
-def _place_shown() -> int:
-    """Return the index of a paragraph in the part of a long text that the page shows, or showed when it was sent."""
-    return request.args.get("at", 0, type=int)
-
-
-def _paragraphs(draft: Draft, blocks: Sequence[Block]) -> dict[str, Any]:
-    """Return what the page shows of the paragraphs: the part of a long text that holds ``?at=``, and its questions."""
-    runs = list_runs(blocks)
-    parts = in_parts(runs)
-    shown = part_at(parts, _place_shown())
-    in_view = [block for run in shown for block in run.blocks]
-    open_in_view = sum(block.kind is Kind.OPEN for block in in_view)
-    questions = [run for run in runs if run.asked]
-    first_question = ""
-    if questions:
-        first_question = f"#p{questions[0].start}"
-        if questions[0] not in shown:
-            first_question = _url_of(draft, questions[0].start)
-    lead_places = set()
-    settled_sections = set()
-    heading_at = 0
-    for index, block in enumerate(blocks):
-        if block.kind is Kind.HEADING:
-            heading_at = index
-        elif leads_at(blocks, index):
-            lead_places.add(index)
-        elif block.kind is Kind.EXPLANATION or (block.clause and block.clause.written):
-            settled_sections.add(heading_at)
+def _choices(draft: Draft, form: PreviewForm) -> dict[str, Any]:
+    """Return what the page needs to ask whom the text binds. Choices that were just refused are shown again."""
+    blocks = read_blocks(draft.text)
+    choices = list_choices(blocks, wording().categories)
+    levels = {}
+    if form.is_for(draft.text):
+        choices = form.apply_to(choices, wording().categories)
+        levels = form.read_levels(blocks)
     return {
-        "parts": parts,
-        "part": shown,
-        "questions": questions,
-        "first_question": first_question,
-        "suggested": sum(block.suggested is not None for block in in_view),
-        "open_elsewhere": sum(block.kind is Kind.OPEN for block in blocks) - open_in_view,
-        "lead_places": lead_places,
-        "settled_sections": settled_sections,
-        "choice_names": CHOICE_NAMES,
-        "is_two_sided": is_two_sided,
+        "choices": choices,
+        "audiences": resolve(choices),
+        "levels": levels,
+        "questions": list_questions(choices),
+        "whole_text": TEXT,
+        "name_of": name_of,
+        "value_of": value_of,
     }
 
 
@@ -267,7 +238,7 @@ def _url_of(draft: Draft, at: int | None) -> str:
     """Return the URL of a draft, or of its paragraph with index ``at``."""
     if at is None:
         return url_for(".edition", draft_id=draft.edition.id)
-    return url_for(".edition", draft_id=draft.edition.id, at=at, _anchor=f"p{at}")
+    return url_for(".edition", draft_id=draft.edition.id, _anchor=f"p{at}")
 
 
 def _find_paragraph(blocks: tuple[Block, ...], at: int, mark: str) -> int:
@@ -305,26 +276,38 @@ def _save_preview(draft: Draft, form: PreviewForm, blocks: Sequence[Block], *, c
         name_source(actor(), draft, form.basis)
 
 
-def _answered(draft: Draft, form: PreviewForm, *, confirm: bool) -> list[Block]:
-    """Return the paragraphs of a draft with the levels that the preview sent. ``confirm`` takes the suggestions too."""
-    shown = form.shown.data
-    if shown and shown != texts.hash_of(draft.text) and (confirm or form.answers):
-        raise RuleBrokenError(_("Someone else has changed this draft. Check your answers and submit them again."))
-    # Only what was shown can be confirmed.
-    blocks = settle(
-        read_blocks(draft.text),
-        form.answers,
-        confirm=confirm and bool(shown),
-        taken=_taken_codes(draft),
-        seen_at=_place_shown() if confirm else None,
-    )
+def _answered(draft: Draft, form: PreviewForm) -> list[Block]:
+    """Return the paragraphs of a draft as its page sent them. Only what was shown can be confirmed."""
+    blocks = list(read_blocks(draft.text))
+    if form.shown.data:
+        if not form.is_for(draft.text):
+            raise RuleBrokenError(_("Someone else has changed this draft. Check your answers and submit them again."))
+        categories = wording().categories
+        offered = list_choices(blocks, categories)
+        choices = form.apply_to(offered, categories)
+        if any(choices[place] != offered[place] for place in list_questions(choices)):
+            raise InputError(_("Where you choose several categories, tick at least one."))
+        blocks = settle(blocks, resolve(choices), levels=form.read_levels(blocks), taken=_taken_codes(draft))
     return insist(blocks, text_value(form.insisted).split())
+
+
+def _with_kind(draft: Draft, blocks: Sequence[Block], at: int, kind: str) -> list[Block]:
+    """Return the paragraphs with the one at index ``at`` as a heading, an explanation or a clause for every member."""
+    result = list(blocks)
+    if kind == Kind.HEADING:
+        result[at] = heading(as_explanation(blocks[at]).text)
+    elif kind == Kind.EXPLANATION:
+        result[at] = as_explanation(blocks[at])
+    elif kind == Kind.CLAUSE and not blocks[at].point:
+        result[at] = as_explanation(blocks[at])
+        result = settle(result, {at: EVERY_MEMBER}, levels={}, taken=_taken_codes(draft))
+    return result
 
 
 @bp.post("/editions/<int:draft_id>/kind")
 @allow(may_draft_standard, draft=get_draft)
 def set_kind(draft: Draft) -> Response:
-    """Keep the answers given so far, and change or edit one paragraph, or turn to the part ``?at=``."""
+    """Save the choices on the page, and go on to edit one paragraph or change its kind."""
     form = _source_form()
     if not form.validate_on_submit():
         return draft_page(draft, source=form)
@@ -336,15 +319,7 @@ def set_kind(draft: Draft) -> Response:
         at = _find_paragraph(read_blocks(draft.text), int(place), mark)
 
     def act() -> None:
-        blocks = _answered(draft, form, confirm=False)
-        if kind == REOPEN:
-            blocks = reopen_section(blocks, at)
-        elif kind == EDIT:
-            # The paragraph itself stays as it is, so that it is found again.
-            blocks[at] = read_blocks(draft.text)[at]
-        elif kind:
-            taken = _taken_codes(draft) | {block.point.code for block in blocks if block.point}
-            blocks[at] = as_kind(blocks, at, Kind(kind), free_code(taken))
+        blocks = _with_kind(draft, _answered(draft, form), at, kind)
         _save_preview(draft, form, blocks, confirm=False)
 
     if not accepted(form, act):
@@ -377,7 +352,7 @@ def write(draft: Draft) -> Response:
         # An empty clause is put in its place, and then edited like any other.
         after = request.args.get("after", len(blocks), type=int)
         at = min(max(after + 1, 0), len(blocks))
-        empty = Clause(_free_code(draft), Level.MUST, "", bases=common_bases(read_clauses(draft.text)))
+        empty = Clause(_free_code(draft), Level.AS_WORDED, "", bases=common_bases(read_clauses(draft.text)))
         blocks = (*blocks[:at], clause_block(empty), *blocks[at:])
     build_form = partial(ParagraphForm.of, blocks[at], clause_wording.categories, clause_wording.laws)
     form = build_form(sent=request.method == "POST")
@@ -406,26 +381,17 @@ def _chosen_paragraph(blocks: tuple[Block, ...]) -> int | None:
 @bp.post("/editions/<int:draft_id>/sources")
 @allow(may_draft_standard, draft=get_draft)
 def add_source(draft: Draft) -> Response:
-    """Save the preview: the name, the answers, the suggestions, and the law behind the text."""
+    """Save the preview: the name, whom the text binds, and the law behind it."""
     form = _source_form()
 
     def act() -> None:
         if form.basis is None and not form.shown.data:
             raise InputError(_("Choose how it relates to the law."))
-        _save_preview(draft, form, _answered(draft, form, confirm=True), confirm=True)
+        _save_preview(draft, form, _answered(draft, form), confirm=True)
 
     if form.validate_on_submit() and accepted(form, act):
-        return redirect_to_draft(draft, _place_to_go_on(draft))
+        return redirect_to_draft(draft)
     return draft_page(draft, source=form)
-
-
-def _place_to_go_on(draft: Draft) -> int | None:
-    """Return where the drafter goes on after saving: in the same part until it is settled, then in an open one."""
-    parts = in_parts(list_runs(read_blocks(draft.text)))
-    open_places = [run.start for part in parts for run in part if run.is_open]
-    if open_places and not any(run.is_open for run in part_at(parts, _place_shown())):
-        return open_places[0]
-    return request.args.get("at", type=int)
 
 
 def _source_form() -> PreviewForm:
@@ -441,7 +407,7 @@ def move(draft: Draft) -> Response:
     form = _source_form()
 
     def act() -> Vote:
-        _save_preview(draft, form, _answered(draft, form, confirm=True), confirm=True)
+        _save_preview(draft, form, _answered(draft, form), confirm=True)
         return put_to_vote(actor(), draft.standard, draft.edition, without_clauses=bool(form.without_clauses.data))
 
     vote = attempt(form, act) if form.validate_on_submit() else None
@@ -460,7 +426,7 @@ def record_adoption(draft: Draft) -> Response:
     form = _source_form()
 
     def act() -> None:
-        _save_preview(draft, form, _answered(draft, form, confirm=True), confirm=True)
+        _save_preview(draft, form, _answered(draft, form), confirm=True)
         check_ready(draft.edition, without_clauses=bool(form.without_clauses.data), on_paper=True)
 
     if form.validate_on_submit() and accepted(form, act):

@@ -4,7 +4,7 @@ from flask import url_for
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 
-from govern.standards.forms.paragraphs import LEVEL_NAMES, PARAGRAPH_KINDS, RELATION_NAMES
+from govern.standards.forms.paragraphs import LEVEL_NAMES, RELATION_NAMES
 from govern.standards.queries.editions import AdoptedEdition, Course
 from govern.standards.rules.clauses import Clause
 from govern.standards.rules.laws import Reach
@@ -18,8 +18,8 @@ LEVELS = {
     Level.SHOULD: ("mute", LEVEL_NAMES[Level.SHOULD], "circle"),
     Level.SHOULD_NOT: ("mute", LEVEL_NAMES[Level.SHOULD_NOT], "circle-minus"),
     Level.MAY: ("plain", LEVEL_NAMES[Level.MAY], "circle"),
+    Level.AS_WORDED: ("info", lazy("Binding"), "circle-dot"),
 }
-KINDS = PARAGRAPH_KINDS
 RELATIONS = RELATION_NAMES
 ASIDES = {
     Why.MARGIN: lazy("Header or footer, left out"),

@@ -21,12 +21,13 @@ from govern.standards.rules.blocks import Block, read_block, read_blocks
 from govern.standards.rules.changes import list_changes, lost_references
 from govern.standards.rules.clauses import CODES, Basis, Clause, common_bases, read_clauses
 from govern.standards.rules.faults import turned_round
+from govern.standards.rules.levels import Level
 from govern.voting.votes.models import Motion
 from govern.voting.votes.routes.wording import Notation
 from govern.voting.votes.rules import figures
 
 _REVIEWED = re.compile(r"- Standard [^,\n]+, (?P<title>.+): (?P<shares>reviewed by [\w-]+(?:; reviewed by [\w-]+)*)")
-_STORED = re.compile(rf"\b(?:MUST|SHOULD|MAY|NOTE|ASK)\b|^- Standard |^{CODES}", re.MULTILINE)
+_STORED = re.compile(rf"\b(?:MUST|SHOULD|MAY|BINDS|NOTE|ASK)\b|^- Standard |^{CODES}", re.MULTILINE)
 
 
 class Wording:
@@ -93,7 +94,7 @@ class Wording:
         insisted = _("Confirmed, although the words seem to say the opposite.") if clause.is_insisted_on else ""
         details = [
             (_("Level"), insisted),
-            (_("Applies to"), ", ".join(self.category_names(clause.binds))),
+            (_("Applies to"), ", ".join(self.category_names(clause.binds)) or _("every member")),
             (_("Needs an agreement with"), self.partners(clause)),
             (_("Why"), clause.why),
             (_("Judged by"), clause.judged),
@@ -113,7 +114,9 @@ class Wording:
         # A clause with points of its own keeps its lines.
         if "\n" in clause.written:
             words = "\n".join(part for part in (clause.lead, clause.written) if part)
-        lines = [f"**{clause.code}:** {labels.level(clause.level).word} · {words}"]
+        if clause.level is not Level.AS_WORDED:
+            words = f"{labels.level(clause.level).word} · {words}"
+        lines = [f"**{clause.code}:** {words}"]
         for name, value in self.details(clause):
             if (name, value) not in without:
                 lines.append(f"*{name}:* {value}")

@@ -9,9 +9,9 @@ from functools import lru_cache
 from govern import texts
 from govern.standards.rules.clauses import CODES, Clause, quote, read_clause, unquote, write_clause
 from govern.standards.rules.levels import Level, levels_in
-from govern.standards.rules.suggestions import suggest_level
+from govern.standards.rules.suggestions import is_sentence, suggest_label
 from govern.texts.asides import Aside, Why
-from govern.texts.markers import ARTICLE, read_marker
+from govern.texts.markers import ARTICLE, DOTTED, read_marker, without_marker
 
 _NOTE = re.compile(r"NOTE((?:\n>.*)+)")
 
@@ -28,7 +28,7 @@ class Kind(StrEnum):
     CLAUSE = "clause"
     EXPLANATION = "explanation"
     OPEN = "open"
-    """The drafter has yet to say whether it is a clause, and of which level."""
+    """The drafter has yet to confirm whom it binds."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,7 +36,7 @@ class Block:
     """``text``: the author's Markdown; ``stored``: the passage that holds it.
 
     An open paragraph has ``pending``, the clause that it would be, whose level means nothing yet. ``suggested`` is the
-    level that its words name, if they do.
+    label that is proposed for it, if any.
     """
 
     kind: Kind
@@ -61,6 +61,11 @@ class Block:
         if self.point:
             return self.point.words
         return " ".join(texts.plain(self.text).split())
+
+    @property
+    def title(self) -> str:
+        """The words of a heading, without its number."""
+        return without_marker(self.words)
 
     @property
     def mark(self) -> str:
@@ -90,19 +95,15 @@ def clause_block(clause: Clause) -> Block:
 
 
 def open_block(pending: Clause, suggested: Level | None) -> Block:
-    """Return a paragraph whose level is not chosen yet. It is stored like a clause, but never read as one."""
+    """Return a paragraph that is not confirmed yet. It is stored like a clause, but never read as one."""
     rest = write_clause(replace(pending, code="X-0", level=Level.MUST)).removeprefix(_ANY_HEAD)
     stored = f"ASK {pending.code or '-'} {suggested or '?'}{rest}"
     return Block(Kind.OPEN, pending.written, stored, pending=pending, suggested=suggested)
 
 
 def ask_about(pending: Clause) -> Block:
-    """Return an open paragraph with what its words suggest."""
-    suggested = suggest_level(pending.written.strip(), pending.lead)
-    # A lead-in in unknown words may forbid whatever its point says.
-    if suggested and not suggested.is_negative and pending.lead and not levels_in(pending.lead):
-        suggested = None
-    return open_block(pending, suggested)
+    """Return an open paragraph with the label that its words propose."""
+    return open_block(pending, suggest_label(pending.written.strip(), pending.lead))
 
 
 def _read_open(passage: str, section: str) -> Block | None:
@@ -122,12 +123,14 @@ def ends_in_colon(words: str) -> bool:
 
 def explanation(words: str, *, confirmed: bool = False) -> Block:
     """Return a paragraph that binds nobody. ``confirmed`` says that the drafter insists on that, however it sounds."""
+    passages = texts.split(words)
     looks_like_notation = any(
         texts.is_coded(passage.text) or passage.text.startswith(("NOTE", "ASIDE", "ASK ", CODES))
-        for passage in texts.split(words)
+        for passage in passages
     )
     # Quoted as a note, it is neither read back as notation nor reported as a stray duty or an idle lead-in.
-    if looks_like_notation or (confirmed and (sounds_binding(words) or ends_in_colon(words))):
+    # It also stays whole with its list.
+    if looks_like_notation or (confirmed and (sounds_binding(words) or ends_in_colon(words) or len(passages) > 1)):
         return Block(Kind.EXPLANATION, words, "\n".join(["NOTE", *quote(words)]))
     return Block(Kind.EXPLANATION, words, words)
 
@@ -211,8 +214,22 @@ def find_lead(blocks: Sequence[Block], at: int) -> str:
             return before.lead
         if before.kind is not Kind.CLAUSE and before.words.endswith(":"):
             return before.text.strip()
+        if before.kind is Kind.HEADING and not clause:
+            return lead_of_heading(before.text, [blocks[at].text])
         if before.kind is Kind.HEADING or not _is_point(before):
             break
+    return ""
+
+
+def lead_of_heading(words: str, points: Sequence[str]) -> str:
+    """Return a heading if the points right below it need it, as "Lying" needs "Unacceptable conduct", and else ""."""
+    if not without_marker(texts.plain(words).strip()):
+        return ""
+    for point in points:
+        marker = read_marker(texts.plain(point).strip())
+        is_rule = marker is None or marker.style in {ARTICLE, DOTTED}
+        if not is_sentence(point) and (levels_in(words) or not is_rule):
+            return " ".join(words.split())
     return ""
 
 
@@ -220,56 +237,14 @@ def _is_point(block: Block) -> bool:
     return block.point is not None or read_marker(block.text.strip()) is not None
 
 
-def as_kind(blocks: Sequence[Block], at: int, kind: Kind, free_code: str) -> Block:
-    """Return the paragraph at index ``at`` as a heading, clause or explanation, without losing any of its words."""
-    block = blocks[at]
-    if kind is Kind.CLAUSE:
-        return block if block.point else _as_clause(blocks, at, free_code)
+def as_explanation(block: Block) -> Block:
+    """Return a paragraph as one that binds nobody, without losing any of its words."""
+    if block.kind is Kind.EXPLANATION and (block.is_note or not sounds_binding(block.text)):
+        return block
     parts = [block.text]
     if block.point:
         parts += [block.point.why, block.point.judged, block.point.proof]
-    words = "\n".join(part for part in parts if part)
-    if kind is Kind.HEADING:
-        return heading(words)
-    return explanation(words, confirmed=True)
-
-
-def _as_clause(blocks: Sequence[Block], at: int, free_code: str) -> Block:
-    """Make a clause of a paragraph, with ``free_code`` if it has no number. If its words name no level, it is open."""
-    asked = ask_about(_as_pending(blocks, at))
-    if asked.pending is None or asked.suggested is None:
-        return asked
-    return clause_block(replace(asked.pending, code=asked.pending.code or free_code, level=asked.suggested))
-
-
-def _as_pending(blocks: Sequence[Block], at: int) -> Clause:
-    """Return the clause that an explanation would be. It keeps a number such as 3.2 or Article 4 as its code."""
-    words = blocks[at].text.strip()
-    marker = read_marker(words)
-    code = ""
-    if marker and ("." in marker.label or marker.style == ARTICLE):
-        code = marker.label
-    if code and any(block.point and block.point.code == code for block in blocks):
-        code = ""
-    return Clause(code, Level.MUST, "").worded(words, find_lead(blocks, at))
-
-
-def reopen_section(blocks: Sequence[Block], at: int) -> list[Block]:
-    """Return the paragraphs with those below the heading at ``at`` open again, so that one choice mends a list."""
-    result = list(blocks)
-    # A text may begin without a heading.
-    first = at + 1 if blocks[at].kind is Kind.HEADING else at
-    for index in range(first, len(blocks)):
-        block = blocks[index]
-        if block.kind is Kind.HEADING:
-            break
-        is_lead = ends_in_colon(block.text) or leads_at(blocks, index)
-        # A clause in the earlier notation stays in it, because members' answers refer to these very words.
-        if block.clause and block.clause.written:
-            result[index] = ask_about(block.clause)
-        elif block.kind is Kind.EXPLANATION and not is_lead:
-            result[index] = ask_about(_as_pending(result, index))
-    return result
+    return explanation("\n".join(part for part in parts if part), confirmed=True)
 
 
 def leads_at(blocks: Sequence[Block], at: int) -> bool:
@@ -280,7 +255,7 @@ def leads_at(blocks: Sequence[Block], at: int) -> bool:
 def put_block(blocks: Sequence[Block], at: int, new: Sequence[Block]) -> list[Block]:
     """Return the paragraphs with ``new`` in place of the one at index ``at``.
 
-    The points that it led to get the new lead-in, and their level is open again.
+    The points that it led to get the new lead-in, and are open again.
     """
     result = [*blocks[:at], *new, *blocks[at + 1 :]]
     if at >= len(blocks) or blocks[at].point:

@@ -10,7 +10,9 @@
     Level confirmed: 5f0c1e77a2b9
 
 After ">" come the author's words as they were written, and after ">>" those that lead to them. A clause without
-categories binds every member. Earlier versions had the words in the first line and knew no bans; such a clause is still
+categories binds every member, and one without a level has BINDS in its place.
+
+Earlier versions had the words in the first line and knew no bans; such a clause is still
 read as it always was:
 
     C-05 MUST (CLI, HOS) Sterilisation is logged and checked every quarter. [makes verifiable: FLR art. 22]
@@ -25,6 +27,7 @@ from functools import lru_cache
 
 from govern import texts
 from govern.standards.rules.levels import Level
+from govern.standards.rules.suggestions import suggest_level
 from govern.texts.markers import without_marker
 
 
@@ -97,6 +100,20 @@ class Clause:
         return self.worded(self.written).words if self.lead else self.words
 
     @property
+    def quotation(self) -> str:
+        """Its words as people read them: after its lead-in, and with a line for each point."""
+        own_lines = without_marker(texts.plain(self.written).strip()) or self.words
+        return f"{self.lead_words} {own_lines}".strip()
+
+    @property
+    def nearest_level(self) -> Level:
+        """Its level, for formats in which every clause has one. Without a label it is a duty, or plainly a ban."""
+        if self.level is not Level.AS_WORDED:
+            return self.level
+        is_ban = suggest_level(self.written or self.words, self.lead) is Level.MUST_NOT
+        return Level.MUST_NOT if is_ban else Level.MUST
+
+    @property
     def hash(self) -> str:
         """The hash of its level and words, which is what a member answers to."""
         return texts.hash_of(f"{self.level} {self.words}")
@@ -126,7 +143,7 @@ CONFIRMED = "Level confirmed"
 CODES = "Codes of members and laws:"
 _CODES = re.compile(rf"^{CODES} .*\n*", re.MULTILINE)
 _HEAD = re.compile(
-    r"(?P<code>\S+)\s+(?P<level>MUST|SHOULD|MAY)\b\s*(?:\((?P<binds>[^()]*)\)\s*)?(?P<words>.*)", re.DOTALL
+    r"(?P<code>\S+)\s+(?P<level>MUST|SHOULD|MAY|BINDS)\b\s*(?:\((?P<binds>[^()]*)\)\s*)?(?P<words>.*)", re.DOTALL
 )
 _BASIS = re.compile(rf"\[(?P<relation>{'|'.join(Relation)})(?::\s*(?P<text>[^\[\]]*))?\]")
 _QUOTED = re.compile(

@@ -9,7 +9,7 @@ from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.standards.rules.blocks import Block, Kind, clause_block, ends_in_colon, find_lead, sounds_binding
 from govern.standards.rules.clauses import Clause, Relation
-from govern.standards.rules.levels import is_denial, levels_in
+from govern.standards.rules.levels import Level, is_denial, levels_in
 from govern.standards.rules.suggestions import is_two_sided, level_of_lead, suggest_level
 from govern.texts.markers import without_marker
 
@@ -75,7 +75,7 @@ def turned_round(blocks: Sequence[Block]) -> list[Clause]:
     turned = []
     for index, block in enumerate(blocks):
         clause = block.clause
-        if clause is None or clause.is_insisted_on:
+        if clause is None or clause.level is Level.AS_WORDED or clause.is_insisted_on:
             continue
         if clause.written:
             agrees = _agrees(clause)
@@ -137,22 +137,20 @@ def idle_leads(blocks: Sequence[Block]) -> Iterator[Block]:
         # A label such as "Signed:" leads to nothing, once the drafter has called it an explanation.
         is_label = block.is_note and not sounds_binding(block.text)
         # A clause is answered by itself, so what it announces has to be in it.
-        if block.clause or (is_last and not is_label):
+        if (block.clause and not has_sections) or (is_last and not is_label):
             yield block
 
 
 def still_open(blocks: Sequence[Block]) -> str:
-    """Return the sentence that says how many paragraphs have no level yet, or "" if all have one."""
+    """Return the sentence that says how many paragraphs are not confirmed yet, or "" if all are."""
     count = sum(block.kind is Kind.OPEN for block in blocks)
     if not count:
         return ""
-    return ngettext(
-        "Choose or confirm the level of %(num)s paragraph.", "Choose or confirm the level of %(num)s paragraphs.", count
-    )
+    return ngettext("Choose who %(num)s paragraph applies to.", "Choose who %(num)s paragraphs apply to.", count)
 
 
 def faults_in_blocks(blocks: Sequence[Block]) -> Iterator[str]:
-    """Yield a sentence for open levels, idle lead-ins, duties outside a clause and levels that contradict the words."""
+    """Yield a sentence for open paragraphs, idle lead-ins, duties outside a clause and levels against the words."""
     if unsettled := still_open(blocks):
         yield unsettled
     for block in idle_leads(blocks):

@@ -1,15 +1,25 @@
 """What a text that is brought anew takes over from the one it replaces. Pure."""
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from govern.standards.rules.blocks import Block, Kind, clause_block, open_block
+from govern.standards.rules.audiences import list_subjects
+from govern.standards.rules.blocks import Block, Kind, ask_about, clause_block, explanation, open_block
 from govern.standards.rules.changes import pair
 from govern.standards.rules.clauses import Clause
+from govern.standards.rules.faults import turned_round
+from govern.standards.rules.sections import with_codes
+from govern.standards.rules.suggestions import signs_of_level, suggest_level
+from govern.texts.markers import without_marker
+
+_FIRST_LEVEL = re.compile(r"\n {4}(?=\S)")
+"""Where the points of a paragraph begin, apart from those nested in them."""
 
 
 def inherit(found: Sequence[Block], earlier: Sequence[Block]) -> list[Block]:
     """Give each paragraph the code, sources and proof that it had. What has not changed is not asked about again."""
+    found = _with_earlier_points(found, earlier)
     pairs = pair(earlier, found)
     old_headings = list(_headings_above(earlier))
     explanations = {}
@@ -29,10 +39,29 @@ def inherit(found: Sequence[Block], earlier: Sequence[Block]) -> list[Block]:
         else:
             clause = _with_details(block.point, old, taken)
             taken.add(clause.code)
-            # Below another heading, words that name no level may mean the opposite.
-            is_same_place = heading == old_headings[pairs[index]] or bool(block.suggested)
+            # Below another heading, the same words may bind others.
+            is_same_place = heading == old_headings[pairs[index]]
             result.append(_successor(block, clause, earlier[pairs[index]], is_same_place=is_same_place))
     return result
+
+
+def _with_earlier_points(found: Sequence[Block], earlier: Sequence[Block]) -> list[Block]:
+    """Divide the lists as the earlier text did, because sources, answers and evidence belong to its points."""
+    leads = {block.lead for block in earlier}
+    headings = {block.text for block in earlier if block.kind is Kind.HEADING}
+    unled = {block.point.words for block in earlier if block.point and not block.lead}
+    result = []
+    for block in found:
+        pending = block.pending
+        lead, *points = _FIRST_LEVEL.split(block.text)
+        if pending and pending.lead and pending.own_words in unled and pending.lead in headings:
+            result.append(ask_about(pending.worded(pending.written)))
+        elif pending and points and lead in leads and not pending.lead:
+            result.append(explanation(lead))
+            result += [ask_about(replace(pending, code="").worded(point, lead)) for point in points]
+        else:
+            result.append(block)
+    return with_codes(result)
 
 
 def _headings_above(blocks: Sequence[Block]) -> Iterator[str]:
@@ -40,7 +69,7 @@ def _headings_above(blocks: Sequence[Block]) -> Iterator[str]:
     heading = ""
     for block in blocks:
         if block.kind is Kind.HEADING:
-            heading = block.words
+            heading = block.title
         yield heading
 
 
@@ -57,13 +86,20 @@ def _with_details(new: Clause, old: Clause, taken: set[str]) -> Clause:
 
 
 def _successor(block: Block, clause: Clause, predecessor: Block, *, is_same_place: bool) -> Block:
-    """Return ``clause`` in the place of ``block``. It stays open unless a level was chosen for these very words."""
+    """Return ``clause`` in the place of ``block``. It stays open unless it plainly binds the same members as before."""
     if block.clause:
         return clause_block(clause)
     old = predecessor.clause
-    if old is None or old.words != clause.words or not is_same_place or not clause.code:
+    if old is None:
         return open_block(clause, block.suggested)
+    old_signs = signs_of_level(without_marker(old.written or old.words), old.lead)
+    keeps_level = old_signs == signs_of_level(without_marker(clause.written), clause.lead)
     # The earlier notation knew no bans, so its level counts only if the words agree.
-    if not old.written and old.level != block.suggested:
+    if not keeps_level or turned_round([predecessor]):
         return open_block(clause, block.suggested)
-    return clause_block(replace(clause, level=old.level))
+    if is_same_place and clause.code and list_subjects(old.words) == list_subjects(clause.words):
+        return clause_block(replace(clause, level=old.level))
+    # Below another heading, words that name no level may mean the opposite.
+    if old.level == suggest_level(clause.written, clause.lead):
+        return open_block(clause, old.level)
+    return open_block(clause, block.suggested)

@@ -10,17 +10,19 @@ from govern.texts.markers import without_marker
 
 
 class Level(StrEnum):
-    """How far a clause binds, the strictest first."""
+    """The optional label that says how far a clause binds, the strictest first."""
 
     MUST_NOT = "MUST NOT"
     MUST = "MUST"
     SHOULD_NOT = "SHOULD NOT"
     SHOULD = "SHOULD"
     MAY = "MAY"
+    AS_WORDED = "BINDS"
+    """The clause has no label. It binds, and its own words say whether it demands or forbids."""
 
     @property
     def is_binding(self) -> bool:
-        return self in {Level.MUST, Level.MUST_NOT}
+        return self in {Level.MUST, Level.MUST_NOT, Level.AS_WORDED}
 
     @property
     def is_answered(self) -> bool:

@@ -1,6 +1,6 @@
 """A standard as people have it, read into headings, clauses and explanations. Pure.
 
-The reader changes no word and decides no level: what is not written in the notation stays open for the drafter.
+The reader changes no word. What is not written in the notation stays open for the drafter.
 """
 
 import re
@@ -14,11 +14,13 @@ from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.standards.rules import blocks
 from govern.standards.rules.blocks import Block, Kind
-from govern.standards.rules.choices import Run, open_questions, settle
+from govern.standards.rules.choices import settle
 from govern.standards.rules.clauses import CODES, Relation
+from govern.standards.rules.dividing import divide, read_stored
 from govern.standards.rules.inheriting import inherit
 from govern.standards.rules.levels import levels_in, states_level
-from govern.standards.rules.proposing import Proposer, read_stored
+from govern.standards.rules.proposals import list_audiences
+from govern.standards.rules.sections import codes_by_place
 from govern.texts.asides import Aside, Brought, Why
 from govern.texts.limits import too_long, too_many_paragraphs
 from govern.texts.outline import Paragraph, read_outline
@@ -34,6 +36,7 @@ _EDITION = re.compile(r"\b(?:version|edition|versão|edição)\b\W{0,3}(\d+(?:\.
 _HEAD = re.compile(r"---[ \t]*\n((?:[\w-]+:.*\n)(?:.*\n){0,98}?)(?:---|\.\.\.)[ \t]*(?:\n|$)")
 _HEAD_FIELD = re.compile(r"^(title|code|edition|version):[ \t]*(.+)$", re.IGNORECASE | re.MULTILINE)
 _SOURCE = re.compile(r"\[(?P<relation>[^\[\]:]+)(?=[:\]])[^\[\]]*\](?!\()")
+_TERM = re.compile(r"(\*\*|__)(?P<term>[^*_]+?)\s*(?::\s*\1|\1\s*:|\1(?=\s+means\b))")
 _LIKE_CODE = re.compile(r"(?P<series>[A-Z]{1,3}-)\d{1,3}\s")
 
 
@@ -41,7 +44,7 @@ _LIKE_CODE = re.compile(r"(?P<series>[A-Z]{1,3}-)\d{1,3}\s")
 class Reading:
     """What was understood. ``refused``: line and reason of what is unclear in a file written in the notation.
 
-    ``passages``: the paragraphs as they would be if the suggestions were confirmed.
+    ``passages``: the paragraphs as they would be if the proposals were confirmed for every member.
     """
 
     title: str
@@ -63,7 +66,8 @@ class Reading:
             "title": self.title,
             "edition": self.edition,
             "passages": self.passages,
-            "questions": [_report_question(run) for run in open_questions(self.blocks)],
+            # Whom the text binds is asked in the draft. The key belongs to the released format.
+            "questions": [],
             "refused": self.refused,
             "asides": [{"why": why.value, "text": words} for why, words in self.asides],
         }
@@ -99,20 +103,15 @@ def read_standard(brought: Brought | str) -> Reading:
     if refusal := _check_outline(outline):
         return Reading(title=fields.get("title", ""), code="", edition="1.0", blocks=[], refused=[refusal])
     is_exported = "code" in fields and any(paragraph.is_stored for paragraph in outline)
-    proposer = Proposer(outline, is_exported=is_exported)
-    found = proposer.read(outline)
+    found = divide(outline, is_exported=is_exported)
     refused = [*_notation_refusals(outline), *_size_refusals(found, asides)]
-    passages = []
-    for block, name in zip(settle(found, {}, confirm=True, taken=set()), proposer.names, strict=True):
-        if block.kind is not Kind.HEADING:
-            passages.append(_report_passage(block, name))
     return Reading(
         title=fields.get("title") or _find_title(outline),
         code=fields.get("code", ""),
         edition=fields.get("edition") or fields.get("version") or _find_edition(front_matter, outline),
         blocks=found,
         asides=[*asides, *page_feet],
-        passages=passages,
+        passages=_report_passages(found),
         refused=sorted(refused, key=lambda refusal: int(refusal["line"])),
     )
 
@@ -198,6 +197,18 @@ def write_standard(title: str, code: str, edition: str, text: str) -> str:
     return f'---\ntitle: "{title}"\ncode: "{code}"\nedition: "{edition}"\n---\n\n{text}'
 
 
+def _report_passages(found: Sequence[Block]) -> list[dict[str, Any]]:
+    audiences = list_audiences(found, {})
+    confirmed = {at: replace(audience, doubt="") for at, audience in audiences.items()}
+    codes = codes_by_place(found)
+    passages = []
+    for at, block in enumerate(settle(found, confirmed, levels={}, taken=set())):
+        if block.kind is not Kind.HEADING:
+            term = _TERM.match(block.text)
+            passages.append(_report_passage(block, term["term"].strip() if term else codes.get(at)))
+    return passages
+
+
 def _report_passage(block: Block, name: str | None) -> dict[str, Any]:
     """Return a paragraph as ``govern import standard --json`` prints it. ``name`` is for one that is no clause."""
     clause = block.clause
@@ -215,7 +226,7 @@ def _report_passage(block: Block, name: str | None) -> dict[str, Any]:
     ]
     return {
         "code": clause.code,
-        "level": clause.level.value,
+        "level": clause.nearest_level.value,
         "binds": list(clause.binds),
         "basis": sources,
         "text": block.words,
@@ -229,11 +240,6 @@ def _size_refusals(found: Sequence[Block], asides: Sequence[Aside]) -> Iterator[
         yield _too_many()
     elif len(blocks.write_blocks(found, asides)) > LONGEST_STORED:
         yield _too_long_with_leads()
-
-
-def _report_question(run: Run) -> dict[str, Any]:
-    """Return an open question as ``govern import standard --json`` prints it."""
-    return {"lead": run.blocks[0].lead, "points": [" ".join(texts.plain(block.text).split()) for block in run.asked]}
 
 
 def _too_many() -> dict[str, Any]:

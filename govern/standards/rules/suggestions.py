@@ -1,14 +1,13 @@
 """Which level the words of a paragraph suggest. Pure.
 
-Words never decide: a drafter confirms each suggestion. Where they could be read in two ways they suggest nothing, and
-the drafter is asked. So a word that is missing here costs a question, and never gives another level.
+A clause binds as it is worded, so a word that is missing here makes nothing weaker. The words serve to propose a label
+for advice and permissions, and to notice a label that contradicts them.
 """
 
 import re
 
 from govern import texts
 from govern.kernel.texts import plain_words
-from govern.standards.rules.clauses import Clause
 from govern.standards.rules.levels import Level, find_levels, is_name, levels_in
 from govern.texts.markers import read_marker, without_marker
 
@@ -26,6 +25,29 @@ _ENDS_IN_LEVEL = re.compile(rf"_(?: (?:also|ainda|tambem))?(?:{_WHOM}){{0,3}}(?:
 _COLON = re.compile(r":[*_]*\s+")
 _BRACKETS = re.compile(r"\([^()]*\)")
 _SENTENCE_END = re.compile(r"(?<=[a-z)]{3})[.!?]\s+(?=\S)")
+_CONDITION = re.compile(
+    r"(?i)\b(?:only|if|unless|except|provided|providing|subject to|long as|after|once|when|with|but|up to|at most"
+    r"|só|apenas|somente|se|salvo|desde que|após|mediante|com|mas|até)\b"
+)
+_POSSIBILITY = re.compile(r"(?i)\b(?:may|pode\w*) (?:also )?(?:be|result|lead|include|have|face|ser|resultar|levar)\b")
+_SHOULD_AS_IF = re.compile(r"(?i)(?:^|[.,;] )should\b|\bshould (?:an?|the|any|you|they|it|there|this)\b")
+
+
+def suggest_label(words: str, lead: str = "") -> Level | None:
+    """Return advice or permission if the whole paragraph plainly is that. Any other binds as it is worded."""
+    level = suggest_level(words, lead)
+    if level is None or level.is_binding:
+        return None
+    whole = f"{without_marker(lead)} {without_marker(words)}".strip()
+    # A permission with a condition forbids something, and "may result in" permits nothing.
+    if level is Level.MAY and (_CONDITION.search(whole) or _POSSIBILITY.search(whole)):
+        return None
+    if _SHOULD_AS_IF.search(whole):
+        return None
+    # A sentence without "should" or "may" can be an order, unless it is a point of "Members should:".
+    first_line, _break, _points = whole.partition("\n")
+    _levels, marked = find_levels(first_line if first_line.endswith(":") else whole)
+    return level if all("_" in sentence for sentence in _SENTENCE_END.split(marked)) else None
 
 
 def suggest_level(words: str, lead: str = "") -> Level | None:
@@ -61,23 +83,6 @@ def _has_doubtful_lead(words: str) -> bool:
     return False
 
 
-def needs_level_again(before: Clause, words: str, lead: str) -> bool:
-    """Return whether the level of a clause may not fit these new words, or this new lead-in."""
-    if lead.split() != before.lead.split():
-        return True
-    old_words = before.written or before.words
-    if suggest_level(words, lead) is None and plain_words(words) != plain_words(old_words):
-        # A person chose the level for the old words, and nothing here can tell whether the new ones say the opposite.
-        return True
-    return _signs_of_level(words, lead) != _signs_of_level(old_words, lead)
-
-
-def _signs_of_level(words: str, lead: str) -> tuple[object, ...]:
-    """Return all that words give away about their level: the suggestion, the levels they name, their negations."""
-    levels, rest = find_levels(without_marker(words))
-    return suggest_level(words, lead), levels, len(_NEGATION.findall(rest))
-
-
 def is_two_sided(words: str) -> bool:
     """Return whether the words hold both a negation, and a duty, advice or permission."""
     levels, rest = find_levels(words)
@@ -102,3 +107,13 @@ def is_sentence(point: str) -> bool:
     words = texts.plain(without_marker(point.strip()))
     first_sentence, _stop, _rest = words.partition(". ")
     return words[:1].isupper() and bool(levels_in(first_sentence))
+
+
+def signs_of_level(words: str, lead: str) -> tuple[object, ...]:
+    """Return what must stay the same for a label to outlast a rewording: the lead-in, and the words that show it."""
+    suggested = suggest_level(words, lead)
+    if suggested is None:
+        # Nothing here can tell whether other words say the opposite.
+        return lead.split(), plain_words(words)
+    levels, rest = find_levels(without_marker(words))
+    return lead.split(), suggest_label(words, lead), levels, len(_NEGATION.findall(rest))

@@ -1,0 +1,138 @@
+"""Whom a paragraph binds, and what its words say about that. Pure.
+
+Words only propose. Where they name a category exactly, that is proposed. Where they come near one, the drafter is
+asked.
+"""
+
+import re
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from itertools import pairwise
+
+from govern.kernel.texts import plain_words
+from govern.standards.rules.levels import find_levels
+
+
+@dataclass(frozen=True, slots=True)
+class Audience:
+    """``categories``: their codes, and none for every member. ``doubt``: the words about which somebody is asked."""
+
+    categories: frozenset[str] = frozenset()
+    is_nobody: bool = False
+    doubt: str = ""
+
+
+EVERY_MEMBER = Audience()
+NOBODY = Audience(is_nobody=True)
+UNSAID = Audience(doubt="the whole text")
+"""That of the paragraphs that name nobody, in a text whose other paragraphs do."""
+
+_FILLERS = re.compile(
+    r"an?|the|each|every|all|any|no|and|or|of|for|members?|duties|obligations|rules|requirements"
+    r"|[oa]s?|uma?|cada|tod[oa]s?|qualquer|nenhuma?|e|ou|d[eoa]s?|aos?|para|associad[oa]s?|socios?|membros?"
+    r"|deveres|obrigacoes|\d+|[a-z]"
+)
+_MEMBER = re.compile(r"\b(?:members?|associad[oa]s?|socios?|membros?)\b")
+_PLURALS = (("ies", "y"), ("ais", "al"), ("eis", "el"), ("oes", "ao"), ("ores", "or"), ("ens", "em"), ("s", ""))
+_OPENING = re.compile(
+    r"^(?:if|when|where|before|after|on|in|for|also|additionally|further\w*|however|se|quando|antes|apos|em)\b.*?, "
+    r"(?!(?:it|they)$)"
+)
+"""What comes before the subject, as in "After a stay in hospital, the hotel must"."""
+_QUALIFIER = re.compile(r" (?:that|which|who|whose|que)\b(?!.* (?:and|e) ).*")
+LONGEST_SUBJECT = 200
+FIRST_WORDS = 3
+"""Where a sentence has no "must" or the like, its subject is looked for in so many words."""
+
+
+def _singular(word: str) -> str:
+    for plural, singular in _PLURALS:
+        if word.endswith(plural):
+            return word.removesuffix(plural) + singular
+    return word
+
+
+def _stem(word: str) -> str:
+    """Return what "insurer" and "insurance" share."""
+    return re.sub(r"(?:ance|er)$", "", word)
+
+
+def key_words(phrase: str) -> frozenset[str]:
+    """Return the words by which "A recovery hotel" and "Duties of recovery hotels" name the same."""
+    return frozenset(_singular(word) for word in plain_words(phrase) if not _FILLERS.fullmatch(word))
+
+
+def list_subjects(words: str) -> list[str]:
+    """Return what stands before "must" or the like in each sentence. Without any such word, return the first words."""
+    _levels, marked = find_levels(words)
+    subjects = []
+    for sentence in re.split(r"[.;:]\s", marked):
+        before, mark, _after = sentence.partition("_")
+        if mark and before.strip():
+            subject = _OPENING.sub("", before.strip())
+            subjects.append(_QUALIFIER.sub("", subject[:LONGEST_SUBJECT]))
+    if subjects:
+        return subjects
+    # In "No hospital shall" and "É vedado aos hospitais", the subject is within or behind the words of the level.
+    count = 2 * FIRST_WORDS if "_" in marked else FIRST_WORDS
+    return [" ".join(plain_words(words)[:count])]
+
+
+def _doubt_about(words: Iterable[str]) -> Audience:
+    return Audience(doubt=" ".join(sorted(words)))
+
+
+class CategoryNames:
+    """Finds the cluster's categories in headings and sentences. ``names`` has them by code."""
+
+    def __init__(self, names: Mapping[str, str]) -> None:
+        # Where there is one category, it is every member.
+        if len(names) == 1:
+            names = {}
+        self.words = {code: key_words(name) for code, name in names.items() if key_words(name)}
+        self.stems = {_stem(word) for words in self.words.values() for word in words}
+
+    def read_phrase(self, phrase: str) -> Audience | None:
+        """Return the categories of which a phrase consists, a doubt if it only comes near some, and else None."""
+        words = key_words(phrase)
+        named = {code: name for code, name in self.words.items() if name <= words}
+        # "Dental clinics" does not name the category "Clinics" as well.
+        named = {code: name for code, name in named.items() if not any(name < other for other in named.values())}
+        if named and words == frozenset().union(*named.values()):
+            is_ambiguous = any(words < name for name in self.words.values())
+            if not is_ambiguous:
+                return Audience(frozenset(named))
+        if not self._near(words):
+            return None
+        if len(words) <= FIRST_WORDS:
+            return _doubt_about(words)
+        # Of a long phrase, only the words that come near count, each with the one before it.
+        pairs = [
+            f"{before} {word}" for before, word in pairwise(["", *plain_words(phrase)]) if self._near(key_words(word))
+        ]
+        return _doubt_about(key_words(" ".join(pairs)))
+
+    def _near(self, words: Iterable[str]) -> set[str]:
+        return {_stem(word) for word in words} & self.stems
+
+    def read_paragraph(self, words: str) -> Audience | None:
+        """Return whom the sentences of a paragraph address, or None if they do not say."""
+        found = []
+        subjects = list_subjects(words)
+        for subject in subjects:
+            if audience := self.read_phrase(subject):
+                found.append(audience)
+            elif _MEMBER.search(subject) and not key_words(subject):
+                found.append(EVERY_MEMBER)
+        if len(set(found)) > 1:
+            return _doubt_about(key_words(" ".join(subjects)))
+        return found[0] if found else None
+
+    def agrees(self, said: Audience, given: Audience) -> bool:
+        """Return whether what a paragraph says fits what its heading, or its earlier edition, gives it."""
+        if not said.doubt or said == given:
+            return said == given
+        words = set(given.doubt.split())
+        for code in given.categories:
+            words |= self.words.get(code, set())
+        return self._near(said.doubt.split()) <= self._near(words)
