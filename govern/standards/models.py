@@ -142,6 +142,7 @@ class Edition(Model):
     ``adopted_by`` (the document): of one that was adopted on paper, without a motion here.
 
     ``asks_by_words``: it is from the time when answers named the words of a clause, without its test and its proof.
+    ``keeps_answers``: a clause of it that only differs from the edition before in its stops is not asked again.
     """
 
     __tablename__ = "standard_edition"
@@ -159,6 +160,7 @@ class Edition(Model):
     made_at: Mapped[datetime] = mapped_column(Instant)
     made_by: Mapped[str]
     asks_by_words: Mapped[bool] = mapped_column(default=False, server_default=false())
+    keeps_answers: Mapped[bool] = mapped_column(default=True, server_default=false())
 
     standard: Mapped[Standard] = relationship(viewonly=True)
 

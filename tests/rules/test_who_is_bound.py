@@ -107,6 +107,7 @@ def test_advice_permission_and_explanation_are_proposed_only_where_the_words_are
         ("A hospital must write.\n\nThe letter is short.", ["HOS"], ["the text"]),
         ("Members must pay.\n\nAn insurer must answer.", [""], ["An insurer must answer."]),
         ("Members must pay.\n\nNo clinic shall lie.", [""], ["No clinic shall lie."]),
+        ("Members must pay.\n\nA pharmacy must label.", [""], ["A pharmacy must label."]),
         ("A hospital must write. The clinic must read.", [], ["the text"]),
         ("## Clinics\n\nA hospital must write.", [], ["the text"]),
         ("## Clinics\n\nBe kind.\n\n## Recovery homes\n\nBe calm.", ["CLI"], ["Recovery homes"]),
@@ -116,6 +117,9 @@ def test_advice_permission_and_explanation_are_proposed_only_where_the_words_are
 def test_a_category_that_is_named_is_proposed_and_one_that_is_nearly_named_is_asked(text, bound, questions):
     assert [" ".join(clause.binds) for clause in clauses_of(text)] == bound
     assert asked(read_standard(text).text) == questions
+    # Saving answers no question.
+    saved = confirmed(read_standard(text).text, categories=CATEGORIES)
+    assert confirmed(saved, categories=CATEGORIES) == saved
 
 
 def test_the_same_question_is_asked_once():
@@ -163,7 +167,9 @@ def test_a_lead_in_with_nothing_under_it_is_a_fault_unless_sections_follow():
 def test_a_new_file_keeps_the_points_and_levels_of_the_stored_edition():
     again = "## 3. Adverts\n\nYou must not:\n\na) lie;\nb) pay."
     assert read_standard(again).following(POINTS).text == POINTS
-    added = read_clauses(confirmed(read_standard(f"{again}\nc) boast.").following(POINTS).text))[-1]
+    longer = read_standard(f"{again}\nc) boast.").following(POINTS).text
+    assert asked(longer) == ["You must not: boast."]
+    added = read_clauses(confirmed(longer, {4: only("HOS")}))[-1]
     assert (added.code, added.binds, added.words) == ("3.c", ("HOS",), "You must not: boast.")
 
 

@@ -3,9 +3,12 @@
 import re
 from datetime import timedelta
 
+import pytest
+
 from govern.extensions import db
 from govern.kernel import clock
-from govern.standards.models import Answer, Standard
+from govern.public.queries import list_standards
+from govern.standards.models import Answer, Edition, Standard
 from tests.support import edits
 from tests.support.commitments import CARE, TODAY, adopt, client_of, say, state
 from tests.support.pages import figures_in
@@ -110,3 +113,29 @@ def test_an_answer_is_not_replaced_by_somebody_who_never_saw_it(world):
     refused = edits.save(client, second, choice="kept")
     assert (refused.status_code, edits.meanwhile(refused)[1:]) == (422, ["Too costly"])
     assert edits.save(client, edits.guarded(refused)).status_code == 303
+
+
+@pytest.mark.parametrize("keeps_answers", [True, False])
+def test_another_stop_asks_nobody_again_except_in_editions_that_did_so_before(world, keeps_answers):
+    client = client_of(world, "lumen")
+    care = db.session.get_one(Standard, world["care"])
+    text = "K-1 MUST Keys are kept.\n\nK-2 MUST Wait 1.5 days."
+    adopt(care, "1.1", text, TODAY)
+    for code in ("K-1", "K-2"):
+        assert say(client, world, "lumen", code).status_code == 303
+    care = db.session.get_one(Standard, world["care"])
+    adopt(care, "1.2", text.replace("kept.", "kept;").replace("1.5", "15"), TODAY)
+    if not keeps_answers:
+        db.session.scalars(db.select(Edition).filter_by(label="1.2")).one().keeps_answers = False
+        db.session.commit()
+    asked = waiting(client.get(f"/standards/commitments/{world['lumen']}").text)
+    assert ("K-1" in asked, "K-2" in asked) == (not keeps_answers, True)
+
+
+def test_a_clause_without_a_level_is_answered_by_its_categories_and_published_with_a_known_level(world):
+    adopt(db.session.get_one(Standard, world["care"]), "1.1", "K-1 BINDS (CLI)\n> Staff must not lie.", TODAY)
+    for name, is_bound in (("lumen", True), ("general", False)):
+        page = client_of(world, name).get(f"/standards/commitments/{world[name]}").text
+        assert ("K-1" in waiting(page)) is is_bound
+    published = [clause for row in list_standards(TODAY) for clause in row.facts["clauses"]]
+    assert {"code": "K-1", "level": "MUST NOT", "text": "Staff must not lie.", "categories": ["CLI"]} in published

@@ -270,6 +270,7 @@ def test_a_short_rule_that_was_taken_for_a_heading_is_made_a_clause(demo_app):
     edit = re.search(r'value="(2 \w+ edit)"', client.get(draft).text)[1]
     editor = client.post(f"{draft}/kind", data=preview(client, draft) | {"binds": "only:CLI", "choice": edit}).location
     client.post(editor, data={"kind": "clause", "text": rule})
-    client.post(f"{draft}/sources", data=preview(client, draft))
+    assert rule in text_in(client.get(draft), "questions")
+    client.post(f"{draft}/sources", data=preview(client, draft) | {"binds-2": "only:CLI"})
     clause = read_clauses(_newest(Edition.text))[1]
     assert (clause.words, clause.binds) == (rule, ("CLI",))

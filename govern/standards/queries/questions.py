@@ -1,5 +1,6 @@
 """What the standards ask of members. A question is a clause's words, test and proof, whatever its code."""
 
+import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -103,9 +104,13 @@ def _list_questions(adopted: AdoptedEdition, before: Sequence[Question], old_key
     first_days = {(question.key, question.clause.binds): question.since for question in before}
     by_code = {question.clause.code: question for question in before}
     by_words = {question.clause.words: question for question in before}
+    by_substance = {_substance(question.clause): question.key for question in before}
+    keys_before = {question.key for question in before}
     questions = []
     for clause, _words_hash, full_hash in _hash_clauses(adopted.text):
         key = old_keys.get(full_hash, full_hash)
+        if before and adopted.edition.keeps_answers and key not in keys_before:
+            key = by_substance.get(_substance(clause), key)
         since = first_days.get((key, clause.binds), adopted.asked_from)
         earlier_keys: frozenset[str] = frozenset()
         if predecessor := by_words.get(clause.words) or by_code.get(clause.code):
@@ -124,3 +129,10 @@ def _hash_clauses(text: str) -> tuple[tuple[Clause, str, str], ...]:
             question = canonical_text([clause.hash, clause.judged, clause.proof, clause.partner])
             hashed.append((clause, clause.hash, sha256_hex(question.encode())))
     return tuple(hashed)
+
+
+@lru_cache(maxsize=10_000)
+def _substance(clause: Clause) -> tuple[object, ...]:
+    """Return what a clause asks, whichever stops end its sentences and points. A comma within it can matter."""
+    words = re.sub(r"[.;](?=\s)", ".", clause.words).rstrip(".;,")
+    return clause.nearest_level, words, clause.judged, clause.proof, clause.partner

@@ -33,6 +33,11 @@ _FILLERS = re.compile(
     r"|deveres|obrigacoes|\d+|[a-z]"
 )
 _MEMBER = re.compile(r"\b(?:members?|associad[oa]s?|socios?|membros?)\b")
+_KINDS_OF_MEMBER = (
+    "hospital clinic hotel resort spa insurer agency facilitator laboratory pharmacy university"
+    " clínica alojamento termas seguradora agência operador laboratório farmácia universidade"
+)
+"""A text may call a category by one of these words, whatever its name is in the cluster."""
 _PLURALS = (("ies", "y"), ("ais", "al"), ("eis", "el"), ("oes", "ao"), ("ores", "or"), ("ens", "em"), ("s", ""))
 _OPENING = re.compile(
     r"^(?:if|when|where|before|after|on|in|for|also|additionally|further\w*|however|se|quando|antes|apos|em)\b.*?, "
@@ -91,6 +96,8 @@ class CategoryNames:
             names = {}
         self.words = {code: key_words(name) for code, name in names.items() if key_words(name)}
         self.stems = {_stem(word) for words in self.words.values() for word in words}
+        if names:
+            self.stems |= {_stem(word) for word in key_words(_KINDS_OF_MEMBER)}
 
     def read_phrase(self, phrase: str) -> Audience | None:
         """Return the categories of which a phrase consists, a doubt if it only comes near some, and else None."""
@@ -132,7 +139,9 @@ class CategoryNames:
         """Return whether what a paragraph says fits what its heading, or its earlier edition, gives it."""
         if not said.doubt or said == given:
             return said == given
-        words = set(given.doubt.split())
+        if given.doubt:
+            return set(said.doubt.split()) <= set(given.doubt.split())
+        words: set[str] = set()
         for code in given.categories:
             words |= self.words.get(code, set())
         return self._near(said.doubt.split()) <= self._near(words)

@@ -1,7 +1,7 @@
 """Whom each paragraph of a draft binds: as it was chosen, or as it is proposed while it is open. Pure."""
 
 from collections import Counter
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 
 from govern.standards.rules.audiences import (
     EVERY_MEMBER,
@@ -41,8 +41,11 @@ def list_audiences(blocks: Sequence[Block], categories: Mapping[str, str]) -> di
             audiences[at] = NOBODY
         else:
             nearest = next((by_heading[place] for place in reversed(above) if place in by_heading), None)
-            # A paragraph that is new in an edition goes with the clauses around it.
-            given = _shared(by_section.get(above, ()), at) or nearest or _shared(in_text, at)
+            around = by_section.get(above) or (set() if nearest else in_text)
+            given = nearest
+            # The clauses around it bind others than its heading says, so it may well go with them.
+            if around - {nearest or EVERY_MEMBER}:
+                given = Audience(doubt=f"section {above}") if above in by_section else UNSAID
             audiences[at] = _propose(block.pending, given, names)
     return _with_default(audiences)
 
@@ -56,13 +59,6 @@ def _with_default(audiences: dict[int, Audience]) -> dict[int, Audience]:
     if len(particular) > counts[EVERY_MEMBER]:
         return audiences
     return {at: EVERY_MEMBER if audience == UNSAID else audience for at, audience in audiences.items()}
-
-
-def _shared(audiences: Collection[Audience], at: int) -> Audience | None:
-    """Return the audience that all have. If they differ, the paragraph at index ``at`` is a question of its own."""
-    if len(audiences) > 1:
-        return Audience(doubt=str(at))
-    return next(iter(audiences), None)
 
 
 def _propose(pending: Clause, given: Audience | None, names: CategoryNames) -> Audience:
