@@ -19,6 +19,8 @@ class Budget(Model):
 
     motion_id: Mapped[int] = mapped_column(ForeignKey("motion.id"), primary_key=True, autoincrement=False)
     year: Mapped[int]
+    # Whether it is known that, with this decision, the year counts no grant twice. None until somebody looks.
+    income_checked: Mapped[bool | None]
 
 
 @certified()

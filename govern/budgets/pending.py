@@ -1,4 +1,4 @@
-"""To-do items about spending: a payment from a line that was on hold, and lines that are over budget."""
+"""To-do items about budgets: a payment from a line on hold, lines over budget, and a grant that may count twice."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -8,9 +8,11 @@ from typing import Any
 from sqlalchemy import Select, and_, bindparam, func, select, union_all
 
 from govern.budgets.models import Booking, Notice, Order
+from govern.budgets.queries.income import list_doubted_payers, list_unchecked_years, select_unchecked_years
 from govern.budgets.queries.notices import notice_reader_of
 from govern.budgets.queries.plans import select_adopted
 from govern.budgets.queries.spending import billed_to_line
+from govern.budgets.rules.access import may_manage_budgets
 from govern.database.statements import build_once, fetch_rows
 from govern.finance.ledger.queries.costs import COSTS
 from govern.finance.ledger.rules.booking_texts import read_text
@@ -18,7 +20,7 @@ from govern.kernel.actor import Actor, Role
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.pending import PendingItem, PendingKind
+from govern.pending import PendingItem, PendingKind, RareItems
 
 PAID_WHILE_ON_HOLD = PendingKind(
     name="held_cost",
@@ -30,6 +32,7 @@ PAID_WHILE_ON_HOLD = PendingKind(
     ),
 )
 OVER_BUDGET = PendingKind(name="overspent", menu_entry="budgets", icon="triangle-alert", action=_("See the budget"))
+GRANT_TWICE = PendingKind(name="grant_twice", menu_entry="budgets", icon="triangle-alert", action=_("See the budget"))
 
 
 def list_pending_items(actor: Actor, today: date) -> Iterator[PendingItem]:
@@ -92,3 +95,17 @@ def _select_lines_over_budget(today: date) -> Select[*tuple[Any, ...]]:
         .having(func.sum(used.c.minor) > adopted.c.minor)
         .order_by(adopted.c.year, adopted.c.code)
     )
+
+
+def _years_in_doubt(_actor: Actor, today: date) -> Iterator[PendingItem]:
+    for year in list_unchecked_years():
+        if year >= today.year and (names := list_doubted_payers(year)):
+            yield PendingItem(
+                GRANT_TWICE,
+                headline=_("The %(year)s budget may count a grant twice", year=str(year)),
+                link=link_to("budgets.show", year=year),
+                detail=", ".join(names),
+            )
+
+
+INCOME_TO_CHECK = RareItems(may_manage_budgets, select_unchecked_years().exists(), _years_in_doubt)

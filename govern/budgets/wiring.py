@@ -8,8 +8,10 @@ from govern.budgets.actions.costs import follow_entry
 from govern.budgets.actions.drafts import enter_lines
 from govern.budgets.actions.on_paper import BUDGET_DRAFT
 from govern.budgets.models import Budget, Limit
-from govern.budgets.pending import list_pending_items
+from govern.budgets.pending import INCOME_TO_CHECK, list_pending_items
 from govern.budgets.queries import spending
+from govern.budgets.queries.departments import list_budget_years, list_decided_years
+from govern.budgets.queries.income import find_income_faults
 from govern.budgets.queries.invariants import check_spending
 from govern.budgets.queries.limits import check_opening, check_subjects
 from govern.budgets.queries.plans import list_planned
@@ -21,13 +23,13 @@ from govern.finance.ledger.signals import Uses, cost_uses
 from govern.kernel.actor import Capacity
 from govern.overview.signals import budget_lines, budget_spending
 from govern.paper_decisions.signals import draft_kinds
-from govern.pending import pending_items
-from govern.reviews.signals import share_limits
+from govern.pending import pending_items, rare_items
+from govern.reviews.signals import budget_years, share_limits, years_with_shares
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
 from govern.services.cluster.rules.settings import Extra
 from govern.services.cluster.signals import extra_data
-from govern.voting.votes.signals import before_opening, before_settling, declared, notations
+from govern.voting.votes.signals import before_notice, before_opening, before_settling, declared, notations
 from govern.web.navigation import NavEntry
 from govern.web.signals import nav_entries
 
@@ -49,11 +51,14 @@ def register(app: Flask) -> None:
     )
     nav_entries.fill(app, {"budgets": entry})
     before_settling.connect(app, check_subjects)
+    before_notice.connect(app, find_income_faults)
     before_opening.connect(app, check_opening)
     declared.connect(app, enter_lines)
     draft_kinds.fill(app, {"budget": BUDGET_DRAFT})
     notations.fill(app, {"budgets": NOTATION})
     share_limits.connect(app, describe_limits)
+    budget_years.fill(app, list_budget_years)
+    years_with_shares.fill(app, list_decided_years)
     budget_lines.fill(app, list_planned)
     budget_spending.fill(app, spending.list_spent)
     holders.fill(app, {"proof": PROOF_HOLDER})
@@ -70,4 +75,5 @@ def register(app: Flask) -> None:
     )
     checks.connect(app, check_spending)
     extra_data.fill(app, {Extra.BUDGETS: exists(Budget.year) | exists(Limit.id)})
+    rare_items.fill(app, {"income": INCOME_TO_CHECK})
     pending_items.connect(app, list_pending_items)

@@ -5,6 +5,7 @@ from typing import NamedTuple
 from govern.budgets.actions.drafts import save_draft
 from govern.budgets.actions.limits import add_limit
 from govern.budgets.queries.motions import find_draft
+from govern.budgets.rules.income import Income, Source, write_income
 from govern.budgets.rules.spending import PROOFS, USUAL
 from govern.demo.people import RECORDS
 from govern.demo.record import Record
@@ -15,6 +16,7 @@ from govern.voting.votes.models import Motion
 from govern.voting.votes.rules.subjects import SubjectDraft
 
 MINOR = 100
+DUES = 53000
 PROMOTION = "promotion"
 ADMINISTRATION = "administration"
 
@@ -94,14 +96,26 @@ def _note_limits(record: Record) -> None:
 def _draft(record: Record, lines: dict[str, PlannedLine]) -> None:
     year = _year(record)
     sums = {name: sum(getattr(line, name) for line in lines.values()) for name in ("own", "tourism", "health")}
+    words = BUDGET.format(year=year, total=sum(sums.values()), **sums)
     save_draft(
         record.world.staff(RECORDS),
         year,
         find_draft(year),
-        text=BUDGET.format(year=year, total=sum(sums.values()), **sums),
+        text=write_income(words, _expect_income(sums), "EUR"),
         mover="Board",
         subjects=_subjects(record, lines),
     )
+
+
+def _expect_income(sums: dict[str, int]) -> Income:
+    """Return an income that covers the lines: the dues, what members pay for services, and both grants."""
+    sources = (
+        Source("Membership dues", DUES * MINOR),
+        Source("Fair stands and training fees", (sums["own"] - DUES) * MINOR),
+        Source("Grant from the Department of Tourism", sums["tourism"] * MINOR, frozenset({"tourism"})),
+        Source("Grant from the Department of Health", sums["health"] * MINOR, frozenset({"health"})),
+    )
+    return Income(sources)
 
 
 def find_budget(record: Record) -> Motion:

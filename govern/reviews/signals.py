@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from datetime import date
 from typing import TYPE_CHECKING
 
-from govern.hooks import Signal
+from govern.hooks import Signal, Slot
 from govern.kernel.actor import Actor
 from govern.reviews.models import Review
+from govern.voting.votes.models import Decision
 
 if TYPE_CHECKING:
     from govern.reviews.queries.reviews import ReviewLine
@@ -18,3 +21,36 @@ objected: Signal[[Actor, ReviewLine], object] = Signal()
 """A department has objected, or corrected its objection: the line says which."""
 share_limits: Signal[[ReviewLine], Sequence[tuple[str, str]]] = Signal()
 """Asks for the rules that a department's share has to keep, as (tone, sentence)."""
+
+
+@dataclass(frozen=True, slots=True)
+class DecidedShare:
+    """What a decision gave a department to pay of a line, and the share that this ``replaced``; in minor units.
+
+    Only the last decision on a line ``stands``. Of that, ``held`` is under review or objected to.
+    """
+
+    decision: Decision
+    code: str
+    title: str
+    minor: int
+    replaced: int
+    stands: int = 0
+    held: int = 0
+    spent: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class BudgetYear:
+    """A department's shares of one year's budget, in the order in which they were decided."""
+
+    year: int
+    department_id: int
+    shares: Sequence[DecidedShare]
+    shows_spending: bool = False
+
+
+budget_years: Slot[Callable[[Actor, int, int], Sequence[BudgetYear]]] = Slot()
+"""Asks, for a reader, a department's id and a year, for the budgets of that year or decided on in it."""
+years_with_shares: Slot[Callable[[date], Sequence[tuple[int, int]]]] = Slot()
+"""Asks for each (year, id of a payer) that has such a budget on a day. One recorded from paper may have no review."""

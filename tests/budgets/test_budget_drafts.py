@@ -36,7 +36,7 @@ from govern.voting.votes.queries.motions import get_motion, list_versions_of
 from govern.voting.votes.queries.subjects import subjects_of
 from tests.support import factories
 from tests.support import votes as story
-from tests.support.budgets import adopt, line
+from tests.support.budgets import adopt, form_of, line, sent_back
 from tests.support.pages import figures, figures_in, has, notices, refusal, text_in
 from tests.support.reviews import decide
 
@@ -76,19 +76,6 @@ def typed(house, lines, **more):
         columns[name] = [str(amounts[at] or "") for amounts in lines.values()]
     propose = {"propose": "1"} if "profile" in more else {}
     return {"text": "We adopt it.", "mover": "Board", "profile": ""} | columns | propose | more
-
-
-def form_of(page):
-    """The form of a draft. Browsers drop the line break at the start of a text area, and lxml does not."""
-    (form,) = lxml.html.fromstring(re.sub(r"(<textarea[^>]*>)\r?\n", r"\1", page.text)).xpath("//form[@id='draft']")
-    return form
-
-
-def sent_back(client, page, **more):
-    """Send the form of a draft as the page holds it."""
-    form = form_of(page)
-    fields = MultiDict((name, value) for name, value in form.form_values() if name not in more)
-    return client.post(form.action, data=MultiDict([*fields.items(multi=True), *more.items()]))
 
 
 def take(house, year=2027, **sheet):
@@ -464,6 +451,8 @@ def test_the_treasurer_answers_and_marks_and_voters_read_groups_income_and_gap(h
 
     answers = {"answer-section-3-3": "income", "answer-section-5-6": "cost", "answer-section-8-9": "cost"}
     read = sent_back(client, asked, **answers)
+    assert not has(read, "groups")
+    read = sent_back(client, read, **{"answer-groups": "yes"})
     assert figures_in(read, "groups") == ["7,000.00", "3,800.00"]
     # Row 9 is unticked, and the button is one that would save: the sheet is read again first.
     form = form_of(read)
@@ -475,7 +464,7 @@ def test_the_treasurer_answers_and_marks_and_voters_read_groups_income_and_gap(h
 
     assert sent_back(client, unticked, propose="1").status_code == 303
     assert figures_in(client.get("/votes/1"), "proposal")[:5] == [total, income, gap, berlin, madrid]
-    assert "Expected income: EUR 9,000.00" in find_draft(2027).text, "it is fingerprinted with the text"
+    assert "Source of income, Dues: EUR 9,000.00" in find_draft(2027).text, "it is fingerprinted with the text"
     text = find_draft(2027).text
     assert sent_back(client, client.get("/budgets/2027/draft")).status_code == 303
     assert find_draft(2027).text == text

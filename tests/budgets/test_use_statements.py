@@ -18,8 +18,9 @@ from govern.kernel.actor import SYSTEM
 from govern.services.notifications.models import Mail
 from tests.support import spending as story
 from tests.support.budgets import line
-from tests.support.pages import figures, notices
+from tests.support.pages import figures, figures_in, notices
 from tests.support.reviews import on_day
+from tests.support.sheets import read_sheet
 from tests.support.spending import FREE, booked
 
 PDF = b"%PDF-1.7\n%%EOF\n"
@@ -246,3 +247,15 @@ def test_a_changed_line_is_corrected_in_a_row_of_its_own_and_once(app, house, al
     story.change(line("L2", 18_000, {tourism: 18_000}))
     with on_day(2 * FREE + 1):
         assert [each.minor for each in get_account(tourism).corrections] == [1_000_00]
+
+
+def test_the_year_shows_what_was_spent_of_a_departments_shares_to_its_own_liaison_only(app, house):
+    treasurer = browse(app, house, "treasurer")
+    booked(treasurer, "100.00", "line:2026-L2", invoice="1")
+    booked(treasurer, "70.00", "line:2026-L1", invoice="2")
+    address = f"/reviews/years/2026/departments/{house['departments']['tourism']}"
+    own, other = browse(app, house, "tourism"), browse(app, house, "health")
+    stands, spent = figures_in(own.get(address), "total-2026")
+    assert (spent, figures_in(other.get(address), "total-2026")) == ("50.00", [stands])
+    assert "50.00" in {row["Spent"] for row in read_sheet(own, f"{address}/export")}
+    assert {row["Spent"] for row in read_sheet(other, f"{address}/export")} == {""}

@@ -21,6 +21,7 @@ from sqlalchemy import func, select
 from govern import __version__
 from govern.budgets.queries.income import find_adopted_income
 from govern.budgets.queries.plans import list_lines
+from govern.budgets.rules.income import Income, Source
 from govern.cli import govern
 from govern.conduct.handlers import follow_cases
 from govern.conduct.models import Case
@@ -267,7 +268,7 @@ def test_its_recorded_decision_and_its_budget_keep_their_effect():
     recorded = db.session.scalars(select(Decision).filter_by(number="7/2024")).one()
     assert (recorded.recorded, recorded.outcome) == (True, "adopted")
     assert [(adopted.standard.code, adopted.since) for adopted in in_force(TODAY)] == [("CARE", date(2024, 5, 14))]
-    assert find_adopted_income(2027) == 10080_00
+    assert find_adopted_income(2027) == Income((Source("", 10080_00),))
     lines = [(line.code, line.own_minor, line.shares) for line in list_lines(2027, TODAY)]
     assert lines == [("L1", 6000_00, {}), ("L2", 3000_00, {1: 2000_00, 2: 1500_00})]
 

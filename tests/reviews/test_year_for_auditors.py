@@ -6,7 +6,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.reviews.actions.answers import answer_review, ask_question, reply_to_question
 from govern.reviews.actions.clocks import start_reviews
-from govern.reviews.queries import register
+from govern.reviews.queries import years
 from govern.reviews.queries.reviews import pauses_of
 from govern.reviews.rules.clock import Answer, Ground
 from govern.voting.votes.models import Vote
@@ -101,7 +101,7 @@ def test_the_pdf_says_the_same(year, needs_pdf):
 def test_what_the_reader_may_not_read_is_left_out_and_the_file_says_so(year, monkeypatch):
     client, address, world = year
     assert "Incomplete" not in client.get(address).text
-    monkeypatch.setattr(register, "barred_in_all", lambda _by_role: Barred({}, frozenset({world["second"]})))
+    monkeypatch.setattr(years, "barred_in_all", lambda _by_role: Barred({}, frozenset({world["second"]})))
     assert {row["Decision"] for row in read_sheet(client, f"{address}/export")} == {"2026-001"}
     assert "2026-incomplete.csv" in client.get(f"{address}/export").headers["Content-Disposition"]
     paper = client.get(address).text

@@ -13,7 +13,7 @@ from openpyxl import Workbook
 from govern.budgets.forms.grid import list_shortened, sheet_rows
 from govern.budgets.rules.groups import join_title, split_title
 from govern.budgets.rules.marks import untick
-from govern.budgets.rules.sheet_files import MOST_ROWS, Setting, as_text, find_rows
+from govern.budgets.rules.sheet_files import MOST_ROWS, Setting, as_text, find_rows, find_sheets
 from govern.budgets.rules.sheets import read_budget
 from govern.kernel.errors import InputError
 from tests.support.books import ods, ods_row, xls
@@ -90,6 +90,11 @@ def answered(sheet, *answers):
         ("Title|Amount / Rent|-70 / Post|-5 / Total|75", [70, 5], None),
         ("Title|Amount / Income / Dues|90 / Fairs|27 / Total fairs|27 / Post|5 / Total costs|32", [27, 5], 90),
         ("Xx|Yy / Rent|1203 / Post|51 / Zz|1254", [1203, 51], None),
+        ("Item|Amount|Paid so far / Rent|70|12 / Post|5|1 / Total|75|13", [70, 5], None),
+        ("Item|Income|Expenditure / Dues|50 / Fair|12|15 / Sponsors|8 / Office||30 / Total|70|45", [15, 30], 70),
+        ("Recettes||Dépenses / Dons|14|Prix|9 / ||Buffet|4 / Total recettes|14|Total dépenses|13", [9, 4], 14),
+        ("Rent|70 / |paid for 12 months / |by transfer / |as agreed / Post|5 / Total||75", [70, 5], None),
+        ("No|Item|Amount / 1|Rent|70 / 2|Post|5 / |Total|75 / Income / Dues|60 / Total income|60", [70, 5], 60),
         ("Title|Amount / Dues|90 / Total income|90 / Rent|70 / Post|5 / Total costs|75 / Balance|15", [70, 5], 90),
     ],
 )
@@ -116,7 +121,7 @@ MONTHS = "Item|Jan|Feb|Mar|Total / Office|10|10|10|30 / Travel|5|5|6|16 / Total|
         (NO_TOTAL_OF_INCOME, ["income", "cost", "cost"], [45, 2, 3, 1], 102),
         (
             "Title|Amount / Dues|90 / Total income|90 / Income tax|5 / General expenses|8",
-            ["income", "cost"],
+            ["cost"],
             [5, 8],
             90,
         ),
@@ -134,17 +139,19 @@ MONTHS = "Item|Jan|Feb|Mar|Total / Office|10|10|10|30 / Travel|5|5|6|16 / Total|
         ("Title|Amount / Fairs|10 / Office|TBD", ["out", "cost"], [10], None),
         ("Title|Amount / Fairs|10 / Office|4 / Total|15", ["out", "cost"], [10, 4], None),
         ("Title|Amount / Rent|70 / Total costs|70 / Income / Dues|55 / Gifts|30 / Xx|15", ["out"], [70], 85),
-        (MONTHS, ["skip"], [30, 16], None),
+        (MONTHS, [], [30, 16], None),
+        ("Item|Xx|Yy|Total / Office|10|20|30 / Post|5|11|16 / Total|15|31|46", ["skip"], [30, 16], None),
+        ("Item|Income|Costs / Dues|50 / Gifts|9 / Rent||30 / Total|60|30", ["out"], [30], 59),
+        ("Item|Amount / Income / Dues|9 / Costs / Rent|7 / Post|1 / In the bank / Savings|50", ["out"], [7, 1], 9),
         ("Item|Jan|Feb / Office|10|12 / Travel|6|5 / Total|16|17", ["part"], [22, 11], None),
         ("Item|Draft|Final / Office|10|12 / Post|6|5 / Total|16|17", ["column-2-final"], [12, 5], None),
-        ("Item|Xx|Yy|Zz / Fairs|100|0.5|50 / Post|60|0.5|30 / Total|160||80", ["column-1-xx", "skip"], [100, 60], None),
+        ("Item|Xx|Yy|Zz / Fairs|100|0.5|50 / Post|60|0.5|30 / Total|160||80", ["column-1-xx"], [100, 60], None),
         (
             "Item|Hours|Xx / Talks|11|440 / Films|2|100 / Total|13|541",
-            ["column-2-xx", "skip", "out", "cost"],
+            ["column-2-xx", "out", "cost"],
             [440, 100],
             None,
         ),
-        ("Title|Amount|tourism / Fairs|80|30 / Total costs|80|30 / Income / Dues|55 / Grant|30", ["yes"], [80], 55),
     ],
 )
 def test_what_the_sheet_does_not_prove_is_asked(sheet, answers, lines, income):
@@ -192,11 +199,12 @@ def test_any_row_can_be_unticked_or_marked():
 @pytest.mark.parametrize(
     "sheet",
     [
-        "Item|Amount / Berlin / Travel|2 / Stand|5 / Madrid / Travel|3 / Stand|6 / Total|16",
+        "Item|Amount / Berlin / Travel|2 / Gala / Stand|5 / |7 / Madrid / Travel|3 / Stand|6 / |9 / Total|16",
         "Item|Amount / Berlin|7 / Travel|2 / Stand|5 / Madrid|9 / Travel|3 / Stand|6 / Total|16",
         "Item|Amount / Costs / Travel|2 / Stand|5 / Total Berlin|7 / Travel|3 / Stand|6 / Total Madrid|9 / Total|16",
-        "Item|Amount / Berlin / Xx|Amount / Travel|2 / Stand|5 / Madrid / Xx|Amount / Travel|3 / Stand|6 / Total|16",
-        "Fair|Item|Amount / Berlin|Travel|2 / |Stand|5 / Madrid|Travel|3 / |Stand|6 / |Total|16",
+        "No|Item|Sum / 1|Berlin / 1.1|Travel|2 / 1.2|Stand|5 / 2|Madrid / 2.1|Travel|3 / 2.2|Stand|6 / |Total|16",
+        "Item|Amount / Gala / Travel|2 / Stand|5 / Total Berlin|7 / Travel|3 / Stand|6 / Total Madrid|9 / Total|16",
+        "Group|Item|Amount / Berlin|Travel|2 / |Stand|5 / Madrid|Travel|3 / |Stand|6 / |Total|16",
     ],
 )
 def test_a_line_keeps_its_group(sheet):
@@ -233,9 +241,9 @@ def test_results_of_formulas_are_rounded_so_that_the_total_stays():
     assert answered("Title|Amount / Fairs|13,333.333", "cost").total == 13_333_33
 
 
-def test_a_column_of_figures_that_nobody_knows_is_asked_for():
+def test_a_column_that_sounds_like_a_payer_is_asked_for():
     sheet = "Title|Amount|City of Aurel|Notes / Fairs|24|10|two of them / Total|24|10"
-    assert [column.role for column in read(sheet).columns] == ["title", "total", "", "skip"]
+    assert asked(read(sheet)) == ["shares"]
     assert read(sheet).lines == ()
     assert read(sheet, **{"column-2-city-of-aurel": "city"}).lines[0].shares == {"own": 14_00, "city": 10_00}
 
@@ -472,3 +480,41 @@ def test_a_total_that_adds_income_to_costs_proves_nothing_about_the_income():
     assert euros(answered(sheet, "income", "income")) == [3000, 1000]
     assert euros(answered(sheet, "income", "cost")) == [2100, 3000, 1000]
     assert asked(read(sheet.replace("Total", "Total costs"))) == []
+
+
+@pytest.mark.parametrize(
+    "sheet",
+    [
+        "Item|2026|2027 / Rent|9|9 / Gala|12| / Staff|60|62 / Fairs|20|24 / Total|101|95",
+        "Item|2026|2027 / Gala|12| / Staff|60|62 / Fairs|20|24 / Subtotal|92|86 / Rent|9|9 / Total|101|95",
+        "Item|Amount / Rent|9 / Gala / Staff|62 / Fairs|24 / Total|95",
+        "Who|Item|Amount / Ana|Rent|9 / Rui|Staff|62 / |Fairs|24 / |Total|95",
+    ],
+)
+def test_a_line_without_an_amount_is_no_group(sheet):
+    assert sorted(line.title for line in answered(sheet).lines) == ["Fairs", "Rent", "Staff"]
+
+
+def test_all_questions_come_at_once_and_one_answer_makes_the_rest_costs():
+    sheet = "Item|Draft|Final / In / Aa|50|57 / Out / Bb|10|12 / Cc|6|5 / Total|15|18 / Dd|3|4 / Balance|1|1"
+    assert asked(read(sheet)) == ["amounts", "row-7", "section-3-3", "section-5-6", "section-8-8", "row-9"]
+    answers = {"amounts": "column-2-final", "row-7": "out", "row-9": "out", "section-3-3": "income", "rest": "cost"}
+    found = read(sheet, **answers)
+    assert (euros(found), found.income) == ([12, 5, 4], 57_00)
+
+
+def test_a_marked_line_with_its_amount_in_another_column_is_told_the_way_out():
+    sheet = "Item|Notes|Amount / Rent|70 / see the lease / Post|5 / Total||75"
+    chosen = {"row-2": "line", "row-4": "line"}
+    assert named_rows(read(sheet, **chosen)) == [2, 4]
+    assert euros(read(sheet, **chosen, **{"column-1-notes": "part"})) == [70, 5]
+
+
+def test_a_workbook_opens_on_the_sheet_that_is_called_the_budget():
+    made, out = Workbook(), io.BytesIO()
+    made.create_sheet("Payments").append(["No", "Description", "Amount"])
+    for name in ("Budget 2026", "Budget notes", "Budget"):
+        made.create_sheet(name).append([name, 7])
+    made.save(out)
+    [(_row, cells)], _others = find_sheets(out.getvalue(), SETTING)
+    assert cells[0] == "Budget"

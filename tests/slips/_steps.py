@@ -7,7 +7,7 @@ STEPS = {
     "banking": """aside close_account columns confirm delete_account directions discard discard_past
         edit_account past_columns record_past return_payment split_account take_back undo undo_past""",
     "bodies": "delete delete_seat edit edit_seat limit notice",
-    "budgets": "assign_cost draft_sums end_order held remove_limit",
+    "budgets": "assign_cost check_income draft_sums end_order held remove_limit",
     "bylaws": "check preview retire",
     "cluster": "delete_department edit edit_department end_department extras logo remove_holiday",
     "conduct": "by_laws show",

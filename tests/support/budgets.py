@@ -1,6 +1,10 @@
 """A cluster that adopts a budget."""
 
+import re
+
+import lxml.html
 import pytest
+from werkzeug.datastructures import MultiDict
 
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.rules.subjects import SubjectDraft
@@ -35,3 +39,16 @@ def adopt(house, title, *subjects, follows=None):
     story.cast_all(house, vote, story.YES)
     with story.after_closing(vote):
         return declare(house.staff, vote)
+
+
+def form_of(page):
+    """The form of a draft. Browsers drop the line break at the start of a text area, and lxml does not."""
+    (form,) = lxml.html.fromstring(re.sub(r"(<textarea[^>]*>)\r?\n", r"\1", page.text)).xpath("//form[@id='draft']")
+    return form
+
+
+def sent_back(client, page, **more):
+    """Send the form of a draft as the page holds it."""
+    form = form_of(page)
+    fields = MultiDict((name, value) for name, value in form.form_values() if name not in more)
+    return client.post(form.action, data=MultiDict([*fields.items(multi=True), *more.items()]))

@@ -2,8 +2,11 @@
 
 from collections.abc import Sequence
 
+from sqlalchemy import select
+
 from govern.budgets.mails import tell_overspent
 from govern.budgets.models import Budget
+from govern.budgets.queries.income import list_doubted_payers, list_unchecked_years
 from govern.budgets.queries.limits import breaches_of
 from govern.budgets.queries.motions import year_of
 from govern.budgets.queries.plans import list_lines, read_years
@@ -11,6 +14,7 @@ from govern.budgets.queries.spending import list_usage
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
+from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.actions.motions import REVISED, draft_motion, revise_motion
@@ -61,7 +65,8 @@ def enter_lines(decision: Decision, vote: Vote, _profile: RuleProfile, subjects:
     if not codes:
         return
     year = year_of(db.session.get_one(Motion, vote.motion_id))
-    db.session.merge(Budget(motion_id=vote.motion_id, year=year))
+    budget = db.session.merge(Budget(motion_id=vote.motion_id, year=year))
+    budget.income_checked = not list_doubted_payers(year)
     earlier_lines = read_years({year}, today_here(), reviewed=False, before=vote.motion_id)[year]
     before = {line.code: line for line in earlier_lines if line.code in codes}
     if decision.outcome not in TAKES_EFFECT or not before:
@@ -73,3 +78,13 @@ def enter_lines(decision: Decision, vote: Vote, _profile: RuleProfile, subjects:
         if usage[line.code].over and line.minor < old.minor:
             # A payer whose share was just struck out is told too.
             tell_overspent(f"{decision.id}-{line.code}", year, line, usage[line.code], old.shares)
+
+
+def confirm_income(actor: Actor, year: int) -> None:
+    """Note that the adopted income of a year holds no grant that is also among the shares. Its words stay."""
+    if year not in list_unchecked_years():
+        return
+    decided = select(Vote.motion_id).join(Decision, Decision.vote_id == Vote.id)
+    for budget in db.session.scalars(select(Budget).where(Budget.year == year, Budget.motion_id.in_(decided))):
+        budget.income_checked = True
+    record(actor, "budget.income_checked", "budget", year, after={"year": year})

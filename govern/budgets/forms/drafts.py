@@ -9,11 +9,11 @@ from flask_wtf.file import FileField
 from wtforms import HiddenField, SelectField, StringField, TextAreaField
 from wtforms.validators import Length, Optional
 
+from govern.budgets.forms.income import Entered, typed_income, written_income
+from govern.budgets.rules.income import Income
 from govern.budgets.rules.marks import Marks, untick
 from govern.kernel.canonical import digest
-from govern.kernel.currency import grouped
 from govern.voting.votes.forms.motions import LONGEST_TEXT, LONGEST_TITLE
-from govern.web.amounts import read_amounts
 from govern.web.forms import EditForm, Required, choices_to_pick, text_value
 
 ANSWER = "answer-"
@@ -24,7 +24,7 @@ class DraftForm(EditForm):
     """``taken``: a fingerprint of the sheet whose lines stand in the grid; any other is read before it is saved.
 
     ``marked``: a fingerprint of the cells whose rows the page shows to be marked.
-    ``filled_in``: the income that the page wrote into its field; any other was typed.
+    ``filled_in``: the income that the page wrote into its rows; any other was typed.
     """
 
     question = StringField(_l("Question"), [Length(max=LONGEST_TITLE)])
@@ -34,10 +34,10 @@ class DraftForm(EditForm):
     cells = TextAreaField(_l("Or paste the cells"))
     taken = HiddenField()
     marked = HiddenField()
-    income = StringField(_l("Expected income"))
     filled_in = HiddenField()
     # A draft is saved without a rule, and the page of a prepared vote does not ask for one.
     profile = SelectField(_l("Rule"), [Optional()], default="")
+    dues_hint = ""
 
     @cached_property
     def workbook(self) -> dict[str, str]:
@@ -89,18 +89,25 @@ class DraftForm(EditForm):
         cells = (self.cells.data or "").replace("\r\n", "\n").rstrip()
         return digest([cells, dict(chosen)])
 
-    def read_income(self, currency: str) -> tuple[int | None, str]:
-        """Return the expected income in minor units, or None, and what is wrong with it."""
-        amounts, faults = read_amounts({"income": text_value(self.income)}, currency)
-        return amounts.get("income"), faults.get("income", "")
+    @cached_property
+    def entered(self) -> Entered:
+        return typed_income(request.form)
 
     @property
     def has_typed_income(self) -> bool:
-        return text_value(self.income) != text_value(self.filled_in)
+        return self.entered.mark != text_value(self.filled_in)
 
-    def fill_in_income(self, income: int | None, currency: str) -> None:
-        self.income.data = "" if income is None else grouped(income, currency)
-        self.filled_in.data = self.income.data
+    @property
+    def asks_about_grants(self) -> bool:
+        """Return False for the page of an earlier version, whose one amount of income excludes the shares."""
+        return "source" in request.form
+
+    def fill_in_income(self, income: Income | None, currency: str) -> None:
+        """Replace the rows of income. Answers about grants stay, and hold as far as their rows do."""
+        written = written_income(income, currency)
+        given = {key: answer for key, answer in self.entered.answers.items() if answer}
+        self.entered = Entered(written.rows, {**written.answers, **given})
+        self.filled_in.data = written.mark
 
     def new_sheet(self) -> bytes | None:
         """Return the file or the cells that were sent and are not in the grid yet, or None."""

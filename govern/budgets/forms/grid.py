@@ -3,7 +3,7 @@
 import re
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import count
 from typing import Any
 
@@ -11,13 +11,14 @@ from flask_babel import gettext as _
 
 from govern.budgets.rules.columns import OWN, is_dash
 from govern.budgets.rules.groups import LineGroup, group_lines, join_title, split_title
-from govern.budgets.rules.limits import kind_of, name_of_kind
-from govern.budgets.rules.sheets import SheetLine
+from govern.budgets.rules.limits import Costed, kind_of, name_of_kind, total
+from govern.budgets.rules.revisions import recognise
+from govern.budgets.rules.sheets import Reading, SheetLine
+from govern.budgets.rules.spending import part_of
 from govern.kernel.currency import grouped
 from govern.kernel.errors import InputError
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster
-from govern.tables.headings import key_of
 from govern.voting.votes.forms.motions import LONGEST_TITLE
 from govern.voting.votes.rules.figures import BUDGET_LINE
 from govern.voting.votes.rules.subjects import SubjectDraft
@@ -123,27 +124,59 @@ def written_rows(lines: Iterable[Any], currency: str) -> list[Row]:
 
 def sheet_rows(lines: Sequence[SheetLine], known: Sequence[Any], kinds: Sequence[str], currency: str) -> list[Row]:
     """Return the lines of a sheet as rows of the grid."""
-    known_codes = {key_of(line.title): line.code for line in known}
+    continued = recognise(lines, known)
     uses_of_code = Counter(line.code for line in lines)
     taken = set(uses_of_code)
     rows: list[Row] = []
     for line in lines:
         group, title = split_title(line.title)
+        earlier = continued.get(line.row)
         code = line.code
         if uses_of_code[code] > 1 or not _CODE.fullmatch(code):
             # A line without a usable code continues the known line of its title, with its orders and costs.
-            # That line may have had no group yet.
-            code = known_codes.get(key_of(line.title)) or known_codes.get(key_of(title), "")
+            code = earlier.code if earlier else ""
             if code in taken:
                 code = ""
             taken.add(code)
         amounts = {column: grouped(minor, currency) for column, minor in line.shares.items()}
-        words = {"code": code, "group": _shortened(group), "title": _shortened(title)}
-        rows.append(words | {"cost": kind_of(line.cost.replace(";", ","), kinds)} | amounts)
+        words = {"code": code, "group": shortened(group), "title": shortened(title)}
+        cost = kind_of(line.cost.replace(";", ","), kinds)
+        if earlier and not cost:
+            cost = earlier.cost
+        rows.append(words | {"cost": cost} | amounts)
     return rows
 
 
-def _shortened(title: str) -> str:
+def keep_shares(reading: Reading, stored: Sequence[Costed], typed: Sequence[Costed]) -> list[SheetLine]:
+    """Return the lines of a sheet with the shares that they have had of payers for which it has no column."""
+    roles = {column.role for column in reading.columns}
+    if OWN in roles:
+        # The sheet says who pays all of each line.
+        return list(reading.lines)
+    as_stored = recognise(reading.lines, stored)
+    as_typed = recognise(reading.lines, typed)
+    lines = []
+    for line in reading.lines:
+        earlier = as_typed.get(line.row)
+        # With another amount the grid may hold a wrong reading of this sheet, which has cut the shares.
+        if earlier is None or total(earlier) != sum(line.shares.values()):
+            earlier = as_stored.get(line.row, earlier)
+        lines.append(_with_shares_of(earlier, line, roles) if earlier else line)
+    return lines
+
+
+def _with_shares_of(earlier: Costed, line: SheetLine, in_sheet: Collection[str]) -> SheetLine:
+    """Give a line its earlier shares. A cut lowers them in proportion; a rise is the cluster's to pay."""
+    shares = Counter(line.shares)
+    for payer_id, minor in earlier.shares.items():
+        kept = min(part_of(shares.total(), total(earlier), minor), shares[OWN])
+        if kept and column_of(payer_id) not in in_sheet:
+            shares[column_of(payer_id)] = kept
+            shares[OWN] -= kept
+    return replace(line, shares=dict(shares))
+
+
+def shortened(title: str) -> str:
     """Return as much of a title as a line can have."""
     if len(title) <= LONGEST_TITLE:
         return title

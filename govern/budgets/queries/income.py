@@ -1,18 +1,33 @@
-"""What the cluster can expect to take in, as a first figure for the draft of a budget."""
+"""What the cluster can expect to take in, and how far that covers a budget."""
 
+from collections.abc import Sequence
 from typing import NamedTuple
 
-from sqlalchemy import func, select
+from sqlalchemy import Select, func, select
 
 from govern.budgets.models import Budget
-from govern.budgets.queries.plans import LAST_DECLARED_FIRST
-from govern.budgets.rules.income import split_income
+from govern.budgets.queries.plans import LAST_DECLARED_FIRST, list_planned, paid_of
+from govern.budgets.rules.income import (
+    BEGINNINGS,
+    STATES_INCOME,
+    STATES_SOURCE,
+    Cover,
+    Income,
+    Share,
+    cover_costs,
+    split_income,
+)
+from govern.budgets.rules.limits import Costed, total
 from govern.extensions import db
 from govern.finance.dues.models import Assessment
 from govern.finance.dues.queries.years import get_year
-from govern.services.cluster.queries import get_cluster, today_here
-from govern.voting.votes.models import Decision, Vote
-from govern.voting.votes.queries.register import is_in_force
+from govern.kernel.currency import grouped
+from govern.kernel.messages import gettext as _
+from govern.services.cluster.models import Department
+from govern.services.cluster.queries import get_cluster, list_payers, today_here
+from govern.voting.votes.models import Decision, Motion, Subject, SubjectShare, Vote
+from govern.voting.votes.queries.register import is_in_force, took_effect
+from govern.voting.votes.rules import figures
 
 
 class Dues(NamedTuple):
@@ -22,7 +37,7 @@ class Dues(NamedTuple):
     minor: int
 
 
-def find_adopted_income(year: int) -> int | None:
+def find_adopted_income(year: int) -> Income | None:
     """Return the income that the last decision on a year's budget expects which names one, or None."""
     statement = (
         select(Vote.text)
@@ -36,6 +51,55 @@ def find_adopted_income(year: int) -> int | None:
         if income is not None:
             return income
     return None
+
+
+def cover_lines(lines: Sequence[Costed], income: Income | None, payers: Sequence[Department]) -> Cover | None:
+    """Return how far an income covers the lines of a whole year, or None where none is expected."""
+    if income is None:
+        return None
+    shares = {payer.code: Share(payer.name, minor) for payer, minor in paid_of(lines, payers) if minor}
+    return cover_costs(sum(map(total, lines)), shares, income)
+
+
+def list_doubted_payers(year: int) -> list[str]:
+    """Return the names of the payers whose grant an adopted budget may hold twice: as income, and as shares."""
+    income = find_adopted_income(year)
+    if income is None:
+        return []
+    cover = cover_lines(list_planned(year, today_here()), income, list_payers(ended=True))
+    return cover.in_doubt if cover else []
+
+
+def list_unchecked_years() -> list[int]:
+    return sorted(db.session.scalars(select_unchecked_years()))
+
+
+def select_unchecked_years() -> Select[int]:
+    """Select the years with an expected income and a decision that nobody has checked for a grant counted twice."""
+    adopted = select(Budget.year).join(Vote, Vote.motion_id == Budget.motion_id)
+    adopted = adopted.join(Decision, Decision.vote_id == Vote.id).where(took_effect()).correlate(None)
+    with_income = adopted.where(Vote.text.contains(STATES_INCOME) | Vote.text.contains(STATES_SOURCE))
+    with_shares = adopted.join(Subject, Subject.motion_id == Budget.motion_id).join(SubjectShare)
+    unchecked = adopted.where(Budget.income_checked.is_not(True))
+    return unchecked.where(Budget.year.in_(with_income), Budget.year.in_(with_shares)).distinct()
+
+
+def find_income_faults(motion: Motion) -> list[str]:
+    """Return a fault for each row of income that an amendment has made unreadable, so that it would not count."""
+    if STATES_SOURCE not in motion.text:
+        return []
+    currency = get_cluster().currency
+    rows = split_income(motion.text, currency).text.split("\n")
+    example = f"{currency} {grouped(2_000_000, currency)}"
+    return [
+        _(
+            "This income cannot be read: %(row)s. Keep its words, and write amounts like %(value)s.",
+            row=row,
+            value=example,
+        )
+        for row in rows
+        if row.startswith(BEGINNINGS) and figures.split(motion.text).lines
+    ]
 
 
 def find_dues(year: int) -> Dues | None:

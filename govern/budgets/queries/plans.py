@@ -17,6 +17,7 @@ from govern.kernel.messages import gettext as _
 from govern.reviews.queries.effects import states_of
 from govern.reviews.rules.clock import TICK
 from govern.reviews.rules.effects import Effect, EffectState, SubjectEffect
+from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster
 from govern.voting.votes.models import Decision, Subject, SubjectShare, Vote
 from govern.voting.votes.queries.register import is_in_force
@@ -108,6 +109,24 @@ def read_years(
     Without ``reviewed``, reviews are not asked and every line is taken as free. ``before`` is the id of a motion:
     the lines are then as they were before it was decided.
     """
+    lines = {}
+    for year, versions in read_versions(years, day, reviewed=reviewed, before=before).items():
+        by_code = {version.line.code: version.line for version in versions}
+        lines[year] = list(by_code.values())
+    return lines
+
+
+class Version(NamedTuple):
+    """A line as one decision set it."""
+
+    decision: Decision
+    line: BudgetLine
+
+
+def read_versions(
+    years: Collection[int], day: date, *, reviewed: bool = True, before: int | None = None
+) -> dict[int, list[Version]]:
+    """Return for each year every line of the decisions in force, in the order in which they were decided."""
     statement = (
         select(Budget.year, Subject, SubjectShare.department_id, SubjectShare.minor, Decision)
         .join(Budget, Budget.motion_id == Subject.motion_id)
@@ -135,6 +154,7 @@ def read_years(
     else:
         effects = dict.fromkeys(decisions, Effect())
     lines: dict[int, dict[str, BudgetLine]] = {year: {} for year in years}
+    versions: dict[int, list[Version]] = {year: [] for year in years}
     for (year, subject, decision), shares in decided.items():
         line = BudgetLine(
             code=subject.code,
@@ -152,7 +172,8 @@ def read_years(
             last_free = earlier if earlier.is_free else earlier.agreed
             line = replace(line, agreed=last_free)
         lines[year][subject.code] = line
-    return {year: list(by_code.values()) for year, by_code in lines.items()}
+        versions[year].append(Version(decision, line))
+    return versions
 
 
 def select_adopted(day: date) -> Select[*tuple[Any, ...]]:
@@ -215,3 +236,13 @@ def explain_hold(line: BudgetLine) -> Hold:
         _("%(code)s is under review. A department is waiting for a reply.", code=line.code),
         _("The review will continue after the reply."),
     )
+
+
+def paid_of(lines: Sequence[Costed], payers: Sequence[Department]) -> list[tuple[Department, int]]:
+    """Return the payers that share any of the lines, each with what it pays of all of them."""
+    paid = []
+    for payer in payers:
+        shares = [line.shares[payer.id] for line in lines if payer.id in line.shares]
+        if shares:
+            paid.append((payer, sum(shares)))
+    return paid

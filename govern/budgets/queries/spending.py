@@ -77,13 +77,13 @@ def list_usage(year: int, lines: Sequence[BudgetLine]) -> Mapping[str, Usage]:
     ordered: Counter[str] = Counter()
     for promised in list_orders(year):
         ordered[promised.order.line] += promised.open_minor
-    paid = _sum_spent([year])
+    paid = sum_spent([year])
     return {line.code: Usage(line.planned, ordered[line.code], paid.get((year, line.code), 0)) for line in lines}
 
 
 def list_spent(years: Collection[int], day: date) -> list[SpentOnLine]:
     """Return the lines of these years on which anything was booked."""
-    paid = _sum_spent(years)
+    paid = sum_spent(years)
     if not paid:
         return []
     spent = []
@@ -94,7 +94,7 @@ def list_spent(years: Collection[int], day: date) -> list[SpentOnLine]:
     return spent
 
 
-def _sum_spent(years: Collection[int]) -> dict[tuple[int, str], int]:
+def sum_spent(years: Collection[int]) -> dict[tuple[int, str], int]:
     """Return the minor units that were booked, by year and code of the line."""
     statement = (
         select(Booking.year, Booking.line, func.sum(COSTS.c.minor))

@@ -15,6 +15,7 @@ from govern.budgets.forms.grid import (
     Grid,
     Row,
     column_of,
+    keep_shares,
     list_shortened,
     payers_of,
     read_grid,
@@ -22,15 +23,16 @@ from govern.budgets.forms.grid import (
     typed_rows,
     written_rows,
 )
-from govern.budgets.queries.income import find_adopted_income, find_dues
+from govern.budgets.forms.income import IncomeTable, read_income_table, sheet_income
+from govern.budgets.queries.income import cover_lines, find_adopted_income, find_dues
 from govern.budgets.queries.limits import breaches_of, breaches_with, list_limits
 from govern.budgets.queries.motions import find_begun, find_draft, find_editable, year_of
-from govern.budgets.queries.plans import BudgetLine, overlaid, read_years
+from govern.budgets.queries.plans import BudgetLine, overlaid, paid_of, read_years
 from govern.budgets.queries.spending import list_usage
 from govern.budgets.routes.blueprint import YEAR, bp
 from govern.budgets.rules import columns, marks
 from govern.budgets.rules.access import may_manage_budgets
-from govern.budgets.rules.income import cover_costs, split_income, write_income
+from govern.budgets.rules.income import Income, Source, split_income, write_income
 from govern.budgets.rules.limits import AgreedLimit, Costed, list_kinds, total
 from govern.budgets.rules.sheet_files import Rows, Setting, as_text, find_rows, find_sheets, fit_rows
 from govern.budgets.rules.sheets import Reading, read_budget
@@ -87,6 +89,11 @@ class Drafting:
 
     def typed(self) -> Grid:
         return self.grid(typed_rows(request.form, self.columns))
+
+    def income_table(self, form: DraftForm, grid: Grid) -> IncomeTable:
+        sharing = {payer_id for line in grid.lines for payer_id in line.shares}
+        payers = [payer for payer in self.payers if column_of(payer.id) in self.columns]
+        return read_income_table(form.entered, payers, sharing, current_user.cluster.currency)
 
     def changes(self, lines: Sequence[SubjectDraft]) -> list[SubjectDraft]:
         """Return what must be voted on so that the year has just ``lines``: an adopted one that is gone gets nothing.
@@ -160,24 +167,27 @@ def draft(year: int) -> Response:
 def _begin_income(drafting: Drafting, form: DraftForm) -> None:
     """Fill in the income that holds without a sheet: that of the saved draft, the adopted one, or else the dues."""
     currency = current_user.cluster.currency
-    if drafting.motion:
-        form.fill_in_income(split_income(drafting.motion.text, currency).income, currency)
-        return
-    income = find_adopted_income(drafting.year)
-    if income is None and (dues := find_dues(drafting.year)):
-        income = dues.minor
-        form.income.description = _("These are the dues for %(year)s. Add any other income.", year=str(dues.year))
+    income = _find_stored_income(drafting)
+    if income is None and drafting.motion is None and (dues := find_dues(drafting.year)):
+        income = Income((Source(in_cluster_language(messages.gettext("Membership dues")), dues.minor),))
+        form.dues_hint = _("These are the dues for %(year)s. Add any other income.", year=str(dues.year))
     form.fill_in_income(income, currency)
+
+
+def _find_stored_income(drafting: Drafting) -> Income | None:
+    if drafting.motion:
+        return split_income(drafting.motion.text, current_user.cluster.currency).income
+    return find_adopted_income(drafting.year)
 
 
 def _follow_income(drafting: Drafting, form: DraftForm, reading: Reading) -> None:
     """Let the expected income follow the sheet as it is read now, unless the treasurer typed one."""
     if form.has_typed_income:
         return
-    if reading.is_stopped or reading.income is None:
+    if reading.is_stopped or not reading.earned:
         _begin_income(drafting, form)
     else:
-        form.fill_in_income(reading.income, current_user.cluster.currency)
+        form.fill_in_income(sheet_income(reading.earned, drafting.columns), current_user.cluster.currency)
 
 
 def _first_words(drafting: Drafting) -> tuple[messages.Message, messages.Message]:
@@ -281,10 +291,11 @@ def _save(drafting: Drafting, form: DraftForm, grid: Grid) -> Motion:
     if not grid.check():
         raise InputError(_("Enter at least one line."))
     currency = current_user.cluster.currency
-    income, fault = form.read_income(currency)
-    if fault:
-        raise InputError(_("Expected income: %(fault)s", fault=fault))
     lines = drafting.changes(grid.lines)
+    income = _check_income(drafting, form, grid)
+    if not lines and form.asks_about_grants and income not in {None, find_adopted_income(drafting.year)}:
+        # A motion belongs to a budget by its lines. So one is moved again, if possible one that needs no review.
+        lines = [min(grid.lines, key=lambda line: len(line.shares))]
     if not lines:
         raise InputError(_("These are the adopted lines. Change at least one of them."))
     other_subjects = [subject for subject in drafting.subjects if subject.kind != figures.BUDGET_LINE]
@@ -297,6 +308,26 @@ def _save(drafting: Drafting, form: DraftForm, grid: Grid) -> Motion:
         text=write_income(text_value(form.text), income, currency),
         mover=text_value(form.mover),
     )
+
+
+def _check_income(drafting: Drafting, form: DraftForm, grid: Grid) -> Income | None:
+    """Return the income to save. Refuse it while a payer's money may be counted twice."""
+    table = drafting.income_table(form, grid)
+    if table.faults:
+        raise InputError(list(table.faults))
+    income = table.income
+    if income is None or not form.asks_about_grants:
+        return income
+    stored = _find_stored_income(drafting)
+    if unanswered := [question.text for question in table.questions if not question.answer]:
+        # An answer changes the text, which would cancel the notice of a vote whose figures nobody has touched.
+        is_untouched = income == stored and drafting.changes(grid.lines) == drafting.saved
+        if not is_untouched or _find_prepared_vote(drafting.motion) is None:
+            raise InputError(unanswered)
+    if income.is_plain and income != stored:
+        # Without a name it would be taken to exclude every payer to which an amendment gives shares.
+        return Income((Source(in_cluster_language(messages.gettext("Income")), income.minor),))
+    return income
 
 
 def _preview(drafting: Drafting, form: DraftForm, content: bytes) -> Response:
@@ -329,8 +360,22 @@ def _preview(drafting: Drafting, form: DraftForm, content: bytes) -> Response:
         form.taken.data = ""
         return _draft_page(drafting, form, drafting.typed(), reading)
     form.taken.data = form.fingerprint(reading.marks)
-    grid_rows = sheet_rows(reading.lines, known, list_kinds(drafting.limits), setting.currency)
+    lines = keep_shares(reading, overlaid(drafting.plan, drafting.saved), _list_typed_lines(drafting))
+    grid_rows = sheet_rows(lines, known, list_kinds(drafting.limits), setting.currency)
     return _draft_page(drafting, form, drafting.grid(grid_rows, "."), reading)
+
+
+def _list_typed_lines(drafting: Drafting) -> list[SubjectDraft]:
+    """Return the lines in the grid, but for those copied from last year: no payer has been asked for these yet."""
+    copied = [(line.code, line.shares) for line in drafting.last_year]
+    return [line for line in drafting.typed().lines if (line.code, line.shares) not in copied]
+
+
+def _compare_shares(drafting: Drafting, grid: Grid) -> list[tuple[str, int, int]]:
+    """Return the name of each payer with its shares before and after a sheet was read."""
+    before = dict(paid_of(overlaid(drafting.plan, drafting.saved) or drafting.typed().lines, drafting.payers))
+    after = dict(paid_of(grid.lines, drafting.payers))
+    return [(payer.name, minor, after.get(payer, 0)) for payer, minor in before.items()]
 
 
 def _setting_for(drafting: Drafting, known: Sequence[Costed]) -> Setting:
@@ -397,6 +442,7 @@ def _roles(drafting: Drafting) -> dict[str, str]:
         columns.COST: _("Kind of cost"),
         columns.TOTAL: _("Line total"),
         columns.PART: _("Part of the amount"),
+        columns.INCOME: _("Income"),
         **drafting.columns,
         columns.OWN: _("Own share"),
         NEW_PUBLIC: _("A new payer: public money"),
@@ -411,7 +457,7 @@ def _marks() -> dict[str, str]:
         marks.LINE: _("Line"),
         marks.COST: _("Cost"),
         marks.INCOME: _("Income"),
-        marks.HEADING: _("Heading"),
+        marks.HEADING: _("Group heading"),
         marks.SUM: _("Sum"),
     }
 
@@ -437,7 +483,7 @@ def _draft_page(
         gone = [line for line in changes if not total(line)]
     chosen = form.chosen() if request.method == "POST" else {}
     status = 422 if reading and reading.is_stopped else 200
-    income, _fault = form.read_income(current_user.cluster.currency)
+    table = drafting.income_table(form, grid)
     return page(
         "budgets/draft.html",
         fragment=fragment,
@@ -452,7 +498,9 @@ def _draft_page(
         roles=_roles(drafting),
         marks=_marks(),
         shortened=list_shortened(reading.lines) if reading else [],
-        cover=cover_costs(grid.lines, income),
+        table=table,
+        cover=cover_lines(grid.lines, table.income, drafting.payers),
+        compared=_compare_shares(drafting, grid) if reading and reading.lines else [],
         public=public_share,
         breaches=breaches,
         gone=gone,

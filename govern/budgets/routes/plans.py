@@ -5,19 +5,19 @@ from collections.abc import Sequence
 from datetime import date
 from decimal import Decimal
 
+from flask import redirect, url_for
 from flask_babel import gettext as _
 from flask_login import current_user
 from werkzeug.wrappers import Response
 
-from govern.budgets.queries.income import find_adopted_income
+from govern.budgets.actions.drafts import confirm_income
+from govern.budgets.queries.income import cover_lines, find_adopted_income, list_unchecked_years
 from govern.budgets.queries.motions import list_undecided
-from govern.budgets.queries.plans import list_planned, list_years, read_years
+from govern.budgets.queries.plans import list_planned, list_years, paid_of, read_years
 from govern.budgets.queries.spending import list_usage
 from govern.budgets.routes.blueprint import YEAR, bp
-from govern.budgets.routes.wording import paid_of
 from govern.budgets.rules.access import may_manage_budgets, may_read_budgets
 from govern.budgets.rules.groups import group_lines
-from govern.budgets.rules.income import cover_costs
 from govern.budgets.rules.limits import name_of_kind
 from govern.budgets.rules.spending import add_up_usage
 from govern.finance.ledger.rules.access import may_read_books
@@ -27,6 +27,7 @@ from govern.services.cluster.queries import list_payers, today_here
 from govern.services.files.routes import send_table
 from govern.voting.votes.rules.access import may_manage_votes
 from govern.web.access import actor, allow
+from govern.web.forms import flash_message
 from govern.web.pages import page
 from govern.web.sheets import Cell
 
@@ -72,6 +73,9 @@ def _plan_page(year: int, years: Sequence[int]) -> Response:
     manages = may_manage_budgets(actor())
     undecided = list_undecided(year) if manages else []
     usage = list_usage(year, lines)
+    payers = list_payers(ended=True)
+    cover = cover_lines(lines, find_adopted_income(year), payers) if lines else None
+    is_in_doubt = manages and cover is not None and bool(cover.in_doubt) and year in list_unchecked_years()
     lines_by_decision = Counter(line.number for line in lines)
     return page(
         "budgets/show.html",
@@ -81,7 +85,7 @@ def _plan_page(year: int, years: Sequence[int]) -> Response:
         lines=lines,
         groups=group_lines(lines),
         before={line.code: line for line in lines_by_year[year - 1]},
-        payers=paid_of(lines, list_payers(ended=True)),
+        payers=paid_of(lines, payers),
         name_of_kind=name_of_kind,
         may_manage=manages,
         undecided=undecided,
@@ -89,13 +93,22 @@ def _plan_page(year: int, years: Sequence[int]) -> Response:
         currency=current_user.cluster.currency,
         usage=usage,
         total=add_up_usage([usage[line.code] for line in lines]),
-        cover=cover_costs(lines, find_adopted_income(year)) if lines else None,
+        cover=cover,
+        is_in_doubt=is_in_doubt,
         main_decision=max(sorted(lines_by_decision), key=lambda number: lines_by_decision[number], default=None),
         # A liaison reads of spending only what concerns its own department's money.
         reads_usage=not actor().has(Role.LIAISON),
         opens=may_read_books(actor()),
         own=actor().department_id,
     )
+
+
+@bp.post(f"/{YEAR}/income-check")
+@allow(may_manage_budgets)
+def check_income(year: int) -> Response:
+    confirm_income(actor(), year)
+    flash_message(_("Saved."))
+    return redirect(url_for("budgets.show", year=year), code=303)
 
 
 @bp.get(f"/{YEAR}/export")

@@ -1,6 +1,6 @@
 """How the lines of a budget are shown and amended wherever the words of a motion are."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from fractions import Fraction
 from typing import Any
 
@@ -9,12 +9,13 @@ from flask_babel import gettext as _
 from markupsafe import Markup
 
 from govern.budgets.forms.grid import Grid, payers_of, read_grid, typed_rows, written_rows
+from govern.budgets.queries.income import cover_lines
 from govern.budgets.queries.limits import list_limits, measure_reviewed
 from govern.budgets.queries.motions import find_budget, find_editable, find_standing, lines_of, list_codes, year_of
-from govern.budgets.queries.plans import BudgetLine, overlaid, read_years
+from govern.budgets.queries.plans import BudgetLine, overlaid, paid_of, read_years
 from govern.budgets.queries.spending import list_usage
 from govern.budgets.rules.groups import group_lines, split_title
-from govern.budgets.rules.income import STATES_INCOME, cover_costs, read_income, split_income
+from govern.budgets.rules.income import BEGINNINGS, Cover, Income, read_income, split_income
 from govern.budgets.rules.limits import AgreedLimit, Costed, list_kinds, measure, name_of_kind, total
 from govern.kernel.errors import InputError
 from govern.overview.rules.costs import percent
@@ -27,16 +28,6 @@ from govern.voting.votes.routes.wording import Notation, passage_text
 from govern.voting.votes.rules import figures
 from govern.voting.votes.rules.subjects import SubjectDraft
 from govern.web import formats
-
-
-def paid_of(lines: Sequence[Costed], payers: Sequence[Department]) -> list[tuple[Department, int]]:
-    """Return the payers that share any of the lines, each with what it pays of all of them."""
-    paid = []
-    for payer in payers:
-        shares = [line.shares[payer.id] for line in lines if payer.id in line.shares]
-        if shares:
-            paid.append((payer, sum(shares)))
-    return paid
 
 
 def _payers() -> Sequence[Department]:
@@ -92,13 +83,27 @@ def readable(text: str) -> str:
 def _row_in_words(row: str) -> str:
     if line := _read_line(row):
         return _in_words(line)
-    if not row.startswith(STATES_INCOME):
+    if not row.startswith(BEGINNINGS):
         return row
     currency = get_cluster().currency
     income = read_income(row, currency)
     if income is None:
         return row
-    return f"- {_('Expected income')}: {formats.current().money(income, currency)}"
+    if income.on_top:
+        on_top = _("The shares of these payers come on top of this income: %(names)s", names=_names(income.on_top))
+        return f"- {on_top}"
+    [source] = income.sources
+    name = ", ".join(filter(None, [_("Expected income"), source.name]))
+    text = f"- {name}: {formats.current().money(source.minor, currency)}"
+    if source.payers:
+        included = _("includes the shares of: %(names)s", names=_names(source.payers))
+        text += f" ({included})"
+    return text
+
+
+def _names(codes: Collection[str]) -> str:
+    names = {payer.code: payer.name for payer in _payers()}
+    return ", ".join(names.get(code, code) for code in sorted(codes))
 
 
 def sum_up(text: str, motion_id: int) -> str | None:
@@ -106,7 +111,11 @@ def sum_up(text: str, motion_id: int) -> str | None:
     currency = get_cluster().currency
     without_income, income = split_income(text, currency)
     headline = _write_headline(text, motion_id, income)
-    return f"{headline}\n\n{without_income}" if headline else None
+    if not headline:
+        return None
+    # The headline repeats one amount, but not the sources.
+    rest = without_income if income and income.is_plain else text
+    return f"{headline}\n\n{rest}"
 
 
 def draw_headline(text: str, motion_id: int) -> Markup | None:
@@ -116,7 +125,7 @@ def draw_headline(text: str, motion_id: int) -> Markup | None:
     return passage_text(headline) if headline else None
 
 
-def _write_headline(text: str, motion_id: int, income: int | None) -> str:
+def _write_headline(text: str, motion_id: int, income: Income | None) -> str:
     """Return what the whole year comes to with the lines of a motion, or "" where it has none."""
     lines = [line for line in map(_read_line, figures.split(text).lines) if line]
     if not lines:
@@ -130,14 +139,24 @@ def _write_headline(text: str, motion_id: int, income: int | None) -> str:
     money = formats.current().money
     label = _("The whole budget with this change:") if plan else _("Total of the costs:")
     sentences = [f"{label} {money(sum(map(total, whole)), currency)}."]
-    if cover := cover_costs(whole, income):
-        sentences.append(f"{_('Expected income')}: {money(cover.income, currency)}.")
-        if cover.has_payers:
-            sentences.append(
-                _("The cluster's own share of the costs is %(amount)s.", amount=money(cover.own_costs, currency))
-            )
-        sentences.append(_say_gap(cover.gap, currency))
+    if cover := cover_lines(whole, income, _payers()):
+        sentences += _say_cover(cover, currency)
     return " ".join(sentences)
+
+
+def _say_cover(cover: Cover, currency: str) -> Iterator[str]:
+    money = formats.current().money
+    is_whole = cover.shares and not cover.stated.is_plain
+    if is_whole:
+        yield f"{_('All income')}: {money(cover.income, currency)}."
+    else:
+        yield f"{_('Expected income')}: {money(cover.stated.minor, currency)}."
+        if cover.shares:
+            own_costs = money(cover.costs - cover.shared, currency)
+            yield _("The cluster's own share of the costs is %(amount)s.", amount=own_costs)
+    yield _say_gap(cover.gap, currency)
+    if is_whole and cover.in_doubt:
+        yield _("Money from these payers may be counted twice: %(names)s.", names=", ".join(cover.in_doubt))
 
 
 def _say_gap(gap: int, currency: str) -> str:
@@ -183,7 +202,7 @@ def draw(text: str, motion_id: int | None, level: int) -> Markup | None:
         "lines": lines,
         "groups": group_lines(lines),
         "split_title": split_title,
-        "cover": cover_costs(whole, income),
+        "cover": cover_lines(whole, income, _payers()),
         "is_undecided": is_undecided,
         "old": plan,
         "last_year": last_year,

@@ -7,7 +7,7 @@ from math import isclose, prod
 
 from govern.budgets.rules import marks
 from govern.budgets.rules.amounts import make_reader
-from govern.budgets.rules.columns import NO_AMOUNTS, PART, SKIP, TOTAL, UNDECIDED, Column
+from govern.budgets.rules.columns import NO_AMOUNTS, PART, SKIP, TOTAL, UNDECIDED, Column, Label, mentions, speaks_of
 from govern.budgets.rules.marks import Marks, Question, ask
 from govern.budgets.rules.sheet_files import Rows, Setting
 from govern.budgets.rules.sums import FINE, lay_out, to_minor
@@ -29,13 +29,14 @@ ROUNDING = 0.011
 class Figures:
     """A column with its figures by row, in major units. ``sums``: the rows in which it adds up several lines.
 
-    ``total``: what its lines add up to.
+    ``total``: what its lines add up to. ``has_only_sums``: each of its rows is named as a sum or a result.
     """
 
     column: Column
     values: Mapping[int, float]
     sums: frozenset[int]
     total: Money
+    has_only_sums: bool
 
     @property
     def name(self) -> str:
@@ -67,7 +68,10 @@ class Figures:
 def settle_columns(
     columns: Sequence[Column], rows: Rows, setting: Setting, chosen: Marks
 ) -> tuple[list[Column], list[Question]]:
-    """Return the columns with one for the amounts and the others left out, as far as that is proved or answered."""
+    """Return the columns with one for the amounts and the others left out.
+
+    While a question is open they have their likeliest roles, so that the rows can be asked about on the same page.
+    """
     settled, questions = _settle_by_rows(columns, rows, setting, chosen)
     ticked = [(row, cells) for row, cells in rows if not marks.is_unticked(row, chosen)]
     if len(ticked) == len(rows) or all(question.answer for question in questions):
@@ -90,19 +94,27 @@ def _settle_by_rows(
     whole = _find_whole(unsettled, payers, chosen)
     roles: dict[int, str] = {}
     questions = []
-    if whole is None and unsettled and not payers:
+    if not payers and _are_indented(unsettled, chosen):
+        whole = None
+        roles = {each.column.place: PART for each in unsettled}
+    elif whole is None and unsettled and not payers:
         question = _ask_amounts(unsettled, chosen)
         questions.append(question)
         whole = next((each for each in unsettled if each.column.key == question.answer), None)
-        if question.answer == PART:
+        if not question.answer:
+            whole = max(unsettled, key=lambda each: (each.column.role == TOTAL, len(each.sums), each.column.place))
+        elif question.answer == PART:
             roles = {each.column.place: PART for each in unsettled}
+    elif any(each.column.role == PART for each in payers) and whole and _are_apart([whole, *payers]):
+        roles = {each.column.place: SKIP for each in unsettled} | {whole.column.place: PART}
+        whole = None
     if whole is not None:
         others = [each for each in unsettled if each is not whole]
         roles = {each.column.place: SKIP for each in others} | {whole.column.place: TOTAL}
-        if shares := _find_possible_shares(whole, others, payers):
+        if shares := _find_possible_shares(whole, others, payers, setting):
             question = _ask_shares(shares, chosen)
             questions.append(question)
-            if question.answer != SKIP:
+            if question.answer == PAYERS:
                 roles |= {each.column.place: UNDECIDED for each in shares}
     settled = []
     for column in columns:
@@ -119,6 +131,8 @@ def _measure(column: Column, columns: Sequence[Column], rows: Rows, setting: Set
     for row, cells in rows:
         with suppress(InputError):
             items.append(reader.read(row, cells, marks.mark_of(row, chosen)))
+    filled = {row for row, cells in rows if cells[column.place]}
+    items = [item for item in items if item.row in filled or not item.total]
     unit = FINE * 10 ** exponent(setting.currency)
     values = {item.row: item.total / unit for item in items if item.total}
     if "%" in column.heading:
@@ -127,7 +141,21 @@ def _measure(column: Column, columns: Sequence[Column], rows: Rows, setting: Set
     sums = [span.sum.row for span in layout.spans if len(span.lines) > 1]
     sums += [span.sum.row for span in layout.doubts if len(span.lines) == len(layout.lines) > 1]
     total = to_minor(sum(line.total for line in layout.lines))
-    return Figures(column, values, frozenset(sums), Money(total, setting.currency))
+    has_only_sums = bool(values) and all(item.label is not Label.LINE for item in items if item.total)
+    return Figures(column, values, frozenset(sums), Money(total, setting.currency), has_only_sums)
+
+
+def _are_indented(columns: Sequence[Figures], chosen: Marks) -> bool:
+    """Return whether the lines stand in one column and their sums in others, as accountants write them."""
+    with_lines = [each for each in columns if not each.has_only_sums]
+    is_marked = any(each.column.key in chosen for each in columns)
+    return len(columns) > 1 and len(with_lines) == 1 and _are_apart(columns) and not is_marked
+
+
+def _are_apart(columns: Sequence[Figures]) -> bool:
+    """Return whether no row has a figure in two of these columns."""
+    rows = [row for each in columns for row in each.values]
+    return len(rows) == len(set(rows))
 
 
 def _find_whole(unsettled: Sequence[Figures], payers: Sequence[Figures], chosen: Marks) -> Figures | None:
@@ -168,12 +196,26 @@ def _is_factor(figures: Figures, whole: Figures, columns: Sequence[Figures]) -> 
     return whole.is_product_of([figures, *others]) or any(whole.is_product_of([figures, other]) for other in beside)
 
 
-def _find_possible_shares(whole: Figures, others: Sequence[Figures], payers: Sequence[Figures]) -> list[Figures]:
-    """Return the columns that may be what somebody pays of the whole."""
+def _find_possible_shares(
+    whole: Figures, others: Sequence[Figures], payers: Sequence[Figures], setting: Setting
+) -> list[Figures]:
+    """Return the columns that may be what somebody pays: they add up to the whole, or a heading names a payer."""
     if payers and whole.is_sum_of(payers):
         return []
     unnamed = [each for each in others if each.column.role == UNDECIDED]
-    return [each for each in unnamed if each.could_be_share_of(whole) and not _is_factor(each, whole, others)]
+    possible = [each for each in unnamed if each.could_be_share_of(whole) and not _is_factor(each, whole, others)]
+    named = [each for each in possible if _names_payer(each.column.heading, setting)]
+    possible = [each for each in possible if each in named or not speaks_of("periods", each.column.heading)]
+    if payers or (len(possible) > 1 and whole.is_sum_of(possible)):
+        return possible
+    return named
+
+
+def _names_payer(heading: str, setting: Setting) -> bool:
+    if speaks_of("payers", heading) or speaks_of("grants", heading):
+        return True
+    names = [name for names in setting.payers.values() for name in names]
+    return any(mentions(heading, name) or mentions(name, heading) for name in names)
 
 
 def _ask_amounts(candidates: Sequence[Figures], chosen: Marks) -> Question:

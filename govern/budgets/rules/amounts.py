@@ -11,7 +11,19 @@ from govern.bankfiles.cells import GROUP, decimal_of, figure_of, minor_of
 from govern.bankfiles.currencies import same_currency
 from govern.budgets.rules import columns as roles
 from govern.budgets.rules import marks
-from govern.budgets.rules.columns import NO_AMOUNTS, OWN, TOTAL, Cells, Column, Label, is_dash, is_figure, label_of
+from govern.budgets.rules.columns import (
+    NO_AMOUNTS,
+    OWN,
+    TOTAL,
+    Cells,
+    Column,
+    Label,
+    from_first_words,
+    is_dash,
+    is_figure,
+    is_note,
+    label_of,
+)
 from govern.budgets.rules.sheet_files import LONGEST_FIGURE, Rows, Setting
 from govern.budgets.rules.sums import FINE, Item, to_minor
 from govern.kernel.currency import Money, exponent
@@ -42,6 +54,10 @@ def _holds_fractions(rows: Rows, column: Column) -> bool:
     """Return whether no figure of a column is above 1. ODS and XLS files give a share of 50% as 0.5."""
     cells = [cells[column.place] for _row, cells in rows if is_figure(cells[column.place])]
     return all(re.fullmatch(r"0(?:[.,]\d+)?|1", cell) for cell in cells)
+
+
+def in_row(row: int, fault: str) -> str:
+    return _("Row %(row)s: %(fault)s", row=row, fault=fault)
 
 
 def name_of_row(cells: Cells) -> str:
@@ -99,11 +115,15 @@ class RowReader:
         label = label_of(title)
         item = Item(row=row, title=title, label=label, code=code, group=by_role.get(roles.GROUP, ""), mark=mark)
         filled = [column for column in self.columns if column.role not in NO_AMOUNTS and cells[column.place]]
-        if mark == marks.HEADING or not filled:
+        if mark == marks.HEADING or (is_note(cells) and mark not in marks.LINES):
             return item
+        if not filled:
+            return self._without_amount(item, cells)
         if all(cells[column.place] == column.heading for column in filled):
             return self.read_headings(row, cells)
         texts = [cells[column.place] for column in filled]
+        if label in {Label.INCOME, Label.COSTS} and not any(map(is_figure, texts)):
+            return item
         if len(texts) == 1 and not is_dash(texts[0]) and not any(map(str.isdecimal, texts[0])):
             return replace(item, unread=texts[0][:LONGEST_FIGURE])
         if not title and not code:
@@ -114,6 +134,23 @@ class RowReader:
         # Only a line is divided by its percentages. A sum is checked by its amounts alone.
         amounts = self._amounts(cells, filled, is_line=label is Label.LINE and mark != marks.SUM)
         return replace(item, label=label, cost=by_role.get(roles.COST, ""), amounts=amounts)
+
+    def _without_amount(self, item: Item, cells: Cells) -> Item:
+        """Return a row that has nothing in the columns of amounts. With a figure elsewhere, it is no heading."""
+        of_codes = {column.place for column in self.columns if column.role == roles.CODE}
+        behind_words = from_first_words([cell for place, cell in enumerate(cells) if place not in of_codes])
+        figures = [cell for cell in behind_words if is_figure(cell)]
+        name = name_of_row(cells)
+        # A second table may be narrower than the first, so that its amounts stand below the titles.
+        if name and figures == [item.title]:
+            label = Label.LINE if item.mark in marks.LINES else label_of(name)
+            return Item(item.row, name, label, {TOTAL: self.read_amount(item.title)}, mark=item.mark)
+        if item.mark in marks.LINES:
+            raise InputError(_("No amount was read. If it is in another column, mark that as “Part of the amount”."))
+        has_figure = bool(figures) or any(map(is_dash, behind_words))
+        if has_figure and item.label not in {Label.INCOME, Label.COSTS}:
+            return replace(item, amounts={TOTAL: 0})
+        return item
 
     def read_headings(self, row: int, cells: Cells) -> Item:
         """Return a row that names the columns. It may say whether income or costs follow, or name a new group."""

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import Enum, auto
 from itertools import pairwise
 from string import ascii_uppercase
@@ -20,11 +20,12 @@ GROUP = "group"
 COST = "cost"
 TOTAL = "total"
 PART = "part"
+INCOME = "income"
 SKIP = "skip"
 OWN = "own"
 UNDECIDED = ""
-NO_AMOUNTS = (CODE, TITLE, GROUP, COST, SKIP, UNDECIDED)
-"""Roles of columns; each other one is a payer, but TOTAL and the PARTs that are added up."""
+NO_AMOUNTS = (CODE, TITLE, GROUP, COST, INCOME, SKIP, UNDECIDED)
+"""Roles of columns that hold no costs; each other one is a payer, but TOTAL and the PARTs that are added up."""
 WIDE = 10
 MOST_OF_THEM = 0.75
 _YEAR = re.compile(r"\b20\d\d\b")
@@ -41,6 +42,7 @@ class Column:
     place: int
     heading: str
     role: str
+    has_words: bool = False
 
     @property
     def key(self) -> str:
@@ -74,6 +76,12 @@ def is_figure(cell: str) -> bool:
     return figure_of(cell.removesuffix("%")) is not None
 
 
+def is_note(cells: Cells) -> bool:
+    """Return whether a row is one cell of words and nothing else."""
+    filled = [cell for cell in cells if cell]
+    return len(filled) == 1 and not is_figure(filled[0]) and not is_dash(filled[0])
+
+
 def known_headings(payers: Mapping[str, Collection[str]]) -> dict[str, str]:
     """Return the role of each heading that is known. ``payers`` has the names of each payer by its role."""
     words_by_role = {role: set(words) for role, words in words_of("budget").items()}
@@ -97,7 +105,8 @@ def role_of(heading: str, known: Mapping[str, str], year: int) -> str:
         # The figures of another year are there for comparison.
         return SKIP
     words = re.sub(r"\([^()]*\)", "", _YEAR.sub("", heading)).split()
-    name = key_of(" ".join(word for word in words if word not in CURRENCIES))
+    words = [word for word in words if word not in CURRENCIES and not speaks_of("planned", word)]
+    name = key_of(" ".join(words))
     if name in known:
         return known[name]
     if years and not name:
@@ -116,10 +125,10 @@ def find_headings(rows: Sequence[Cells], known: Mapping[str, str], year: int) ->
         if len(named) > 1 and len(figures) <= len(filled) // WIDE:
             return place
     # A figure before all words may number a title. Only where no figure follows words is it an amount.
-    has_amounts_behind = any(_figures_in(_from_first_words(cells), year) for cells in rows)
+    has_amounts_behind = any(_figures_in(from_first_words(cells), year) for cells in rows)
     last_above = None
     for place, cells in enumerate(rows[:TITLES]):
-        if _figures_in(_from_first_words(cells) if has_amounts_behind else cells, year):
+        if _figures_in(from_first_words(cells) if has_amounts_behind else cells, year):
             break
         # A row with its first cell alone is the title of the sheet or of a group.
         words = [cell for cell in cells[1:] if cell and not is_dash(cell)]
@@ -128,7 +137,7 @@ def find_headings(rows: Sequence[Cells], known: Mapping[str, str], year: int) ->
     return last_above
 
 
-def _from_first_words(cells: Cells) -> Cells:
+def from_first_words(cells: Cells) -> Cells:
     """Return a row without the figures before its first words. A row without words stays whole."""
     first = next((place for place, cell in enumerate(cells) if cell and not is_figure(cell)), 0)
     return cells[first:]
@@ -156,7 +165,8 @@ def find_columns(
             continue
         roles[place] = role_of(heading, known, year)
         amounts = [cell for cell in cells if is_figure(cell) or is_dash(cell)]
-        if 2 * len(amounts) > len(cells):
+        notes = [row for row in rows if row[place] and is_note(row)]
+        if amounts and 2 * len(amounts) > len(cells) - len(notes):
             with_figures.append(place)
         else:
             texts[place] = cells
@@ -179,11 +189,30 @@ def find_columns(
         # Of several such columns the one next to the titles is taken.
         places = [place for place, role in roles.items() if role == single_role]
         roles |= dict.fromkeys(places[:-1], SKIP)
-    columns = []
-    for place, role in roles.items():
-        guessed = Column(place, headings[place], role)
-        columns.append(Column(place, headings[place], chosen.get(guessed.key) or role))
-    return columns
+    guessed = [Column(place, headings[place], role, has_words=place in texts) for place, role in roles.items()]
+    return [replace(column, role=chosen.get(column.key) or column.role) for column in _with_income_side(guessed)]
+
+
+def _with_income_side(columns: Sequence[Column]) -> Sequence[Column]:
+    """Tell income from costs where both are headings: of two columns of figures, or of the titles of two tables."""
+    in_use = [column for column in columns if column.has_words or column.role != SKIP]
+    of_income = [column for column in in_use if label_of(column.heading) is Label.INCOME]
+    of_costs = [column for column in in_use if label_of(column.heading) is Label.COSTS]
+    if len(of_income) != 1 or len(of_costs) != 1 or of_income[0].has_words != of_costs[0].has_words:
+        return columns
+    [income], [costs] = of_income, of_costs
+    if income.has_words:
+        roles = {column.place: SKIP for column in columns if column.role == TITLE}
+        end = costs.place if costs.place > income.place else columns[-1].place + 1
+        for column in in_use:
+            if income.place <= column.place < end:
+                roles[column.place] = INCOME if column.role in {TOTAL, UNDECIDED} and not column.has_words else SKIP
+        roles[costs.place] = TITLE
+    else:
+        # A total beside both is their difference.
+        roles = {column.place: SKIP for column in columns if column.role == TOTAL}
+        roles |= {income.place: INCOME, costs.place: TOTAL}
+    return [replace(column, role=roles.get(column.place, column.role)) for column in columns]
 
 
 def _choose_title(roles: Mapping[int, str], texts: Mapping[int, Cells]) -> int | None:
@@ -192,7 +221,7 @@ def _choose_title(roles: Mapping[int, str], texts: Mapping[int, Cells]) -> int |
     def count_names(place: int) -> int:
         return len({cell for cell in texts[place] if cell and not _CODE.fullmatch(cell)})
 
-    for role in (TITLE, UNDECIDED, TOTAL, CODE, COST, SKIP):
+    for role in (TITLE, UNDECIDED, TOTAL, CODE, COST, GROUP, SKIP):
         places = [place for place in texts if roles[place] == role]
         most = max(map(count_names, places), default=0)
         # Codes and the names of groups may stand before the titles, and remarks behind them.
@@ -208,9 +237,8 @@ def _role_of_text(role: str, cells: Cells, *, is_before_title: bool) -> str:
         return role
     if not is_before_title:
         return SKIP
-    if all(_CODE.fullmatch(cell) for cell in cells):
-        return CODE if len(set(cells)) == len(cells) else SKIP
-    return GROUP
+    are_codes = all(_CODE.fullmatch(cell) for cell in cells) and len(set(cells)) == len(cells)
+    return CODE if are_codes else SKIP
 
 
 def _counts_up(cells: Cells) -> bool:
@@ -234,14 +262,14 @@ class Label(Enum):
 def label_of(name: str) -> Label:
     """Return what the name of a row says that it is."""
     vocabulary = words_of("budget_rows")
-    words = [word for word in plain_words(name) if not word.isdecimal()]
+    words = [word for word in plain_words(name) if not word.isdecimal() and word not in vocabulary["planned"]]
     telling = [word for word in words if word not in vocabulary["filler"]]
     if not telling:
         return Label.LINE
     kinds = {kind for kind in ("income", "costs", "result") if vocabulary[kind].intersection(telling)}
-    is_sum = not SUMS.isdisjoint({telling[0], telling[-1], " ".join(telling[:2])})
+    is_sum = any(map(means_sum, (telling[0], telling[-1], " ".join(telling[:2]))))
     for word in telling:
-        if word not in SUMS and not any(word in vocabulary[kind] for kind in kinds):
+        if not means_sum(word) and not any(word in vocabulary[kind] for kind in kinds):
             # Any other word names a subject: "Income tax" is a line, and "Total marketing" the sum of a group.
             return Label.SUBTOTAL if is_sum else Label.LINE
     if "result" in kinds or kinds == {"income", "costs"}:
@@ -258,10 +286,20 @@ def label_of(name: str) -> Label:
     return Label.LINE
 
 
+def means_sum(word: str) -> bool:
+    return word in SUMS or word in words_of("budget_rows")["sums"]
+
+
 def sounds_like_income(name: str) -> bool:
-    vocabulary = words_of("budget_rows")
-    return not (vocabulary["income"] | vocabulary["sources"]).isdisjoint(plain_words(name))
+    return speaks_of("income", name) or speaks_of("sources", name)
 
 
-def speaks_of_costs(name: str) -> bool:
-    return not words_of("budget_rows")["costs"].isdisjoint(plain_words(name))
+def speaks_of(subject: str, name: str) -> bool:
+    """Return whether a name has one of the words that ``headings.toml`` lists for a subject."""
+    return not words_of("budget_rows")[subject].isdisjoint(plain_words(name))
+
+
+def mentions(text: str, name: str) -> bool:
+    """Return whether a text has all words of a name in their order."""
+    wanted = " ".join(plain_words(name))
+    return bool(wanted) and f" {wanted} " in f" {' '.join(plain_words(text))} "

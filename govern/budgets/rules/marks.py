@@ -11,6 +11,8 @@ SUM = "sum"
 OUT = "out"
 """What a row or a section can be marked as. A LINE is a cost or income, as its section is."""
 LINES = (COST, INCOME, LINE)
+TEXT = "text"
+"""What a row without figures is read as, unless it is marked as the HEADING of a group."""
 
 KEPT = "-kept"
 """Ends the key under which an unticked row keeps its mark."""

@@ -7,9 +7,10 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 
-from govern.budgets.rules.columns import UNDECIDED, Cells, known_headings, role_of
+from govern.budgets.rules.columns import UNDECIDED, Cells, known_headings, role_of, speaks_of
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+from govern.kernel.texts import plain_words
 from govern.tables.headings import Understood
 from govern.tables.sheet import WORKBOOKS, Row, Written, read_rows, read_workbook
 
@@ -64,6 +65,7 @@ def find_sheets(content: bytes, setting: Setting) -> tuple[Sequence[Row], dict[s
         raise InputError(_("The file is empty."))
     if len(sheets) == 1:
         return sheets[best], {}
+    best = max(sheets, key=lambda name: (*_rank_name(name, setting.year), name == best))
     texts = dict.fromkeys(sheets, "")
     room = LONGEST_WORKBOOK
     best_first = sorted(sheets, key=lambda name: name != best)
@@ -75,6 +77,15 @@ def find_sheets(content: bytes, setting: Setting) -> tuple[Sequence[Row], dict[s
                 texts[name] = text
                 room -= size
     return sheets[best], texts
+
+
+def _rank_name(name: str, year: int) -> tuple[bool, bool, bool]:
+    """Return whether a sheet is called the budget, whether it is that of the year, and whether it is nothing else."""
+    words = [word for word in plain_words(name) if not word.isdecimal()]
+    years = re.findall(r"20\d\d", name)
+    is_budget = speaks_of("budget", name) and (not years or str(year) in years)
+    is_of_year = str(year) in years and (is_budget or not words)
+    return is_budget, is_of_year, is_budget and len(words) == 1
 
 
 def _understood(setting: Setting) -> Understood:

@@ -1,14 +1,17 @@
 """Read the lines of a budget out of a treasurer's sheet. What the sheet does not prove is asked. Pure."""
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from itertools import product
 
 from govern.budgets.rules import marks
-from govern.budgets.rules.amount_columns import settle_columns
-from govern.budgets.rules.amounts import RowReader, make_reader, name_of_row
+from govern.budgets.rules.amount_columns import AMOUNTS, settle_columns
+from govern.budgets.rules.amounts import RowReader, in_row, make_reader, name_of_row
 from govern.budgets.rules.columns import (
     COST,
     GROUP,
+    INCOME,
     NO_AMOUNTS,
     OWN,
     PART,
@@ -21,23 +24,28 @@ from govern.budgets.rules.columns import (
     Label,
     find_columns,
     find_headings,
+    is_note,
     known_headings,
     label_of,
 )
-from govern.budgets.rules.groups import join_title
+from govern.budgets.rules.groups import BETWEEN, join_title
 from govern.budgets.rules.limits import kind_of
-from govern.budgets.rules.marks import Marks, Question, ask, key_of_row
-from govern.budgets.rules.sections import find_paths, find_sections, settle_sections
+from govern.budgets.rules.marks import Marks, Question, key_of_row
+from govern.budgets.rules.paths import find_paths
+from govern.budgets.rules.sections import LONGEST_NAME, REST, SECTION, Section, find_sections, settle_sections
 from govern.budgets.rules.sheet_files import Rows, Setting, find_large_unit
-from govern.budgets.rules.sums import FINE, Balance, Item, Layout, add_up, describe_difference, to_minor
-from govern.budgets.rules.unticked import Structure, find_structure, find_uncovered_sums
+from govern.budgets.rules.sides import read_income_side
+from govern.budgets.rules.sums import FINE, Balance, Item, Layout, add_up, describe_difference, describe_doubt, to_minor
+from govern.budgets.rules.unticked import Structure, find_structure, find_uncovered_sums, without_sums
 from govern.kernel.currency import Money
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.overview.rules.costs import action_named
 
-WITH_SHARES = "income-with-shares"
-"""The key of the question whether the income of a sheet holds the shares of payers."""
+GROUPS = "groups"
+"""The key of the choice to take rows without figures as the headings of groups."""
+MOST_OPEN = 8
+"""Up to so many open sections, every way of answering them is tried."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,7 +64,7 @@ class Reading:
     """What a sheet says. With ``faults`` or an open question it has no lines.
 
     ``marks``: what the treasurer chose. ``kinds``: what each row was read as, where that is known. ``stated``: the
-    sheet's own total of its costs, and ``income``: the cluster's own; in minor units, or None where it has none.
+    sheet's own total of its costs in minor units, or None where it has none. ``earned``: its rows of income.
     ``waiting``: answers to questions that cannot be put while the reading is stopped.
     """
 
@@ -67,13 +75,23 @@ class Reading:
     kinds: dict[int, str] = field(default_factory=dict)
     lines: Sequence[SheetLine] = ()
     stated: int | None = None
-    income: int | None = None
+    earned: Sequence[SheetLine] = ()
     questions: list[Question] = field(default_factory=list)
     faults: list[str] = field(default_factory=list)
 
     @property
     def total(self) -> int:
         return sum(sum(line.shares.values()) for line in self.lines)
+
+    @property
+    def income(self) -> int | None:
+        if not self.earned:
+            return None
+        return sum(sum(line.shares.values()) for line in self.earned)
+
+    @property
+    def open_sections(self) -> list[Question]:
+        return [question for question in self.open_questions if question.key.startswith(SECTION)]
 
     @property
     def large_unit(self) -> str:
@@ -109,14 +127,19 @@ def read_budget(rows: Rows, setting: Setting, chosen: Marks | None = None) -> Re
     named = [_check_kinds(column, named, below, setting, chosen) for column in named]
     columns, questions = settle_columns(named, below, setting, chosen)
     reading = Reading(rows=rows, columns=columns, questions=questions)
-    if not reading.is_stopped:
-        reading.faults += _column_faults(columns)
-    if reading.is_stopped:
-        return _with_marks(reading, chosen)
-    reader = make_reader(below, columns, setting)
-    items = list(_read_items(reading, reader, heading_row, chosen))
-    if not reading.is_stopped:
-        _take_lines(reading, items, reader, chosen)
+    is_guessed = any(question.key == AMOUNTS for question in reading.open_questions)
+    reading.faults += _column_faults(columns)
+    if not reading.faults:
+        reader = make_reader(below, columns, setting)
+        items = list(_read_items(reading, reader, heading_row, chosen))
+        side = read_income_side(below, columns, setting, chosen)
+        reading.faults += side.faults
+        reading.questions += side.questions
+        _take_lines(reading, items, side.lines, reader, chosen)
+    if is_guessed:
+        # What is wrong in a column that nobody has chosen yet may never matter.
+        reading.faults = []
+        reading.columns = named
     return _with_marks(reading, chosen)
 
 
@@ -124,7 +147,7 @@ def _check_kinds(column: Column, columns: Sequence[Column], rows: Rows, setting:
     """Take a column for the kind of cost only where most of it is in the list. Any other may name the groups."""
     if column.role != COST or column.key in chosen:
         return column
-    names = {cells[column.place] for _row, cells in rows} - {"", column.heading}
+    names = {cells[column.place] for _row, cells in rows if not is_note(cells)} - {"", column.heading}
     listed = [name for name in names if action_named(name) or kind_of(name, setting.kinds) in setting.kinds]
     # Such a column may be all that tells income from costs.
     if 2 * len(listed) >= len(names) or any(label_of(name) is Label.INCOME for name in names):
@@ -141,7 +164,7 @@ def _with_marks(reading: Reading, chosen: Marks) -> Reading:
     answers = {question.key: question.answer for question in reading.questions if question.answer}
     if reading.is_stopped:
         shown = keys | {question.key for question in reading.questions}
-        reading.waiting = {key: value for key, value in chosen.items() if key not in shown}
+        reading.waiting = {key: value for key, value in chosen.items() if key not in {*shown, REST}}
     reading.kinds |= {row: marks.OUT for row, _cells in reading.rows if marks.is_unticked(row, chosen)}
     return replace(reading, marks={key: value for key, value in chosen.items() if key in keys} | answers)
 
@@ -162,6 +185,7 @@ def _column_faults(columns: Sequence[Column]) -> Iterator[str]:
 
 def _read_items(reading: Reading, reader: RowReader, heading_row: int, chosen: Marks) -> Iterator[Item]:
     """Yield the rows that can be read, and note a fault for each other one that is ticked."""
+    of_amounts = [column.place for column in reading.columns if column.role not in NO_AMOUNTS]
     for row, cells in reading.rows:
         is_unticked = marks.is_unticked(row, chosen)
         if row == heading_row:
@@ -172,69 +196,130 @@ def _read_items(reading: Reading, reader: RowReader, heading_row: int, chosen: M
         except InputError as refused:
             if is_unticked:
                 continue
-            if row > heading_row:
-                reading.faults += [_in_row(row, fault) for fault in refused.faults]
+            if row > heading_row or marks.mark_of(row, chosen):
+                reading.faults += [in_row(row, fault) for fault in refused.faults]
             item = Item(row=row, title=name_of_row(cells), label=label_of(name_of_row(cells)))
+        if row < heading_row and not item.mark and not any(cells[place] for place in of_amounts):
+            item = replace(item, amounts={})
         # Words above the table are its title, in whatever column they stand.
         unread = "" if row < heading_row else item.unread
         yield replace(item, unread=unread, is_unticked=is_unticked)
 
 
-def _take_lines(reading: Reading, all_items: Sequence[Item], reader: RowReader, chosen: Marks) -> None:
-    """Fill in the lines of a reading and what each row is, or else its questions and faults."""
+def _take_lines(
+    reading: Reading, all_items: Sequence[Item], income_beside: Sequence[Item], reader: RowReader, chosen: Marks
+) -> None:
+    """Fill in the lines of a reading and what each row is, or else all its questions and faults."""
     currency = reader.setting.currency
     results = [item for item in all_items if item.label is Label.RESULT and item.total and not item.mark]
-    structure = find_structure([item for item in all_items if item not in results])
-    items, layout = structure
-    _settle_rows(reading, structure, chosen, currency)
+    # A result takes no part in the sums, but it ends the section above it.
+    structure = find_structure([replace(item, amounts={}) if item in results else item for item in all_items])
+    structure, sections = _settle_rows(reading, structure, chosen, currency)
+    if reading.faults:
+        return
+    layout = structure.layout
+    balances = _list_balances(sections, income_beside, reading)
+    _compare_results(reading, results, balances, currency)
+    ticked = [line for line in layout.lines if not line.is_unticked]
+    if ticked:
+        _ask_about_last_line(reading, layout, sections, ticked[-1])
     if reading.is_stopped:
         return
-    ticked = [line for line in layout.lines if not line.is_unticked]
     costs = _without_minus(_of_kind(marks.COST, ticked, reading), reading)
-    earned = _without_minus(_of_kind(marks.INCOME, ticked, reading), reading)
+    earned = _without_minus([*_of_kind(marks.INCOME, ticked, reading), *income_beside], reading)
     shared = _share_lines(costs, reader, reading)
     if not costs:
         reading.faults.append(_("No cost lines were found in the sheet."))
     if reading.faults:
         return
-    _compare_results(reading, results, layout.lines, currency)
-    _ask_about_last_line(reading, layout, ticked[-1])
+    reading.kinds |= {line.row: marks.INCOME for line in earned if reading.kinds.get(line.row) != marks.COST}
+    reading.stated = _find_stated_total(costs, layout)
+    reading.lines = _group_lines(reading, shared, structure, chosen)
     if earned:
-        _take_income(reading, earned, shared, chosen, currency)
-    if not reading.open_questions:
-        reading.stated = _find_stated_total(costs, layout)
-        reading.lines = list(_rounded(shared, find_paths(items, layout)))
+        reading.earned = list(_rounded([_with_own_rest(line) for line in earned], {line.row: () for line in earned}))
+
+
+def _with_own_rest(income: Item) -> Item:
+    """Return a row of income in which all that no payer's column holds is the cluster's own."""
+    of_payers = sum(fine for role, fine in income.amounts.items() if role not in {TOTAL, OWN})
+    return replace(income, amounts={**income.amounts, OWN: income.total - of_payers})
+
+
+def _group_lines(reading: Reading, costs: Sequence[Item], structure: Structure, chosen: Marks) -> list[SheetLine]:
+    """Return the lines in their groups, and offer the further groups that headings without a sum would give."""
+    proved = list(_rounded(costs, find_paths(*structure)))
+    headed = list(_rounded(costs, find_paths(*structure, by_headings=True)))
+    pairs = zip(headed, proved, strict=True)
+    names = [line.title.split(BETWEEN)[-2] for line, other in pairs if len(line.title) > len(other.title)]
+    if not names:
+        return proved
+    shown = [name[:LONGEST_NAME] for name in dict.fromkeys(names)]
+    text = _("These rows have no subtotal: %(names)s. Use them as groups?", names=shown)
+    answer = "yes" if chosen.get(GROUPS) == "yes" else "no"
+    reading.questions.append(Question(GROUPS, text, {"no": _("No"), "yes": _("Yes")}, answer))
+    return headed if answer == "yes" else proved
 
 
 def _of_kind(kind: str, lines: Sequence[Item], reading: Reading) -> list[Item]:
     return [line for line in lines if reading.kinds[line.row] == kind]
 
 
-def _list_balances(lines: Sequence[Item], reading: Reading) -> list[Balance]:
-    """Return income and costs as the sheet has them, and then without the unticked lines."""
+def _list_balances(sections: Sequence[Section], income_beside: Sequence[Item], reading: Reading) -> list[Balance]:
+    """Return income and costs as the sheet has them and then without the unticked lines, for each way to answer."""
+    lines = [line for section in sections for line in section.lines]
+    unanswered = [section for section in sections if any(not reading.kinds[line.row] for line in section.lines)]
+    unanswered = unanswered[:MOST_OPEN]
     balances = []
-    for counted in (lines, [line for line in lines if not line.is_unticked]):
-        income = add_up(_of_kind(marks.INCOME, counted, reading))[TOTAL]
-        costs = add_up(_of_kind(marks.COST, counted, reading))[TOTAL]
-        balances.append(Balance(abs(income), abs(costs)))
+    for answers in product((marks.INCOME, marks.COST), repeat=len(unanswered)):
+        tried = {line.row: kind for section, kind in zip(unanswered, answers, strict=True) for line in section.lines}
+        for counted in (lines, [line for line in lines if not line.is_unticked]):
+            sums = Counter({marks.INCOME: add_up(income_beside)[TOTAL]})
+            for line in counted:
+                sums[reading.kinds[line.row] or tried.get(line.row, marks.COST)] += line.total
+            balances.append(Balance(abs(sums[marks.INCOME]), abs(sums[marks.COST])))
     return balances
 
 
-def _settle_rows(reading: Reading, structure: Structure, chosen: Marks, currency: str) -> None:
-    """Fill in what each row is, and the questions about those of which that is not known."""
+def _settle_rows(
+    reading: Reading, structure: Structure, chosen: Marks, currency: str
+) -> tuple[Structure, list[Section]]:
+    """Fill in what each row is, and the questions about those of which that is not known.
+
+    So that one page has all questions, go on as if each wrong sum were left out and each doubt were a sum.
+    """
+    while structure.layout.misfits:
+        # A row that could not be read is missing from the sums, which are not to blame for that.
+        if not reading.faults:
+            _ask_about_misfits(reading, structure.layout, currency)
+        structure = without_sums(structure.items, [misfit.sum for misfit in structure.layout.misfits])
     items, layout = structure
-    reading.kinds = {item.row: marks.HEADING for item in items if item.is_heading}
+    reading.kinds = {item.row: item.mark or marks.TEXT for item in items if item.is_heading}
     reading.kinds |= {span.sum.row: marks.SUM for span in layout.spans}
     reading.kinds |= {item.row: marks.OUT for item in items if item.amounts and not item.total}
     _ask_about_rows(reading, structure, currency)
-    if layout.misfits:
-        return
-    # A doubt is most often a sum. Its section is asked about at once, so that one page has all questions.
     asked = [doubt for doubt in layout.doubts if not doubt.sum.is_unticked]
-    likely = Layout(layout.lines, layout.spans + asked)
-    kinds, questions = settle_sections(find_sections(items, likely), chosen, currency)
+    sections = find_sections(items, Layout(layout.lines, layout.spans + asked))
+    if len(sections) == 1 and any(column.role == INCOME for column in reading.columns):
+        reading.kinds |= {line.row: marks.INCOME if line.mark == marks.INCOME else marks.COST for line in layout.lines}
+        return structure, sections
+    kinds, questions = settle_sections(sections, items, chosen, currency)
     reading.kinds |= kinds
     reading.questions += questions
+    return structure, sections
+
+
+def _ask_about_misfits(reading: Reading, layout: Layout, currency: str) -> None:
+    for misfit in layout.misfits:
+        text = describe_difference(misfit, currency)
+        if misfit.sum.mark == marks.SUM:
+            reading.faults.append(text)
+        else:
+            _ask_if_line(reading, misfit.sum, text)
+
+
+def _ask_if_line(reading: Reading, item: Item, text: str) -> None:
+    options = {marks.LINE: _("It is a line"), marks.OUT: _("Leave it out")}
+    reading.questions.append(Question(key_of_row(item.row), text, options))
 
 
 def _find_stated_total(costs: Sequence[Item], layout: Layout) -> int | None:
@@ -248,20 +333,12 @@ def _find_stated_total(costs: Sequence[Item], layout: Layout) -> int | None:
 
 
 def _ask_about_rows(reading: Reading, structure: Structure, currency: str) -> None:
-    """Ask about each sum that does not add up, each row that may be a sum, and each amount that is words."""
+    """Ask about each row that may be a sum, and each amount that is words."""
     items, layout = structure
-    line_or_out = {marks.LINE: _("It is a line"), marks.OUT: _("Leave it out")}
-    for misfit in layout.misfits:
-        text = describe_difference(misfit, currency)
-        if misfit.sum.mark == marks.SUM:
-            reading.faults.append(text)
-        else:
-            reading.questions.append(Question(key_of_row(misfit.sum.row), text, line_or_out))
     for doubt in (*layout.doubts, *find_uncovered_sums(structure)):
         if doubt.sum.is_unticked:
             continue
-        figures = {"row": doubt.sum.row, "name": doubt.sum.title, "first": min(doubt.rows), "last": max(doubt.rows)}
-        text = _("Row %(row)s, “%(name)s”, equals the total of rows %(first)s to %(last)s. Is it their sum?", **figures)
+        text = describe_doubt(doubt)
         options = {marks.SUM: _("It is their sum"), marks.LINE: _("It is a line")}
         reading.questions.append(Question(key_of_row(doubt.sum.row), text, options))
     for item in items:
@@ -270,8 +347,8 @@ def _ask_about_rows(reading: Reading, structure: Structure, currency: str) -> No
             reading.kinds[item.row] = marks.OUT
         elif item.unread:
             fault = _("%(text)s is not an amount in %(currency)s.", text=item.unread, currency=currency)
-            text = _in_row(item.row, fault)
-            options = {marks.HEADING: _("It is a heading"), marks.OUT: _("Leave it out")}
+            text = in_row(item.row, fault)
+            options = {marks.HEADING: _("It is the heading of a group"), marks.OUT: _("Leave it out")}
             reading.questions.append(Question(key_of_row(item.row), text, options))
 
 
@@ -282,7 +359,7 @@ def _without_minus(lines: Sequence[Item], reading: Reading) -> list[Item]:
     for line in lines:
         if any(amount < 0 for amount in line.amounts.values()):
             fault = _("A line cannot be negative. Subtract the amount from the line it reduces.")
-            reading.faults.append(_in_row(line.row, fault))
+            reading.faults.append(in_row(line.row, fault))
     return list(lines)
 
 
@@ -295,13 +372,12 @@ def _share_lines(costs: Sequence[Item], reader: RowReader, reading: Reading) -> 
         try:
             lines.append(reader.shared(item))
         except InputError as refused:
-            reading.faults += [_in_row(item.row, fault) for fault in refused.faults]
+            reading.faults += [in_row(item.row, fault) for fault in refused.faults]
     return lines
 
 
-def _compare_results(reading: Reading, results: Sequence[Item], lines: Sequence[Item], currency: str) -> None:
+def _compare_results(reading: Reading, results: Sequence[Item], balances: Sequence[Balance], currency: str) -> None:
     """Leave out each row that is called a result and is income less costs. Ask about any other."""
-    balances = _list_balances(lines, reading)
     for result in results:
         if result.is_unticked or any(balance.is_stated_by(result) for balance in balances):
             reading.kinds[result.row] = marks.SUM
@@ -312,41 +388,22 @@ def _compare_results(reading: Reading, results: Sequence[Item], lines: Sequence[
             theirs=Money(to_minor(result.total), currency),
             ours=Money(to_minor(balances[-1].left), currency),
         )
-        options = {marks.LINE: _("It is a line"), marks.OUT: _("Leave it out")}
-        reading.questions.append(Question(key_of_row(result.row), text, options))
+        if reading.open_sections:
+            text = _("Row %(row)s, “%(name)s”, does not equal income less costs.", row=result.row, name=result.title)
+        _ask_if_line(reading, result, text)
 
 
-def _ask_about_last_line(reading: Reading, layout: Layout, last: Item) -> None:
+def _ask_about_last_line(reading: Reading, layout: Layout, sections: Sequence[Section], last: Item) -> None:
     """Ask about a last line that no sum counts, if it is as much as the other income less the other costs."""
     if last.mark or layout.covers(last.row) or reading.kinds[last.row] == marks.OUT:
         return
-    balances = _list_balances([line for line in layout.lines if line.row != last.row], reading)
+    if any(question.key == key_of_row(last.row) for question in reading.questions):
+        return
+    others = [replace(section, lines=[line for line in section.lines if line != last]) for section in sections]
+    balances = _list_balances(others, (), reading)
     if any(balance.income and balance.costs and balance.is_stated_by(last) for balance in balances):
         text = _("Row %(row)s, “%(name)s”, equals income less costs.", row=last.row, name=last.title)
-        options = {marks.LINE: _("It is a line"), marks.OUT: _("Leave it out")}
-        reading.questions.append(Question(key_of_row(last.row), text, options))
-
-
-def _take_income(reading: Reading, earned: Sequence[Item], costs: Sequence[Item], chosen: Marks, currency: str) -> None:
-    """Fill in the cluster's own income. What payers give is counted in their shares, and must not count twice."""
-    income = add_up(earned)
-    spent = add_up(costs)
-    whole = to_minor(income[TOTAL])
-    in_payers_columns = to_minor(sum(fine for role, fine in income.items() if role not in {TOTAL, OWN}))
-    shares = to_minor(spent[TOTAL] - spent[OWN])
-    is_split = in_payers_columns or income[OWN]
-    if is_split or not shares or whole < shares or whole == to_minor(spent[OWN]):
-        reading.income = whole - in_payers_columns
-        return
-    figures = {"income": Money(whole, currency), "shares": Money(shares, currency)}
-    text = _("Does the income of %(income)s include the %(shares)s that the payers contribute?", **figures)
-    question = ask(WITH_SHARES, text, {"yes": _("Yes"), "no": _("No")}, chosen)
-    reading.questions.append(question)
-    reading.income = whole - shares if question.answer == "yes" else whole
-
-
-def _in_row(row: int, fault: str) -> str:
-    return _("Row %(row)s: %(fault)s", row=row, fault=fault)
+        _ask_if_line(reading, last, text)
 
 
 def _rounded(lines: Sequence[Item], paths: Mapping[int, Sequence[str]]) -> Iterator[SheetLine]:

@@ -277,7 +277,9 @@ def _find_difference(item: Item, lines: Sequence[Item]) -> str | None:
 def describe_difference(misfit: Span, currency: str) -> str:
     """Say how a sum differs from its lines: in the total or, if that agrees, in the first payer's column."""
     role = _find_difference(misfit.sum, misfit.lines) or TOTAL
-    rows = sorted(misfit.rows) or [misfit.sum.row]
+    rows = sorted(misfit.rows)
+    if not rows:
+        return _("Row %(row)s is a sum, but its column has no lines.", row=misfit.sum.row)
     return _(
         "Row %(row)s says %(theirs)s, but the lines in rows %(first)s to %(last)s add up to %(ours)s.",
         row=misfit.sum.row,
@@ -286,3 +288,8 @@ def describe_difference(misfit: Span, currency: str) -> str:
         last=rows[-1],
         ours=Money(to_minor(add_up(misfit.lines)[role]), currency),
     )
+
+
+def describe_doubt(doubt: Span) -> str:
+    figures = {"row": doubt.sum.row, "name": doubt.sum.title, "first": min(doubt.rows), "last": max(doubt.rows)}
+    return _("Row %(row)s, “%(name)s”, equals the total of rows %(first)s to %(last)s. Is it their sum?", **figures)

@@ -4,6 +4,7 @@ The sums of the sheet still count those rows. So they keep their place in it, an
 """
 
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from govern.budgets.rules.sums import MOST_TRIES, Item, Layout, Span, lay_out
@@ -24,7 +25,7 @@ def find_structure(items: Sequence[Item]) -> Structure:
         return best
     wrong_sums = [span.sum for span in best.layout.misfits if span.sum.is_unticked]
     if wrong_sums:
-        return find_structure([item for item in items if item not in wrong_sums])
+        return without_sums(items, wrong_sums)
     # The fewest rows are tried first: any other may be a line that a sum without a name needs.
     trials = [[item] for item in unticked[:MOST_TRIES]]
     trials += [[item for item in unticked if span.reaches(item.row)] for span in best.layout.misfits[:MOST_TRIES]]
@@ -36,6 +37,11 @@ def find_structure(items: Sequence[Item]) -> Structure:
         if len(layout.misfits) < len(best.layout.misfits):
             best = Structure(rest, layout)
     return best
+
+
+def without_sums(items: Sequence[Item], wrong_sums: Sequence[Item]) -> Structure:
+    """Lay a sheet out without the figures of these sums. Each still ends its section."""
+    return find_structure([replace(item, amounts={}) if item in wrong_sums else item for item in items])
 
 
 def find_uncovered_sums(structure: Structure) -> list[Span]:

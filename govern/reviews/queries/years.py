@@ -1,24 +1,26 @@
 """All that one department was asked about the decisions of a year, and what it answered."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
-from typing import Any
+from typing import NamedTuple
 
-from sqlalchemy import Row, func, select
+from sqlalchemy import func, select
 from sqlalchemy.orm import selectinload
 
-from govern.database import Folded
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
+from govern.kernel.texts import fold
 from govern.reviews.models import Review
 from govern.reviews.queries.register import ReviewFilter, reviews_statement
 from govern.reviews.queries.reviews import ReviewLine
 from govern.reviews.rules.clock import ReviewState
+from govern.reviews.signals import BudgetYear, DecidedShare, budget_years, years_with_shares
 from govern.services.cluster.models import Department
-from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.cluster.queries import get_cluster, list_departments, today_here
 from govern.voting.votes.models import Decision, Vote
+from govern.voting.votes.queries.access import barred_by_role, barred_in_all
 from govern.voting.votes.queries.register import RegisterStatus, statuses_of
 
 
@@ -42,26 +44,52 @@ class YearRow:
 
 @dataclass(frozen=True, slots=True)
 class DepartmentYear:
-    """``complete``: no review is left out because the reader may not read its matter."""
+    """``complete``: no review is left out because the reader may not read its matter.
+
+    ``hidden``: the votes on such matters. Their shares count, as on the page of the budget.
+    """
 
     department: Department
     year: int
     rows: Sequence[YearRow]
     complete: bool
+    budgets: Sequence[BudgetYear]
+    hidden: Collection[int]
+
+    def find_share(self, review: Review) -> tuple[BudgetYear, DecidedShare] | None:
+        """Return the share that was reviewed with its budget, or None where it is in no budget today."""
+        for budget in self.budgets:
+            for share in budget.shares:
+                if (share.decision.id, share.code) == (review.decision_id, review.subject_code):
+                    return budget, share
+        return None
 
 
-def list_years(actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
-    """Return year, department_id, name and number of reviews that the actor may read."""
+class ListedYear(NamedTuple):
+    year: int
+    department_id: int
+    name: str
+    reviews: int
+
+
+def list_years(actor: Actor) -> list[ListedYear]:
+    """Return the years in which a department had shares of a budget, or reviews that the actor may read."""
     keys = (Decision.year, Review.department_id, Department.name)
     statement = reviews_statement(actor)
     statement = statement.with_only_columns(*keys, func.count().label("reviews")).group_by(*keys)
-    order = (Decision.year.desc(), Folded(Department.name))
-    return db.session.execute(statement.order_by(None).order_by(*order)).all()
+    years = {(row.year, row.department_id): ListedYear(*row) for row in db.session.execute(statement.order_by(None))}
+    if list_with_shares := years_with_shares.find():
+        names = {department.id: department.name for department in list_departments(ended=True)}
+        for year, payer_id in list_with_shares(today_here()):
+            if payer_id in names:
+                years.setdefault((year, payer_id), ListedYear(year, payer_id, names[payer_id], 0))
+    return sorted(years.values(), key=lambda listed: (-listed.year, fold(listed.name)))
 
 
 def get_year(actor: Actor, department: Department, year: int) -> DepartmentYear:
     """Return the reviews of the decisions of ``year`` in their order, each with its questions and late reactions."""
-    statement = reviews_statement(actor, ReviewFilter(department_id=department.id, year=year))
+    barred = barred_in_all(barred_by_role(actor))
+    statement = reviews_statement(actor, ReviewFilter(department_id=department.id, year=year), barred)
     statement = statement.add_columns(Decision.decided_at).order_by(None).order_by(Decision.sequence, Review.id)
     statement = statement.options(selectinload(Review.pauses), selectinload(Review.late))
     found = db.session.execute(statement.execution_options(populate_existing=True)).all()
@@ -74,7 +102,9 @@ def get_year(actor: Actor, department: Department, year: int) -> DepartmentYear:
         rows.append(_row(line, decided_at, statuses[line.review.decision_id], annulled_at.get(line.vote_id)))
     every = select(func.count()).join_from(Review, Decision, Decision.id == Review.decision_id)
     total = db.session.scalar(every.where(Review.department_id == department.id, Decision.year == year))
-    return DepartmentYear(department, year, rows, complete=total == len(rows))
+    list_budgets = budget_years.find()
+    budgets = list_budgets(actor, department.id, year) if list_budgets else ()
+    return DepartmentYear(department, year, rows, complete=total == len(rows), budgets=budgets, hidden=barred.votes)
 
 
 def _row(line: ReviewLine, decided_at: datetime, status: RegisterStatus, annulled_at: datetime | None) -> YearRow:

@@ -17,8 +17,9 @@ from govern.reviews.queries.years import DepartmentYear, YearRow, get_year, list
 from govern.reviews.routes.blueprint import bp
 from govern.reviews.rules.access import may_read_reviews
 from govern.reviews.rules.clock import Answer, ReviewState
+from govern.reviews.signals import BudgetYear, DecidedShare
 from govern.services.cluster.models import Department
-from govern.services.cluster.queries import get_cluster, get_department_by_id, today_here
+from govern.services.cluster.queries import day_here, get_cluster, get_department_by_id, today_here
 from govern.services.files.routes import send_pdf, send_table, why_no_pdf
 from govern.voting.votes.rules.decisions import ActKind
 from govern.web import formats
@@ -38,6 +39,7 @@ STATES = {
     ReviewState.WITHDRAWN: lazy("Withdrawn"),
 }
 ACTS = {ActKind.SUPERSEDED: lazy("Replaced"), ActKind.RESCINDED: lazy("Revoked"), ActKind.STAYED: lazy("Suspended")}
+BUDGET_HEAD = (lazy("Budget year"), lazy("Share decided"), lazy("Share replaced"), lazy("Stands today"), lazy("Spent"))
 
 
 def _check_year(year_id: int) -> int:
@@ -81,7 +83,34 @@ def year_file(year: int, department: Department) -> Response:
         _("Questions and late answers"),
         _("The decision today"),
     ]
-    return send_table(_file_name(reviews), head, [_cells(row) for row in reviews.rows])
+    rows = []
+    listed = []
+    for row in reviews.rows:
+        in_budget = reviews.find_share(row.line.review)
+        listed.append(in_budget)
+        rows.append(_cells(row) + (_budget_cells(*in_budget) if in_budget else [""] * len(BUDGET_HEAD)))
+    # With the shares that were not reviewed in this year, the last columns add up to each budget's totals.
+    for budget in reviews.budgets:
+        for share in budget.shares:
+            if (budget, share) not in listed:
+                cells = _unreviewed_cells(reviews, share)
+                rows.append(cells + [""] * (len(head) - len(cells)) + _budget_cells(budget, share))
+    return send_table(_file_name(reviews), [*head, *map(str, BUDGET_HEAD)], rows)
+
+
+def _unreviewed_cells(reviews: DepartmentYear, share: DecidedShare) -> list[Cell]:
+    decision = share.decision
+    of_decision: list[Cell] = [decision.number, decision.shown_title, day_here(decision.decided_at)]
+    if decision.vote_id in reviews.hidden:
+        of_decision = ["", "", ""]
+    return [reviews.department.name, *of_decision, share.code, share.title, "", get_cluster().currency]
+
+
+def _budget_cells(budget: BudgetYear, share: DecidedShare) -> list[Cell]:
+    currency = get_cluster().currency
+    amounts = [amount_cell(minor, currency) for minor in (share.minor, share.replaced, share.stands)]
+    spent = amount_cell(share.spent, currency) if budget.shows_spending else ""
+    return [str(budget.year), *amounts, spent]
 
 
 def _cells(row: YearRow) -> list[Cell]:

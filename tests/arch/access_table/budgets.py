@@ -14,6 +14,7 @@ TABLE = {
     "budgets.save_draft": ("may_manage_budgets", KEEPERS, {"year": 2028}),
     "budgets.draft_sums": ("may_manage_budgets", KEEPERS, {"year": 2028}),
     "budgets.new_payer": ("may_manage_budgets", KEEPERS, {"year": 2027}),
+    "budgets.check_income": ("may_manage_budgets", KEEPERS, {"year": 2027}),
     "budgets.export": ("may_read_budgets", INSIDE, {"year": 2027}),
     "budgets.show": ("may_read_budgets", INSIDE, {"year": 2027}),
 }

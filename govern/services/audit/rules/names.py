@@ -70,6 +70,7 @@ ACTIONS = {
     "bank_account.deleted": _("Bank account deleted"),
     "bank_account.renamed": _("Bank account renamed"),
     "body.deleted": _("Body deleted"),
+    "budget.income_checked": _("Income of a budget checked"),
     "category.deleted": _("Category deleted"),
     "college.deleted": _("College deleted"),
     "criterion.changed": _("Criterion edited"),

@@ -1,0 +1,159 @@
+"""The rows in which income is typed, and for each payer the question which of them is its grant."""
+
+from collections import Counter
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from itertools import zip_longest
+from typing import Any, NamedTuple
+
+from flask_babel import gettext as _
+
+from govern.budgets.forms.grid import shortened
+from govern.budgets.rules.columns import OWN, mentions, speaks_of
+from govern.budgets.rules.income import Income, Source
+from govern.budgets.rules.marks import Question
+from govern.budgets.rules.sheets import SheetLine
+from govern.kernel.canonical import digest
+from govern.kernel.currency import grouped
+from govern.services.cluster.models import Department
+from govern.voting.votes.forms.motions import LONGEST_TITLE
+from govern.web.amounts import read_amounts
+
+GRANT = "grant-"
+"""With a payer's code, the name of the field that says which row is its grant."""
+SPARE_ROWS = 2
+
+
+class IncomeRow(NamedTuple):
+    name: str
+    amount: str
+
+
+@dataclass(frozen=True, slots=True)
+class Entered:
+    """The income as the page holds it. ``answers``: by the name of their field."""
+
+    rows: Sequence[IncomeRow]
+    answers: Mapping[str, str]
+
+    @property
+    def mark(self) -> str:
+        """Return what changes when somebody types in the rows. The pages of earlier versions hold the one amount."""
+        return "|".join(cell for row in self.rows for cell in row if cell)
+
+
+@dataclass(frozen=True, slots=True)
+class IncomeTable:
+    """What was understood of the rows, and the questions about the payers that have shares or a grant."""
+
+    rows: Sequence[IncomeRow]
+    income: Income | None
+    questions: Sequence[Question]
+    faults: Sequence[str]
+
+
+def typed_income(form: Any) -> Entered:
+    # The pages of earlier versions send one amount and no name.
+    pairs = zip_longest(form.getlist("source"), form.getlist("income"), fillvalue="")
+    rows = [IncomeRow(" ".join(name.split()), amount.strip()) for name, amount in pairs]
+    answers = {key: value for key, value in form.items() if key.startswith(GRANT)}
+    return Entered([row for row in rows if any(row)], answers)
+
+
+def written_income(income: Income | None, currency: str) -> Entered:
+    """Return a stored income as rows and answers."""
+    if income is None:
+        return Entered([], {})
+    rows = [IncomeRow(source.name, grouped(source.minor, currency)) for source in income.sources]
+    answers = {GRANT + code: _value_of_none(income.sources) for code in income.on_top}
+    for code in {code for source in income.sources for code in source.payers}:
+        answers[GRANT + code] = _value_of(source.name for source in income.sources if code in source.payers)
+    return Entered(rows, answers)
+
+
+def sheet_income(earned: Sequence[SheetLine], columns: Mapping[str, str]) -> Income:
+    """Return the income of a sheet. What stands in a payer's column is one row with the name of that payer."""
+    amounts = Counter[str]()
+    for line in earned:
+        for column, minor in line.shares.items():
+            name = line.title if column == OWN else columns[column]
+            amounts[shortened(" ".join(name.split()))] += minor
+    return Income(tuple(Source(name, minor) for name, minor in amounts.items() if minor))
+
+
+def read_income_table(
+    entered: Entered, payers: Sequence[Department], sharing: Collection[int], currency: str
+) -> IncomeTable:
+    """Read the rows and the answers. ``sharing``: the ids of the payers that have shares."""
+    sources, faults = _read_sources(entered.rows, currency)
+    rows = [*entered.rows, *[IncomeRow("", "")] * SPARE_ROWS]
+    if not sources:
+        return IncomeTable(rows, None, (), faults)
+    income = Income(tuple(sources))
+    questions = []
+    for payer in payers:
+        question, names = _ask_about_grant(payer, sources, entered.answers)
+        if names:
+            income = replace(income, sources=tuple(_with_payer(income.sources, names, payer.code)))
+        elif question.answer:
+            income = replace(income, on_top=income.on_top | {payer.code})
+        if question.answer or (payer.id in sharing and income.may_hold_grants):
+            questions.append(question)
+    return IncomeTable(rows, income, questions, faults)
+
+
+def _read_sources(rows: Sequence[IncomeRow], currency: str) -> tuple[list[Source], list[str]]:
+    amounts, faults = read_amounts({place: row.amount for place, row in enumerate(rows)}, currency)
+    sources: dict[str, Source] = {}
+    for place, row in enumerate(rows):
+        if len(row.name) > LONGEST_TITLE:
+            faults[place] = _("Enter a title of up to %(most)s characters.", most=LONGEST_TITLE)
+        elif place in amounts and row.name in sources:
+            faults[place] = _("Give each row a different name.")
+        elif place in amounts:
+            sources[row.name] = Source(row.name, amounts[place])
+        elif not row.amount:
+            faults[place] = _("Enter an amount for “%(name)s”, or clear the row.", name=row.name)
+    return list(sources.values()), [_("Expected income: %(fault)s", fault=fault) for fault in faults.values()]
+
+
+def _ask_about_grant(
+    payer: Department, sources: Sequence[Source], answers: Mapping[str, str]
+) -> tuple[Question, Sequence[str]]:
+    """Return the question about a payer, and the names of the rows in its answer. Rows that say so are proposed."""
+    called_so = [source.name for source in sources if _is_called_grant_of(source.name, payer)]
+    choices = {_value_of([source.name]): [source.name] for source in sources}
+    proposed = ""
+    if called_so:
+        proposed = _value_of(called_so)
+        choices[proposed] = called_so
+    options = {value: " + ".join(names) or _("Expected income") for value, names in choices.items()}
+    options[_value_of_none(sources)] = _("None: its shares come on top")
+    answer = answers.get(GRANT + payer.code, "")
+    if answer not in options:
+        answer = proposed
+    text = _("%(name)s: which row of income includes its grant?", name=payer.name)
+    return Question(GRANT + payer.code, text, options, answer), choices.get(answer, [])
+
+
+def _is_called_grant_of(name: str, payer: Department) -> bool:
+    # "Rent from the Department of Health" is no grant.
+    return name == payer.name or (mentions(name, payer.name) and speaks_of("grants", name))
+
+
+def _with_payer(sources: Sequence[Source], names: Collection[str], code: str) -> Iterable[Source]:
+    for source in sources:
+        if source.name in names:
+            yield replace(source, payers=source.payers | {code})
+        else:
+            yield source
+
+
+def _value_of(names: Iterable[str]) -> str:
+    return f"rows-{digest(sorted(names))}"
+
+
+def _value_of_none(sources: Sequence[Source]) -> str:
+    """Return the answer "none" about just these rows. A new row, or a new amount in one, may be the grant."""
+    rows = [f"{source.name} {source.minor}" for source in sources if not source.is_dues]
+    return f"none-{digest(sorted(rows))}"
