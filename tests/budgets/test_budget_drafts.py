@@ -543,7 +543,12 @@ def test_the_copy_of_a_withdrawn_budget_is_the_draft_of_its_year(house):
 
 def test_a_sheet_in_thousands_is_not_taken_without_a_warning(house):
     begun = house.client.get("/budgets/2027/draft")
-    for heading, is_warned in (("予算額(千円)", True), ("Amount in thousands", True), ("Amount", False)):
+    for heading, is_warned in (
+        ("予算額(千円)", True),
+        ("Amount in thousands", True),
+        ("tis. Kč", True),
+        ("Amount", False),
+    ):
         read = sent_back(house.client, begun, cells=f"Title\t{heading}\nRent\t70\nA million steps\t5\nTotal\t75")
         assert ('id="large-unit"' in read.text) == is_warned
 

@@ -98,6 +98,11 @@ def _settle_by_rows(
         whole = None
         roles = {each.column.place: PART for each in unsettled}
     elif whole is None and unsettled and not payers:
+        strays = _find_strays(unsettled)
+        unsettled = [each for each in unsettled if each not in strays]
+        columns = [
+            replace(column, role=SKIP) if column in [each.column for each in strays] else column for column in columns
+        ]
         question = _ask_amounts(unsettled, chosen)
         questions.append(question)
         whole = next((each for each in unsettled if each.column.key == question.answer), None)
@@ -150,6 +155,12 @@ def _are_indented(columns: Sequence[Figures], chosen: Marks) -> bool:
     with_lines = [each for each in columns if not each.has_only_sums]
     is_marked = any(each.column.key in chosen for each in columns)
     return len(columns) > 1 and len(with_lines) == 1 and _are_apart(columns) and not is_marked
+
+
+def _find_strays(columns: Sequence[Figures]) -> list[Figures]:
+    """Return the columns without a heading that hold fewer figures than one that is called the amount."""
+    most = max((len(each.values) for each in columns if each.column.role == TOTAL), default=0)
+    return [each for each in columns if not each.column.heading and len(each.values) < most]
 
 
 def _are_apart(columns: Sequence[Figures]) -> bool:

@@ -124,6 +124,9 @@ class RowReader:
         texts = [cells[column.place] for column in filled]
         if label in {Label.INCOME, Label.COSTS} and not any(map(is_figure, texts)):
             return item
+        if not by_role.get(roles.TITLE) and not any(character.isdecimal() for character in "".join(cells)):
+            # The headings of the columns go on in a second row.
+            return Item(row=row, title="", label=Label.LINE)
         if len(texts) == 1 and not is_dash(texts[0]) and not any(map(str.isdecimal, texts[0])):
             return replace(item, unread=texts[0][:LONGEST_FIGURE])
         if not title and not code:

@@ -30,6 +30,7 @@ WIDE = 10
 MOST_OF_THEM = 0.75
 _YEAR = re.compile(r"\b20\d\d\b")
 _SPLIT_YEAR = re.compile(r"\b(20\d\d) ?[/\u2013-] ?(\d\d)\b")
+_FISCAL_YEAR = re.compile(r"\bFY ?(?:20)?(\d\d)\b", re.IGNORECASE)
 _CODE = re.compile(r"[A-Z]{1,3}[\d.-]*|\d[\d.-]*")
 _DASH = re.compile(r"(?:[A-Z]{3}|[$\u20ac\u00a3])?\s*[-\u2013\u2014]+\s*(?:[A-Z]{3}|[$\u20ac\u00a3])?")
 Cells = Sequence[str]
@@ -98,6 +99,7 @@ def role_of(heading: str, known: Mapping[str, str], year: int) -> str:
     """Return the role that a heading gives its column. A year, a currency and brackets are no part of its name."""
     if key_of(heading) in known:
         return known[key_of(heading)]
+    heading = _FISCAL_YEAR.sub(r"20\1", heading)
     # "2027/28" is a budget of both years.
     heading = _SPLIT_YEAR.sub(r"\1 20\2", heading)
     years = {int(digits) for digits in _YEAR.findall(heading)}
@@ -109,6 +111,8 @@ def role_of(heading: str, known: Mapping[str, str], year: int) -> str:
     name = key_of(" ".join(words))
     if name in known:
         return known[name]
+    if speaks_of("past", heading) and not speaks_of("budget", heading):
+        return SKIP
     if years and not name:
         # A column that is headed just "2027" holds the budget of that year.
         return TOTAL

@@ -96,10 +96,15 @@ def headings_over(row: int, items: Sequence[Item]) -> list[Item]:
 
 
 def settle_sections(
-    sections: Sequence[Section], items: Sequence[Item], chosen: Marks, currency: str
+    sections: Sequence[Section], items: Sequence[Item], chosen: Marks, currency: str, *, in_cost_column: bool
 ) -> tuple[dict[int, str], list[Question]]:
-    """Return what each line is by its row, "" while that is open, and the questions about sections."""
+    """Return what each line is by its row, "" while that is open, and the questions about sections.
+
+    ``in_cost_column``: the amounts are headed "Cost". That speaks for the first section; others may be anything.
+    """
     headed = _find_headed_kinds(sections, items)
+    if in_cost_column and sections and _is_plainly_first(sections):
+        headed.setdefault(sections[0].key, marks.COST)
     kinds = {}
     questions = []
     for section in sections:
@@ -121,6 +126,14 @@ def settle_sections(
             questions.append(question)
             kinds[line.row] = question.answer
     return kinds, questions
+
+
+def _is_plainly_first(sections: Sequence[Section]) -> bool:
+    """Return whether all amounts have one sign, and nothing in the first section sounds like income."""
+    first = sections[0]
+    words = [text for item in (*first.names, *first.lines, first.sum) if item for text in (item.title, item.cost)]
+    signs = {section.lines[0].total > 0 for section in sections}
+    return len(signs) == 1 and not any(map(sounds_like_income, words))
 
 
 def _list_doubtful(section: Section, lines: Sequence[Item]) -> list[Item]:

@@ -21,7 +21,7 @@ MOST_SHEETS = 50
 LONGEST_WORKBOOK = 100_000
 """How many bytes of a workbook's sheets are kept in the form to choose from."""
 _LARGE_UNIT = re.compile(
-    r"[千万萬億][円元]|[천만]\s?원|['\u2019$£€]000|\b(000s|[kt]eur|[kt]chf|tsd|tausend)\b|\b[kt]€"
+    r"[千万萬億][円元]|[천만]\s?원|['\u2019$£€]000|\b(000s|[kt]eur|[kt]chf|tsd|tausend|tis|tys|tkr|mio|mln|[kt](sek|nok|dkk|usd))\b|\b[kt]€"
     r"|\b(thousands?|millions?|lakhs?|crores?|milhares|milhões|milliers|miles de|millones)\b",
     re.IGNORECASE,
 )

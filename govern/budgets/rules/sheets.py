@@ -27,6 +27,7 @@ from govern.budgets.rules.columns import (
     is_note,
     known_headings,
     label_of,
+    speaks_of,
 )
 from govern.budgets.rules.groups import BETWEEN, join_title
 from govern.budgets.rules.limits import kind_of
@@ -34,7 +35,7 @@ from govern.budgets.rules.marks import Marks, Question, key_of_row
 from govern.budgets.rules.paths import find_paths
 from govern.budgets.rules.sections import LONGEST_NAME, REST, SECTION, Section, find_sections, settle_sections
 from govern.budgets.rules.sheet_files import Rows, Setting, find_large_unit
-from govern.budgets.rules.sides import read_income_side
+from govern.budgets.rules.sides import IncomeSide, read_income_side
 from govern.budgets.rules.sums import FINE, Balance, Item, Layout, add_up, describe_difference, describe_doubt, to_minor
 from govern.budgets.rules.unticked import Structure, find_structure, find_uncovered_sums, without_sums
 from govern.kernel.currency import Money
@@ -135,7 +136,7 @@ def read_budget(rows: Rows, setting: Setting, chosen: Marks | None = None) -> Re
         side = read_income_side(below, columns, setting, chosen)
         reading.faults += side.faults
         reading.questions += side.questions
-        _take_lines(reading, items, side.lines, reader, chosen)
+        _take_lines(reading, items, side, reader, chosen)
     if is_guessed:
         # What is wrong in a column that nobody has chosen yet may never matter.
         reading.faults = []
@@ -207,18 +208,19 @@ def _read_items(reading: Reading, reader: RowReader, heading_row: int, chosen: M
 
 
 def _take_lines(
-    reading: Reading, all_items: Sequence[Item], income_beside: Sequence[Item], reader: RowReader, chosen: Marks
+    reading: Reading, all_items: Sequence[Item], side: IncomeSide, reader: RowReader, chosen: Marks
 ) -> None:
     """Fill in the lines of a reading and what each row is, or else all its questions and faults."""
     currency = reader.setting.currency
     results = [item for item in all_items if item.label is Label.RESULT and item.total and not item.mark]
     # A result takes no part in the sums, but it ends the section above it.
     structure = find_structure([replace(item, amounts={}) if item in results else item for item in all_items])
+    structure = _without_difference(structure, side)
     structure, sections = _settle_rows(reading, structure, chosen, currency)
     if reading.faults:
         return
     layout = structure.layout
-    balances = _list_balances(sections, income_beside, reading)
+    balances = _list_balances(sections, side.lines, reading)
     _compare_results(reading, results, balances, currency)
     ticked = [line for line in layout.lines if not line.is_unticked]
     if ticked:
@@ -226,7 +228,7 @@ def _take_lines(
     if reading.is_stopped:
         return
     costs = _without_minus(_of_kind(marks.COST, ticked, reading), reading)
-    earned = _without_minus([*_of_kind(marks.INCOME, ticked, reading), *income_beside], reading)
+    earned = _without_minus([*_of_kind(marks.INCOME, ticked, reading), *side.lines], reading)
     shared = _share_lines(costs, reader, reading)
     if not costs:
         reading.faults.append(_("No cost lines were found in the sheet."))
@@ -237,6 +239,21 @@ def _take_lines(
     reading.lines = _group_lines(reading, shared, structure, chosen)
     if earned:
         reading.earned = list(_rounded([_with_own_rest(line) for line in earned], {line.row: () for line in earned}))
+
+
+def _without_difference(structure: Structure, side: IncomeSide) -> Structure:
+    """Leave out a last "Total" that adds nothing up, where it is the sheet's sum of income less another of its sums."""
+    items, layout = structure
+    if not layout.misfits or not layout.lines:
+        return structure
+    last = layout.misfits[-1].sum
+    sums = [span.sum for span in layout.spans]
+    incomes = [*side.sums, *(item for item in sums if item.label is Label.TOTAL_INCOME)]
+    balances = [Balance(abs(income.total), abs(costs.total)) for income, costs in product(incomes, sums)]
+    is_below_all = last.row > layout.lines[-1].row and not last.mark
+    if is_below_all and any(balance.is_stated_by(last) for balance in balances):
+        return without_sums(items, [last])
+    return structure
 
 
 def _with_own_rest(income: Item) -> Item:
@@ -302,10 +319,19 @@ def _settle_rows(
     if len(sections) == 1 and any(column.role == INCOME for column in reading.columns):
         reading.kinds |= {line.row: marks.INCOME if line.mark == marks.INCOME else marks.COST for line in layout.lines}
         return structure, sections
-    kinds, questions = settle_sections(sections, items, chosen, currency)
+    in_cost_column = bool(layout.lines) and _is_headed_cost(layout.lines[0], reading)
+    kinds, questions = settle_sections(sections, items, chosen, currency, in_cost_column=in_cost_column)
     reading.kinds |= kinds
     reading.questions += questions
     return structure, sections
+
+
+def _is_headed_cost(line: Item, reading: Reading) -> bool:
+    """Return whether a line stands below the headings, and these call its amount a cost."""
+    for column in reading.columns:
+        if column.role == TOTAL and speaks_of("costs", column.heading):
+            return any(row < line.row and cells[column.place] == column.heading for row, cells in reading.rows)
+    return False
 
 
 def _ask_about_misfits(reading: Reading, layout: Layout, currency: str) -> None:
@@ -403,7 +429,9 @@ def _ask_about_last_line(reading: Reading, layout: Layout, sections: Sequence[Se
     balances = _list_balances(others, (), reading)
     if any(balance.income and balance.costs and balance.is_stated_by(last) for balance in balances):
         text = _("Row %(row)s, “%(name)s”, equals income less costs.", row=last.row, name=last.title)
-        _ask_if_line(reading, last, text)
+        # As a section of its own it has a question already, with the same way to leave it out.
+        if not any(question.key == Section([last], names=()).key for question in reading.questions):
+            _ask_if_line(reading, last, text)
 
 
 def _rounded(lines: Sequence[Item], paths: Mapping[int, Sequence[str]]) -> Iterator[SheetLine]:

@@ -18,6 +18,7 @@ class IncomeSide:
     """What a column of income holds. It has questions of its own, because its rows hold costs as well."""
 
     lines: list[Item] = field(default_factory=list)
+    sums: list[Item] = field(default_factory=list)
     questions: list[Question] = field(default_factory=list)
     faults: list[str] = field(default_factory=list)
 
@@ -41,6 +42,7 @@ def read_income_side(rows: Rows, columns: Sequence[Column], setting: Setting, ch
     layout = lay_out([item for item in items if item.label is not Label.RESULT])
     unsure = [(span.sum, describe_difference(span, setting.currency)) for span in layout.misfits]
     unsure += [(span.sum, describe_doubt(span)) for span in layout.doubts]
+    side.sums = [span.sum for span in (*layout.spans, *layout.misfits)]
     lines = list(layout.lines)
     for item, text in unsure:
         options = {marks.INCOME: _("Income"), marks.OUT: _("Leave it out")}
