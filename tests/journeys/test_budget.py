@@ -51,4 +51,4 @@ def test_from_a_sheet_to_an_open_vote_in_six_clicks(house, visitor):
     assert re.search(r"Promoção\s+60\s000,00.*Administração\s+40\s000,00", groups.inner_text(), re.DOTALL)
     last_group, shown = groups.locator("li").last.bounding_box(), ballot.locator("#whole-text").bounding_box()
     assert last_group["y"] + last_group["height"] < shown["y"] + shown["height"], "a phone cuts the text short"
-    assert re.search(r"70\s000,00", ballot.locator("#proposal .cover").inner_text())
+    assert TOTAL.search(ballot.locator("#proposal .cover").inner_text()), "the dues and the department's shares"

@@ -1,6 +1,6 @@
 """Choosing among the columns of figures: which holds the amounts, and whether others are shares of them. Pure."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from math import isclose, prod
@@ -92,6 +92,9 @@ def _settle_by_rows(
     unsettled = [each for each in measured if each.column.role in {TOTAL, UNDECIDED}]
     payers = [each for each in measured if each not in unsettled]
     whole = _find_whole(unsettled, payers, chosen)
+    if whole is None and not payers:
+        left_out = [column for column in columns if column.role == SKIP and not column.has_words]
+        whole = _find_product(unsettled, (_measure(column, columns, kept_rows, setting, chosen) for column in left_out))
     roles: dict[int, str] = {}
     questions = []
     if not payers and _are_indented(unsettled, chosen):
@@ -191,6 +194,14 @@ def _find_whole(unsettled: Sequence[Figures], payers: Sequence[Figures], chosen:
     named = [each for each in named if each in rivals]
     if len(named) == 1 and all(each.could_be_share_of(named[0]) for each in rivals):
         return named[0]
+    return None
+
+
+def _find_product(unsettled: Sequence[Figures], counts: Iterable[Figures]) -> Figures | None:
+    """Return the second of two columns if it is the first times a count, which is left out by its heading."""
+    match unsettled:
+        case [price, whole] if any(_is_factor(price, whole, [count]) for count in counts):
+            return whole
     return None
 
 

@@ -31,6 +31,7 @@ MOST_OF_THEM = 0.75
 _YEAR = re.compile(r"\b20\d\d\b")
 _SPLIT_YEAR = re.compile(r"\b(20\d\d) ?[/\u2013-] ?(\d\d)\b")
 _FISCAL_YEAR = re.compile(r"\bFY ?(?:20)?(\d\d)\b", re.IGNORECASE)
+_EXPONENT = re.compile(r"-?[\d.,]+[eE][-+]?\d+")
 _CODE = re.compile(r"[A-Z]{1,3}[\d.-]*|\d[\d.-]*")
 _DASH = re.compile(r"(?:[A-Z]{3}|[$\u20ac\u00a3])?\s*[-\u2013\u2014]+\s*(?:[A-Z]{3}|[$\u20ac\u00a3])?")
 Cells = Sequence[str]
@@ -125,8 +126,9 @@ def find_headings(rows: Sequence[Cells], known: Mapping[str, str], year: int) ->
         filled = [cell for cell in cells if cell]
         named = [cell for cell in filled if role_of(cell, known, year) != UNDECIDED]
         figures = [cell for cell in filled if is_figure(cell) and not _YEAR.fullmatch(cell)]
+        has_both_sides = {Label.INCOME, Label.COSTS} <= set(map(label_of, filled))
         # A wide row of headings may have a sum at its far end.
-        if len(named) > 1 and len(figures) <= len(filled) // WIDE:
+        if (len(named) > 1 or has_both_sides) and len(figures) <= len(filled) // WIDE:
             return place
     # A figure before all words may number a title. Only where no figure follows words is it an amount.
     has_amounts_behind = any(_figures_in(from_first_words(cells), year) for cells in rows)
@@ -168,7 +170,7 @@ def find_columns(
         if not cells:
             continue
         roles[place] = role_of(heading, known, year)
-        amounts = [cell for cell in cells if is_figure(cell) or is_dash(cell)]
+        amounts = [cell for cell in cells if is_figure(cell) or is_dash(cell) or _EXPONENT.fullmatch(cell)]
         notes = [row for row in rows if row[place] and is_note(row)]
         if amounts and 2 * len(amounts) > len(cells) - len(notes):
             with_figures.append(place)

@@ -40,6 +40,11 @@ def read_income_side(rows: Rows, columns: Sequence[Column], setting: Setting, ch
             if not marks.is_unticked(row, chosen):
                 side.faults += [in_row(row, fault) for fault in refused.faults]
     layout = lay_out([item for item in items if item.label is not Label.RESULT])
+    for item in items:
+        if item.unread and not layout.covers(item.row):
+            fault = _("%(text)s is not an amount in %(currency)s.", text=item.unread, currency=setting.currency)
+            options = {marks.OUT: _("Leave it out")}
+            side.questions.append(ask(f"income-{item.row}", in_row(item.row, fault), options, chosen))
     unsure = [(span.sum, describe_difference(span, setting.currency)) for span in layout.misfits]
     unsure += [(span.sum, describe_doubt(span)) for span in layout.doubts]
     side.sums = [span.sum for span in (*layout.spans, *layout.misfits)]

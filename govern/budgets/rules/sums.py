@@ -148,6 +148,8 @@ def _other_readings(items: Sequence[Item], named: set[int], as_named: Layout) ->
         yield named | set(_find_unnamed_sums(items, named, least))
         yield named | set(_find_unnamed_sums(items[::-1], named, least))
     unmarked = named - {item.row for item in items if item.mark == marks.SUM}
+    # A "Total" that adds up is no line, even if a careless formula below it counts it again.
+    unmarked -= {span.sum.row for span in as_named.spans if span.sum.label is not Label.COSTS and len(span.lines) > 1}
     misfits = [span.sum.row for span in as_named.misfits if span.sum.row in unmarked]
     yield named - set(misfits[:-1])
     for row in [*misfits, *sorted(unmarked - set(misfits))][:MOST_TRIES]:
