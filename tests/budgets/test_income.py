@@ -25,7 +25,7 @@ from govern.voting.votes.queries.votes import get_motion
 from tests.support import budgets, factories
 from tests.support import votes as story
 from tests.support.budgets import adopt, form_of, line, sent_back
-from tests.support.pages import figures, figures_in, has, refusal, text_in
+from tests.support.pages import figures, figures_in, has, leads_to, refusal, text_in
 from tests.support.sheets import columns, read_sheet
 
 house = budgets.house
@@ -123,6 +123,7 @@ def test_the_liaisons_total_is_the_budget_in_force(app, house, client, seed):
     db.session.commit()
     reader = app.test_client().as_user(liaison, f"liaison:{tourism}")
     address = f"/reviews/years/2026/departments/{tourism}"
+    assert leads_to(reader.get("/reviews/years"), f"{address}/export"), "also where nothing was reviewed"
     rows = read_sheet(reader, f"{address}/export")
     assert sorted(columns(rows, "Decision", "Budget year", "Code", "Share decided", "Share replaced")) == sorted(
         expected
@@ -151,6 +152,7 @@ def test_shares_are_not_saved_until_the_row_of_their_grant_is_named(house, clien
     shares = {"own": "660", f"share-{house.tourism_id}": "270", f"share-{house.health.id}": "140"}
     asked = sent_back(client, pasted(client, GRANTS.format("Rent from the Department of Health")), **shares)
     assert (refusal(asked).count("which row"), find_draft(2027)) == (2, None)
+    assert sent_back(client, asked, on_paper="1").status_code == 422
     sent_back(client, asked, **answer(asked, "tourism", "Rent"), **answer(asked, "health", "None"))
     saved, text = client.get(DRAFT), find_draft(2027).text
     assert gap_of(saved) == 110 - 140

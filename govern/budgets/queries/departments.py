@@ -19,7 +19,7 @@ from govern.voting.votes.rules.figures import BUDGET_LINE
 
 
 def list_decided_years(day: date) -> list[tuple[int, int]]:
-    """Return (year, id of the payer) for the years in which a share was decided, or for which one was."""
+    """Return (year, id of the payer) for the years so far in which a share was decided, or for which one was."""
     statement = (
         select(Decision.year, Budget.year, SubjectShare.department_id)
         .join_from(SubjectShare, Subject)
@@ -30,7 +30,7 @@ def list_decided_years(day: date) -> list[tuple[int, int]]:
     )
     found = set()
     for decided_in, budget_year, payer_id in db.session.execute(statement.distinct()):
-        found |= {(decided_in, payer_id), (min(budget_year, day.year), payer_id)}
+        found |= {(year, payer_id) for year in (decided_in, budget_year) if year <= day.year}
     return sorted(found)
 
 

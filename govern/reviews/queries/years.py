@@ -1,7 +1,7 @@
 """All that one department was asked about the decisions of a year, and what it answered."""
 
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 from typing import NamedTuple
 
@@ -46,7 +46,7 @@ class YearRow:
 class DepartmentYear:
     """``complete``: no review is left out because the reader may not read its matter.
 
-    ``hidden``: the votes on such matters. Their shares count, as on the page of the budget.
+    ``hidden``: the votes on such matters. Their shares show only while they stand, as on the page of the budget.
     """
 
     department: Department
@@ -102,8 +102,11 @@ def get_year(actor: Actor, department: Department, year: int) -> DepartmentYear:
         rows.append(_row(line, decided_at, statuses[line.review.decision_id], annulled_at.get(line.vote_id)))
     every = select(func.count()).join_from(Review, Decision, Decision.id == Review.decision_id)
     total = db.session.scalar(every.where(Review.department_id == department.id, Decision.year == year))
-    list_budgets = budget_years.find()
-    budgets = list_budgets(actor, department.id, year) if list_budgets else ()
+    budgets = []
+    if list_budgets := budget_years.find():
+        for budget in list_budgets(actor, department.id, year):
+            shares = [share for share in budget.shares if share.stands or not barred.hides(share.decision.vote_id)]
+            budgets.append(replace(budget, shares=shares))
     return DepartmentYear(department, year, rows, complete=total == len(rows), budgets=budgets, hidden=barred.votes)
 
 
