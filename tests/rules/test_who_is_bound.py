@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from govern.standards.rules.audiences import EVERY_MEMBER, NOBODY, Audience
+from govern.standards.rules.audiences import EVERY_MEMBER, NOBODY, Audience, CategoryNames
 from govern.standards.rules.blocks import explanation, put_block, read_blocks, write_blocks
 from govern.standards.rules.choices import TEXT, list_choices, list_questions
 from govern.standards.rules.clauses import read_clauses
@@ -222,3 +222,27 @@ def test_a_level_against_the_words_holds_once_it_is_insisted_on_and_only_for_the
 )
 def test_a_label_may_not_fit_other_words(before, after, fits):
     assert (signs_of_level(*before) == signs_of_level(*after)) is fits
+
+
+@pytest.mark.parametrize(
+    ("later", "level"),
+    [
+        ("## Good\n\nStaff may wash the car daily.", "MAY"),
+        ("## Good\n\nStaff must wash the car.", None),
+        ("## Other\n\nStaff may wash the car.", None),
+    ],
+)
+def test_a_clause_with_another_verb_or_heading_is_open_again(later, level):
+    *_above, block = read_standard(later).following("## Good\n\nC-1 MAY\n> Staff may wash the car.").blocks
+    assert (block.clause and block.clause.level) == level
+
+
+def test_a_stored_point_that_its_heading_did_not_lead_to_keeps_its_words():
+    earlier = "## Bad\n\nC-1 MUST NOT\n> - Tipping."
+    assert read_standard("## Bad\n\n- Tipping.").following(earlier).text == earlier
+
+
+def test_a_word_that_two_categories_have_is_asked_about():
+    names = CategoryNames({"CLI": "Clinics", "DEN": "Dental clinics"})
+    assert names.read_paragraph("A clinic must call.").doubt
+    assert names.read_paragraph("A dental clinic must call.") == only("DEN")

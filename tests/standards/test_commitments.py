@@ -9,6 +9,8 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.public.queries import list_standards
 from govern.standards.models import Answer, Edition, Standard
+from govern.standards.queries.commitments import list_parties
+from govern.standards.queries.comparisons import list_compliance
 from tests.support import edits
 from tests.support.commitments import CARE, TODAY, adopt, client_of, say, state
 from tests.support.pages import figures_in
@@ -139,3 +141,5 @@ def test_a_clause_without_a_level_is_answered_by_its_categories_and_published_wi
         assert ("K-1" in waiting(page)) is is_bound
     published = [clause for row in list_standards(TODAY) for clause in row.facts["clauses"]]
     assert {"code": "K-1", "level": "MUST NOT", "text": "Staff must not lie.", "categories": ["CLI"]} in published
+    counted = {each.adopted.standard.code: each.bound for each in list_compliance(TODAY, list_parties(TODAY))}
+    assert (world["lumen"] in counted["CARE"], world["general"] in counted["CARE"]) == (True, False)
