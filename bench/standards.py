@@ -81,9 +81,8 @@ def _answer_long_standard() -> None:
         )
         for at in range(PIECES):
             piece = Evidence(member_id=member, title="Log", covers_from=since, added_at=now, added_by="")
-            if at:
-                piece.verdict = Verdict.ACCEPTED
-            else:
+            piece.verdict = Verdict.ACCEPTED
+            if not at:
                 piece.partner_id, piece.confirmed_at = partner, now
             db.session.add(piece)
             db.session.flush()

@@ -100,6 +100,10 @@ def _has_share_or_judges(role: Actor, row: Any) -> bool:
     return is_judge_of(role, row.Task)
 
 
+def _not_liaison(role: Actor, *_: object) -> bool:
+    return role.capacity is not Capacity.LIAISON
+
+
 def _drafts(role: Actor, standard: Any) -> bool:
     return role.body_id is not None and role.body_id == standard.body_id
 
@@ -135,7 +139,7 @@ PAGE_ROLES: Mapping[str, Sequence[HasPart]] = {
     "meetings.proxies": (_any,),
     "tasks": (_staff,),
     "tasks.new": (_any,),
-    "tasks.show": (_works_on_task, _has_share_or_judges, *KEEPERS),
+    "tasks.show": (_works_on_task, _has_share_or_judges, *KEEPERS, _not_liaison),
     "circulars": OF_LISTS,
     "attachments.index": (_staff, may_change_papers),
     "reviews": (_liaison, *KEEPERS),
@@ -159,7 +163,7 @@ PAGE_ROLES: Mapping[str, Sequence[HasPart]] = {
     "budgets": (*OF_MONEY, _liaison),
     "standards": (_member, *KEEPERS),
     "standards.laws": (_staff, _liaison),
-    "standards.network": (),
+    "standards.network": (*KEEPERS, _member, _not_liaison),
     "standards.show": (_drafts, _member, _staff),
     "patients": (_member, _staff),
     "conduct.new": (_any,),

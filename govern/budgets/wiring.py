@@ -29,6 +29,7 @@ from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
 from govern.services.cluster.rules.settings import Extra
 from govern.services.cluster.signals import extra_data
+from govern.tasks.signals import line_titles
 from govern.voting.votes.signals import before_notice, before_opening, before_settling, declared, notations
 from govern.web.navigation import NavEntry
 from govern.web.signals import nav_entries
@@ -61,6 +62,7 @@ def register(app: Flask) -> None:
     years_with_shares.fill(app, list_decided_years)
     budget_lines.fill(app, list_planned)
     budget_spending.fill(app, spending.list_spent)
+    line_titles.fill(app, spending.list_titles)
     holders.fill(app, {"proof": PROOF_HOLDER})
     cost_uses.fill(
         app,

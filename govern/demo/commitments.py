@@ -37,16 +37,20 @@ OTHERWISE = {
     ),
 }
 AGREEMENTS = {
-    ("M01", "M13"): ("A-01", "A-05"),
-    ("M03", "M14"): ("A-01", "A-05"),
-    ("M02", "M16"): ("A-01", "A-05"),
-    ("M04", "M15"): ("A-01", "A-05"),
-    ("M05", "M13"): ("A-01",),
-    ("M06", "M13"): ("A-01",),
-    ("M07", "M14"): ("A-01",),
-    ("M08", "M16"): ("A-01",),
+    ("M01", "M13"): "A-01",
+    ("M03", "M14"): "A-01",
+    ("M02", "M16"): "A-01",
+    ("M04", "M15"): "A-01",
+    ("M05", "M13"): "A-01",
+    ("M06", "M13"): "A-01",
+    ("M07", "M14"): "A-01",
+    ("M08", "M16"): "A-01",
+    ("M13", "M01"): "A-05",
+    ("M14", "M03"): "A-05",
+    ("M16", "M02"): "A-05",
+    ("M15", "M04"): "A-05",
 }
-"""Who treats, who takes over, and what their agreement proves."""
+"""Who hands patients over, who takes over, and what their agreement proves."""
 UNPROVEN = {
     "M02": ("C-06", "C-10"),
     "M04": ("C-05", "A-02"),
@@ -104,16 +108,16 @@ def _answer(world: World, standard: str) -> None:
 
 
 def _agree(world: World) -> None:
-    """Each agreement is handed in by the house that treats, and confirmed by the one that takes over."""
+    """Each agreement is handed in by the house that hands over, and confirmed by the one that takes over."""
     lines = _lines()
-    for (treats, takes_over), codes in AGREEMENTS.items():
+    for (hands_over, takes_over), code in AGREEMENTS.items():
         asked = add_evidence(
-            world.delegate(treats),
-            world.members[treats].id,
-            title="Aftercare agreement",
+            world.delegate(hands_over),
+            world.members[hands_over].id,
+            title="Aftercare agreement" if code == "A-01" else "Emergency transfer agreement",
             covers_from=today_here(),
             partner_id=world.members[takes_over].id,
-            questions=[line.question for line in lines[treats] if line.clause.code in codes],
+            questions=[line.question for line in lines[hands_over] if line.clause.code == code],
         )
         confirm_agreement(world.delegate(takes_over), asked.id)
         check_evidence(world.staff(), asked.id, Verdict.ACCEPTED)

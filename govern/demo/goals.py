@@ -4,10 +4,12 @@ from functools import partial
 
 from govern.demo.founding import World
 from govern.demo.people import RECORDS
+from govern.tasks.actions.editing import edit_task, wording_of
 from govern.tasks.actions.goals import judge_goal, set_goal
 from govern.tasks.actions.tasks import accept_task, complete_task
 from govern.tasks.models import Task
-from govern.tasks.rules import Owner
+from govern.tasks.queries.goals import get_goal
+from govern.tasks.rules import Owner, aim_of
 
 
 def plan(world: World) -> None:
@@ -17,6 +19,7 @@ def plan(world: World) -> None:
     line.add_on(-198, 10, lambda: _accept(world, tasks))
     line.add_on(-62, 10, partial(_report, world, tasks, "M21", "312 requests by the end of the season."))
     line.add_on(-60, 10, lambda: _judge(world, tasks["M21"]))
+    line.add_on(-20, 10, lambda: _name_line(world, tasks["M13"]))
     line.add_on(-2, 10, partial(_report, world, tasks, "M13", "Every guest of class 3 had a hand-over."))
 
 
@@ -26,7 +29,8 @@ def _set(world: World, tasks: dict[str, Task]) -> None:
     tasks["M21"] = set_goal(
         world.staff(RECORDS),
         title="More patients from abroad find the coast",
-        measure="500 requests through the cluster's page",
+        measure="Requests through the cluster's page",
+        target="At least 500",
         due_on=line.on(-61),
         owner=Owner(member_id=world.members["M21"].id),
         judge=university,
@@ -34,7 +38,8 @@ def _set(world: World, tasks: dict[str, Task]) -> None:
     tasks["M13"] = set_goal(
         world.staff(RECORDS),
         title="No guest arrives without a hand-over record",
-        measure="A record for each guest of class 3 in the last quarter",
+        measure="Guests of class 3 with a record in the last quarter",
+        target="All of them",
         due_on=line.on(20),
         owner=Owner(member_id=world.members["M13"].id),
         judge=university,
@@ -44,6 +49,11 @@ def _set(world: World, tasks: dict[str, Task]) -> None:
 def _accept(world: World, tasks: dict[str, Task]) -> None:
     for owner, task in tasks.items():
         accept_task(world.delegate(owner), task)
+
+
+def _name_line(world: World, task: Task) -> None:
+    aim = aim_of(get_goal(task.id))._replace(budget_line=f"{world.timeline.day.year + 1}-L6")
+    edit_task(world.staff(RECORDS), task, wording_of(task), aim=aim)
 
 
 def _report(world: World, tasks: dict[str, Task], owner: str, result: str) -> None:

@@ -105,6 +105,20 @@ class Waiting(Model):
     clauses: Mapped[int]
 
 
+class Gap(Model):
+    """The member has lacked the agreement that a clause needs ``since`` a day, or will lack it from that day on.
+
+    Like ``Waiting``, this is worked out after each change and every day, for Home and the reminders to read.
+    """
+
+    __tablename__ = "standard_gap"
+
+    member_id: Mapped[int] = mapped_column(ForeignKey("member.id"), primary_key=True)
+    standard_id: Mapped[int] = mapped_column(ForeignKey("standard.id"), primary_key=True)
+    code: Mapped[str] = mapped_column(primary_key=True)
+    since: Mapped[date]
+
+
 @certified()
 class Standard(Model):
     """What members keep to. ``body_id``: the committee that drafts it beside the secretariat.

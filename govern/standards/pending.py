@@ -1,7 +1,7 @@
 """To-do items about standards: what a member has to answer or prove, and what others have to check."""
 
 from collections.abc import Iterator
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
 from sqlalchemy import Date, Select, bindparam, case, exists, func, or_, select
@@ -12,9 +12,9 @@ from govern.kernel.actor import Actor, Capacity
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.pending import PendingItem, PendingKind
+from govern.pending import PendingItem, PendingKind, RareItems
 from govern.people.members.models import Member
-from govern.standards.models import Answer, Evidence, Instrument, SourceChange, Waiting
+from govern.standards.models import Answer, Evidence, Gap, Instrument, SourceChange, Standard, Waiting
 from govern.standards.queries.checkers import unchecked_evidence, unchecked_requests
 from govern.standards.queries.evidence import in_effect
 from govern.standards.queries.laws import NAME, UNSETTLED, binds
@@ -37,6 +37,15 @@ AGREEMENT_LAPSED = PendingKind(
     action=_("See why"),
     headline_for_many=lambda num: ngettext(
         "%(num)s of your agreements does not currently count", "%(num)s of your agreements do not currently count", num
+    ),
+)
+GAP = PendingKind(
+    name="gap",
+    menu_entry="standards",
+    icon="handshake",
+    action=_("View"),
+    headline_for_many=lambda num: ngettext(
+        "%(num)s agreement is missing or about to end", "%(num)s agreements are missing or about to end", num
     ),
 )
 EVIDENCE_RETURNED = PendingKind(
@@ -122,6 +131,42 @@ def select_agreements(day: date) -> Select[*tuple[Any, ...]]:
         .where(or_(handed_it_in, is_partner), in_effect(day))
         .order_by(Evidence.id)
     )
+
+
+def _list_gaps(actor: Actor, today: date) -> Iterator[PendingItem]:
+    """List a member's own gaps or, for the secretariat, those of all members."""
+    for gap in fetch_rows(_select_gaps(of_all=actor.is_staff), member_id=actor.member_id):
+        last_day = gap.since - timedelta(days=1) if gap.since > today else None
+        if actor.is_staff and last_day:
+            headline = _("%(name)s: the agreement for %(code)s is about to end", name=gap.name, code=gap.code)
+        elif actor.is_staff:
+            headline = _("%(name)s needs an agreement for %(code)s", name=gap.name, code=gap.code)
+        elif last_day:
+            headline = _("Your agreement for %(code)s is about to end", code=gap.code)
+        else:
+            headline = _("You need an agreement for %(code)s", code=gap.code)
+        link = link_to("standards.commitment", member_id=gap.member_id, standard_id=gap.standard_id, code=gap.code)
+        yield PendingItem(GAP, headline, link, detail=gap.title, due_on=last_day)
+
+
+@build_once
+def _select_gaps(*, of_all: bool) -> Select[*tuple[Any, ...]]:
+    statement = (
+        select(Gap.member_id, Gap.standard_id, Gap.code, Gap.since, Member.name, Standard.title)
+        .join_from(Gap, Member)
+        .join_from(Gap, Standard)
+        .order_by(Member.code, Gap.standard_id, Gap.code)
+    )
+    if of_all:
+        return statement
+    return statement.where(Gap.member_id == bindparam("member_id"))
+
+
+def _closes_gaps(actor: Actor) -> bool:
+    return actor.is_staff or answers_for(actor).member_id is not None
+
+
+GAPS = RareItems(_closes_gaps, exists(Gap.member_id), _list_gaps)
 
 
 def _returned_evidence(member_id: int, today: date) -> Iterator[PendingItem]:

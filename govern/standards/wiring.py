@@ -8,8 +8,8 @@ from govern.extensions import db
 from govern.holdings import member_holdings
 from govern.overview.signals import consequences, searches
 from govern.paper_decisions.signals import draft_kinds
-from govern.pending import pending_items
-from govern.people.members.signals import standing_changed
+from govern.pending import pending_items, rare_items
+from govern.people.members.signals import roll_changed, standing_changed
 from govern.reviews.signals import ended
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
@@ -18,13 +18,14 @@ from govern.services.cluster.signals import extra_data
 from govern.services.jobs.signals import daily_jobs, jobs, slow_jobs
 from govern.standards.actions.editions import enter_adopted
 from govern.standards.actions.evidence import follow_agreements
+from govern.standards.actions.gaps import store_gaps
 from govern.standards.actions.on_paper import EDITION_DRAFT
 from govern.standards.actions.reminders import follow_review, plan_reminders, remind_members, tell_board
 from govern.standards.actions.review_dates import SOURCE, assign_due_reviews
 from govern.standards.holdings import list_holdings
 from govern.standards.mails import say_in_force
 from govern.standards.models import Standard
-from govern.standards.pending import list_pending_items
+from govern.standards.pending import GAPS, list_pending_items
 from govern.standards.queries.faults import check_editions, find_faults_of_motion
 from govern.standards.queries.laws import CHANGED
 from govern.standards.routes.blueprint import bp
@@ -65,7 +66,8 @@ def register(app: Flask) -> None:
     )
     slow_jobs.fill(app, {"standards.remind_members": remind_members})
     jobs.fill(app, {"standards.tell_board": tell_board})
-    standing_changed.connect(app, follow_agreements)
+    standing_changed.connect(app, follow_agreements, store_gaps)
+    roll_changed.connect(app, store_gaps)
     ended.connect(app, follow_review)
     before_notice.connect(app, find_faults_of_motion)
     draft_kinds.fill(app, {"standard": EDITION_DRAFT})
@@ -78,4 +80,5 @@ def register(app: Flask) -> None:
     extra_data.fill(app, {Extra.STANDARDS: exists(Standard.id)})
     searches.fill(app, {"clause": find_clauses})
     pending_items.connect(app, list_pending_items)
+    rare_items.fill(app, {"gaps": GAPS})
     member_holdings.connect(app, list_holdings)

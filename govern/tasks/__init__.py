@@ -11,8 +11,9 @@ A task that repeats is a *series*, and each task that it gives is an *occurrence
 
 A task is open, then accepted, then done; it can also be declined or cancelled. ``rules.TRANSITIONS`` has every move.
 
-Everybody inside the cluster may read tasks, and liaisons those of their department. The delegates, deputies and
-administrators of a member, the holders of a body's seats, and liaisons answer for theirs and may ask for more time. The
-secretariat assigns, reassigns and cancels tasks, and may report one as done. A chair assigns tasks within its own body,
-and *manages* those as the secretariat does, apart from reassigning them.
+Everybody inside the cluster may read tasks, and liaisons those of their department. Of other goals, liaisons read the
+aim and the result. The delegates, deputies and administrators of a member, the holders of a body's seats, and liaisons
+answer for theirs and may ask for more time. The secretariat assigns, reassigns and cancels tasks, and may report one as
+done. A chair assigns tasks within its own body, and *manages* those as the secretariat does, apart from reassigning
+them.
 """

@@ -16,13 +16,14 @@ from govern.kernel.actor import Actor
 from govern.services.cluster.forms import DayToCome
 from govern.services.cluster.queries import today_here
 from govern.tasks.models import TaskDraft
+from govern.tasks.queries.goals import list_budget_lines
 from govern.tasks.queries.lists import TaskFilter
 from govern.tasks.queries.owners import Person, list_other_owners, list_owners, list_people, name_of
 from govern.tasks.queries.shared import list_circles
 from govern.tasks.queries.tasks import Show
-from govern.tasks.rules import SECRETARIAT, Owner, Terms, answers_for, chaired_body_id, is_circle, may_give_tasks
+from govern.tasks.rules import SECRETARIAT, Aim, Owner, Terms, answers_for, chaired_body_id, is_circle, may_give_tasks
 from govern.web.access import LARGEST_KEY
-from govern.web.forms import EditForm, Required
+from govern.web.forms import EditForm, Required, text_value
 from govern.web.paging import read_cursor
 from govern.web.years import asked_year
 
@@ -211,22 +212,47 @@ class EditTaskForm(EditForm):
     )
 
 
-class GoalForm(TaskForm):
-    """A goal: a task with a measure and a judge who is not its owner."""
+class AimFields(FlaskForm):
+    """What a goal has beyond a task."""
 
     title = StringField(_l("Goal"), validators=[Required(), Length(max=LONGEST_TITLE)])
-    measure = StringField(
-        _l("Measured by"),
-        validators=[Required(), Length(max=LONGEST)],
-    )
-    owner = SelectField(_l("Owner"), validators=[Required()])
+    measure = StringField(_l("Measured by"), validators=[Required(), Length(max=LONGEST)])
+    target = StringField(_l("Target"), validators=[Length(max=LONGEST_TITLE)])
     judge = SelectField(_l("Judge"), validators=[Required()])
+    budget_line = SelectField(_l("Budget line"), default="")
+
+    def offer_lines(self, named: str = "") -> None:
+        """Offer the budget lines of last year, this year and the next, and the one that the goal has ``named``."""
+        year = today_here().year
+        self.budget_line.choices = {"": ""} | list_budget_lines([named], (year - 1, year, year + 1))
+
+    @property
+    def aim(self) -> Aim:
+        judge = owner_named(self.judge.data)
+        return Aim(text_value(self.measure), text_value(self.target), judge, text_value(self.budget_line))
+
+
+class GoalForm(AimFields, TaskForm):
+    """A goal: a task with a measure and a judge who is not its owner."""
+
+    owner = SelectField(_l("Owner"), validators=[Required()])
 
     def offer(self, owners: Sequence[tuple[int | str, str]]) -> None:
-        """Fill both lists; nobody is chosen beforehand, and the secretariat owns no goal."""
-        named = [SelectChoice(str(key), name) for key, name in owners]
+        """Fill the lists; nobody is chosen beforehand."""
+        named = [SelectChoice("0", _l("Secretariat")), *(SelectChoice(str(key), name) for key, name in owners)]
         self.owner.choices = [SelectChoice("", _l("Choose the owner")), *named]
-        self.judge.choices = [SelectChoice("", _l("Choose the judge")), SelectChoice("0", _l("Secretariat")), *named]
+        self.judge.choices = [SelectChoice("", _l("Choose the judge")), *named]
+        self.offer_lines()
+
+
+class EditGoalForm(AimFields, EditTaskForm):
+    def offer(self, stored: Aim) -> None:
+        """Fill the lists. The present judge stays on offer even if it has left."""
+        judges = {"0": _("Secretariat")}
+        judges |= {str(key): name for key, name in (*list_owners(today_here()), *list_other_owners())}
+        judges.setdefault(key_of(stored.judge), name_of(stored.judge))
+        self.judge.choices = judges
+        self.offer_lines(stored.budget_line)
 
 
 def task_filter(args: "MultiDict[str, str]", actor: Actor) -> TaskFilter:

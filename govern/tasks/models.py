@@ -108,6 +108,7 @@ class TaskEvent(Model):
 class Goal(Model):
     """What makes a task a goal: a measure, and a judge who is not its owner (a member, a body or a department).
 
+    ``target``: "" where the measure says it. ``budget_line``: year and code of what pays for it, as in "2027-L2".
     ``met``: what the judge found; ``closed_why``: why a goal that was missed is followed up no longer.
     """
 
@@ -115,6 +116,8 @@ class Goal(Model):
 
     task_id: Mapped[int] = mapped_column(ForeignKey("task.id"), primary_key=True, autoincrement=False)
     measure: Mapped[str]
+    target: Mapped[str] = mapped_column(default="", server_default="")
+    budget_line: Mapped[str] = mapped_column(default="", server_default="")
     judge_member_id: Mapped[int | None] = mapped_column(ForeignKey("member.id"))
     judge_body_id: Mapped[int | None] = mapped_column(ForeignKey("body.id"))
     judge_department_id: Mapped[int | None] = mapped_column(ForeignKey("department.id"))

@@ -44,7 +44,10 @@ TRANSITIONS: Mapping[TaskAction, tuple[frozenset[TaskState], TaskState]] = {
 
 ASSIGNING_EVENTS = frozenset({"assigned", "reassigned"})
 """Events by which a task gets an owner."""
-RESULT_EVENTS = frozenset({"done", "met", "missed", "closed"})
+GOAL_EDITED = "goal_edited"
+PROGRESS = "progress"
+"""A comment that the judge of a goal reads too. Those stored as "comment" were promised to fewer readers."""
+RESULT_EVENTS = frozenset({"done", "met", "missed", "closed", GOAL_EDITED})
 """Events whose note whoever may open the task reads."""
 NEEDS_REASON = frozenset({TaskAction.DECLINE, TaskAction.CANCEL, TaskAction.REOPEN})
 OWNER_ACTIONS = frozenset({TaskAction.ACCEPT, TaskAction.DECLINE, TaskAction.COMPLETE, TaskAction.REOPEN})
@@ -205,7 +208,7 @@ def check_title(title: str) -> None:
 
 
 def may_read_tasks(actor: Actor, *_: object) -> bool:
-    """Everybody but observers may read tasks (liaisons those of their department)."""
+    """Everybody but observers may read tasks (liaisons those of their department, and goals with their results)."""
     return actor.capacity is not Capacity.NONE and not actor.has(Role.OBSERVER)
 
 
@@ -219,11 +222,11 @@ def may_read_tasks_of_others(actor: Actor) -> bool:
     return may_read_tasks(actor) and actor.capacity is not Capacity.LIAISON
 
 
-def readable_notes(actor: Actor, task: StoredTask, happened: Sequence[str]) -> list[bool]:
+def readable_notes(actor: Actor, task: StoredTask, happened: Sequence[str], *, is_judge: bool = False) -> list[bool]:
     """Return, for each event of a task's history (oldest first), whether the actor may read its note.
 
     Anybody who may open the task reads its result. Reasons and comments are for the secretariat, the auditor, the
-    chair who gave it and the owner.
+    chair who gave it and the owner. The judge of a goal reads its progress.
     """
     if may_follow_task(actor, task):
         return [True] * len(happened)
@@ -232,7 +235,8 @@ def readable_notes(actor: Actor, task: StoredTask, happened: Sequence[str]) -> l
     # What was written before the last assignment stays between the earlier owner and the secretariat.
     assignments = [index for index, event in enumerate(happened) if event in ASSIGNING_EVENTS]
     owned_since = max(assignments, default=0)
-    return [event in RESULT_EVENTS or (is_owner and index >= owned_since) for index, event in enumerate(happened)]
+    open_events = RESULT_EVENTS | {PROGRESS} if is_judge else RESULT_EVENTS
+    return [event in open_events or (is_owner and index >= owned_since) for index, event in enumerate(happened)]
 
 
 def stands_for(actor: Actor) -> Owner:
@@ -404,8 +408,11 @@ class GoalState(StrEnum):
 
 
 class StoredGoal(Protocol):
-    """What the rules need of a goal: its judge and its end. If no judge is named, the secretariat judges."""
+    """What the rules need of a goal: its aim and its end. If no judge is named, the secretariat judges."""
 
+    measure: str
+    target: str
+    budget_line: str
     judge_member_id: int | None
     judge_body_id: int | None
     judge_department_id: int | None
@@ -433,12 +440,38 @@ def judge_of(goal: StoredGoal) -> Owner:
     return Owner(goal.judge_member_id, goal.judge_body_id, goal.judge_department_id)
 
 
+class Aim(NamedTuple):
+    """What a goal has beyond a task."""
+
+    measure: str
+    target: str
+    judge: Owner
+    budget_line: str
+
+    @property
+    def columns(self) -> dict[str, object]:
+        judge = {f"judge_{name}": key for name, key in self.judge._asdict().items()}
+        return {"measure": self.measure, "target": self.target, "budget_line": self.budget_line, **judge}
+
+
+def aim_of(goal: StoredGoal) -> Aim:
+    return Aim(goal.measure, goal.target, judge_of(goal), goal.budget_line)
+
+
+def is_goal_fixed(state: TaskState, due_on: date, today: date) -> bool:
+    """Return whether the result of a goal may be known, so that an edit could fit the goal to it."""
+    return state is TaskState.DONE or today > due_on
+
+
+def check_goal_editable(state: TaskState, due_on: date, today: date) -> None:
+    if is_goal_fixed(state, due_on, today):
+        raise RuleBrokenError(_("A goal cannot be edited once it has been reported, or after its due date."))
+
+
 def check_goal(measure: str, owner: Owner, judge: Owner) -> None:
-    """Refuse a goal without a measure, one of the secretariat, and one that its own owner would judge."""
+    """Refuse a goal without a measure, and one that its own owner would judge."""
     if not measure.strip():
         raise RuleBrokenError(_("Say how you will measure the goal."))
-    if owner == SECRETARIAT:
-        raise RuleBrokenError(_("Choose the member, body or department that owns the goal."))
     if judge == owner:
         raise RuleBrokenError(_("The owner of a goal cannot assess it. Choose somebody else."))
 

@@ -1,6 +1,6 @@
 """The hooks through which higher packages hear of tasks, and say what a task came from."""
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from datetime import date
 from typing import Any, NamedTuple
 
@@ -30,3 +30,5 @@ meeting_items: Slot[Callable[[], Select[*tuple[Any, ...]]]] = Slot()
 """Selects every agenda item (``item_id``) with its meeting (``meeting_id``, ``title``, ``starts_at``)."""
 measurements: Slot[Callable[[date], Iterable[tuple[str, str]]]] = Slot()
 """Yields the results that the judge of a goal can take as its measurement, each as a key and a sentence."""
+line_titles: Slot[Callable[[Collection[int]], Mapping[str, str]]] = Slot()
+"""Returns the titles of the budget lines of some years, by keys such as "2027-L2"."""

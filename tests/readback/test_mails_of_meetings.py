@@ -167,6 +167,16 @@ def test_proposals_and_messages(house):
         mail.says(words, "Petra Lund")
 
 
+@pytest.mark.reads_back("mail:task-assigned")
+def test_a_goal_leads_with_its_aim(house):
+    box = Mailbox()
+    goal = {"title": "Halve the waiting", "measure": "Days", "target": "Under 14", "due_on": date(2026, 12, 1)}
+    set_goal(house["staff"], owner=Owner(member_id=house.members["M01"]), judge=Owner(), **goal)
+    mail = box.one("task-assigned", to=house.to["hana"])
+    mail.says("You have a new goal: Halve the waiting")
+    assert list(mail.facts.values())[:3] == ["Days", "Under 14", "Secretariat"]
+
+
 @pytest.mark.reads_back(
     "mail:task-assigned", "mail:task-event", "mail:task-reminder", "mail:goal-to-judge", "mail:summary"
 )
@@ -187,9 +197,15 @@ def test_tasks(house):
     answer_request_for_time(house["staff"], task, granted=True)
     assert box.one("task-event", to=hana).facts == {"By": "Petra Lund, Secretariat", "Last day": "Wed 2 Dec 2026"}
 
-    goal = {"title": "Halve the waiting", "measure": "Under 14 days", "due_on": date(2026, 12, 1)}
+    goal = {"title": "Halve the waiting", "measure": "Days", "target": "Under 14", "due_on": date(2026, 12, 1)}
     set_goal(
         house["staff"], owner=Owner(member_id=house.members["M03"]), judge=Owner(member_id=house.members["M02"]), **goal
+    )
+    aim = {"Measured by": "Days", "Target": "Under 14", "Judge": "Clinic M02", "Owner": "Clinic M03"}
+    mail = box.one("task-event", to=house.to["owen"])
+    assert (mail.subject, list(mail.facts.items())[:4]) == (
+        "You will judge this goal: Halve the waiting",
+        list(aim.items()),
     )
     with clock.frozen_at(D + timedelta(days=17)):  # a Monday
         remind_of_tasks()
@@ -197,7 +213,7 @@ def test_tasks(house):
         assert (mail.subject, mail.items) == ("1 task is overdue", ["- Send report 17"])
         mail.says("Wed 2 Dec 2026")
         mail = box.one("goal-to-judge", to=house.to["owen"])
-        assert mail.facts == {"Measured by": "Under 14 days", "Last day": "Tue 1 Dec 2026"}
+        assert mail.facts == aim | {"Last day": "Tue 1 Dec 2026"}
         mail.says("Halve the waiting")
 
         choose_summary(house.people["hana"], wanted=True)

@@ -25,7 +25,11 @@ def address_of(world, name):  # noqa: F811
 
 
 @pytest.mark.reads_back(
-    "mail:agreement-asked", "mail:agreement-confirmed", "mail:agreement-lapsed", "mail:agreement-ended"
+    "mail:agreement-asked",
+    "mail:agreement-confirmed",
+    "mail:agreement-lapsed",
+    "mail:agreement-ended",
+    "mail:agreement-missing",
 )
 def test_an_agreement(world):  # noqa: F811
     box = Mailbox()
@@ -40,6 +44,9 @@ def test_an_agreement(world):  # noqa: F811
     box.one("agreement-lapsed", to=to_lumen).says("Sorriso Dental", "Night cover")
     lumen.post(f"{page}/end")
     box.one("agreement-ended", to=to_sorriso).says("Lumen Delegate", "Night cover")
+    with clock.frozen_at(clock.now() + timedelta(days=1)):
+        remind_members({"members": [world["lumen"]]})()
+        box.one("agreement-missing", to=to_lumen).says("You need an agreement for A-01")
 
 
 @pytest.mark.reads_back(

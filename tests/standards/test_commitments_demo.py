@@ -2,8 +2,12 @@
 
 from datetime import timedelta
 
+from govern.extensions import db
 from govern.services.cluster.queries import today_here
 from govern.standards.queries.commitments import list_parties, open_book
+from govern.tasks.models import Goal
+from govern.tasks.queries.goals import describe_aim
+from govern.tasks.rules import aim_of
 
 
 def test_the_demo_has_members_that_prove_all_and_one_of_each_gap(demo_app):
@@ -19,3 +23,8 @@ def test_the_demo_has_members_that_prove_all_and_one_of_each_gap(demo_app):
     assert {code for code, found in lines.items() if "A-01" in found} - agreed == {"M09"}
     silent = {code for code, found in lines.items() if any(line.waits for line in found.values())}
     assert silent == {"M06", "M08", "M11", "M12", "M19"}
+
+
+def test_a_goal_of_the_demo_names_the_line_that_pays_for_aftercare(demo_app):
+    goal = db.session.scalars(db.select(Goal).where(Goal.budget_line != "")).one()
+    assert dict(describe_aim(aim_of(goal)))["Budget line"].startswith("2027 L6 Aftercare network")

@@ -125,6 +125,7 @@ def test_an_agreement_proves_the_same_for_both_sides_and_shows_where_nobody_take
     sorriso.post(f"{address}/confirmation")
     say(sorriso, world, "sorriso", "A-01")
     assert state(world, "sorriso", "A-01") == "submitted"
+    staff_of(world).post(f"{address}/verdict", data={"verdict": "accepted"})
     assert "Nobody" not in lumen.get("/standards/network").text
 
 
@@ -152,6 +153,7 @@ def agreed(world):
 @pytest.mark.parametrize("drop_out", [leave, suspend, lose_licence])
 def test_a_partner_that_drops_out_counts_no_more_and_whoever_relied_on_it_is_told_once(world, agreed, drop_out):
     lumen, link = client_of(world, "lumen"), f'href="{agreed}'
+    staff_of(world).post(f"{agreed}/verdict", data={"verdict": "accepted"})
     assert link in staff_of(world).get(f"/members/{world['sorriso']}/leaving").text
     assert (lumen.get("/standards/network").text.count("Sorriso"), link in lumen.get("/").text) == (2, False)
     drop_out(make.actor_of(make.staff("Samir Okoye")), get_member(world["sorriso"]))

@@ -15,16 +15,22 @@ from govern.meetings.actions.planning import plan_meeting
 from govern.meetings.queries.meetings import list_items
 from govern.overview.queries.todo import list_pending
 from govern.people.bodies.rules import BodyKind
+from govern.services.attachments.actions import Upload, add_papers
+from govern.services.attachments.queries import find_place
 from govern.services.notifications.models import Mail
 from govern.tasks.actions import goals
+from govern.tasks.actions.editing import edit_task, wording_of
 from govern.tasks.actions.goals import close_missed_goal, judge_goal
-from govern.tasks.actions.tasks import accept_task, complete_task, correct_task, reassign_task, reopen_task
+from govern.tasks.actions.messages import comment_on_task
+from govern.tasks.actions.tasks import accept_task, add_history, complete_task, correct_task, reassign_task, reopen_task
 from govern.tasks.queries.goals import get_goal
-from govern.tasks.rules import GoalState, Owner, goal_state
+from govern.tasks.rules import GoalState, Owner, aim_of, goal_state
 from tests.support import factories as make
+from tests.support.commitments import mails
 from tests.support.factories import ZONE
 from tests.support.meetings import START, found, plan
-from tests.support.tasks import TODAY, _world
+from tests.support.pages import text_in
+from tests.support.tasks import TODAY, _world, assign
 
 
 @pytest.fixture
@@ -52,16 +58,9 @@ def stands(task):
     return goal_state(task.state, task.due_on, get_goal(task.id), clock.today(ZONE))
 
 
-@pytest.mark.parametrize(
-    ("missing", "says"),
-    [
-        ({"measure": " "}, "how you will measure"),
-        ({"owner": Owner()}, "owns the goal"),
-    ],
-)
-def test_a_goal_without_measure_or_owner_is_refused(world, missing, says):
-    with pytest.raises(RuleBrokenError, match=says):
-        set_goal(world, **missing)
+def test_a_goal_without_a_measure_is_refused(world):
+    with pytest.raises(RuleBrokenError, match="how you will measure"):
+        set_goal(world, measure=" ")
 
 
 def test_nobody_judges_its_own_goal(world):
@@ -99,13 +98,72 @@ def test_everything_that_a_new_goal_lacks_is_said_at_once(app, world):
     assert [each in page.text for each in said] == [True] * 5
 
 
-def test_a_goal_is_not_handed_to_its_judge_or_to_nobody(world):
+def test_a_goal_is_not_handed_to_its_judge(world):
     task, judge = set_goal(world), Owner(body_id=world["panel"].id)
-    for owner, says in ((judge, "cannot assess it"), (Owner(), "owns the goal")):
-        with pytest.raises(RuleBrokenError, match=says):
-            reassign_task(world["staff"], task, due_on=task.due_on, **owner._asdict())
-        with pytest.raises(RuleBrokenError, match=says):
-            correct_task(world["staff"], task, title=task.title, due_on=task.due_on, owner=owner)
+    with pytest.raises(RuleBrokenError, match="cannot assess it"):
+        reassign_task(world["staff"], task, due_on=task.due_on, **judge._asdict())
+    with pytest.raises(RuleBrokenError, match="cannot assess it"):
+        correct_task(world["staff"], task, title=task.title, due_on=task.due_on, owner=judge)
+
+
+def test_the_secretariat_owns_a_goal_and_none_of_its_people_judges_it(world):
+    task = set_goal(world, owner=Owner())
+    complete_task(world["staff"], task)
+    with pytest.raises(RuleBrokenError, match="also represent the owner"):
+        judge_goal(replace(world["judge"], user_id=world["petra"]), task, met=True, finding="512")
+    judge_goal(world["judge"], task, met=False, finding="312")
+    assert stands(task) is GoalState.MISSED
+
+
+def test_a_liaison_reads_aim_and_result_and_the_judge_also_the_progress(app, world):
+    task = set_goal(world, target="500 a year", detail="Agency Blue", judge=Owner(member_id=world["chamber"]))
+    closed = set_goal(world, title="Settle the dispute", source_kind="agenda_item", source_id=9).id
+    plain = assign(world).id
+    add_history(world["owner"], task, "comment", "Said in private")
+    comment_on_task(world["owner"], task, "Half way there")
+    add_papers(world["owner"], find_place("task", task.id), [Upload("Contract.txt", b"Our prices")])
+    complete_task(world["owner"], task, note="Our own count")
+    judge_goal(world["other"], task, met=False, finding="312 came")
+    key = task.id
+    liaison = app.test_client().as_user(make.liaison(make.department()), "liaison:1")
+    judge = app.test_client().as_user(world["sofia"], f"member:{world['chamber']}")
+    staff = app.test_client().as_user(world["petra"], "staff")
+    words = ["500 a year", "312 came", "Agency Blue", "Contract", "Our own count", "Half way there", "Said in private"]
+    for client, count in ((liaison, 2), (judge, 6), (staff, 7)):
+        page = client.get(f"/tasks/{key}").text
+        assert [each for each in words if each in page] == words[:count]
+    listed = liaison.get("/tasks/goals").text
+    assert ("312 came" in listed, "Settle the dispute" in listed) == (True, False)
+    for address in (f"/tasks/{closed}", f"/tasks/{plain}", f"/papers/on/task-{key}"):
+        assert liaison.get(address).status_code == 403
+
+
+def test_an_edit_shows_what_the_goal_was_and_tells_both_judges(app, world):
+    task = set_goal(world, target="500", budget_line="2020-L2")
+    key, released = task.id, {"title": task.title, "due_on": task.due_on.isoformat()}
+    typed = released | {"measure": "Requests", "target": "400", "judge": world["chamber"], "budget_line": "2020-L2"}
+    staff = app.test_client().as_user(world["petra"], "staff")
+    for wrong in ({"judge": world["lumen"]}, {"budget_line": "2026-L9"}, {"measure": ""}):
+        assert staff.post(f"/tasks/{key}/edit", data=typed | wrong).status_code == 422
+    for sent in (typed, released):
+        assert staff.post(f"/tasks/{key}/edit", data=sent).status_code == 303
+        assert aim_of(get_goal(key)) == ("Requests", "400", Owner(member_id=world["chamber"]), "2020-L2")
+    told = [mails(user)[-1].partition(":")[0] for user in (world["hana"], world["judge"].user_id, world["sofia"])]
+    assert told == ["Goal changed", "Goal changed", "You will judge this goal"]
+    staff.post(f"/tasks/{key}/reassign", data={"reassign-owner": "0", "reassign-due_on": "2026-12-24"})
+    liaison = app.test_client().as_user(make.liaison(make.department()), "liaison:1")
+    shown = text_in(liaison.get(f"/tasks/{key}"), "goal")
+    assert ("Target: changed from “500” to “400”." in shown, "30 Nov 2026" in shown) == (True, True)
+
+
+def test_a_goal_is_edited_until_it_is_reported_or_its_day_is_over(world):
+    reported, late, due = (set_goal(world, due_on=TODAY + timedelta(days=days)) for days in (5, -1, 0))
+    complete_task(world["owner"], reported)
+    easier = replace(wording_of(reported), title="Some patients")
+    edit_task(world["staff"], due, easier)
+    for task in (reported, late):
+        with pytest.raises(RuleBrokenError, match="cannot be edited"):
+            edit_task(world["staff"], task, easier)
 
 
 def test_a_goal_is_judged_when_it_is_reported(world):
@@ -118,7 +176,8 @@ def test_a_goal_is_judged_when_it_is_reported(world):
     complete_task(world["owner"], task, note="512 requests")
     assert [need.kind.name for need in list_pending(world["judge"])] == ["goal"]
     assert db.session.scalars(select(Mail.subject).where(Mail.user_id == world["judge"].user_id)).all() == [
-        "Has this goal been reached? More patients from abroad find us"
+        "You will judge this goal: More patients from abroad find us",
+        "Has this goal been reached? More patients from abroad find us",
     ]
     judge_goal(world["judge"], task, met=True, finding="The page counted 512 requests.")
     assert stands(task) is GoalState.MET

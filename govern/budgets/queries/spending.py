@@ -58,6 +58,14 @@ def get_place(line_id: str) -> Place:
     raise NotFoundError
 
 
+def list_titles(years: Collection[int]) -> dict[str, str]:
+    """Return the titles of the adopted lines of these years, by their addresses."""
+    titles: dict[str, str] = {}
+    for year, lines in read_years(years, today_here(), reviewed=False).items():
+        titles |= {Place(year, line).id: line.title for line in lines}
+    return titles
+
+
 def billed_to_line() -> ScalarSelect[Any]:
     """Return a subquery of what was billed of an order."""
     billed = select(func.coalesce(func.sum(COSTS.c.minor), 0)).join(Booking, Booking.leg_id == COSTS.c.id)

@@ -57,6 +57,6 @@ def promise_of(case: Case, question: Question) -> Promise:
         return Promise.OPEN
     # Judge the one answer as the member's own page does, so that both say the same of it.
     objections = {} if answer.choice is Choice.KEPT else {question.key: answer}
-    states = sort_by_state(RequiredKeys(standard_id, keys, frozenset(), frozenset()), keys, objections, (), day)
+    states = sort_by_state(RequiredKeys(standard_id, keys), keys, objections, (), day)
     # The answer is now in one of the states, and that gives the promise.
     return next((promise for state, promise in _PROMISES.items() if states.get(state)), Promise.OPEN)

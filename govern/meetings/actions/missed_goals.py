@@ -65,7 +65,7 @@ def _describe_missed() -> str:
             line = _(
                 "%(goal)s (%(owner)s, %(day)s): %(finding)s",
                 goal=task.title,
-                owner=owner,
+                owner=owner or _("Secretariat"),
                 day=task.due_on,
                 finding=goal.finding,
             )

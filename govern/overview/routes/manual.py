@@ -42,7 +42,13 @@ TASKS = {
     Role.AUDITOR: MONEY,
     Role.CHAIR: MEETINGS,
     Role.LIAISON: ("be-a-liaison", "work-with-ministries"),
-    Role.DELEGATE: ("be-a-delegate", "discuss-a-motion", "commit-to-a-standard", "handle-a-complaint"),
+    Role.DELEGATE: (
+        "be-a-delegate",
+        "discuss-a-motion",
+        "commit-to-a-standard",
+        "set-up-aftercare",
+        "handle-a-complaint",
+    ),
 }
 """Pages of the manual for each role; the secretariat has them all."""
 

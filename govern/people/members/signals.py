@@ -31,6 +31,8 @@ shortfall: Signal[[Actor, ShortfallAlert], object] = Signal()
 """The composition has fallen below a minimum."""
 standing_changed: Signal[[int], None] = Signal()
 """The status or a licence of a member (by key) has changed."""
+roll_changed: Signal[[], None] = Signal()
+"""Members were added or edited, so a category may have other members."""
 category_renamed: Signal[[Category, str], None] = Signal()
 """A category has a new name; the old one is given."""
 sanctioned: Signal[[StatusChange | Restriction], None] = Signal()

@@ -16,6 +16,7 @@ from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
+from govern.standards.actions.gaps import store_gaps
 from govern.standards.mails import MailText, mail_owner
 from govern.standards.models import Evidence, EvidenceClause
 from govern.standards.queries.evidence import concerns, in_effect, lock_evidence, out_of_network
@@ -43,6 +44,8 @@ def add_evidence(  # noqa: PLR0913 - the fields of a piece of evidence
         raise InputError(_("The last day is before the first. Change one of them."))
     if not questions:
         raise InputError(_("Choose at least one clause that this evidence supports."))
+    if partner_id is not None:
+        _check_partner(partner_id, questions)
     values = {
         "title": title.strip(),
         "licence_id": licence_id,
@@ -75,6 +78,19 @@ def add_evidence(  # noqa: PLR0913 - the fields of a piece of evidence
     return piece
 
 
+def _check_partner(partner_id: int, questions: Collection[Question]) -> None:
+    partner = get_member(partner_id)
+    for question in questions:
+        if not question.clause.accepts_partner(partner.category.code):
+            raise InputError(
+                _(
+                    "%(code)s does not accept a partner in the category “%(category)s”. Choose another member.",
+                    code=question.clause.code,
+                    category=partner.category.name,
+                )
+            )
+
+
 def confirm_agreement(actor: Actor, evidence_id: int) -> None:
     """Confirm, as the partner, that there is such an agreement."""
     piece = lock_unended(evidence_id)
@@ -92,6 +108,7 @@ def withdraw_evidence(actor: Actor, evidence_id: int) -> None:
     piece.ended_by = actor.signature
     record(actor, "evidence.ended", "evidence", piece.id)
     if piece.partner_id is not None:
+        store_gaps(piece.member_id)
         for side in (piece.member_id, piece.partner_id):
             _mail_about_agreement(piece, side, "ended", lambda: _write_ending(actor, piece), but=actor.user_id)
 
@@ -110,7 +127,7 @@ def _write_request(name: str, title: str) -> MailText:
 
 
 def _write_confirmation(actor: Actor, title: str) -> MailText:
-    text = _("%(by)s has confirmed it. You can now use it as evidence.", by=actor.signature)
+    text = _("%(by)s has confirmed it. It will count once it has been checked.", by=actor.signature)
     return _("Your agreement has been confirmed: %(title)s", title=title), text, _("See the agreement")
 
 

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
-from datetime import date
+from datetime import date, timedelta
 from functools import partial
 from typing import Any
 
@@ -24,10 +24,11 @@ from govern.services.jobs.rules import Finish
 from govern.services.notifications.rules.shape import Item, Listing
 from govern.standards.actions.answers import recount
 from govern.standards.actions.evidence import follow_agreements
+from govern.standards.actions.gaps import store_gaps
 from govern.standards.mails import MailText, mail_owner
-from govern.standards.models import Waiting
+from govern.standards.models import Gap, Waiting
 from govern.standards.queries.commitments import CommitmentLine, count_waiting, list_parties, list_waiting, open_book
-from govern.standards.rules.commitments import BOARD_DELAY, WARNING_PERIOD, State
+from govern.standards.rules.commitments import BOARD_DELAY, GAP_INTERVAL, WARNING_PERIOD, State
 from govern.tasks.rules import Owner
 
 MEMBERS_PER_JOB = 3
@@ -43,6 +44,7 @@ def plan_reminders(_arguments: object = None) -> None:
     member_ids = [member.id for member in list_parties(today_here())]
     # Nothing waits any more for a member that has left.
     db.session.execute(delete(Waiting).where(Waiting.member_id.not_in(member_ids)))
+    store_gaps()
     for start in range(0, len(member_ids), MEMBERS_PER_JOB):
         group = member_ids[start : start + MEMBERS_PER_JOB]
         enqueue(f"commitments:{run}:{start}", "standards.remind_members", {"members": group})
@@ -76,6 +78,7 @@ def remind_members(arguments: Mapping[str, Any]) -> Finish:
         if waiting != stored_counts[member.id]:
             outdated.append(member.id)
         mails += _list_warnings(member.id, lines, today)
+        mails += _list_gap_reminders(member.id, lines, today)
         due_on = min((day for day, _number in waiting.values()), default=None)
         if due_on is not None and due_on <= today:
             clauses = sum(number for _day, number in waiting.values())
@@ -113,6 +116,26 @@ def _list_warnings(member_id: int, lines: Sequence[CommitmentLine], today: date)
             write = partial(_write_proof_ends, proof.title, code, ends_on)
             mails.append(partial(mail_owner, owner, f"proof-ends:{proof.id}:{ends_on}", path, write))
     return mails
+
+
+def _list_gap_reminders(member_id: int, lines: Sequence[CommitmentLine], today: date) -> list[Callable[[], None]]:
+    """Return a function that sends a reminder for each gap: on its second day, and then at intervals."""
+    # A member that has an exception, does not agree or only waits for the check needs none.
+    lacking = {line.address for line in lines if line.state is State.NO_PARTNER}
+    yesterday = today - timedelta(days=1)
+    mails: list[Callable[[], None]] = []
+    for gap in db.session.scalars(select(Gap).where(Gap.member_id == member_id, Gap.since <= yesterday)):
+        if (gap.standard_id, gap.code) in lacking:
+            number = (yesterday - gap.since) // GAP_INTERVAL
+            key = f"agreement-missing:{member_id}:{gap.standard_id}:{gap.code}:{gap.since}:{number}"
+            path = f"/standards/commitments/{member_id}/{gap.standard_id}/{gap.code}"
+            mails.append(partial(mail_owner, Owner(member_id=member_id), key, path, partial(_write_gap, gap.code)))
+    return mails
+
+
+def _write_gap(code: str) -> MailText:
+    text = _("An agreement counts once the other member has confirmed it and it has been checked.")
+    return _("You need an agreement for %(code)s", code=code), text, _("Add an agreement")
 
 
 def _write_exception_ends(code: str, day: date) -> MailText:

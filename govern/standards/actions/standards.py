@@ -14,7 +14,7 @@ from govern.services.audit.actions import record
 from govern.services.cluster.models import Department
 from govern.services.deletions.actions import delete_unused
 from govern.services.deletions.queries import Deletion
-from govern.standards.models import Edition, Standard, StandardReviewer
+from govern.standards.models import Edition, Gap, Standard, StandardReviewer, Waiting
 from govern.standards.queries.editions import has_namesake, is_unused, list_reviewer_ids
 from govern.standards.rules.codes import check_code, parts_of
 
@@ -88,6 +88,9 @@ def remove_standard(actor: Actor, standard: Standard) -> None:
         record(actor, "edition.deleted", "edition", edition.id, after={"label": edition.label})
         db.session.delete(edition)
     db.session.flush()
+    # Its adoption may have been undone since these were counted.
+    for counted in (Gap, Waiting):
+        db.session.execute(db.delete(counted).where(counted.standard_id == standard.id))
     db.session.delete(standard)
     db.session.flush()
 

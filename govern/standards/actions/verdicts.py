@@ -11,9 +11,10 @@ from govern.services.audit.actions import record
 from govern.services.notifications.rules.shape import Quote
 from govern.standards.actions.answers import recount
 from govern.standards.actions.evidence import lock_unended
+from govern.standards.actions.gaps import store_gaps
 from govern.standards.mails import MailText, mail_owner
 from govern.standards.models import Answer, Checked, Evidence, Standard
-from govern.standards.rules.commitments import Verdict
+from govern.standards.rules.commitments import Choice, Verdict
 from govern.tasks.rules import Owner
 
 
@@ -25,6 +26,8 @@ def check_evidence(actor: Actor, evidence_id: int, verdict: Verdict, note: str =
     was_returned = piece.verdict is Verdict.RETURNED
     _store_verdict(actor, piece, verdict, note)
     record(actor, f"evidence.{verdict}", "evidence", piece.id, after={"note": piece.check_note})
+    if piece.partner_id is not None:
+        store_gaps(piece.member_id)
     # A plain acceptance needs no email.
     if verdict is Verdict.RETURNED or was_returned:
         key = f"evidence-{verdict}:{piece.id}:{piece.checked_at}"
@@ -40,6 +43,8 @@ def check_request(actor: Actor, answer: Answer, verdict: Verdict, note: str = ""
     _store_verdict(actor, answer, verdict, note)
     record(actor, f"request.{verdict}", "commitment", answer.id, after={"note": answer.check_note})
     recount(answer.member_id)
+    if answer.choice is Choice.EXEMPT:
+        store_gaps(answer.member_id)
     key = f"request:{answer.id}:{verdict}:{answer.checked_at}"
     path = f"/standards/commitments/{answer.member_id}"
     mail_owner(Owner(member_id=answer.member_id), key, path, partial(_write_decision, answer))

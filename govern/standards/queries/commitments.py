@@ -121,9 +121,11 @@ class CommitmentBook(NamedTuple):
         lines = []
         for question in questionnaire.of(member.category_code):
             state = states[question.key]
-            proofs = [proof for proof in self.proofs.get(pair, ()) if question.key in proof.serves[standard_id]]
-            # Where the clause asks for an agreement, papers are listed but do not count.
-            counting = [proof for proof in proofs if proof.partner or not question.clause.partner]
+            proofs = self.proofs_of(member, question)
+            # Where the clause asks for an agreement, papers and other partners are listed but do not count.
+            counting = [proof for proof in proofs if proof.fits(question.clause, member.category_code)]
+            if question.clause.partner and state is State.SHOWN:
+                counting = [proof for proof in counting if proof.verdict]
             line = CommitmentLine(
                 question=question,
                 state=state,
@@ -134,6 +136,12 @@ class CommitmentBook(NamedTuple):
             )
             lines.append(line)
         return lines
+
+    def proofs_of(self, member: Party, question: Question) -> list[Proof]:
+        """Return what was handed in for a member's question, whether or not it counts."""
+        standard_id = question.adopted.standard.id
+        proofs = self.proofs.get((member.id, standard_id), ())
+        return [proof for proof in proofs if question.key in proof.serves[standard_id]]
 
     def with_us(self, member_id: int) -> list[Proof]:
         """Return the agreements with this member that others have handed in and nobody has ended, oldest first."""

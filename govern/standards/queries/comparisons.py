@@ -1,18 +1,16 @@
-"""All members side by side: who complies with what, and who has an agreement with whom."""
+"""All members side by side: who complies with what."""
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import NamedTuple
 
-from govern.kernel.texts import fold
-from govern.standards.models import Answer, Evidence
+from govern.standards.models import Answer
 from govern.standards.queries.commitments import CommitmentBook, Party, list_parties, open_book, read_book
 from govern.standards.queries.editions import AdoptedEdition
 from govern.standards.queries.evidence import in_effect, serves
-from govern.standards.queries.questions import Catalogue, Question, Questionnaire, get_catalogue
-from govern.standards.rules.clauses import Clause
-from govern.standards.rules.commitments import PUBLIC_STATES, Choice, PublicState, State
+from govern.standards.queries.questions import Catalogue, Question, Questionnaire
+from govern.standards.rules.commitments import PUBLIC_STATES, PublicState, State
 
 
 class MatrixRow(NamedTuple):
@@ -60,48 +58,35 @@ def get_matrix(catalogue: Catalogue, questionnaire: Questionnaire) -> Matrix:
     return Matrix(rows, questions, totals)
 
 
-class MemberPartners(NamedTuple):
-    """The name of a member, and the names of those with whom it has an agreement under one clause."""
+class Standing(NamedTuple):
+    """What everybody may know of a member under a whole standard. ``lacking``: the codes of its "not yet"."""
 
-    name: str
-    partners: list[str]
-
-
-def list_network(day: date) -> list[tuple[Clause, list[MemberPartners]]]:
-    """Return each clause that asks for an agreement, with the members that it binds, those without a partner first."""
-    catalogue = get_catalogue(day)
-    members = list_parties(day)
-    book = read_book(catalogue, Answer.choice == Choice.EXEMPT, Evidence.partner_id.is_not(None), in_effect(day))
-    network = []
-    for questionnaire in catalogue.current:
-        standard_id = questionnaire.adopted.standard.id
-        exempt_from = {}
-        for member in members:
-            # Working out the states is costly, and only a member that has asked for it can be exempt.
-            if (member.id, standard_id) in book.objections:
-                exempt_from[member.id] = book.states_of(member, questionnaire)[State.EXEMPT]
-        for question in questionnaire.questions:
-            if not question.clause.partner:
-                continue
-            rows = []
-            for member in members:
-                is_exempt = question.key in exempt_from.get(member.id, ())
-                if question.clause.binds_category(member.category_code) and not is_exempt:
-                    rows.append(MemberPartners(member.name, _list_partners(book, member.id, question)))
-            rows.sort(key=lambda row: bool(row.partners))
-            network.append((question.clause, rows))
-    return network
+    state: PublicState
+    lacking: Sequence[str] = ()
 
 
-def _list_partners(book: CommitmentBook, member_id: int, question: Question) -> list[str]:
-    """Return the names of those with whom the member has an agreement that counts for this question."""
-    standard_id = question.adopted.standard.id
-    names = set()
-    for proof in book.proofs.get((member_id, standard_id), ()):
-        if question.key in proof.serves[standard_id] and proof.counts_on(book.catalogue.day):
-            # Either side may have handed it in.
-            names.add(proof.partner if proof.member_id == member_id else proof.owner)
-    return sorted(names, key=fold)
+def standing_of(book: CommitmentBook, member: Party, questionnaire: Questionnaire) -> Standing:
+    """Return a member's public state under the binding clauses of a standard.
+
+    It has shown that it complies if it says so of each, and every proof that they ask for is accepted. There must be
+    at least one such proof: its own word alone shows nothing.
+    """
+    questions = questionnaire.of(member.category_code)
+    binding = {question.key: question.clause.code for question in questions if question.clause.level.is_binding}
+    states = set()
+    lacking: set[str] = set()
+    for state, keys in book.states_of(member, questionnaire).items():
+        if state is not State.EXEMPT and not keys.isdisjoint(binding):
+            states.add(state)
+            if PUBLIC_STATES[state] is PublicState.NOT_YET:
+                lacking |= keys
+    if not states:
+        return Standing(PublicState.EXEMPT)
+    if lacking:
+        return Standing(PublicState.NOT_YET, [code for key, code in binding.items() if key in lacking])
+    if State.SHOWN in states and states <= {State.SHOWN, State.KEPT}:
+        return Standing(PublicState.SHOWN)
+    return Standing(PublicState.SAYS_SO)
 
 
 class Compliance(NamedTuple):
@@ -113,22 +98,12 @@ class Compliance(NamedTuple):
 
 
 def list_compliance(day: date, members: Sequence[Party]) -> list[Compliance]:
-    """Return, for each standard in force, which of these members it binds, and which have shown that they comply.
-
-    A member has shown it if it complies with every duty and ban, and every proof that they ask for is accepted. There
-    must be at least one such proof: its own word alone shows nothing.
-    """
+    """Return, for each standard in force, which of these members it binds, and which have shown that they comply."""
     book = open_book(day, *(member.id for member in members))
     compliance = []
     for questionnaire in book.catalogue.current:
-        binding = {question.key for question in questionnaire.questions if question.clause.level.is_binding}
-        bound = set()
-        shown = set()
-        for member in members:
-            states = {state for state, keys in book.states_of(member, questionnaire).items() if keys & binding}
-            if states - {State.EXEMPT}:
-                bound.add(member.id)
-            if State.SHOWN in states and states <= {State.SHOWN, State.KEPT, State.EXEMPT}:
-                shown.add(member.id)
+        states = {member.id: standing_of(book, member, questionnaire).state for member in members}
+        bound = {member_id for member_id, state in states.items() if state is not PublicState.EXEMPT}
+        shown = {member_id for member_id, state in states.items() if state is PublicState.SHOWN}
         compliance.append(Compliance(questionnaire.adopted, frozenset(bound), frozenset(shown)))
     return compliance

@@ -10,10 +10,10 @@ from sqlalchemy.orm import aliased
 
 from govern.extensions import db
 from govern.kernel.errors import NotFoundError
-from govern.people.accounts.queries.validity import has_left
-from govern.people.members.models import Licence, Member
+from govern.people.members.models import Category, Licence, Member
 from govern.people.members.queries.licences import LICENCES
 from govern.people.members.queries.membership import status_on
+from govern.people.members.queries.register import on_the_roll
 from govern.people.members.rules.status import MemberStatus
 from govern.services.cluster.queries import today_here
 from govern.standards.models import Answer, Evidence, EvidenceClause
@@ -56,7 +56,9 @@ def out_of_network(day: date) -> Select[int]:
     )
     # A member that never had a licence is not out: only one whose last licence has ended.
     lost_licence = and_(has_licence.where(Licence.valid_to < day), ~has_valid_licence)
-    is_out = or_(has_left(Member.id, day), status_on(day) == MemberStatus.SUSPENDED, lost_licence)
+    # For a member without a recorded status the condition can be NULL, which NOT would leave NULL.
+    is_off_the_roll = on_the_roll(day).is_not(True)
+    is_out = or_(is_off_the_roll, status_on(day) == MemberStatus.SUSPENDED, lost_licence)
     return select(Member.id).where(is_out).correlate(None)
 
 
@@ -98,6 +100,8 @@ def _select_proofs(day: date) -> Select[*tuple[Any, ...]]:
     """Select the fields of ``Proof`` in their order, except the last one."""
     owner = aliased(Member)
     partner = aliased(Member)
+    owner_category = aliased(Category)
+    partner_category = aliased(Category)
     out = out_of_network(day).cte("out_of_network")
     is_agreement = Evidence.partner_id.is_not(None)
     is_licence = Evidence.licence_id.is_not(None)
@@ -118,9 +122,13 @@ def _select_proofs(day: date) -> Select[*tuple[Any, ...]]:
             Evidence.ended_at.is_not(None),
             and_(is_agreement, one_side_is_out),
             Evidence.verdict,
+            owner_category.code,
+            func.coalesce(partner_category.code, ""),
         )
         .join(owner, owner.id == Evidence.member_id)
         .outerjoin(partner, partner.id == Evidence.partner_id)
+        .join(owner_category, owner_category.id == owner.category_id)
+        .outerjoin(partner_category, partner_category.id == partner.category_id)
         .outerjoin(LICENCES, LICENCES.c.id == Evidence.licence_id)
         .order_by(Evidence.id)
     )

@@ -49,7 +49,8 @@ class Questionnaire:
                 standard_id=self.adopted.standard.id,
                 keys=frozenset(question.key for question in questions),
                 with_proof=frozenset(question.key for question in questions if question.clause.proof),
-                with_partner=frozenset(question.key for question in questions if question.clause.partner),
+                with_partner=[(question.key, question.clause) for question in questions if question.clause.partner],
+                category=category,
             )
         return self._required[category]
 

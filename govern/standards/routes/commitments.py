@@ -13,12 +13,16 @@ from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.services.cluster.queries import today_here
 from govern.standards.actions.answers import answer_clauses, recount
+from govern.standards.actions.gaps import store_gaps
 from govern.standards.forms.commitments import AnswerForm
 from govern.standards.queries.checkers import may_check_request, may_see_checks
 from govern.standards.queries.commitments import CommitmentLine, Party, find_party, list_answers, open_book
+from govern.standards.queries.network import list_partner_standings
+from govern.standards.queries.questions import Catalogue
 from govern.standards.routes import labels
 from govern.standards.routes.blueprint import bp
-from govern.standards.rules.access import may_answer_clauses, may_compare_members, may_read_answers, may_see_network
+from govern.standards.routes.notation import Wording
+from govern.standards.rules.access import may_answer_clauses, may_compare_members, may_read_answers
 from govern.standards.rules.commitments import WARNING_PERIOD, Choice, State
 from govern.tasks.rules import answers_for
 from govern.web.access import actor, allow
@@ -77,15 +81,17 @@ def keep_all(member: Party) -> Response:
 @allow(may_read_answers, member=find_party)
 def commitment(member: Party, standard_id: int, code: str) -> Response:
     """Show one clause with what the member has answered so far, what proves it, and the form for another answer."""
-    line = _find_line(_list_lines(member), standard_id, code)
-    return _clause_page(member, line, _build_form(member, line))
+    book = open_book(today_here(), member.id)
+    line = _find_line(book.lines_of(member), standard_id, code)
+    return _clause_page(book.catalogue, member, line, _build_form(member, line))
 
 
 @bp.post("/commitments/<int:member_id>/<int:standard_id>/<string:code>")
 @allow(may_answer_clauses, member=find_party)
 def answer(member: Party, standard_id: int, code: str) -> Response:
     """Save the answer to one clause, and go on to the next that waits."""
-    lines = _list_lines(member)
+    book = open_book(today_here(), member.id)
+    lines = book.lines_of(member)
     line = _find_line(lines, standard_id, code)
     form = _build_form(member, line)
 
@@ -98,11 +104,13 @@ def answer(member: Party, standard_id: int, code: str) -> Response:
             actor(), member.id, [line.question], choice, until=form.until.data, reason=text_value(form.reason)
         )
         recount(member.id)
+        if line.state is State.EXEMPT:
+            store_gaps(member.id)
 
     if not (form.validate_on_submit() and accepted(form, act)):
         if wants_fragment():
             return _list_page(member, form)
-        return _clause_page(member, line, form)
+        return _clause_page(book.catalogue, member, line, form)
     following = _find_next_waiting(lines, line)
     if wants_fragment():
         return _list_page(member, just_answered=code, following=following)
@@ -173,13 +181,18 @@ def _list_page(
     )
 
 
-def _clause_page(member: Party, line: CommitmentLine, form: AnswerForm) -> Response:
+def _clause_page(catalogue: Catalogue, member: Party, line: CommitmentLine, form: AnswerForm) -> Response:
+    standings = {}
+    if line.clause.partner and line.proofs:
+        standings = list_partner_standings(catalogue, line.question, member.id)
     return page(
         "standards/commitments/show.html",
         standard_labels=labels,
         form=form,
         member=member,
         line=line,
+        partners=Wording().partners(line.clause),
+        standings=standings,
         tag=STATES[line.state],
         earlier=list_answers(member.id, line.question),
         today=today_here(),
@@ -199,7 +212,7 @@ def links() -> list[dict[str, str]]:
         found.append({"label": _("Who complies"), "href": url_for("standards.matrix")})
     if may_see_checks(actor()):
         found.append({"label": _("To check"), "href": url_for("standards.checks")})
-    if may_see_network(actor()):
+    if may_compare_members(actor()):
         found.append({"label": _("Agreements"), "href": url_for("standards.network")})
     found.append({"label": _("Complaints"), "href": url_for("conduct.index")})
     return [*found, {"label": _("Laws"), "href": url_for("standards.laws")}]

@@ -1,15 +1,25 @@
 """The pages that show all members side by side."""
 
+from functools import partial
+
 from flask import request, url_for
 from werkzeug.wrappers import Response
 
 from govern.services.cluster.queries import today_here
-from govern.standards.queries.comparisons import get_matrix, list_network
+from govern.standards.queries.comparisons import get_matrix
+from govern.standards.queries.network import list_network
 from govern.standards.queries.questions import get_catalogue
 from govern.standards.routes import labels
 from govern.standards.routes.blueprint import bp
 from govern.standards.routes.commitments import STATES, links
-from govern.standards.rules.access import may_compare_members, may_draft_standard, may_read_all_answers, may_see_network
+from govern.standards.routes.notation import Wording
+from govern.standards.rules.access import (
+    may_compare_members,
+    may_draft_standard,
+    may_read_all_answers,
+    may_read_answers,
+    may_see_partners,
+)
 from govern.standards.rules.commitments import PUBLIC_STATES, State
 from govern.web.access import actor, allow
 from govern.web.pages import page
@@ -57,7 +67,14 @@ def matrix() -> Response:
 
 
 @bp.get("/network")
-@allow(may_see_network)
+@allow(may_compare_members)
 def network() -> Response:
-    """Show, for each clause that asks for an agreement, which members have one and with whom."""
-    return page("standards/commitments/network.html", found=list_network(today_here()), links=links())
+    """Show, for each clause that needs an agreement, which members have one and, except to liaisons, with whom."""
+    return page(
+        "standards/commitments/network.html",
+        found=list_network(get_catalogue(today_here())),
+        wording=Wording(),
+        shows_partners=may_see_partners(actor()),
+        may_open=partial(may_read_answers, actor()),
+        links=links(),
+    )

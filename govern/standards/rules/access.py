@@ -64,11 +64,12 @@ def may_end_evidence(actor: Actor, proof: Proof) -> bool:
 
 
 def may_compare_members(actor: Actor, *_: object) -> bool:
-    """Everybody but observers may see which members keep a clause; only the secretariat and auditors see more."""
+    """Everybody but observers may see which members keep a clause, and which lack an agreement; only the secretariat
+    and auditors see why."""
     return actor.capacity is not Capacity.NONE and not actor.has(Role.OBSERVER)
 
 
-def may_see_network(actor: Actor, *_: object) -> bool:
+def may_see_partners(actor: Actor, *_: object) -> bool:
     """Representatives of members, holders of seats, the secretariat, the treasurer and auditors may see who has an
     agreement with whom."""
     return may_compare_members(actor) and actor.capacity is not Capacity.LIAISON

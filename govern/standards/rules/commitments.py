@@ -1,18 +1,21 @@
 """What a member answers to a clause, what proves it, and what others are told of both. Pure."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
 from enum import StrEnum
 from typing import NamedTuple, Protocol
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+from govern.standards.rules.clauses import Clause
 
 WARNING_PERIOD = timedelta(days=30)
 """So long before its last day the member hears that a proof or an exception ends."""
 ANSWER_PERIOD = timedelta(days=90)
 """How long a member has to answer once a clause is in force."""
+GAP_INTERVAL = timedelta(days=30)
+"""So often a member is reminded of an agreement that it lacks."""
 BOARD_DELAY = timedelta(days=14)
 """How long after the reminder the board hears of a member that has not answered."""
 
@@ -94,6 +97,8 @@ class Proof(NamedTuple):
     ended: bool
     lapsed: bool
     verdict: Verdict | None
+    owner_category: str
+    partner_category: str
     serves: Mapping[int, frozenset[str]]
 
     def counts_on(self, day: date) -> bool:
@@ -101,24 +106,38 @@ class Proof(NamedTuple):
         stands = self.confirmed and not (self.ended or self.lapsed or self.verdict is Verdict.RETURNED)
         return stands and self.first <= day <= (self.last or day)
 
+    def fits(self, clause: Clause, category: str) -> bool:
+        """Return whether it is the kind of proof that the clause asks of its side with this category."""
+        if not clause.partner:
+            return True
+        # Papers cannot prove an agreement: only its other side can, by confirming it.
+        if self.partner_id is None:
+            return False
+        other_category = self.partner_category if category == self.owner_category else self.owner_category
+        return clause.accepts_partner(other_category)
+
+    def other_side(self, member_id: int) -> int | None:
+        """Return the id of the member's partner in this agreement. Either of them may have handed it in."""
+        return self.partner_id if member_id == self.member_id else self.member_id
+
 
 class RequiredKeys(NamedTuple):
     """The keys of the questions that a standard asks of one category: all, those needing proof, and an agreement."""
 
     standard_id: int
     keys: frozenset[str]
-    with_proof: frozenset[str]
-    with_partner: frozenset[str]
+    with_proof: frozenset[str] = frozenset()
+    with_partner: Sequence[tuple[str, Clause]] = ()
+    category: str = ""
 
-    def proven_by(self, proofs: Iterable[Proof]) -> set[str]:
+    def proven_by(self, proofs: Sequence[Proof]) -> set[str]:
         """Return the keys of the questions that these proofs serve."""
         proven: set[str] = set()
         for proof in proofs:
-            served = proof.serves[self.standard_id]
-            if not proof.partner:
-                # Papers cannot prove an agreement: only its other side can, by confirming it.
-                served -= self.with_partner
-            proven |= served
+            proven |= proof.serves[self.standard_id]
+        for key, clause in self.with_partner:
+            if not any(key in proof.serves[self.standard_id] and proof.fits(clause, self.category) for proof in proofs):
+                proven.discard(key)
         return proven
 
 
@@ -155,9 +174,9 @@ def sort_by_state(
     # Each remaining key gets the first of these states that fits it. Evidence counts for nothing without an answer.
     for state, keys in (
         (State.OPEN, remaining - complies_with),
-        (State.SHOWN, required.proven_by(proof for proof in counting if proof.verdict)),
-        (State.SUBMITTED, required.proven_by(proof for proof in counting if not proof.verdict)),
-        (State.NO_PARTNER, required.with_partner),
+        (State.SHOWN, required.proven_by([proof for proof in counting if proof.verdict])),
+        (State.SUBMITTED, required.proven_by(counting)),
+        (State.NO_PARTNER, {key for key, _clause in required.with_partner}),
         (State.UNPROVEN, required.with_proof),
         (State.KEPT, required.keys),
     ):
@@ -180,15 +199,15 @@ def _state_of(answer: Objection, day: date) -> State:
 
 
 def last_proof(proofs: Sequence[Proof], day: date) -> Proof | None:
-    """Return the proof that counts on ``day`` and after whose last day none does, or None if there is no such gap."""
+    """Return the proof after whose last day none counts, or None if none counts on ``day`` or one never ends."""
     counting = [proof for proof in proofs if proof.counts_on(day)]
     longest = max(counting, key=lambda proof: proof.last or date.max, default=None)
-    if longest is None or longest.last is None:
+    if longest is None or longest.last is None or longest.last == date.max:
         return None
     # The member may have handed in the next one already, such as next year's policy.
     day_after = longest.last + timedelta(days=1)
     if any(proof.counts_on(day_after) for proof in proofs):
-        return None
+        return last_proof(proofs, day_after)
     return longest
 
 

@@ -4,20 +4,25 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from govern.kernel.actor import Actor
-from govern.kernel.errors import NotAllowedError, RuleBrokenError
+from govern.kernel.errors import NotAllowedError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
 from govern.tasks.actions.giving import check_person
 from govern.tasks.actions.series import catch_up
-from govern.tasks.actions.tasks import add_history, audit_values, lock_task
+from govern.tasks.actions.tasks import add_history, audit_values, describe_change, lock_task
 from govern.tasks.mails import letters
-from govern.tasks.models import Task, TaskSeries
-from govern.tasks.queries.goals import find_goal
+from govern.tasks.models import Goal, Task, TaskSeries
+from govern.tasks.queries.goals import describe_aim, find_goal
 from govern.tasks.queries.shared import find_running_series, list_later_occurrences, list_parts
 from govern.tasks.rules import (
+    GOAL_EDITED,
     TO_DO,
+    Aim,
     TaskState,
+    aim_of,
+    check_goal,
+    check_goal_editable,
     check_series_day,
     check_title,
     first_reminded_on,
@@ -41,7 +46,7 @@ def wording_of(task: Task) -> Wording:
     return Wording(task.title, task.detail, task.due_on, task.person_id)
 
 
-def edit_task(actor: Actor, task: Task, wording: Wording, *, onward: bool = False) -> None:
+def edit_task(actor: Actor, task: Task, wording: Wording, *, onward: bool = False, aim: Aim | None = None) -> None:
     """Change a task with its parts and tell its owners. ``onward``: also the later occurrences of its series."""
     if not may_manage_task(actor, task):
         raise NotAllowedError(_("Only the secretariat, or the chair who assigned the task, can do this."))
@@ -51,14 +56,39 @@ def edit_task(actor: Actor, task: Task, wording: Wording, *, onward: bool = Fals
     # Browsers send line ends as CR LF, which is no change.
     if wording.detail.splitlines() == task.detail.splitlines():
         wording = replace(wording, detail=task.detail)
-    goal = find_goal(task.id)
-    if goal is not None and goal.met is not None:
-        raise RuleBrokenError(_("This goal has already been assessed. Set a new one."))
     if wording.person_id != task.person_id:
         check_person(task, wording.person_id)
+    if goal := find_goal(task.id):
+        _edit_goal(actor, task, goal, wording, aim or aim_of(goal))
+        return
     if onward and (series := find_running_series(task)):
         _edit_later(actor, series, task, wording)
     _edit_with_parts(actor, task, wording)
+
+
+def _edit_goal(actor: Actor, task: Task, goal: Goal, wording: Wording, aim: Aim) -> None:
+    """Change a goal, so that all its readers see what it was before, and tell its owner and its judge."""
+    check_goal_editable(task.state, task.due_on, today_here())
+    check_goal(aim.measure, owner_of(task), aim.judge)
+    old_aim = aim_of(goal)
+    if wording == wording_of(task) and aim == old_aim:
+        return
+    before = [(_("Goal"), task.title), (_("Due"), task.due_on), *describe_aim(old_aim)]
+    after = [wording.title, wording.due_on, *(value for _name, value in describe_aim(aim))]
+    changes = [describe_change(name, old, new) for (name, old), new in zip(before, after, strict=True) if old != new]
+    # Details and the named person are not for all readers of a goal, so a change of those has no note.
+    event = add_history(actor, task, GOAL_EDITED if changes else "edited", "\n".join(changes))
+    if wording != wording_of(task):
+        _store_wording(actor, task, wording)
+    if aim != old_aim:
+        for column, value in aim.columns.items():
+            setattr(goal, column, value)
+        record(actor, "goal.edited", "task", task.id, before=old_aim.columns, after=aim.columns)
+    if aim.judge != old_aim.judge:
+        letters.tell_judge(actor, task, event, letters.TO_JUDGE, aim.judge)
+    if task.state in TO_DO:
+        letters.tell_owner(actor, task, event, letters.GOAL_CHANGED)
+        letters.tell_judge(actor, task, event, letters.GOAL_CHANGED, old_aim.judge)
 
 
 def _edit_later(actor: Actor, series: TaskSeries, task: Task, wording: Wording) -> None:
@@ -105,10 +135,16 @@ def _day_of_part(part: Task, task: Task, wording: Wording) -> date:
 def _edit_one(actor: Actor, task: Task, wording: Wording) -> None:
     if wording == wording_of(task):
         return
-    before = audit_values(task) | {"detail": task.detail}
     event = add_history(
         actor, task, "edited", _("Previously: %(title)s, due %(day)s.", title=task.title, day=task.due_on)
     )
+    _store_wording(actor, task, wording)
+    if task.state in TO_DO:
+        letters.tell_owner(actor, task, event, letters.EDITED)
+
+
+def _store_wording(actor: Actor, task: Task, wording: Wording) -> None:
+    before = audit_values(task) | {"detail": task.detail}
     if wording.due_on != task.due_on and not task.circle:
         task.reminded_on = first_reminded_on(wording.due_on, today_here())
     # The new day answers a request for more time, if it gives as much.
@@ -119,5 +155,3 @@ def _edit_one(actor: Actor, task: Task, wording: Wording) -> None:
     task.due_on = wording.due_on
     task.person_id = wording.person_id
     record(actor, "task.edited", "task", task.id, before=before, after=audit_values(task) | {"detail": task.detail})
-    if task.state in TO_DO:
-        letters.tell_owner(actor, task, event, letters.EDITED)

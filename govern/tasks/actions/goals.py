@@ -13,7 +13,9 @@ from govern.tasks.actions.tasks import add_history, assign_task
 from govern.tasks.mails import letters
 from govern.tasks.models import Goal, Task, TaskDraft
 from govern.tasks.queries.goals import get_goal
+from govern.tasks.queries.owners import list_people_of
 from govern.tasks.rules import (
+    Aim,
     Owner,
     TaskState,
     check_closing,
@@ -25,21 +27,23 @@ from govern.tasks.rules import (
 )
 
 
-def set_goal(actor: Actor, *, measure: str, owner: Owner, judge: Owner, **draft: Unpack[TaskDraft]) -> Task:
+def set_goal(  # noqa: PLR0913 - the fields of a goal
+    actor: Actor,
+    *,
+    measure: str,
+    owner: Owner,
+    judge: Owner,
+    target: str = "",
+    budget_line: str = "",
+    **draft: Unpack[TaskDraft],
+) -> Task:
     """Create a goal: a task whose result somebody other than its owner judges by ``measure``."""
     check_goal(measure, owner, judge)
     draft["member_id"] = owner.member_id
     draft["body_id"] = owner.body_id
     draft["department_id"] = owner.department_id
-    task = assign_task(actor, **draft)
-    values = {
-        "measure": measure.strip(),
-        "judge_member_id": judge.member_id,
-        "judge_body_id": judge.body_id,
-        "judge_department_id": judge.department_id,
-    }
-    db.session.add(Goal(task_id=task.id, **values))
-    db.session.flush()
+    values = Aim(measure.strip(), target.strip(), judge, budget_line).columns
+    task = assign_task(actor, goal=Goal(**values), **draft)
     record(actor, "goal.set", "task", task.id, after=values)
     return task
 
@@ -67,11 +71,11 @@ def judge_goal(actor: Actor, task: Task, *, met: bool, finding: str) -> None:
 
 
 def _also_represents(actor: Actor, owner: Owner) -> bool:
-    """Return whether the person acts for this member, or sits in this body, in any of its roles."""
+    """Return whether the person acts for this owner in any of its roles."""
     if owner.member_id in actor.members:
         return True
     if not owner.body_id:
-        return False
+        return any(person.id == actor.user_id for person in list_people_of(owner, today_here()))
     return any(seat.id in actor.seats for seat in list_seats(owner.body_id))
 
 

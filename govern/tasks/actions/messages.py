@@ -8,10 +8,12 @@ from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
-from govern.tasks.actions.tasks import add_history
+from govern.tasks.actions.tasks import add_history, note_moved_goal
 from govern.tasks.mails import letters
 from govern.tasks.models import Task
+from govern.tasks.queries.goals import find_goal
 from govern.tasks.rules import (
+    PROGRESS,
     check_comment,
     check_request_for_time,
     first_reminded_on,
@@ -58,6 +60,7 @@ def answer_request_for_time(actor: Actor, task: Task, *, granted: bool, reason: 
     after = {"due": task.due_on, "reason": event.note}
     record(actor, "task.answered_longer", "task", task.id, before=before, after=after)
     letters.tell_owner(actor, task, event, subject)
+    note_moved_goal(actor, task, before["due"])
 
 
 def comment_on_task(actor: Actor, task: Task, text: str) -> None:
@@ -65,7 +68,7 @@ def comment_on_task(actor: Actor, task: Task, text: str) -> None:
     if not may_report_on_task(actor, task):
         raise NotAllowedError(_("Only the owner of a task and the secretariat can comment on it."))
     check_comment(text)
-    event = add_history(actor, task, "comment", text)
+    event = add_history(actor, task, PROGRESS if find_goal(task.id) else "comment", text)
     record(actor, "task.commented", "task", task.id, after={"text": event.note})
     if may_manage_task(actor, task):
         letters.tell_owner(actor, task, event, letters.COMMENT)

@@ -14,11 +14,12 @@ from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.tasks import signals
 from govern.tasks.mails import letters
-from govern.tasks.models import Task, TaskDraft, TaskEvent
+from govern.tasks.models import Goal, Task, TaskDraft, TaskEvent
 from govern.tasks.queries.goals import find_goal
 from govern.tasks.queries.shared import find_running_series, list_later_occurrences, list_parts
 from govern.tasks.queries.tasks import get_task
 from govern.tasks.rules import (
+    GOAL_EDITED,
     TO_DO,
     TRANSITIONS,
     Owner,
@@ -49,6 +50,7 @@ def assign_task(
     source_kind: str = "",
     source_id: int | None = None,
     source_label: str = "",
+    goal: Goal | None = None,
     **draft: Unpack[TaskDraft],
 ) -> Task:
     """Create a task, and email the people who answer for its owner. The caller checks who may assign it.
@@ -61,11 +63,11 @@ def assign_task(
     task.title = in_cluster_language(task.title).strip()
     task.detail = in_cluster_language(task.detail or "").strip()
     task.source_label = in_cluster_language(source_label)
-    store_task(actor, task)
+    store_task(actor, task, goal)
     return task
 
 
-def store_task(actor: Actor, task: Task) -> None:
+def store_task(actor: Actor, task: Task, goal: Goal | None = None) -> None:
     """Store a new task, begin its history, and email the people who answer for its owner."""
     task.created_at = clock.now()
     # On a shared task, the day says when its giver last reminded the owners.
@@ -74,6 +76,11 @@ def store_task(actor: Actor, task: Task) -> None:
     db.session.add(task)
     db.session.flush()
     event = add_history(actor, task, "assigned")
+    if goal is not None:
+        goal.task_id = task.id
+        db.session.add(goal)
+        db.session.flush()
+        letters.tell_judge(actor, task, event, letters.TO_JUDGE, judge_of(goal))
     letters.mail_assignment(actor, task, event)
     source = [task.source_kind, task.source_id]
     record(actor, "task.assigned", "task", task.id, after=audit_values(task) | {"source": source})
@@ -257,7 +264,9 @@ def reassign_task(  # noqa: PLR0913 - the fields of an owner
     task.state = state
     task.given_by = giver_of(actor)
     task.chair_body_id = None
+    was_due_on = task.due_on
     _hand_over(task, owner, due_on)
+    note_moved_goal(actor, task, was_due_on)
     letters.mail_assignment(actor, task, event)
     after = {"state": task.state, "note": note} | audit_values(task)
     record(actor, "task.reassigned", "task", task.id, before=before, after=after)
@@ -278,6 +287,23 @@ def _hand_over(task: Task, owner: Owner, due_on: date) -> None:
     task.asked_until = None
     task.reminded_on = first_reminded_on(due_on, today_here())
     db.session.flush()
+
+
+def note_moved_goal(actor: Actor, task: Task, was_due_on: date) -> None:
+    """Show everybody, and tell the judge, that more time or a new owner has moved the due day of a goal."""
+    if task.due_on != was_due_on and (goal := find_goal(task.id)):
+        event = add_history(actor, task, GOAL_EDITED, describe_change(_("Due"), was_due_on, task.due_on))
+        letters.tell_judge(actor, task, event, letters.GOAL_CHANGED, judge_of(goal))
+
+
+def describe_change(name: str, old: object, new: object) -> str:
+    if not old:
+        sentence = _("%(name)s: “%(new)s” was added.", name=name, new=new)
+    elif not new:
+        sentence = _("%(name)s: “%(old)s” was removed.", name=name, old=old)
+    else:
+        sentence = _("%(name)s: changed from “%(old)s” to “%(new)s”.", name=name, old=old, new=new)
+    return in_cluster_language(sentence)
 
 
 def audit_values(task: Task) -> dict[str, object]:

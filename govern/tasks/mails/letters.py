@@ -7,7 +7,7 @@ from flask_babel import LazyString, ngettext
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 
-from govern.kernel import clock
+from govern.kernel import clock, messages
 from govern.kernel.actor import Actor
 from govern.kernel.messages import shown
 from govern.people.accounts.actions.login import make_ballot_link
@@ -29,8 +29,19 @@ from govern.tasks.mails.readers import (
     secretariat_as_readers,
 )
 from govern.tasks.models import Goal, Task, TaskEvent
+from govern.tasks.queries.goals import describe_aim, find_goal
 from govern.tasks.queries.owners import name_of
-from govern.tasks.rules import SECRETARIAT, TO_DO, TaskAction, is_personal, judge_of, may_manage_task, owner_of
+from govern.tasks.rules import (
+    SECRETARIAT,
+    TO_DO,
+    Owner,
+    TaskAction,
+    aim_of,
+    is_personal,
+    judge_of,
+    may_manage_task,
+    owner_of,
+)
 
 CORRECTED = _l("Task corrected: %(title)s")
 EDITED = _l("Task changed: %(title)s")
@@ -41,6 +52,8 @@ LONGER = _l("You have more time: %(title)s")
 NOT_LONGER = _l("Extension refused: %(title)s")
 COMMENT = _l("Comment on the task: %(title)s")
 QUESTIONED = _l("Is this task still needed? %(title)s")
+TO_JUDGE = _l("You will judge this goal: %(title)s")
+GOAL_CHANGED = _l("Goal changed: %(title)s")
 MET = _l("Goal reached: %(title)s")
 MISSED = _l("Goal missed: %(title)s")
 CLOSED = _l("Goal closed: %(title)s")
@@ -62,6 +75,7 @@ def mail_assignment(actor: Actor, task: Task, event: TaskEvent) -> None:
     if any(reader.invitation for reader in readers):
         # The task reaches its owner. Otherwise one task for all members would fill the secretariat's inbox.
         readers = [reader for reader in readers if not reader.stands_in]
+    aim = _aim_of_task(task)
     for reader in readers:
         if reader.user.id == actor.user_id:
             continue
@@ -70,6 +84,11 @@ def mail_assignment(actor: Actor, task: Task, event: TaskEvent) -> None:
             title = _title_for(task, reader)
             opening = _("You have a new task: %(title)s", title=title)
             label = _("Accept or decline the task")
+            subject = _("Task due %(day)s: %(title)s", day=day, title=title)
+            if aim:
+                opening = _("You have a new goal: %(title)s", title=title)
+                label = _("Accept or decline the goal")
+                subject = _("Goal due %(day)s: %(title)s", day=day, title=title)
             if reader.stands_in:
                 opening = _(
                     "%(owner)s has a new task: %(title)s. You are getting this email because nobody acts for "
@@ -78,7 +97,12 @@ def mail_assignment(actor: Actor, task: Task, event: TaskEvent) -> None:
                     title=task.title,
                 )
                 label = _("See the task")
-            facts = [*_part_facts(task), _due_fact(task), Fact(_("Assigned by"), event.by, wraps=True)]
+            facts = [
+                *_goal_facts(aim, reader),
+                *_part_facts(task),
+                _due_fact(task),
+                Fact(_("Assigned by"), event.by, wraps=True),
+            ]
             detail = ""
             if reader.reads_words:
                 facts.append(Fact(_("Source"), task.source_label, wraps=True))
@@ -86,7 +110,7 @@ def mail_assignment(actor: Actor, task: Task, event: TaskEvent) -> None:
             queue_mail(
                 key=f"task-assigned:{event.id}:{reader.user.id}",
                 to=reader.user.email,
-                subject=_("Task due %(day)s: %(title)s", day=day, title=title),
+                subject=subject,
                 text=[opening, Facts(facts), _link_accepts(reader)],
                 button=_button(label, task, reader),
                 more=[Quote(detail)],
@@ -121,8 +145,13 @@ def tell_both_sides(actor: Actor, task: Task, event: TaskEvent, subject: LazyStr
     _mail_event(actor, task, event, subject, giver_as_reader(task) | readers_of(task))
 
 
+def tell_judge(actor: Actor, task: Task, event: TaskEvent, subject: LazyString, judge: Owner) -> None:
+    _mail_event(actor, task, event, subject, readers_for_owner(judge))
+
+
 def ask_judge(task: Task, goal: Goal) -> None:
     """Ask the people of a goal's judge whether it is reached. Each is asked once for each due day."""
+    aim = _aim_of_task(task)
     for reader in readers_for_owner(judge_of(goal)).values():
         with translated_for(reader.user):
             subject = _("Has this goal been reached? %(title)s", title=task.title)
@@ -130,7 +159,7 @@ def ask_judge(task: Task, goal: Goal) -> None:
                 key=f"goal-to-judge:{task.id}:{task.due_on.isoformat()}:{reader.user.id}",
                 to=reader.user.email,
                 subject=subject,
-                text=[subject, Facts([Fact(_("Measured by"), goal.measure, wraps=True), _due_fact(task)])],
+                text=[subject, Facts([*_goal_facts(aim, reader), _due_fact(task)])],
                 button=(_("Say whether it has been reached"), _link_to_task(task, reader)),
                 user_id=reader.user.id,
             )
@@ -207,12 +236,14 @@ def _reminder_subject(tasks: Sequence[Task], today: date) -> str:
 
 def _mail_event(actor: Actor, task: Task, event: TaskEvent, subject: LazyString, readers: Readers) -> None:
     """Email an event to these readers, except the actor. ``subject`` has a placeholder for the task's title."""
+    aim = _aim_of_task(task)
     for reader in readers.values():
         if reader.user.id == actor.user_id:
             continue
         with translated_for(reader.user):
             headline = str(subject) % {"title": _title_for(task, reader)}
             facts = [
+                *_goal_facts(aim, reader),
                 *_part_facts(task),
                 Fact(_("By"), event.by, wraps=True),
                 Fact(_("Extension requested until"), task.asked_until),
@@ -223,7 +254,7 @@ def _mail_event(actor: Actor, task: Task, event: TaskEvent, subject: LazyString,
             button = None
             # A task that was taken away is no longer theirs to read.
             if subject is not TAKEN_AWAY:
-                button = _button(_("See the task"), task, reader)
+                button = _button(_("See the goal") if aim else _("See the task"), task, reader)
                 text.append(_link_accepts(reader))
             elif reader.invitation is None:
                 button = (_("See my tasks"), link("/tasks/", reader.role))
@@ -254,6 +285,22 @@ def _owner_name(task: Task) -> str:
     if is_personal(task) and task.person_id is not None:
         return get_user(task.person_id).name
     return name_of(owner_of(task))
+
+
+def _aim_of_task(task: Task) -> list[tuple[str, str]]:
+    """Return (name, value) of the aim and the owner of a goal, and nothing for another task."""
+    # A part is never a goal, and there may be hundreds of them.
+    goal = find_goal(task.id) if task.parent_id is None else None
+    if goal is None:
+        return []
+    owner = _owner_name(task) or messages.gettext("Secretariat")
+    return [*describe_aim(aim_of(goal)), (messages.gettext("Owner"), owner)]
+
+
+def _goal_facts(aim: Sequence[tuple[str, str]], reader: Reader) -> list[Fact]:
+    if not reader.reads_words:
+        return []
+    return [Fact(str(name), str(value), wraps=True) for name, value in aim]
 
 
 def _part_facts(task: Task) -> list[Fact]:

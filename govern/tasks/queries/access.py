@@ -8,7 +8,7 @@ from sqlalchemy.orm import aliased
 
 from govern.database.roles import in_any_role
 from govern.extensions import db
-from govern.kernel.actor import Actor
+from govern.kernel.actor import Actor, Role
 from govern.people.accounts.queries.validity import has_left
 from govern.services.cluster.queries import today_here
 from govern.tasks import signals
@@ -155,6 +155,15 @@ def is_readable_by(actor: Actor, sources: Sources | None = None) -> ColumnElemen
     if sources is None:
         sources = signals.readable_sources.get()(actor)
     return Task.id.in_(readable_tasks(actor, sources))
+
+
+@in_any_role
+def shows_goal_to(actor: Actor) -> ColumnElement[bool]:
+    """Return the SQL condition that the actor reads the aim and the result of a goal, if not its files and notes."""
+    if not actor.has(Role.LIAISON):
+        return is_readable_by(actor) if may_read_tasks(actor) else false()
+    sources = signals.readable_sources.get()(actor)
+    return or_(is_readable_by(actor, sources), Task.source_kind == "", came_from(sources.open))
 
 
 def is_judged_by(actor: Actor) -> ColumnElement[bool]:

@@ -1,6 +1,6 @@
 """Goals: tasks with a measure and a judge."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import date
 from typing import Any
 
@@ -9,12 +9,14 @@ from sqlalchemy import ColumnElement, Row, Select, and_, or_, select
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor
+from govern.kernel.messages import gettext as _
 from govern.services.cluster.queries import today_here
 from govern.tasks import signals
 from govern.tasks.models import Goal, Task
-from govern.tasks.queries.access import is_readable_by
+from govern.tasks.queries.access import shows_goal_to
+from govern.tasks.queries.owners import name_of
 from govern.tasks.queries.tasks import select_with_owner
-from govern.tasks.rules import TO_DO, TaskState
+from govern.tasks.rules import TO_DO, Aim, TaskState
 
 MOST_GOALS = 200
 
@@ -31,8 +33,33 @@ def find_goal(task_id: int) -> Goal | None:
 
 def list_goals(actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:
     """Return (task, name of its owner, goal) of the goals that the actor may open, the latest due day first."""
-    statement = _select_goals().where(is_readable_by(actor)).order_by(Task.due_on.desc(), Task.id)
+    statement = _select_goals().where(shows_goal_to(actor)).order_by(Task.due_on.desc(), Task.id)
     return db.session.execute(statement.limit(MOST_GOALS)).all()
+
+
+def is_goal_shown(actor: Actor, task: Task) -> bool:
+    shown = select(Task.id).join(Goal, Goal.task_id == Task.id).where(Task.id == task.id, shows_goal_to(actor))
+    return db.session.scalar(shown) is not None
+
+
+def list_budget_lines(named: Collection[str], years: Collection[int] = ()) -> dict[str, str]:
+    """Return labels by key: of the lines that goals have ``named``, and of all others of their years and ``years``."""
+    # A line whose decision was annulled since keeps its year and code.
+    titles = {key: "" for key in named if key}
+    wanted = {int(key.partition("-")[0]) for key in titles}.union(years)
+    if wanted and (list_titles := signals.line_titles.find()):
+        titles |= list_titles(sorted(wanted))
+    return {key: f"{key.replace('-', ' ', 1)} {title}".strip() for key, title in titles.items()}
+
+
+def describe_aim(aim: Aim) -> list[tuple[str, str]]:
+    """Return (name, value) of what a goal leads with, on its page and in emails. A value may be empty."""
+    return [
+        (_("Measured by"), aim.measure),
+        (_("Target"), aim.target),
+        (_("Judge"), name_of(aim.judge) or _("Secretariat")),
+        (_("Budget line"), list_budget_lines([aim.budget_line]).get(aim.budget_line, "")),
+    ]
 
 
 def list_missed() -> Sequence[Row[*tuple[Any, ...]]]:

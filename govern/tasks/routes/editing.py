@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from flask import redirect, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import ngettext
 from werkzeug.wrappers import Response
@@ -13,9 +13,10 @@ from govern.tasks import rules
 from govern.tasks.actions.editing import Wording, edit_task, wording_of
 from govern.tasks.actions.series import change_repetition, may_repeat, stop_series
 from govern.tasks.actions.shared import give_to_unasked, remind_the_rest
-from govern.tasks.forms import EditTaskForm
+from govern.tasks.forms import EditGoalForm, EditTaskForm, key_of
 from govern.tasks.mails.readers import count_unreached
 from govern.tasks.models import Task
+from govern.tasks.queries.goals import find_goal
 from govern.tasks.queries.owners import list_people_of
 from govern.tasks.queries.shared import find_running_series
 from govern.tasks.queries.tasks import get_task
@@ -42,7 +43,8 @@ def edit(task: Task) -> Response:
 
     def act() -> None:
         onward = "reach" in form and form.reach.data == "onward"
-        edit_task(actor(), task, _read_wording(form, task), onward=onward)
+        aim = form.aim if isinstance(form, EditGoalForm) else None
+        edit_task(actor(), task, _read_wording(form, task), onward=onward, aim=aim)
         if "months" in form:
             change_repetition(actor(), task, int(form.months.data))
 
@@ -55,7 +57,16 @@ def _edit_form(task: Task) -> EditTaskForm:
     """Return the form with the fields that apply: the words of a part are those of its shared task."""
     series = find_running_series(task)
     stored = {"obj": task, "person": str(task.person_id or ""), "months": str(series.months if series else 0)}
-    form = prefilled(EditTaskForm, **stored)
+    goal = find_goal(task.id)
+    form: EditTaskForm
+    # The form of earlier releases has no measure, and leaves the aim as it is.
+    if goal is not None and (request.method != "POST" or "measure" in request.form):
+        aim = rules.aim_of(goal)
+        stored |= aim._asdict() | {"judge": key_of(aim.judge)}
+        form = prefilled(EditGoalForm, **stored)
+        form.offer(aim)
+    else:
+        form = prefilled(EditTaskForm, **stored)
     # A day that has passed needs no question if it is the one that the task has.
     form.due_on.meant |= form.due_on.data == task.due_on
     if task.parent_id is not None:
@@ -69,7 +80,7 @@ def _edit_form(task: Task) -> EditTaskForm:
         del form.person
     else:
         form.person.choices = _people_to_name(task)
-    saved = EditTaskForm(formdata=None, **stored)
+    saved = type(form)(formdata=None, **stored)
     return form.guard(field for field in saved if field.name in form and field.name != "reach")
 
 

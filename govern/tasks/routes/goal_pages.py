@@ -7,14 +7,14 @@ from werkzeug.wrappers import Response
 from govern.services.cluster.queries import today_here, translated_for
 from govern.tasks import rules
 from govern.tasks.actions.goals import close_missed_goal, judge_goal, set_goal
-from govern.tasks.forms import GoalForm, owner_named
+from govern.tasks.forms import GoalForm
 from govern.tasks.models import Goal, Task
-from govern.tasks.queries.goals import get_goal, list_goals, list_measurements
+from govern.tasks.queries.goals import get_goal, list_budget_lines, list_goals, list_measurements
 from govern.tasks.queries.tasks import get_task
 from govern.tasks.routes.blueprint import bp
 from govern.tasks.routes.task_page import offer_owners, submit_note
 from govern.web.access import actor, allow, reader
-from govern.web.forms import attempt, flash_message, text_value
+from govern.web.forms import attempt, flash_message
 from govern.web.pages import page
 
 
@@ -26,6 +26,7 @@ def goals() -> Response:
     return page(
         "tasks/goals.html",
         rows=[(row, rules.goal_state(row.Task.state, row.Task.due_on, row.Goal, today)) for row in rows],
+        lines=list_budget_lines({row.Goal.budget_line for row in rows}),
         may_assign=rules.may_assign_tasks(actor()),
     )
 
@@ -36,8 +37,7 @@ def new_goal() -> Response:
     form = offer_owners(GoalForm())
 
     def act() -> Task:
-        judge = owner_named(form.judge.data)
-        return set_goal(actor(), measure=text_value(form.measure), owner=form.chosen, judge=judge, **form.draft)
+        return set_goal(actor(), owner=form.chosen, **form.aim._asdict(), **form.draft)
 
     if form.validate_on_submit() and (task := attempt(form, act)):
         flash_message(_("The goal has been set. Its owner has been asked to accept it."))

@@ -1,6 +1,6 @@
 """The page of one task, and how its many small forms are handled."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import date
 from functools import partial
@@ -19,11 +19,11 @@ from govern.tasks.actions.editing import edit_task, wording_of
 from govern.tasks.actions.messages import answer_request_for_time, ask_for_time, comment_on_task
 from govern.tasks.actions.tasks import accept_task, cancel_task, complete_task, decline_task, reassign_task, reopen_task
 from govern.tasks.forms import CancelForm, LongerForm, NoteForm, OwnerForm, ReassignForm, key_of
-from govern.tasks.models import Task
+from govern.tasks.models import Task, TaskEvent
 from govern.tasks.queries.access import find_reach, list_barred_task_ids
-from govern.tasks.queries.goals import find_goal, list_measurements
+from govern.tasks.queries.goals import describe_aim, find_goal, is_goal_shown, list_measurements
 from govern.tasks.queries.lists import get_row, list_part_rows
-from govern.tasks.queries.owners import list_other_owners, list_owners, name_of
+from govern.tasks.queries.owners import list_other_owners, list_owners
 from govern.tasks.queries.shared import find_own_part_id, find_running_series, list_names, list_unasked
 from govern.tasks.queries.tasks import get_task, read_task
 from govern.tasks.routes.blueprint import bp
@@ -46,6 +46,8 @@ SWAPS: dict[str, str] = {TaskAction.ACCEPT: "work", TaskAction.COMPLETE: "work",
 def show(task: Row[*tuple[Any, ...]]) -> Response:
     readable, opens = find_reach(actor(), task.Task)
     if not readable:
+        if is_goal_shown(actor(), task.Task):
+            return _goal_summary(task)
         if task.Task.parent_id is not None:
             raise NotAllowedError(_("This is another owner's part of a shared task."))
         raise NotAllowedError(_("You cannot open this task because you do not have access to its source."))
@@ -54,6 +56,12 @@ def show(task: Row[*tuple[Any, ...]]) -> Response:
     if is_outside and (part_id := find_own_part_id(actor(), task.Task)):
         return redirect(url_for(".show", task_id=part_id), code=303)
     return _task_page(task, opens=opens)
+
+
+def _goal_summary(row: Row[*tuple[Any, ...]]) -> Response:
+    """Show the aim and the result of a goal, without its details, its files and what its owner wrote."""
+    history, _papers = read_task(row.Task)
+    return page("tasks/goal_summary.html", task=row.Task, owner=row.owner, goal=_describe_goal(row.Task, history))
 
 
 @bp.post("/<int:task_id>/accept")
@@ -190,7 +198,8 @@ def _task_page(
     if opens is None:
         opens = find_reach(me, task).opens_source
     allowed = rules.allowed_actions(me, task, task.state)
-    goal = _describe_goal(task)
+    history, papers = read_task(task)
+    goal = _describe_goal(task, history)
     # A goal that has been judged is final.
     is_judged = goal is not None and goal["found"].met is not None
     if is_judged:
@@ -200,8 +209,9 @@ def _task_page(
         forms[action] = tried
     manages = rules.may_manage_task(me, task)
     follows = rules.may_follow_task(me, task)
-    history, papers = read_task(task)
-    shows_note = rules.readable_notes(me, task, [event.what for event in history])
+    is_judge = goal is not None and rules.may_judge_goal(me, goal["found"])
+    is_fixed = goal is not None and rules.is_goal_fixed(task.state, task.due_on, today)
+    shows_note = rules.readable_notes(me, task, [event.what for event in history], is_judge=is_judge)
     return page(
         "tasks/show.html",
         fragment=SWAPS.get(action),
@@ -218,7 +228,7 @@ def _task_page(
         next_due_on=_next_due_on(task),
         is_overdue=rules.is_overdue,
         may_manage=manages,
-        may_edit=manages and not is_judged,
+        may_edit=manages and not is_fixed,
         may_answer=rules.may_answer_task(me, task),
         owner=row.owner,
         goal=goal,
@@ -253,7 +263,7 @@ def _build_forms(task: Task, allowed: frozenset[TaskAction]) -> dict[str, FlaskF
     return forms
 
 
-def _describe_goal(task: Task) -> dict[str, Any] | None:
+def _describe_goal(task: Task, history: Sequence[TaskEvent]) -> dict[str, Any] | None:
     """Return the template values for a goal, or None if the task is not one."""
     found = find_goal(task.id)
     if found is None:
@@ -262,7 +272,8 @@ def _describe_goal(task: Task) -> dict[str, Any] | None:
     may_judge = rules.may_judge_goal(actor(), found) and state is rules.GoalState.TO_JUDGE
     return {
         "measurements": list_measurements() if may_judge else {},
-        "judge": name_of(rules.judge_of(found)),
+        "aim": describe_aim(rules.aim_of(found)),
+        "edits": [event for event in history if event.what == rules.GOAL_EDITED],
         "found": found,
         "state": state,
         "may_judge": may_judge,

@@ -45,6 +45,6 @@ TABLE = {
     "standards.evidence": ("may_read_evidence", OWNERS | KEEPERS, AGREEMENT),
     "standards.confirm_evidence": ("may_confirm_agreement", OWNERS, AGREEMENT),
     "standards.matrix": ("may_compare_members", EVERYBODY - {"observer"}),
-    "standards.network": ("may_see_network", EVERYBODY - {"observer", "liaison"}),
+    "standards.network": ("may_compare_members", EVERYBODY - {"observer"}),
     "standards.end_evidence": ("may_end_evidence", OWNERS, AGREEMENT),
 }

@@ -21,7 +21,7 @@ from govern.services.deletions.actions import check_unused, delete_unused
 from govern.services.deletions.queries import Deletion, Use, table_named
 
 ENTERED = ("site", "licence", "licence_renewal", "unit_report", "contact", "class_assignment", "status_change")
-CALCULATED = ("assessment", "assessment_votes", "told_vote", "standard_waiting", "engagement")
+CALCULATED = ("assessment", "assessment_votes", "told_vote", "standard_waiting", "standard_gap", "engagement")
 
 
 def deletion_of_member(member: Member) -> Deletion:

@@ -14,11 +14,14 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.people.members import signals
 from govern.people.members.models import Category, Contact, ImportChange, ImportRun, Member, UnitReport
 from govern.services.audit.actions import record
 
 DAYS = frozenset({"joined_on", "left_on", "reported_on"})
 NAMED = 5
+TO_DOS = ("standard_waiting", "standard_gap")
+"""Tables in which a new member has rows without anybody's doing."""
 TABLES: dict[str, type[Category] | type[Member] | type[UnitReport]] = {
     "category": Category,
     "member": Member,
@@ -49,6 +52,9 @@ def undo_import(actor: Actor, run: ImportRun) -> None:
     for step in reversed(updates):
         model = TABLES[step.object_kind]
         db.session.execute(update(model).where(model.id == step.object_id).values(**_read_values(step.before)))
+    for column in columns_referring_to(Member.__tablename__):
+        if column.table.name in TO_DOS:
+            db.session.execute(delete(column.table).where(column.in_(created_ids["member"])))
     # Only now: a member that this import moved into one of its new categories no longer refers to that category.
     _refuse_in_use(created_ids)
     for kind in ("unit_report", "member", "category"):  # each refers to the next
@@ -58,6 +64,7 @@ def undo_import(actor: Actor, run: ImportRun) -> None:
     db.session.flush()
     db.session.expire_all()
     record(actor, "import.undone", "import_run", run.id, after={"file": run.file_name, "changes": len(steps)})
+    signals.roll_changed.send()
 
 
 def _read_values(stored: str) -> dict[str, Any]:

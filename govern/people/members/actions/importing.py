@@ -17,6 +17,7 @@ from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import packed
+from govern.people.members import signals
 from govern.people.members.models import (
     Category,
     Contact,
@@ -127,6 +128,7 @@ def _apply(  # noqa: PLR0913 - the file, and the answers to its preview
     db.session.flush()
     after = plan.report() | {"file": run.file_name, "sha256": run.file_hash, "refused": len(plan.refused)}
     record(actor, "import.applied", "import_run", run.id, after=after)
+    signals.roll_changed.send()
     return plan
 
 

@@ -7,6 +7,7 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel.actor import Actor
+from govern.people.members import signals
 from govern.people.members.actions.editing import change_and_record, refuse_taken_code
 from govern.people.members.models import Category, Member, Site, UnitReport
 from govern.people.members.rules.status import MemberStatus
@@ -62,6 +63,7 @@ def add_member(  # noqa: PLR0913 - the fields of a member
     db.session.add(member)
     db.session.flush()
     record(actor, "member.added", "member", member.id, after=values)
+    signals.roll_changed.send()
     return member
 
 
@@ -72,6 +74,7 @@ def change_member(actor: Actor, member: Member, **changes: Any) -> None:
     if changes.get("code", member.code) != member.code:
         refuse_taken_code(Member, changes["code"])
     change_and_record(actor, "member.changed", member, changes)
+    signals.roll_changed.send()
 
 
 def report_units(  # noqa: PLR0913 - the fields of a declaration

@@ -213,6 +213,7 @@ ACTIONS = {
     "fund.added": _("Fund added"),
     "fund.closed": _("Fund closed"),
     "goal.closed": _("Goal closed"),
+    "goal.edited": _("Goal changed"),
     "goal.judged": _("Goal assessed"),
     "goal.set": _("Goal set"),
     "held_cost.noted": _("Payment noted against a budget line on hold"),
