@@ -145,7 +145,7 @@ def test_a_row_that_is_called_a_payers_grant_stays_so_when_it_gets_shares_later(
     assert gap_of(client.get(DRAFT)) == 110
     assert figures(_first_words(find_draft(2027)))[:3] == ["1,070.00", "960.00", "110.00"]
     sent_back(client, client.get(DRAFT), own="600", **{column: "470"})
-    assert "60.00 more than its grant" in text_in(client.get(DRAFT), "sums")
+    assert figures_in(client.get(DRAFT), "sums")[-3:] == ["550.00", "60.00", "470.00"], "dues, excess and shares"
 
 
 def test_shares_are_not_saved_until_the_row_of_their_grant_is_named(house, client):
