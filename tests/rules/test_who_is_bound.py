@@ -246,3 +246,9 @@ def test_a_word_that_two_categories_have_is_asked_about():
     names = CategoryNames({"CLI": "Clinics", "DEN": "Dental clinics"})
     assert names.read_paragraph("A clinic must call.").doubt
     assert names.read_paragraph("A dental clinic must call.") == only("DEN")
+
+
+def test_articles_that_were_made_explanations_by_mistake_get_their_lead_in_back():
+    draft = read_standard("É vedado:\n\nArt. 1º Mentir.\n\nArt. 2º Pagar.").text
+    mistaken = confirmed(draft, {TEXT: NOBODY})
+    assert confirmed(mistaken, {TEXT: EVERY_MEMBER}) == confirmed(draft)

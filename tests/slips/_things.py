@@ -454,7 +454,7 @@ OFFERED = {
     "patients.add_note": ("/patients/", "/patients/2024/note"),
     "proxies.new meetings.proxies": ("/votes/proxies", "/votes/proxies/{proxy}/revoke"),
     "standards.change_law": ("/standards/laws", "/tasks/", "/standards/laws/change"),
-    "standards.write": ("/standards/editions/{draft}", "/standards/editions/{draft}/clause?code=D-01"),
+    "standards.write": ("/standards/editions/{draft}", "/standards/editions/{draft}/kind"),
     "tasks.comment": ("/tasks/5", "/tasks/5/comments"),
 }
 """What takes a file or a story to create: the page that shows one, and the ways on that it must offer.

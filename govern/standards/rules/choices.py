@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from fractions import Fraction
 
 from govern.standards.rules.audiences import EVERY_MEMBER, NOBODY, UNSAID, Audience
-from govern.standards.rules.blocks import Block, Kind, as_explanation, clause_block, find_lead
+from govern.standards.rules.blocks import Block, Kind, as_explanation, clause_block, ends_in_colon, find_lead
 from govern.standards.rules.clauses import Clause
 from govern.standards.rules.codes import free_code, next_code
 from govern.standards.rules.levels import Level
@@ -100,7 +100,7 @@ def settle(
         audience = audiences.get(at)
         if audience is None or audience.doubt or block.kind is Kind.HEADING:
             continue
-        if audience.is_nobody:
+        if audience.is_nobody or _is_former_lead(blocks, at):
             result[at] = as_explanation(block)
             continue
         clause = block.clause or _as_clause(result, at, levels.get(at))
@@ -114,6 +114,13 @@ def settle(
         if clause != block.clause:
             result[at] = clause_block(clause)
     return _without_idle_leads(blocks, result)
+
+
+def _is_former_lead(blocks: Sequence[Block], at: int) -> bool:
+    """Return whether an explanation leads to the point below it. When that binds again, it needs these words."""
+    if blocks[at].kind is not Kind.EXPLANATION or at + 1 == len(blocks) or not ends_in_colon(blocks[at].text):
+        return False
+    return blocks[at + 1].kind is Kind.EXPLANATION and bool(find_lead(blocks, at + 1))
 
 
 def _as_clause(blocks: Sequence[Block], at: int, level: Level | None) -> Clause:
