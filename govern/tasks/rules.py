@@ -488,6 +488,10 @@ def may_judge_goal(actor: Actor, goal: StoredGoal) -> bool:
     return answers_for_judge(actor, judge_of(goal))
 
 
+JUDGED = frozenset({GoalState.MET, GoalState.MISSED})
+"""The judge can correct its finding until the goal is closed."""
+
+
 def check_judging(actor: Actor, judge: Owner, state: GoalState, finding: str, *, belongs: bool) -> None:
     """Refuse a finding unless it comes from the judge, at the right time, and says what was measured.
 
@@ -497,7 +501,7 @@ def check_judging(actor: Actor, judge: Owner, state: GoalState, finding: str, *,
         raise NotAllowedError(_("Only those chosen to assess a goal can say whether it has been reached."))
     if belongs:
         raise RuleBrokenError(_("You also represent the owner of this goal. Somebody else must assess it."))
-    if state is not GoalState.TO_JUDGE:
+    if state is not GoalState.TO_JUDGE and state not in JUDGED:
         raise RuleBrokenError(_("A goal can be assessed once its owner has reported on it, or after its due date."))
     if not finding.strip():
         raise RuleBrokenError(_("Say what was measured."))

@@ -228,3 +228,18 @@ def test_once_an_assembly_is_called_the_next_one_follows_up_what_was_missed(app,
     assert told() == [True, True]
     close_missed_goal(house["staff"], task, reason="The assembly set a new one.")
     assert told() == [True, False]
+
+
+def test_the_judge_corrects_a_wrong_result_but_a_second_press_does_not(app, world):
+    task = set_goal(world, owner=Owner(body_id=world["panel"].id), judge=Owner(member_id=world["owner"].member_id))
+    complete_task(world["judge"], task, note="430 requests")
+    judge_goal(world["owner"], task, met=True, finding="430")
+    task_id = task.id
+    db.session.commit()
+    judge = app.test_client().as_user(world["owner"].user_id)
+    assert 'name="correction"' in judge.get(f"/tasks/{task_id}").text
+    missed = {"finding-note": "430", "missed": "y"}
+    judge.post(f"/tasks/goals/{task_id}/finding", data=missed)
+    assert get_goal(task_id).met is True
+    judge.post(f"/tasks/goals/{task_id}/finding", data=missed | {"correction": "y"})
+    assert get_goal(task_id).met is False

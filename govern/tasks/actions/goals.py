@@ -5,6 +5,8 @@ from typing import Unpack
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
+from govern.kernel.errors import RuleBrokenError
+from govern.kernel.messages import gettext as _
 from govern.people.bodies.queries import list_seats
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
@@ -48,12 +50,16 @@ def set_goal(  # noqa: PLR0913 - the fields of a goal
     return task
 
 
-def judge_goal(actor: Actor, task: Task, *, met: bool, finding: str) -> None:
+def judge_goal(actor: Actor, task: Task, *, met: bool, finding: str, is_correction: bool = False) -> None:
     """Record whether a goal was reached. That ends its task, and a missed goal goes on the assembly's agenda."""
     db.session.refresh(task, with_for_update=True)
     goal = get_goal(task.id)
     state = goal_state(task.state, task.due_on, goal, today_here())
     check_judging(actor, judge_of(goal), state, finding, belongs=_also_represents(actor, owner_of(task)))
+    # A second press, or a colleague's page that is out of date, must not overwrite the finding.
+    if goal.met is not None and not is_correction:
+        raise RuleBrokenError(_("This goal has already been assessed. Read the result before you correct it."))
+    was_missed = goal.met is False
     goal.met = met
     goal.finding = finding.strip()
     goal.judged_at = clock.now()
@@ -67,6 +73,7 @@ def judge_goal(actor: Actor, task: Task, *, met: bool, finding: str) -> None:
         letters.tell_both_sides(actor, task, event, letters.MET)
     else:
         letters.tell_both_sides(actor, task, event, letters.MISSED)
+    if was_missed or not met:
         signals.missed_goals_changed.send(actor)
 
 

@@ -59,7 +59,9 @@ def judge(goal: Goal) -> Response:
         # The finding keeps the words of the result, so it is in the cluster's language like the rest of the record.
         with translated_for():
             result = str(list_measurements().get(request.form.get("result", ""), ""))
-        judge_goal(actor(), task, met=met, finding=f"{result}\n{note}".strip())
+        judge_goal(
+            actor(), task, met=met, finding=f"{result}\n{note}".strip(), is_correction="correction" in request.form
+        )
 
     return submit_note(task, "finding", act, message)
 

@@ -200,7 +200,7 @@ def _task_page(
     allowed = rules.allowed_actions(me, task, task.state)
     history, papers = read_task(task)
     goal = _describe_goal(task, history)
-    # A goal that has been judged is final.
+    # Once a goal has been judged, only its judge can correct it.
     is_judged = goal is not None and goal["found"].met is not None
     if is_judged:
         allowed -= {TaskAction.REOPEN}
@@ -269,7 +269,7 @@ def _describe_goal(task: Task, history: Sequence[TaskEvent]) -> dict[str, Any] |
     if found is None:
         return None
     state = rules.goal_state(task.state, task.due_on, found, today_here())
-    may_judge = rules.may_judge_goal(actor(), found) and state is rules.GoalState.TO_JUDGE
+    may_judge = rules.may_judge_goal(actor(), found) and state in {rules.GoalState.TO_JUDGE, *rules.JUDGED}
     return {
         "measurements": list_measurements() if may_judge else {},
         "aim": describe_aim(rules.aim_of(found)),
