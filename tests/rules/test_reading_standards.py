@@ -12,7 +12,7 @@ from pypdf import PdfWriter
 
 from govern.kernel.errors import InputError
 from govern.standards.rules import blocks
-from govern.standards.rules.audiences import NOBODY
+from govern.standards.rules.audiences import EVERY_MEMBER, NOBODY
 from govern.standards.rules.blocks import read_blocks, write_blocks
 from govern.standards.rules.changes import list_changes, lost_references
 from govern.standards.rules.clauses import read_clauses
@@ -261,7 +261,7 @@ def test_a_text_of_an_earlier_version_keeps_levels_and_hashes_and_its_turned_ban
 def test_a_new_file_keeps_codes_and_sources_of_the_clauses_that_stay():
     earlier = "C-1 MUST (HOS) Staff must keep the log. [restates: FLR art. 5]\nProof: it\n\nC-2 MAY Hotels may ask."
     text = read_standard("Rooms must have a bell, as C-2 says.\n\nStaff must keep the log.").following(earlier).text
-    text = confirmed(text, taken={"C-2"})
+    text = confirmed(text, {0: EVERY_MEMBER}, taken={"C-2"})
     new, kept = read_clauses(text)
     assert (new.code, new.bases) == ("C-3", ())
     assert (kept.code, kept.hash, kept.binds, kept.proof) == ("C-1", read_clauses(earlier)[0].hash, ("HOS",), "it")

@@ -7,6 +7,7 @@ import pytest
 
 from govern.standards.rules.audiences import EVERY_MEMBER, NOBODY, Audience, CategoryNames
 from govern.standards.rules.blocks import explanation, put_block, read_blocks, write_blocks
+from govern.standards.rules.changes import follow_clauses
 from govern.standards.rules.choices import TEXT, list_choices, list_questions
 from govern.standards.rules.clauses import read_clauses
 from govern.standards.rules.faults import faults_in_blocks, insist, turned_round
@@ -108,6 +109,8 @@ def test_advice_permission_and_explanation_are_proposed_only_where_the_words_are
         ("Members must pay.\n\nAn insurer must answer.", [""], ["An insurer must answer."]),
         ("Members must pay.\n\nNo clinic shall lie.", [""], ["No clinic shall lie."]),
         ("Members must pay.\n\nA pharmacy must label.", [""], ["A pharmacy must label."]),
+        ("## Scope\n\nIt applies to clinics only.\n\n## Care\n\nMembers must call.", [], ["the text"]),
+        ("The clinic must be told by the treating hospital.", [], ["the text"]),
         ("A hospital must write. The clinic must read.", [], ["the text"]),
         ("## Clinics\n\nA hospital must write.", [], ["the text"]),
         ("## Clinics\n\nBe kind.\n\n## Recovery homes\n\nBe calm.", ["CLI"], ["Recovery homes"]),
@@ -252,3 +255,14 @@ def test_articles_that_were_made_explanations_by_mistake_get_their_lead_in_back(
     draft = read_standard("É vedado:\n\nArt. 1º Mentir.\n\nArt. 2º Pagar.").text
     mistaken = confirmed(draft, {TEXT: NOBODY})
     assert confirmed(mistaken, {TEXT: EVERY_MEMBER}) == confirmed(draft)
+
+
+def test_a_section_stays_with_the_category_that_it_names_when_a_paragraph_differs():
+    blocks = read_blocks("1 BINDS\n> Pay.\n\n## Clinics\n\n2 BINDS (CLI)\n> Call.\n\n3 BINDS (HOS)\n> Write.")
+    assert list_choices(blocks, CATEGORIES)[1].own == only("CLI")
+
+
+def test_a_new_clause_is_not_taken_for_the_one_whose_number_it_gets():
+    earlier = "2 BINDS\n> A nurse is on call at night."
+    later = "2 BINDS\n> Every room has a bell.\n\n3 BINDS\n> A nurse is always on call at night."
+    assert {code: clause.code for code, clause in follow_clauses(later, earlier).items()} == {"3": "2"}

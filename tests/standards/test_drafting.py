@@ -274,3 +274,41 @@ def test_a_short_rule_that_was_taken_for_a_heading_is_made_a_clause(demo_app):
     client.post(f"{draft}/sources", data=preview(client, draft) | {"binds-2": "only:CLI"})
     clause = read_clauses(_newest(Edition.text))[1]
     assert (clause.words, clause.binds) == (rule, ("CLI",))
+
+
+HAND_OVER = "# Hand-over\n\n1 BINDS (REC)\n> Recovery places must have an agreement with a hospital."
+HAND_OVER += "\nNeeds an agreement with: HOS"
+
+
+def test_an_amendment_that_names_other_members_is_asked_about_its_categories(demo_app):
+    _staff, client = _office(demo_app)
+    draft = client.post("/standards/new", data={"text": HAND_OVER}).location
+    vote = client.post(f"{draft}/vote", data=GAP).location.removesuffix("/notice")
+    client.post(f"{vote}/notice", data={})
+    left = {f"sources-0-{name}": value for name, value in GAP.items()}
+    left |= {"code": "1", "binds": "REC", "partner_categories": "HOS"}
+    for words in (
+        "Recovery places and clinics must have an agreement with a hospital.",
+        "Recovery places must have an agreement with a clinic.",
+    ):
+        asked = _amend(client, vote, "1", text=words, **left)
+        assert "names different members" in refusal(asked)
+        assert re.search(r'name="categories_asked"[^>]*value="yes"', asked.text)
+    assert _amend(client, vote, "1", text=words, categories_asked="yes", **left).status_code == 303
+
+
+def test_a_revised_file_that_names_another_partner_is_pointed_out(demo_app):
+    _staff, client = _office(demo_app)
+    draft = client.post("/standards/new", data={"text": HAND_OVER}).location
+    assert 'id="without-partner"' not in client.get(draft).text
+    revised = "# Hand-over\n\n1. Recovery places must have an agreement with a clinic."
+    client.post(draft, data={"label": "1.0", "text": revised})
+    assert "with a clinic" in text_in(client.get(draft), "without-partner")
+
+
+def test_going_to_add_a_law_keeps_the_choices(demo_app):
+    _staff, client = _office(demo_app)
+    draft = client.post("/standards/new", data={"text": "# Keys\n\nKeys are kept."}).location
+    fields = preview(client, draft) | {"binds": "only:CLI", "relation": "restates", "new_law": "y"}
+    assert "/standards/laws" in client.post(f"{draft}/kind", data=fields).location
+    assert read_clauses(_newest(Edition.text))[0].binds == ("CLI",)

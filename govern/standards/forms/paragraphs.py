@@ -1,6 +1,6 @@
 """The forms for one paragraph of a standard, and for its source."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict, replace
 from typing import Any, Self
 
@@ -23,6 +23,7 @@ from wtforms.validators import Length, ValidationError
 
 from govern.kernel.errors import InputError
 from govern.standards.forms.commitments import LONGEST
+from govern.standards.rules.audiences import CategoryNames
 from govern.standards.rules.blocks import Block, Kind, ask_about, clause_block, explanation, heading
 from govern.standards.rules.clauses import Basis, Clause, Relation
 from govern.standards.rules.codes import is_code
@@ -111,6 +112,7 @@ class ParagraphForm(EditForm, PassageForm):
 
     template = "standards/drafts/paragraph_fields.html"
     block: Block | None = None
+    category_names = CategoryNames({})
     is_turned = False
     """A level was just refused because the words seem to say the opposite, so the form offers to insist on it."""
     kind = SelectField(_l("This paragraph is"), choices=as_choices(PARAGRAPH_KINDS), default=Kind.CLAUSE.value)
@@ -119,6 +121,7 @@ class ParagraphForm(EditForm, PassageForm):
     code = StringField(_l("Code"))
     level = SelectField(_l("Level"), choices=as_choices(_LEVELS_OR_WORDS), default="")
     level_asked = HiddenField()
+    categories_asked = HiddenField()
     insisted = BooleanField(_l("This is the level we intend"))
     binds = CheckboxList(_l("Applies to"), description=_l("If you select none, it applies to every member."))
     why = TextAreaField(_l("Why"), [Length(max=LONGEST)])
@@ -149,6 +152,7 @@ class ParagraphForm(EditForm, PassageForm):
             data["sources"] = [asdict(basis) for basis in clause.bases] + [{}]
         form = cls() if sent else cls(formdata=None, data=data)
         form.block = block
+        form.category_names = CategoryNames(categories)
         # A category that the clause names stays on offer under its code, even if the cluster does not have it.
         for field in (form.binds, form.partner_categories):
             field.offer({code: code for code in data.get(field.name, ())} | dict(categories))
@@ -177,11 +181,23 @@ class ParagraphForm(EditForm, PassageForm):
             lead = self._lead() if read_marker(added) else ""
             level = Level(self.added_level.data or Level.AS_WORDED)
             found.append(clause_block(self._clause(self.added_code, level).worded(added, lead)))
+        self._check_categories(found)
         turned = turned_round(found)
         if turned and not self.insisted.data:
             self.is_turned = True
             raise InputError([says_opposite(clause) for clause in turned])
         return insist(found, {clause.mark for clause in turned})
+
+    def _check_categories(self, found: Sequence[Block]) -> None:
+        """Ask once where the new words name other members than the boxes that were left as they were."""
+        stored = self.block.clause if self.block else None
+        if stored is None or self.categories_asked.data:
+            return
+        if any(block.clause and self.category_names.names_others(stored, block.clause) for block in found):
+            self.categories_asked.data = "yes"
+            raise InputError(
+                _("The wording names different members. Check the categories selected below, then submit it again.")
+            )
 
     def written(self) -> str:
         return "\n\n".join(block.stored for block in self.blocks())

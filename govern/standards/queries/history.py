@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from govern import texts
 from govern.services.cluster.queries import today_here
 from govern.standards.queries.editions import AdoptedEdition, Course, in_force, list_adopted
+from govern.standards.rules.changes import follow_clauses
 from govern.standards.rules.clauses import Clause, read_clauses
 from govern.voting.votes.queries.votes import get_motion
 
@@ -45,7 +46,7 @@ def history_of(courses: Sequence[Course], code: str) -> list[ClauseVersion]:
     for direction in (range(start - 1, -1, -1), range(start + 1, len(editions))):
         last = start
         for index in direction:
-            if same := _same_clause(clauses[last], editions[last].clauses, editions[index].clauses):
+            if same := follow_clauses(editions[last].text, editions[index].text).get(clauses[last].code):
                 clauses[index] = same
                 last = index
     versions = []
@@ -57,22 +58,6 @@ def history_of(courses: Sequence[Course], code: str) -> list[ClauseVersion]:
         versions.append(ClauseVersion(adopted=adopted, clause=clause, parts=parts, holds=holds))
         words_before = clause.words
     return versions
-
-
-def _same_clause(clause: Clause, beside: Sequence[Clause], others: Sequence[Clause]) -> Clause | None:
-    """Return the clause among ``others`` that is this one in another edition. ``beside`` are those of its own."""
-    same_words = [other for other in others if other.words == clause.words]
-    for other in same_words:
-        if other.code == clause.code:
-            return other
-    if same_words:
-        return same_words[0]
-    # One with its code is a rewording of it, unless it is a neighbour that was renumbered.
-    words_of_neighbours = {neighbour.words for neighbour in beside}
-    for other in others:
-        if other.code == clause.code and other.words not in words_of_neighbours:
-            return other
-    return None
 
 
 def list_proposed(courses: Sequence[Course], clause: Clause) -> list[Course]:

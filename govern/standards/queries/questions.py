@@ -9,6 +9,7 @@ from functools import lru_cache
 
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.standards.queries.editions import AdoptedEdition, in_force, list_adopted, list_courses
+from govern.standards.rules.changes import follow_clauses
 from govern.standards.rules.clauses import Clause, read_clauses
 from govern.standards.rules.commitments import RequiredKeys
 
@@ -18,7 +19,7 @@ class Question:
     """A clause as members answer it. Answers and evidence name it by ``key``.
 
     ``since`` is the day from which it has bound these members without a break. ``earlier`` has the keys of what was
-    asked before under this code or in these words.
+    asked before in earlier wordings of it.
     """
 
     adopted: AdoptedEdition
@@ -104,7 +105,7 @@ def _list_questions(adopted: AdoptedEdition, before: Sequence[Question], old_key
     # A question that goes on unchanged, for the same categories, keeps its first day.
     first_days = {(question.key, question.clause.binds): question.since for question in before}
     by_code = {question.clause.code: question for question in before}
-    by_words = {question.clause.words: question for question in before}
+    earlier_clauses = follow_clauses(adopted.text, before[0].adopted.text) if before else {}
     by_substance = {_substance(question.clause): question.key for question in before}
     keys_before = {question.key for question in before}
     questions = []
@@ -114,7 +115,8 @@ def _list_questions(adopted: AdoptedEdition, before: Sequence[Question], old_key
             key = by_substance.get(_substance(clause), key)
         since = first_days.get((key, clause.binds), adopted.asked_from)
         earlier_keys: frozenset[str] = frozenset()
-        if predecessor := by_words.get(clause.words) or by_code.get(clause.code):
+        earlier = earlier_clauses.get(clause.code)
+        if earlier and (predecessor := by_code.get(earlier.code)):
             earlier_keys = (predecessor.earlier | {predecessor.key}) - {key}
         questions.append(Question(adopted=adopted, clause=clause, key=key, since=since, earlier=earlier_keys))
     return questions

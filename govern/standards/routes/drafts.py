@@ -46,7 +46,7 @@ from govern.standards.routes import labels
 from govern.standards.routes.blueprint import bp
 from govern.standards.routes.notation import wording
 from govern.standards.rules.access import may_draft_standard, may_manage_standards
-from govern.standards.rules.audiences import EVERY_MEMBER
+from govern.standards.rules.audiences import EVERY_MEMBER, CategoryNames
 from govern.standards.rules.blocks import (
     Block,
     Kind,
@@ -133,6 +133,7 @@ def draft_page(draft: Draft, whole: EditionForm | None = None, source: PreviewFo
     unsourced = [clause for clause in clauses if clause.level.is_binding and not clause.bases]
     unsettled = still_open(blocks)
     turned = turned_round(blocks)
+    names = CategoryNames(clause_wording.categories)
     asked_elsewhere = {unsettled, *map(lacks_source, unsourced), *map(says_opposite, turned)}
     all_faults = faults_of(text, draft.standard.code, clause_wording.laws, clause_wording.courses)
     course = None
@@ -151,6 +152,7 @@ def draft_page(draft: Draft, whole: EditionForm | None = None, source: PreviewFo
         unsourced=unsourced,
         unsettled=unsettled,
         turned=turned,
+        without_partner=[at for at, block in enumerate(blocks) if block.point and names.lacks_partner(block.point)],
         asks_source=bool(unsourced or common or unsettled),
         is_ready=bool(clauses) and not all_faults,
         faults=[fault for fault in all_faults if fault not in asked_elsewhere],
@@ -178,7 +180,7 @@ def _naming(draft: Draft) -> dict[str, Any]:
         return {"asks_name": False}
     hint = _("Check this. The first line of a text is often the organisation's name, or only half the title.")
     if has_namesake(draft.standard, draft.standard.title):
-        hint = _("Another standard has this name. Choose a different one.")
+        hint = _("Another standard has this name. If this text replaces it, draft a new edition of that one instead.")
     return {"asks_name": True, "name_hint": hint}
 
 
@@ -307,8 +309,13 @@ def _with_kind(draft: Draft, blocks: Sequence[Block], at: int, kind: str) -> lis
 @bp.post("/editions/<int:draft_id>/kind")
 @allow(may_draft_standard, draft=get_draft)
 def set_kind(draft: Draft) -> Response:
-    """Save the choices on the page, and go on to edit one paragraph or change its kind."""
+    """Save the choices on the page, and go on to add a law, edit one paragraph or change its kind."""
     form = _source_form()
+    adds_law = "new_law" in request.form
+    if adds_law:
+        # The source cannot be complete while its law is missing.
+        for field in (form.relation, form.instrument, form.reason):
+            field.data = ""
     if not form.validate_on_submit():
         return draft_page(draft, source=form)
     text_before = draft.text
@@ -324,6 +331,8 @@ def set_kind(draft: Draft) -> Response:
 
     if not accepted(form, act):
         return draft_page(draft, source=form)
+    if adds_law:
+        return redirect(url_for(".new_law"), code=303)
     if kind == EDIT:
         return _redirect_to_editor(draft, read_blocks(text_before)[at].text, at)
     if draft.text == text_before:

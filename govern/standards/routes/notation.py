@@ -123,12 +123,16 @@ class Wording:
         return "\n".join(lines)
 
     def sides(self, old: Block | None, new: Block | None) -> list[texts.Part]:
-        """Compare two versions of a paragraph word by word. Of a clause's details, only new or changed ones appear."""
+        """Compare two versions of a paragraph word by word. Most details appear only if they are new or changed."""
         unchanged = []
         if old and old.clause:
             unchanged = self.details(old.clause)
         if new and new.clause:
             unchanged = [detail for detail in self.details(new.clause) if detail in unchanged]
+        # Voters need to see who is bound, and to whom, beside any new words.
+        always = {str(_("Applies to")), str(_("Needs an agreement with"))}
+        if new and new.clause:
+            unchanged = [(name, value) for name, value in unchanged if str(name) not in always]
         old_words = texts.plain(self.markdown(old, unchanged)) if old else ""
         new_words = texts.plain(self.markdown(new, unchanged)) if new else ""
         return texts.diff_words(old_words, new_words)

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from itertools import pairwise
 
 from govern.kernel.texts import plain_words
+from govern.standards.rules.clauses import Clause
 from govern.standards.rules.levels import find_levels
 
 
@@ -34,8 +35,8 @@ _FILLERS = re.compile(
 )
 _MEMBER = re.compile(r"\b(?:members?|associad[oa]s?|socios?|membros?)\b")
 _KINDS_OF_MEMBER = (
-    "hospital clinic hotel resort spa insurer agency facilitator laboratory pharmacy university"
-    " clínica alojamento termas seguradora agência operador laboratório farmácia universidade"
+    "hospital clinic hotel resort spa insurer agency facilitator provider laboratory pharmacy university"
+    " clínica alojamento termas seguradora agência operador prestador laboratório farmácia universidade"
 )
 """A text may call a category by one of these words, whatever its name is in the cluster."""
 _PLURALS = (("ies", "y"), ("ais", "al"), ("eis", "el"), ("oes", "ao"), ("ores", "or"), ("ens", "em"), ("s", ""))
@@ -45,6 +46,12 @@ _OPENING = re.compile(
 )
 """What comes before the subject, as in "After a stay in hospital, the hotel must"."""
 _QUALIFIER = re.compile(r" (?:that|which|who|whose|que)\b(?!.* (?:and|e) ).*")
+_AGENT = re.compile(r"(?i)\b(?:be|ser)\b[^.;]{0,120}?\b(?:by|pel[oa]s?|por) ((?:[\w-]+ ?){1,3})")
+"""Who acts in a passive sentence."""
+_SCOPE = re.compile(r"(?i)\b(?:appl(?:y|ies|icable)(?: only)? to|binds|aplicam?-se|aplicável) ([^.;]{1,120})")
+_PARTNER = re.compile(
+    r"(?i)\b(?:agreement|contract|acordo|contrato|protocolo)s?(?: \w+){0,2} (?:with|com) ((?:[\w-]+,? ?){1,8})"
+)
 LONGEST_SUBJECT = 200
 FIRST_WORDS = 3
 """Where a sentence has no "must" or the like, its subject is looked for in so many words."""
@@ -125,7 +132,7 @@ class CategoryNames:
     def read_paragraph(self, words: str) -> Audience | None:
         """Return whom the sentences of a paragraph address, or None if they do not say."""
         found = []
-        subjects = list_subjects(words)
+        subjects = list_subjects(words) + _AGENT.findall(words)
         for subject in subjects:
             if audience := self.read_phrase(subject):
                 found.append(audience)
@@ -134,6 +141,35 @@ class CategoryNames:
         if len(set(found)) > 1:
             return _doubt_about(key_words(" ".join(subjects)))
         return found[0] if found else None
+
+    def limits_scope(self, words: str) -> bool:
+        """Return whether a paragraph says to which kinds of member something applies."""
+        return any(self.read_phrase(phrase) for phrase in _SCOPE.findall(words))
+
+    def read_partners(self, words: str) -> set[str]:
+        """Return the words for kinds of member with which a paragraph asks for an agreement."""
+        return self._near(key_words(" ".join(_PARTNER.findall(words))))
+
+    def lacks_partner(self, clause: Clause) -> bool:
+        """Return whether a clause asks for an agreement with a kind of member that it is not set to need."""
+        named = self.read_partners(clause.words)
+        if not named or not clause.level.is_answered:
+            return False
+        if not clause.partner_categories:
+            return True
+        # A word that no category has, such as "hotel" beside "Recovery places", speaks against none.
+        meant = {code for code, words in self.words.items() if self._near(words) & named}
+        return bool(meant) and meant.isdisjoint(clause.partner_categories)
+
+    def names_others(self, before: Clause, after: Clause) -> bool:
+        """Return whether new words speak of other members, while the categories were left as they were."""
+        said = self.read_paragraph(after.words)
+        is_new = after.binds == before.binds and said != self.read_paragraph(before.words)
+        if said and is_new and not self.agrees(said, Audience(frozenset(after.binds))):
+            return True
+        if not after.partner_categories or after.partner_categories != before.partner_categories:
+            return False
+        return self.read_partners(after.words) != self.read_partners(before.words)
 
     def agrees(self, said: Audience, given: Audience) -> bool:
         """Return whether what a paragraph says fits what its heading, or its earlier edition, gives it."""

@@ -1,7 +1,7 @@
 """What a new edition changes, paragraph by paragraph."""
 
 import re
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache
 
@@ -98,6 +98,16 @@ def list_changes(old_text: str, new_text: str) -> tuple[Change, ...]:
         if index not in paired:
             changes.append(Change(block, None))
     return tuple(changes)
+
+
+@lru_cache(maxsize=64)
+def follow_clauses(text: str, other_text: str) -> Mapping[str, Clause]:
+    """Return, by its code in one edition, each clause as another edition has it, however reworded or renumbered."""
+    own = [block for block in read_blocks(text) if block.clause]
+    others = [block for block in read_blocks(other_text) if block.clause]
+    pairs = pair(others, own)
+    _pair_by(others, own, pairs, code_of_block)
+    return {code_of_block(own[at]): clause for at, place in pairs.items() if (clause := others[place].clause)}
 
 
 def _without_leads(blocks: Sequence[Block]) -> list[Block]:

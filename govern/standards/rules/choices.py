@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from fractions import Fraction
 
-from govern.standards.rules.audiences import EVERY_MEMBER, NOBODY, UNSAID, Audience
+from govern.standards.rules.audiences import EVERY_MEMBER, NOBODY, UNSAID, Audience, CategoryNames
 from govern.standards.rules.blocks import Block, Kind, as_explanation, clause_block, ends_in_colon, find_lead
 from govern.standards.rules.clauses import Clause
 from govern.standards.rules.codes import free_code, next_code
@@ -46,6 +46,7 @@ def list_choices(blocks: Sequence[Block], categories: Mapping[str, str]) -> dict
     if UNSAID in audiences.values():
         shown[TEXT] = UNSAID
     first_asked = {shown[TEXT]: TEXT}
+    names = CategoryNames(categories)
     choices = {TEXT: Choice(shown[TEXT])}
     for place in sorted(within):
         # A heading above all of the text, such as its title, needs no choice of its own.
@@ -53,6 +54,10 @@ def list_choices(blocks: Sequence[Block], categories: Mapping[str, str]) -> dict
             continue
         above = max((heading for heading in headings[place] if heading in shown), default=TEXT)
         shown[place] = _prevailing(within[place]) or shown[above]
+        # A section "Hospitals" stays theirs, however many of its paragraphs differ.
+        named = names.read_phrase(blocks[place].title) if blocks[place].rank else None
+        if named and named in within[place]:
+            shown[place] = named
         # The same question is asked once. Wherever it comes up again, that answer holds.
         if shown[place].doubt and shown[place] != shown[above]:
             first = first_asked.setdefault(shown[place], place)

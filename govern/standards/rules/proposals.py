@@ -47,6 +47,10 @@ def list_audiences(blocks: Sequence[Block], categories: Mapping[str, str]) -> di
             if around - {nearest or EVERY_MEMBER}:
                 given = Audience(doubt=f"section {above}") if above in by_section else UNSAID
             audiences[at] = _propose(block.pending, given, names)
+    # After "This code applies to clinics", even "members" may mean only those.
+    if any(names.limits_scope(block.words) for block in blocks):
+        general = [at for at, audience in audiences.items() if audience == EVERY_MEMBER and blocks[at].pending]
+        return audiences | dict.fromkeys(general, UNSAID)
     return _with_default(audiences)
 
 
