@@ -36,7 +36,7 @@ _FILLERS = re.compile(
 _MEMBER = re.compile(r"\b(?:members?|associad[oa]s?|socios?|membros?)\b")
 _KINDS_OF_MEMBER = (
     "hospital clinic hotel resort spa insurer agency facilitator provider laboratory pharmacy university"
-    " clínica alojamento termas seguradora agência operador prestador laboratório farmácia universidade"
+    " clínica termas seguradora agência operador prestador laboratório farmácia universidade"
 )
 """A text may call a category by one of these words, whatever its name is in the cluster."""
 _PLURALS = (("ies", "y"), ("ais", "al"), ("eis", "el"), ("oes", "ao"), ("ores", "or"), ("ens", "em"), ("s", ""))
