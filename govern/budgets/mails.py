@@ -37,7 +37,7 @@ def tell_paid_on_hold(line: BudgetLine, leg_id: int, amount: Money) -> None:
             button=(_("See the payment"), link(f"/budgets/held/{leg_id}", role)),
         )
 
-    send(f"held-cost:{leg_id}", _list_concerned(line.shares), letter)
+    send(f"held-cost:{leg_id}", _list_concerned(line.payers), letter)
 
 
 def tell_overspent(cause: str, year: int, line: BudgetLine, usage: Usage, payers: Iterable[int] = ()) -> None:
@@ -58,7 +58,7 @@ def tell_overspent(cause: str, year: int, line: BudgetLine, usage: Usage, payers
             button=(_("See the budget"), link(f"/budgets/{year}", role)),
         )
 
-    send(f"overspent:{cause}", _list_concerned({*line.shares, *payers}), letter)
+    send(f"overspent:{cause}", _list_concerned({*line.payers, *payers}), letter)
 
 
 def write_statement_mail(statement: Statement, department: str, role: str) -> Words:

@@ -442,6 +442,10 @@ class ItemDecision(Model):
     decision: Mapped[Decision | None] = relationship(lazy="joined", viewonly=True)
 
     @property
+    def motion_id(self) -> int | None:
+        return self.vote.motion_id if self.vote else None
+
+    @property
     def result(self) -> StatedResult:
         return read_stated_result(self.stated)
 

@@ -27,7 +27,8 @@ share_limits: Signal[[ReviewLine], Sequence[tuple[str, str]]] = Signal()
 class DecidedShare:
     """What a decision gave a department to pay of a line, and the share that this ``replaced``; in minor units.
 
-    Only the last decision on a line ``stands``. Of that, ``held`` is under review or objected to.
+    One decision on a line ``stands``. The last one ``is_held`` while it is under review or objected to, and ``held``
+    is what it would add.
     """
 
     decision: Decision
@@ -38,6 +39,7 @@ class DecidedShare:
     stands: int = 0
     held: int = 0
     spent: int = 0
+    is_held: bool = False
 
 
 @dataclass(frozen=True, slots=True)

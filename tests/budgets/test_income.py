@@ -26,6 +26,7 @@ from tests.support import budgets, factories
 from tests.support import votes as story
 from tests.support.budgets import adopt, form_of, line, sent_back
 from tests.support.pages import figures, figures_in, has, leads_to, refusal, text_in
+from tests.support.reviews import on_day
 from tests.support.sheets import columns, read_sheet
 
 house = budgets.house
@@ -123,16 +124,20 @@ def test_the_liaisons_total_is_the_budget_in_force(app, house, client, seed):
     db.session.commit()
     reader = app.test_client().as_user(liaison, f"liaison:{tourism}")
     address = f"/reviews/years/2026/departments/{tourism}"
-    assert leads_to(reader.get("/reviews/years"), f"{address}/export"), "also where nothing was reviewed"
+    assert leads_to(reader.get("/reviews/years"), f"{address}/export")
     rows = read_sheet(reader, f"{address}/export")
     assert sorted(columns(rows, "Decision", "Budget year", "Code", "Share decided", "Share replaced")) == sorted(
         expected
     )
-    for year, shares in standing.items():
-        in_force = sum(each.shares.get(tourism, 0) for each in list_planned(year, today_here())) // 100
-        in_sheet = sum(Decimal(row["Stands today"]) for row in rows if row["Budget year"] == str(year))
-        assert in_force == in_sheet == sum(shares.values())
-        assert figures_in(reader.get(address), f"total-{year}") == [f"{in_force}.00", "0.00"]
+    assert {row["Stands today"] for row in rows} == {"0.00"}, "all is still under review"
+    with on_day(60):
+        reader = app.test_client().as_user(liaison, f"liaison:{tourism}")
+        rows = read_sheet(reader, f"{address}/export")
+        for year, shares in standing.items():
+            in_force = sum(each.shares.get(tourism, 0) for each in list_planned(year, today_here())) // 100
+            in_sheet = sum(Decimal(row["Stands today"]) for row in rows if row["Budget year"] == str(year))
+            assert in_force == in_sheet == sum(shares.values())
+            assert figures_in(reader.get(address), f"total-{year}") == [f"{in_force}.00", "0.00"]
 
 
 GRANTS = "Item|Amount / Income / Dues|550 / {}|410 / Total income|960 / Costs / Fairs|1070 / Total costs|1070"
@@ -228,3 +233,28 @@ def test_a_sheet_keeps_typed_shares_and_not_those_of_last_year(house, client):
     page = pasted(client, "Item|Amount / Line A|360 / Total|360")
     assert figures_in(page, f"total-{column}") == ["0.00"]
     assert figures_in(sent_back(client, page, own="300", read="1", **{column: "60"}), f"total-{column}") == ["60.00"]
+
+
+def test_the_certificate_of_a_change_gives_the_whole_budget_and_the_first_decision_leads_to_it(house, client):
+    numbers = []
+    for lines in ([line("L1", 600), line("L2", 400)], [line("L2", 350)]):
+        numbers.append(carry(house, save_draft(house.actor, 2027, None, text=PLAIN, mover="", subjects=lines)).number)
+    first, change = numbers
+    assert [gap_of(client.get(f"/votes/{vote_id}/certificate")) for vote_id in (1, 2)] == [40, -10]
+    assert change in text_in(client.get(f"/decisions/{first}"), "changed-by")
+    assert not has(client.get(f"/decisions/{change}"), "changed-by")
+
+
+@pytest.mark.parametrize(("said", "own"), [("keep", 770_00), ("change", 1070_00)])
+def test_a_share_beside_an_untouched_own_share_is_not_saved_without_a_question(house, client, said, own):
+    page = pasted(client, GRANTS.format("Grant from the Department of Tourism"))
+    asked = sent_back(client, page, **{f"share-{house.tourism_id}": "300"})
+    assert figures_in(asked, "totals") == ["1,070.00", "1,370.00"]
+    assert (sent_back(client, asked).status_code, find_draft(2027)) == (422, None)
+    sent_back(client, asked, totals=said)
+    [saved] = subjects_of(find_draft(2027).id)
+    assert (saved.own_minor, saved.shares) == (own, {house.tourism_id: 300_00})
+    page = client.get(DRAFT)
+    assert not has(page, "totals")
+    for words in (text_in(page, "sums"), _first_words(find_draft(2027))):
+        assert "110.00 of “Grant from the Department of Tourism” that no line uses" in words

@@ -18,7 +18,7 @@ from govern.kernel.actor import SYSTEM
 from govern.services.notifications.models import Mail
 from tests.support import spending as story
 from tests.support.budgets import line
-from tests.support.pages import figures, figures_in, notices
+from tests.support.pages import figures, figures_in, leads_to, notices
 from tests.support.reviews import on_day
 from tests.support.sheets import read_sheet
 from tests.support.spending import FREE, booked
@@ -257,5 +257,26 @@ def test_the_year_shows_what_was_spent_of_a_departments_shares_to_its_own_liaiso
     own, other = browse(app, house, "tourism"), browse(app, house, "health")
     stands, spent = figures_in(own.get(address), "total-2026")
     assert (spent, figures_in(other.get(address), "total-2026")) == ("50.00", [stands])
+    account = own.get(f"/budgets/departments/{house['departments']['tourism']}")
+    assert figures_in(account, "spent") == ["50.00", "50.00"]
+    assert leads_to(account, address)
     assert "50.00" in {row["Spent"] for row in read_sheet(own, f"{address}/export")}
     assert {row["Spent"] for row in read_sheet(other, f"{address}/export")} == {""}
+
+
+@pytest.mark.parametrize(("share", "correction"), [(18_000, -1_000_00), (27_000, 1_000_00), (0, -5_000_00)])
+def test_a_rise_changes_nothing_that_a_department_owes_until_it_is_agreed(app, house, share, correction):
+    client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
+    booked(client, "10000", "line:2026-L2")
+    client.post(f"/budgets/departments/{tourism}/next", data={"cost": "1"})
+    shares = {tourism: share} if share else {house["departments"]["health"]: 9_000}
+    story.change(line("L2", 45_000 - sum(shares.values()), shares))
+    account = get_account(tourism)
+    assert (account.used, account.corrections, account.agreed) == (5_000_00, [], {2026: 26_000_00})
+    rows = read_sheet(client, f"/reviews/years/2026/departments/{tourism}/export")
+    assert [(row["Decision"], row["Stands today"], row["Spent"]) for row in rows if row["Code"] == "L2"] == [
+        ("2026-001", "18000.00", "5000.00"),
+        ("2026-002", "0.00", "0.00"),
+    ]
+    with on_day(2 * FREE + 1):
+        assert [each.minor for each in get_account(tourism).corrections] == [correction]

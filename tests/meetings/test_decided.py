@@ -49,6 +49,7 @@ from tests.support.meetings import START, found, hold, minute, plan, vote_on
 from tests.support.moving_in import faults_of_check, stored
 from tests.support.pages import has, refusal, text_in, to_do
 from tests.support.paper import undo
+from tests.support.spending import change
 from tests.support.votes import simple
 
 HALF = [{"count": "heads", "share": "1/2", "comparison": "more_than"}]
@@ -325,3 +326,15 @@ def test_an_admission_keeps_its_vote(house, people):
     )
     vote = prepare_vote(house["staff"], motion, find_profile_in_force("ordinary-board", START.date()))
     assert "need a vote in Govern" in refusal(write(people.petra, item, vote=vote.id))
+
+
+def test_the_pages_of_a_meeting_give_the_whole_budget_beside_a_change(house, people):
+    with clock.frozen_at(START - timedelta(days=20)):
+        change(line("L77", 500_000))
+    meeting, item, vote = held_with(house, prepare_budget)
+    db.session.commit()
+    pages = [people.petra.get(f"/meetings/{meeting}")]
+    write(people.petra, item, vote=vote)
+    pages += [people.petra.get(f"/meetings/{meeting}/{name}") for name in ("decisions", "minutes/print")]
+    for page in pages:
+        assert "The whole budget with this change" in page.text, page.request.path

@@ -526,3 +526,23 @@ def test_a_workbook_opens_on_the_sheet_that_is_called_the_budget():
     made.save(out)
     [(_row, cells)], _others = find_sheets(out.getvalue(), SETTING)
     assert cells[0] == "Budget"
+
+
+@pytest.mark.parametrize("ending", ["|{0}", "|{0} / |{0}", "Net Ordinary Income|{0}"])
+def test_a_result_without_its_usual_name_raises_a_question_only_if_it_is_wrong(ending):
+    sheet = "Item|Amount / Income / Dues|50 / Gifts|20 / |70 / Costs / Fairs|60 / Rent|35 / |95 / "
+    reading = read(sheet + ending.format(-25))
+    assert (reading.total, reading.income) == (95_00, 70_00)
+    assert read(sheet + ending.format(-26)).is_stopped
+
+
+@pytest.mark.parametrize(("figure", "stated"), [(95, 95_00), (5, None)])
+def test_a_total_in_another_column_is_found(figure, stated):
+    reading = read(f"Item|Quantity|Cost / Fairs|2|60 / Rent|3|35 / Total of the project|{figure}|")
+    assert (reading.total, reading.stated) == (95_00, stated)
+
+
+@pytest.mark.parametrize(("column", "titles"), [(1, ["Fairs", "Rent"]), (4, ["Rent", "Audit"])])
+def test_amounts_have_the_titles_of_their_own_table(column, titles):
+    reading = read("Fairs|60||Rent|70 / Rent|35||Audit|9 / Total|95||Total|79", amounts=f"column-{column}")
+    assert [line.title for line in reading.lines] == titles

@@ -54,7 +54,7 @@ def assign_cost(actor: Actor, leg_id: int, use: Use) -> Booking:
     place, order = _find_use(use.key)
     line = place.line
     fund = get_fund(cost.fund_code)
-    if fund.department_id is not None and fund.department_id not in line.shares:
+    if fund.department_id is not None and fund.department_id not in line.payers:
         names = {"fund": fund.name, "code": line.code}
         raise RuleBrokenError(
             _("The payer for the fund %(fund)s has no share in %(code)s. Choose another fund or line.", **names)
@@ -73,7 +73,7 @@ def assign_cost(actor: Actor, leg_id: int, use: Use) -> Booking:
     _store_booking(actor, booking)
     if is_on_hold and db.session.get(Notice, (leg_id, TREASURER)) is None:
         # A notice stays on its reader's Home until it is noted.
-        db.session.add_all(Notice(leg_id=leg_id, department_id=reader) for reader in (TREASURER, *line.shares))
+        db.session.add_all(Notice(leg_id=leg_id, department_id=reader) for reader in (TREASURER, *line.payers))
         db.session.flush()
         tell_paid_on_hold(line, leg_id, Money(cost.minor, cost.currency))
     after = list_usage(place.year, [line])[line.code]

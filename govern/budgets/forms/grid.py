@@ -12,6 +12,7 @@ from flask_babel import gettext as _
 from govern.budgets.rules.columns import OWN, is_dash
 from govern.budgets.rules.groups import LineGroup, group_lines, join_title, split_title
 from govern.budgets.rules.limits import Costed, kind_of, name_of_kind, total
+from govern.budgets.rules.marks import Question, ask
 from govern.budgets.rules.revisions import recognise
 from govern.budgets.rules.sheets import Reading, SheetLine
 from govern.budgets.rules.spending import part_of
@@ -22,9 +23,16 @@ from govern.services.cluster.queries import get_cluster
 from govern.voting.votes.forms.motions import LONGEST_TITLE
 from govern.voting.votes.rules.figures import BUDGET_LINE
 from govern.voting.votes.rules.subjects import SubjectDraft
+from govern.web import formats
 from govern.web.amounts import read_amounts
 
 WORDS = ("code", "group", "title", "cost")
+BEGAN = "began"
+"""The hidden cell with a row's own share and its total before anything was typed, in minor units."""
+TOTALS = "totals"
+KEEP = "keep"
+CHANGE = "change"
+"""The question about lines whose shares were changed while their own share was not, and its answers."""
 SPARE_ROWS = 3
 _CODE = re.compile(r"\w[\w.-]{0,19}")
 """Of a sheet's codes those are kept that fit into an address."""
@@ -41,6 +49,7 @@ class Grid:
     lines: Sequence[SubjectDraft] = ()
     faults: Mapping[tuple[int, str], str] = field(default_factory=dict)
     sums: Mapping[str, int] = field(default_factory=dict)
+    question: Question | None = None
 
     def check(self) -> Sequence[SubjectDraft]:
         """Return the lines, or raise InputError with the row of everything that is wrong."""
@@ -48,6 +57,8 @@ class Grid:
             raise InputError(
                 [_("Row %(row)s: %(fault)s", row=number, fault=fault) for (number, _key), fault in self.faults.items()]
             )
+        if self.question and not self.question.answer:
+            raise InputError(self.question.text)
         return self.lines
 
     @property
@@ -96,7 +107,7 @@ def payers_of(payers: Sequence[Department], lines: Iterable[Any] = ()) -> dict[s
 
 def typed_rows(form: Any, payers: Mapping[str, str]) -> list[Row]:
     """Return the rows that the page sent, the empty ones too, so that their numbers stay."""
-    columns = {name: form.getlist(name) for name in (*WORDS, *payers)}
+    columns = {name: form.getlist(name) for name in (*WORDS, BEGAN, *payers)}
     rows: list[Row] = []
     for place in range(len(columns["title"])):
         row = {}
@@ -113,6 +124,7 @@ def written_rows(lines: Iterable[Any], currency: str) -> list[Row]:
     for line in lines:
         group, title = split_title(line.title)
         row = {"code": line.code, "group": group, "title": title, "cost": line.cost, OWN: ""}
+        row[BEGAN] = f"{line.own_minor} {total(line)}"
         # A row without any amount is refused, so a line that gets nothing shows a 0.
         if line.own_minor or not line.shares:
             row[OWN] = grouped(line.own_minor, currency)
@@ -143,7 +155,8 @@ def sheet_rows(lines: Sequence[SheetLine], known: Sequence[Any], kinds: Sequence
         cost = kind_of(line.cost.replace(";", ","), kinds)
         if earlier and not cost:
             cost = earlier.cost
-        rows.append(words | {"cost": cost} | amounts)
+        began = f"{line.shares.get(OWN, 0)} {sum(line.shares.values())}"
+        rows.append(words | {"cost": cost, BEGAN: began} | amounts)
     return rows
 
 
@@ -188,8 +201,47 @@ def list_shortened(lines: Sequence[SheetLine]) -> list[int]:
     return [line.row for line in lines if max(map(len, split_title(line.title))) > LONGEST_TITLE]
 
 
-def read_grid(
-    rows: Sequence[Row], payers: Mapping[str, str], kinds: Sequence[str], taken: Collection[str], decimal: str = ""
+def read_typed_grid(form: Any, payers: Mapping[str, str], kinds: Sequence[str], taken: Collection[str]) -> Grid:
+    """Read the grid that a page sent. Ask whether a share that was typed beside an untouched own share comes out of it.
+
+    Until that is answered the sums take it that it does, and nothing can be saved.
+    """
+    typed = read_grid(typed_rows(form, payers), payers, kinds, taken)
+    kept = read_grid(typed.rows, payers, kinds, taken, keeps_totals=True)
+    names = [split_title(line.title).name for line in typed.lines if line not in kept.lines]
+    if not names:
+        return typed
+    currency = get_cluster().currency
+    money = formats.current().money
+    text = _(
+        "You changed a payer's share of %(names)s, but not the own share. Should the own share make up for it?",
+        names=", ".join(names),
+    )
+    options = {
+        KEEP: _("Yes: the total is %(amount)s", amount=money(kept.sums["total"], currency)),
+        CHANGE: _("No: the total becomes %(amount)s", amount=money(typed.sums["total"], currency)),
+    }
+    question = ask(TOTALS, text, options, form)
+    return replace(typed if question.answer == CHANGE else kept, question=question)
+
+
+def _own_share_within_total(row: Row, paid: Mapping[str, int]) -> int:
+    """Return the own share that keeps a row's total, unless another was typed or the cluster paid nothing of it."""
+    began = re.fullmatch(r"(?P<own>\d{1,15}) (?P<total>\d{1,15})", row.get(BEGAN, ""))
+    if began is None or not paid[OWN] or int(began["own"]) != paid[OWN]:
+        return paid[OWN]
+    of_payers = sum(paid.values()) - paid[OWN]
+    return max(0, int(began["total"]) - of_payers)
+
+
+def read_grid(  # noqa: PLR0913 - the rows, and how to read them
+    rows: Sequence[Row],
+    payers: Mapping[str, str],
+    kinds: Sequence[str],
+    taken: Collection[str],
+    decimal: str = "",
+    *,
+    keeps_totals: bool = False,
 ) -> Grid:
     """Read the rows into lines, with their faults and sums. A new line gets the first code that is not ``taken``."""
     cells = {}
@@ -207,6 +259,8 @@ def read_grid(
     sums = Counter[str]()
     for number, row in enumerate(rows, 1):
         paid = {column: amounts.get((number, column), 0) for column in payers}
+        if keeps_totals:
+            paid[OWN] = _own_share_within_total(row, paid)
         for column, minor in paid.items():
             sums[f"total-{column}"] += minor
         sums[f"sum-{number}"] = sum(paid.values())

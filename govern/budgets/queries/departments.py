@@ -40,19 +40,19 @@ def list_budget_years(actor: Actor, department_id: int, year: int) -> list[Budge
     spent = sum_spent(years)
     budgets = []
     for budget_year, versions in sorted(read_versions(years, today_here()).items()):
-        standing = {version.line.code: version for version in versions}
+        latest = {version.line.code: version.line for version in versions}
         earlier: dict[str, Version] = {}
         shares = []
         for version in versions:
             code = version.line.code
             share = _describe(version, earlier.get(code), department_id)
-            if version is standing[code]:
-                share = replace(
-                    share,
-                    stands=share.minor,
-                    held=share.minor - version.line.agreed_share(department_id),
-                    spent=version.line.part_of(spent.get((budget_year, code), 0), department_id),
-                )
+            line = latest[code]
+            stands = line.agreed_share(department_id)
+            if version.line is min(line.binding, key=lambda binding: binding.shares.get(department_id, 0)):
+                borne = line.part_of(spent.get((budget_year, code), 0), department_id)
+                share = replace(share, stands=stands, spent=borne)
+            if version.line is line and not line.is_free:
+                share = replace(share, is_held=True, held=max(0, share.minor - stands))
             if share.minor or share.replaced:
                 shares.append(share)
             earlier[code] = version

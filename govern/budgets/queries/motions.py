@@ -2,9 +2,10 @@
 
 import re
 from collections.abc import Sequence
+from datetime import date
 from typing import Any
 
-from sqlalchemy import Row, Select, or_, select
+from sqlalchemy import Row, Select, func, or_, select
 
 from govern.budgets.models import Budget
 from govern.extensions import db
@@ -99,12 +100,13 @@ def list_open(year: int) -> dict[Motion, list[SubjectDraft]]:
     return lines_by_motion
 
 
-def find_standing(motion_id: int) -> tuple[int, bool]:
-    """Return the year of a motion's lines, and whether it is still to be decided."""
-    decided = select(Decision.id).join(Vote).where(Vote.motion_id == motion_id).exists()
-    statement = select(Motion, Budget.year, decided).outerjoin(Budget, Budget.motion_id == Motion.id)
-    motion, year, is_decided = db.session.execute(statement.where(Motion.id == motion_id)).one()
-    return year or year_of(motion), not is_decided
+def find_standing(motion_id: int) -> tuple[int, date | None]:
+    """Return the year of a motion's lines, and the day on which it was declared; None while it is undecided."""
+    declared = select(func.max(Decision.declared_at)).join(Vote).where(Vote.motion_id == motion_id).scalar_subquery()
+    statement = select(Motion, Budget.year, declared).outerjoin(Budget, Budget.motion_id == Motion.id)
+    motion, year, declared_at = db.session.execute(statement.where(Motion.id == motion_id)).one()
+    declared_on = local_day(declared_at, get_cluster().zone) if declared_at else None
+    return year or year_of(motion), declared_on
 
 
 def list_codes() -> Sequence[str]:

@@ -71,17 +71,29 @@ class BudgetLine:
         """Return what may be used today: nothing of a new line that is on hold."""
         return self.planned if self.is_free or self.agreed else 0
 
+    @property
+    def binding(self) -> tuple["BudgetLine", ...]:
+        """Return the versions that limit what payers bear. A cut counts at once, any other change once it is agreed."""
+        if self.agreed is None:
+            return (self,)
+        if self.minor < self.agreed.minor:
+            return (self, self.agreed)
+        return (self.agreed,)
+
+    @property
+    def payers(self) -> set[int]:
+        """Return the ids of those who share it, or still do until its change is agreed."""
+        return {*self.shares, *self.binding[0].shares}
+
     def part_of(self, spent: int, payer: int) -> int:
         """Return what a payer bears of ``spent``; until a change is agreed, no more than before it."""
-        versions = (self, self.agreed or self)
-        return min(part_of(spent, version.minor, version.shares.get(payer, 0)) for version in versions)
+        return min(part_of(spent, version.minor, version.shares.get(payer, 0)) for version in self.binding)
 
     def agreed_share(self, payer: int) -> int:
         """Return the most that a payer bears as things are agreed today."""
         if not self.usable:
             return 0
-        versions = (self, self.agreed or self)
-        return min(version.shares.get(payer, 0) for version in versions)
+        return min(version.shares.get(payer, 0) for version in self.binding)
 
     @property
     def held_until(self) -> datetime | None:
@@ -174,6 +186,24 @@ def read_versions(
         lines[year][subject.code] = line
         versions[year].append(Version(decision, line))
     return versions
+
+
+def list_later_numbers(motion_id: int, day: date) -> list[str]:
+    """Return the numbers of the decisions in force that follow that of a motion in the budget of its year."""
+    year = select(Budget.year).where(Budget.motion_id == motion_id).correlate(None).scalar_subquery()
+    statement = (
+        select(Vote.motion_id, Decision.number)
+        .join_from(Decision, Vote, Decision.vote_id == Vote.id)
+        .join(Budget, Budget.motion_id == Vote.motion_id)
+        .where(Budget.year == year, is_in_force(day))
+        .order_by(*LAST_DECLARED_FIRST)
+    )
+    later: list[str] = []
+    for decided_id, number in db.session.execute(statement).all():
+        if decided_id == motion_id:
+            return later[::-1]
+        later.append(number)
+    return []
 
 
 def select_adopted(day: date) -> Select[*tuple[Any, ...]]:

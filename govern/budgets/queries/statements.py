@@ -11,7 +11,7 @@ from sqlalchemy import Row, func, select
 
 from govern.budgets.models import Booking, Limit, Statement, StatementBooking
 from govern.budgets.queries.plans import BudgetLine, list_years, read_years
-from govern.budgets.queries.spending import find_twice, get_cost, select_costs
+from govern.budgets.queries.spending import find_twice, get_cost, select_costs, sum_spent
 from govern.budgets.rules.limits import kind_of, same_cost
 from govern.budgets.rules.spending import PLACES, PROOFS, USUAL, proof_key
 from govern.database import fetch
@@ -42,10 +42,12 @@ class Account:
 
     ``agreed``: its shares of the budget by year. ``paid``: as the books say; ``marked``: what was ticked as received
     beyond that. ``corrections``: for its next statement. ``stray``: costs paid from its funds for no line it shares.
+    ``spent``: its share of all booked costs by year, whether they are in a statement or not.
     """
 
     department: Department
     agreed: Mapping[int, int]
+    spent: Mapping[int, int]
     promised: int
     paid: int
     marked: int
@@ -103,14 +105,18 @@ def get_account(department_id: int) -> Account:
         .group_by(Booking.year, Booking.line)
     ).all()
     lines = _read_lines(list_years(), today_here())
-    shared = {place: line for place, line in lines.items() if department_id in line.shares}
+    shared = {place: line for place, line in lines.items() if department_id in line.payers}
     agreed = Counter[int]()
-    for (year, _code), line in shared.items():
+    spent = Counter[int]()
+    booked = sum_spent({year for year, _code in shared})
+    for (year, code), line in shared.items():
+        spent[year] += line.part_of(booked.get((year, code), 0), department_id)
         agreed[year] += line.agreed_share(department_id)
     ticked_as_received = sum(promise.amount_minor for promise in promises if promise.delivered_on)
     return Account(
         department,
         agreed={year: minor for year, minor in sorted(agreed.items()) if minor > 0},
+        spent=dict(sorted(spent.items())),
         promised=sum(promise.amount_minor for promise in promises),
         paid=paid,
         marked=max(0, ticked_as_received - paid),
@@ -186,7 +192,7 @@ def list_claims(department: int, until: date, chosen: Collection[int] | None = N
     reported = select(StatementBooking.leg_id).where(StatementBooking.department_id == department)
     costs = db.session.execute(select_costs().where(Booking.leg_id.not_in(reported), COSTS.c.booked_on <= until)).all()
     adopted = _read_lines({cost.Booking.year for cost in costs}, until)
-    shared = {place: line for place, line in adopted.items() if department in line.shares}
+    shared = {place: line for place, line in adopted.items() if department in line.payers}
     costs = [cost for cost in _without_cancelled(costs) if _place_of(cost) in shared]
     if chosen is not None:
         costs = [cost for cost in costs if cost.id in chosen]

@@ -19,8 +19,8 @@ from govern.budgets.forms.grid import (
     list_shortened,
     payers_of,
     read_grid,
+    read_typed_grid,
     sheet_rows,
-    typed_rows,
     written_rows,
 )
 from govern.budgets.forms.income import IncomeTable, read_income_table, sheet_income
@@ -83,12 +83,15 @@ class Drafting:
     def columns(self) -> dict[str, str]:
         return payers_of(self.payers, [*self.plan, *self.saved, *self.last_year])
 
+    @property
+    def taken(self) -> list[str]:
+        return [line.code for line in overlaid(self.last_year, self.plan)]
+
     def grid(self, rows: Sequence[Row], decimal: str = "") -> Grid:
-        taken = [line.code for line in overlaid(self.last_year, self.plan)]
-        return read_grid(rows, self.columns, list_kinds(self.limits), taken, decimal)
+        return read_grid(rows, self.columns, list_kinds(self.limits), self.taken, decimal)
 
     def typed(self) -> Grid:
-        return self.grid(typed_rows(request.form, self.columns))
+        return read_typed_grid(request.form, self.columns, list_kinds(self.limits), self.taken)
 
     def income_table(self, form: DraftForm, grid: Grid) -> IncomeTable:
         sharing = {payer_id for line in grid.lines for payer_id in line.shares}

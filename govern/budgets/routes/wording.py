@@ -8,11 +8,11 @@ from flask import current_app, has_request_context, request, url_for
 from flask_babel import gettext as _
 from markupsafe import Markup
 
-from govern.budgets.forms.grid import Grid, payers_of, read_grid, typed_rows, written_rows
+from govern.budgets.forms.grid import Grid, payers_of, read_grid, read_typed_grid, written_rows
 from govern.budgets.queries.income import cover_lines
 from govern.budgets.queries.limits import list_limits, measure_reviewed
 from govern.budgets.queries.motions import find_budget, find_editable, find_standing, lines_of, list_codes, year_of
-from govern.budgets.queries.plans import BudgetLine, overlaid, paid_of, read_years
+from govern.budgets.queries.plans import BudgetLine, list_later_numbers, overlaid, paid_of, read_years
 from govern.budgets.queries.spending import list_usage
 from govern.budgets.rules.groups import group_lines, split_title
 from govern.budgets.rules.income import BEGINNINGS, Cover, Income, read_income, split_income
@@ -130,10 +130,10 @@ def _write_headline(text: str, motion_id: int, income: Income | None) -> str:
     lines = [line for line in map(_read_line, figures.split(text).lines) if line]
     if not lines:
         return ""
-    year, is_undecided = find_standing(motion_id)
-    if income is None and not is_undecided:
+    year, declared_on = find_standing(motion_id)
+    if income is None and declared_on:
         return ""
-    plan = read_years({year}, today_here(), reviewed=False, before=motion_id)[year]
+    plan = read_years({year}, declared_on or today_here(), reviewed=False, before=motion_id)[year]
     whole = overlaid(plan, lines)
     currency = get_cluster().currency
     money = formats.current().money
@@ -155,6 +155,9 @@ def _say_cover(cover: Cover, currency: str) -> Iterator[str]:
             own_costs = money(cover.costs - cover.shared, currency)
             yield _("The cluster's own share of the costs is %(amount)s.", amount=own_costs)
     yield _say_gap(cover.gap, currency)
+    for grant in cover.unused:
+        amount = money(grant.minor, currency)
+        yield _("This counts %(amount)s of “%(name)s” that no line uses.", amount=amount, name=grant.name)
     if is_whole and cover.in_doubt:
         yield _("Money from these payers may be counted twice: %(names)s.", names=", ".join(cover.in_doubt))
 
@@ -173,19 +176,16 @@ def draw(text: str, motion_id: int | None, level: int) -> Markup | None:
     words, rows = figures.split(text)
     read = {row: _read_line(row) for row in rows}
     lines = [line for line in read.values() if line]
-    if not lines:
+    # Without their motion the lines may be a budget or a change of one, so no total can be given.
+    if not lines or motion_id is None:
         return None
     # A row that cannot be read is still part of the motion, so it is shown as it was written.
     unread = [row for row, line in read.items() if not line]
-    year = 0
-    is_undecided = False
-    plan: dict[str, BudgetLine] = {}
-    last_year: dict[str, int] = {}
-    if motion_id:
-        year, is_undecided = find_standing(motion_id)
-        lines_by_year = read_years({year, year - 1}, today_here(), reviewed=False, before=motion_id)
-        plan = {line.code: line for line in lines_by_year[year]}
-        last_year = {line.code: line.minor for line in lines_by_year[year - 1]}
+    year, declared_on = find_standing(motion_id)
+    is_undecided = declared_on is None
+    lines_by_year = read_years({year, year - 1}, declared_on or today_here(), reviewed=False, before=motion_id)
+    plan = {line.code: line for line in lines_by_year[year]}
+    last_year = {line.code: line.minor for line in lines_by_year[year - 1]}
     whole = overlaid(plan.values(), lines)
     # Limits and spending are those of today. They help to decide, and would mislead beside an old decision.
     limits = []
@@ -264,7 +264,7 @@ def _amendment_form(passage: str) -> LineForm | None:
     payers = payers_of(_payers(), [line])
     kinds = list_kinds(list_limits(today_here().year + 1, _payers()))
     if form.is_submitted():
-        form.grid = read_grid(typed_rows(request.form, payers), payers, kinds, list_codes())
+        form.grid = read_typed_grid(request.form, payers, kinds, list_codes())
     else:
         form.grid = read_grid(written_rows([line], form.currency), payers, kinds, (), ".")
     return form
@@ -277,8 +277,22 @@ def _editor(motion: Motion) -> str | None:
     return url_for("budgets.draft", year=year_of(motion), motion=motion.id)
 
 
+def _list_later_decisions(text: str, motion_id: int) -> list[str] | None:
+    """Return the numbers of the decisions in force that came after this one on the budget of its year."""
+    if not any(map(figures.is_budget_line, figures.split(text).lines)):
+        return None
+    return list_later_numbers(motion_id, today_here())
+
+
 NOTATION = Notation(
-    readable=readable, draw=draw, changes=draw_headline, form=_amendment_form, editor=_editor, summed_up=sum_up
+    readable=readable,
+    draw=draw,
+    changes=draw_headline,
+    form=_amendment_form,
+    editor=_editor,
+    summed_up=sum_up,
+    changed_by=_list_later_decisions,
+    is_partial=True,
 )
 
 

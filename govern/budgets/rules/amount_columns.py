@@ -7,7 +7,20 @@ from math import isclose, prod
 
 from govern.budgets.rules import marks
 from govern.budgets.rules.amounts import make_reader
-from govern.budgets.rules.columns import NO_AMOUNTS, PART, SKIP, TOTAL, UNDECIDED, Column, Label, mentions, speaks_of
+from govern.budgets.rules.columns import (
+    MOST_OF_THEM,
+    NO_AMOUNTS,
+    PART,
+    SKIP,
+    TITLE,
+    TOTAL,
+    UNDECIDED,
+    Column,
+    Label,
+    is_figure,
+    mentions,
+    speaks_of,
+)
 from govern.budgets.rules.marks import Marks, Question, ask
 from govern.budgets.rules.sheet_files import Rows, Setting
 from govern.budgets.rules.sums import FINE, lay_out, to_minor
@@ -128,12 +141,34 @@ def _settle_by_rows(
     for column in columns:
         role = chosen.get(column.key) or roles.get(column.place, column.role)
         settled.append(replace(column, role=role))
+    if whole is not None:
+        settled = _with_titles_of(whole.column, settled, rows, chosen)
     return settled, questions
+
+
+def _with_titles_of(amounts: Column, columns: Sequence[Column], rows: Rows, chosen: Marks) -> list[Column]:
+    """Give amounts in a second table, to the right of the first, the titles of their own table."""
+    before = [column for column in columns if column.place < amounts.place]
+    first = next((column for column in before if column.role == TITLE), None)
+    own = next((column for column in reversed(before) if column.has_words), None)
+    if first is None or own is None or own.role != SKIP or first.key in chosen or own.key in chosen:
+        return list(columns)
+    has_figures_between = any(first.place < column.place < own.place and not column.has_words for column in before)
+    lines = [cells for _row, cells in rows if is_figure(cells[amounts.place])]
+    names = [cells[own.place] for cells in lines if cells[own.place]]
+    # Remarks may stand there too, but they do not repeat titles of the first table, such as its "Total".
+    repeats_title = any(cells[first.place] in names for _row, cells in rows)
+    if not has_figures_between or not repeats_title or len(set(names)) < len(lines) * MOST_OF_THEM:
+        return list(columns)
+    of_first = [column for column in before if column.place < own.place and column.is_aside]
+    roles = {column.place: chosen.get(column.key, SKIP) for column in (first, *of_first)} | {own.place: TITLE}
+    return [replace(column, role=roles.get(column.place, column.role)) for column in columns]
 
 
 def _measure(column: Column, columns: Sequence[Column], rows: Rows, setting: Setting, chosen: Marks) -> Figures:
     """Read the sheet as if this column alone held amounts."""
-    of_words = [other for other in columns if other.role in NO_AMOUNTS and other is not column]
+    titled = _with_titles_of(column, columns, rows, chosen)
+    of_words = [other for other in titled if other.role in NO_AMOUNTS and other.place != column.place]
     reader = make_reader(rows, [*of_words, replace(column, role=TOTAL)], setting)
     items = []
     for row, cells in rows:

@@ -15,6 +15,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import NamedTuple
 
+from govern.budgets.rules.columns import Label, label_of
 from govern.kernel.currency import exponent, grouped
 from govern.kernel.money import parse_major
 from govern.kernel.texts import plain_words
@@ -40,6 +41,11 @@ class Source:
     def is_dues(self) -> bool:
         words = {word for word in plain_words(self.name) if not word.isdecimal()} - words_of("budget_rows")["filler"]
         return bool(words) and words <= words_of("budget_rows")["dues"]
+
+    @property
+    def is_grant(self) -> bool:
+        """Return whether it is tied to a payer, and is not simply all the income in one row."""
+        return bool(self.payers and self.name) and label_of(self.name) is Label.LINE
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,6 +94,7 @@ class Cover:
 
     ``own``: what is left of each source without the shares that it includes. ``shares``: by the payer's code.
     ``beyond``: by how much a payer's shares exceed the source that is its grant.
+    ``unused``: what is left of each grant, in a budget that says who pays its lines.
     """
 
     stated: Income
@@ -95,6 +102,7 @@ class Cover:
     shares: Mapping[str, Share]
     beyond: tuple[Share, ...]
     costs: int
+    unused: tuple[Source, ...]
 
     @property
     def shared(self) -> int:
@@ -126,12 +134,15 @@ def cover_costs(costs: int, shares: Mapping[str, Share], income: Income) -> Cove
             left[place] -= included
             unplaced[code] -= included
     own = []
+    unused = []
     for source, minor in zip(income.sources, left, strict=True):
         if minor:
             own.append(Source(source.name, minor, source.payers.intersection(shares)))
+        if minor and shares and source.is_grant:
+            unused.append(Source(source.name, minor))
     with_grant = {code for source in income.sources for code in source.payers}
     beyond = [Share(shares[code].name, minor) for code, minor in unplaced.items() if minor and code in with_grant]
-    return Cover(income, tuple(own), shares, tuple(beyond), costs)
+    return Cover(income, tuple(own), shares, tuple(beyond), costs, tuple(unused))
 
 
 def write_income(text: str, income: Income | None, currency: str) -> str:

@@ -2,8 +2,9 @@
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from itertools import product
+from itertools import combinations, product, takewhile
 
 from govern.budgets.rules import marks
 from govern.budgets.rules.amount_columns import AMOUNTS, settle_columns
@@ -24,6 +25,7 @@ from govern.budgets.rules.columns import (
     Label,
     find_columns,
     find_headings,
+    is_figure,
     is_note,
     known_headings,
     label_of,
@@ -212,6 +214,7 @@ def _take_lines(
 ) -> None:
     """Fill in the lines of a reading and what each row is, or else all its questions and faults."""
     currency = reader.setting.currency
+    all_items = _with_untitled_results(all_items)
     results = [item for item in all_items if item.label is Label.RESULT and item.total and not item.mark]
     # A result takes no part in the sums, but it ends the section above it.
     structure = find_structure([replace(item, amounts={}) if item in results else item for item in all_items])
@@ -235,10 +238,24 @@ def _take_lines(
     if reading.faults:
         return
     reading.kinds |= {line.row: marks.INCOME for line in earned if reading.kinds.get(line.row) != marks.COST}
-    reading.stated = _find_stated_total(costs, layout)
+    reading.stated = _find_stated_total(costs, layout) or _find_total_aside(costs, reading.rows, reader)
     reading.lines = _group_lines(reading, shared, structure, chosen)
     if earned:
         reading.earned = list(_rounded([_with_own_rest(line) for line in earned], {line.row: () for line in earned}))
+
+
+def _with_untitled_results(items: Sequence[Item]) -> Sequence[Item]:
+    """Call the last rows a result where they have no title, and are the difference of two sums that hold all lines."""
+    upwards = [item for item in reversed(items) if item.total]
+    last = list(takewhile(lambda item: not (item.title or item.code) and item.total == upwards[0].total, upwards))
+    if not last:
+        return items
+    layout = find_structure([item for item in items if item not in last]).layout
+    for first, second in combinations(layout.spans, 2):
+        balance = Balance(abs(first.sum.total), abs(second.sum.total))
+        if balance.is_stated_by(last[0]) and [*first.lines, *second.lines] == layout.lines:
+            return [replace(item, label=Label.RESULT) if item in last else item for item in items]
+    return items
 
 
 def _without_difference(structure: Structure, side: IncomeSide) -> Structure:
@@ -355,6 +372,20 @@ def _find_stated_total(costs: Sequence[Item], layout: Layout) -> int | None:
     for span in reversed(layout.spans):
         if span.rows - unticked == rows and not span.sum.is_unticked:
             return to_minor(abs(span.sum.total))
+    return None
+
+
+def _find_total_aside(costs: Sequence[Item], rows: Rows, reader: RowReader) -> int | None:
+    """Return the sum of the costs if a total below them states it in another column, as a merged cell does."""
+    minor = to_minor(add_up(costs)[TOTAL])
+    for row, cells in rows:
+        figures = [cell for cell in cells if is_figure(cell)]
+        is_total = label_of(name_of_row(cells)) in {Label.TOTAL, Label.SUBTOTAL}
+        is_aside = not any(cells[column.place] for column in reader.columns if column.role not in NO_AMOUNTS)
+        if row > costs[-1].row and is_total and is_aside and len(figures) == 1:
+            with suppress(InputError):
+                if to_minor(reader.read_amount(figures[0])) == minor:
+                    return minor
     return None
 
 

@@ -105,7 +105,11 @@ def get_year(actor: Actor, department: Department, year: int) -> DepartmentYear:
     budgets = []
     if list_budgets := budget_years.find():
         for budget in list_budgets(actor, department.id, year):
-            shares = [share for share in budget.shares if share.stands or not barred.hides(share.decision.vote_id)]
+            shares = [
+                share
+                for share in budget.shares
+                if share.stands or share.is_held or not barred.hides(share.decision.vote_id)
+            ]
             budgets.append(replace(budget, shares=shares))
     return DepartmentYear(department, year, rows, complete=total == len(rows), budgets=budgets, hidden=barred.votes)
 

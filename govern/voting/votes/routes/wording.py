@@ -29,6 +29,8 @@ class Notation:
     ``summed_up``: the whole text of a motion with what it comes to at its head, for a mail that may cut it short.
     ``form``: the form in which one passage is amended, filled from the request or else from the passage.
     ``editor``: the address at which the text of a motion is changed, in the place of the general form.
+    ``changed_by``: the numbers of the later decisions that change what a motion has set.
+    ``is_partial``: a text may hold only what changes, so that even a record cannot draw it without its motion.
     """
 
     readable: Callable[[str], str]
@@ -38,12 +40,28 @@ class Notation:
     editor: Callable[[Motion], str | None] = lambda _motion: None
     within: Callable[[str, str], str | None] = lambda _passage, _text: None
     summed_up: Callable[[str, int], str | None] = lambda _text, _motion_id: None
+    changed_by: Callable[[str, int], list[str] | None] = lambda _text, _motion_id: None
+    is_partial: bool = False
 
 
-def motion_text(text: str, motion_id: int | None = None, level: int = 3) -> Markup:
+def motion_text(text: str, motion_id: int | None, level: int = 3) -> Markup:
     """Draw the whole text; with its motion, what it changes comes first."""
     drawn = (notation.draw(text, motion_id, level) for notation in signals.notations.all().values())
     return next(filter(None, drawn), None) or passage_text(text, level)
+
+
+def recorded_text(text: str, motion_id: int | None, level: int = 3) -> Markup:
+    """Draw the whole text for a certificate or a meeting. One that is complete in itself is compared with nothing."""
+    for notation in signals.notations.all().values():
+        if drawn := notation.draw(text, motion_id if notation.is_partial else None, level):
+            return drawn
+    return passage_text(text, level)
+
+
+def changed_by(text: str, motion_id: int) -> list[str]:
+    """Return the numbers of the later decisions that change what a motion has set."""
+    found = (notation.changed_by(text, motion_id) for notation in signals.notations.all().values())
+    return next(filter(None, found), [])
 
 
 def motion_changes(text: str, motion_id: int) -> Markup | None:
@@ -87,6 +105,8 @@ def find_editor(motion: Motion) -> str | None:
 
 def add_filters(app: Flask) -> None:
     app.add_template_filter(motion_text)
+    app.add_template_filter(recorded_text)
+    app.add_template_filter(changed_by)
     app.add_template_filter(motion_changes)
     app.add_template_filter(passage_text)
     app.add_template_filter(passage_within)
