@@ -35,13 +35,16 @@ def list_audiences(blocks: Sequence[Block], categories: Mapping[str, str]) -> di
         above = headings[at]
         if block.kind is Kind.HEADING or leads_at(blocks, at):
             continue
+        title = blocks[above[-1]].title if above else ""
         if block.pending is None:
             audiences[at] = chosen.get(at, NOBODY)
-        elif at < start or is_explanation(block, blocks[above[-1]].title if above else ""):
+        elif at < start or is_explanation(block, title):
             audiences[at] = NOBODY
         else:
             nearest = next((by_heading[place] for place in reversed(above) if place in by_heading), None)
-            around = by_section.get(above) or (set() if nearest else in_text)
+            around = by_section.get(above, set())
+            if not around and nearest is None:
+                around = in_text
             given = nearest
             # The clauses around it bind others than its heading says, so it may well go with them.
             if around - {nearest or EVERY_MEMBER}:
