@@ -10,7 +10,7 @@ from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.interests import queries, rules, signals
 from govern.people.interests.models import Interest, InterestConfirmation, InterestDuty
-from govern.people.interests.rules import InterestDraft
+from govern.people.interests.rules import InterestDraft, InterestKind
 from govern.people.members.queries.register import get_member
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, get_department_by_id
@@ -44,6 +44,8 @@ def declare(
         declared_at=clock.now(),
         declared_by=actor.signature,
     )
+    if draft.kind is InterestKind.OWNERSHIP and member_id is not None and rules.may_manage_interests(actor):
+        interest.accepted_at = clock.now()
     db.session.add(interest)
     db.session.flush()
     after = {"kind": interest.kind, "with": interest.name, "since": draft.since, "until": draft.until}

@@ -21,6 +21,7 @@ KINDS = {
     InterestKind.FUNDER: _l("Funder"),
     InterestKind.OFFICE: _l("Holds an office"),
     InterestKind.FAMILY: _l("Family"),
+    InterestKind.OWNERSHIP: _l("Common ownership"),
     InterestKind.OTHER: _l("Other"),
 }
 COUNTERPARTIES = {

@@ -18,6 +18,7 @@ class Interest(Model):
     """A tie of a member or of a person to a counterparty. Days are the cluster's; ``until`` is the last one.
 
     ``name``: the counterparty in words; ``code``: in lower case, where it is a subject of motions.
+    ``accepted_at``: when the secretariat entered or accepted common ownership. Without it the entry makes no group.
     """
 
     __tablename__ = "interest"
@@ -43,6 +44,7 @@ class Interest(Model):
     until: Mapped[date | None]
     declared_at: Mapped[datetime] = mapped_column(Instant)
     declared_by: Mapped[str]
+    accepted_at: Mapped[datetime | None] = mapped_column(Instant)
     ended_at: Mapped[datetime | None] = mapped_column(Instant)
 
     member: Mapped[Member | None] = relationship(foreign_keys=member_id, viewonly=True)

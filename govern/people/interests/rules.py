@@ -27,6 +27,7 @@ class InterestKind(StrEnum):
     FUNDER = "funder"
     OFFICE = "office"
     FAMILY = "family"
+    OWNERSHIP = "ownership"
     OTHER = "other"
 
 

@@ -32,6 +32,7 @@ GROUND_WORDING = {
     InterestKind.FUNDER: _("funder of %(what)s"),
     InterestKind.OFFICE: _("holds an office at %(what)s"),
     InterestKind.FAMILY: _("family tie to %(what)s"),
+    InterestKind.OWNERSHIP: _("in common ownership with %(what)s"),
     InterestKind.OTHER: _("connected to %(what)s"),
 }
 Holder = tuple[str, int]

@@ -1,0 +1,85 @@
+"""Which members have one owner.
+
+An entry ties a member to another member, or to an owner by name, once the secretariat has accepted it. Ties run both
+ways and through any chain, also through a member that has left. A merger passes them on from when it is recorded.
+"""
+
+from datetime import date
+from functools import lru_cache
+
+from sqlalchemy import CTE, ColumnElement, and_, func, or_, select, union_all
+
+from govern.database import Folded
+from govern.extensions import db
+from govern.kernel import clock
+from govern.people.interests.models import Interest
+from govern.people.interests.queries import holds_on
+from govern.people.interests.rules import InterestKind
+from govern.people.members.models import Succession
+from govern.people.members.queries.mergers import list_heirs
+from govern.services.cluster.queries import get_cluster, today_here
+
+
+def ownership_groups(*, since: date | None = None) -> list[frozenset[int]]:
+    """Return the ids of the members that have one owner today, group by group, with those that have left or merged.
+
+    ``since``: count every entry that holds on that day or on any later one. Pass the first day of a year whose
+    figures are added up, because whoever has sold a hospital still knows them. A withdrawn entry never counts.
+    """
+    pairs = select_sisters(today_here()) if since is None else _select_pairs(_holds_since(since))
+    sisters: dict[int, set[int]] = {}
+    for member_id, sister_id in db.session.execute(select(pairs)):
+        sisters.setdefault(member_id, {member_id}).add(sister_id)
+    if not sisters:
+        return []
+    heirs = list_heirs(date.max)
+    groups = []
+    for group in {frozenset(member_ids) for member_ids in sisters.values()}:
+        # Members that have all merged into one are no group.
+        if len({heirs.get(member_id, member_id) for member_id in group}) > 1:
+            groups.append(group)
+    return sorted(groups, key=min)
+
+
+@lru_cache(maxsize=2)
+def select_sisters(day: date) -> CTE:
+    """Select each member (member_id) beside every other that has the same owner on ``day`` (sister_id)."""
+    return _select_pairs(holds_on(day))
+
+
+def _holds_since(day: date) -> ColumnElement[bool]:
+    start = clock.start_of_day(day, get_cluster().zone)
+    return and_(
+        or_(Interest.until.is_(None), Interest.until >= day),
+        or_(Interest.ended_at.is_(None), Interest.ended_at >= start),
+    )
+
+
+def _select_pairs(holds: ColumnElement[bool]) -> CTE:
+    """Select (member_id, sister_id) for all members that the accepted entries which fulfil ``holds`` connect."""
+    # Those that name the same owner are each tied to the first of them.
+    first_of_owner = func.min(Interest.member_id).over(partition_by=Folded(Interest.name))
+    entries = (
+        select(Interest.member_id, func.coalesce(Interest.with_member_id, first_of_owner).label("other_id"))
+        .where(Interest.kind == InterestKind.OWNERSHIP, Interest.accepted_at.is_not(None), holds)
+        .cte()
+    )
+    links = union_all(
+        select(entries.c.member_id, entries.c.other_id),
+        select(entries.c.other_id, entries.c.member_id),
+        select(Succession.from_id, Succession.to_id),
+        select(Succession.to_id, Succession.from_id),
+    ).cte()
+    start = select(entries.c.other_id.label("start_id"), entries.c.member_id).cte(recursive=True)
+    step = select(start.c.start_id, links.c.other_id).join_from(start, links, links.c.member_id == start.c.member_id)
+    reached = start.union(step)
+    # Every start in a group reaches all of it, so the lowest one stands for the group.
+    group_id = func.min(reached.c.start_id).label("group_id")
+    grouped = select(reached.c.member_id, group_id).group_by(reached.c.member_id).cte()
+    sister = grouped.alias()
+    return (
+        select(grouped.c.member_id, sister.c.member_id.label("sister_id"))
+        .join_from(grouped, sister, sister.c.group_id == grouped.c.group_id)
+        .where(sister.c.member_id != grouped.c.member_id)
+        .cte()
+    )
