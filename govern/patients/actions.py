@@ -14,15 +14,18 @@ from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.patients import mails
 from govern.patients.models import PatientAnswer, PatientNote, PatientRound
-from govern.patients.queries.answers import duty_of, find_own_member_id, fingerprint_of
-from govern.patients.queries.rounds import has_answers, list_asked, list_rounds
+from govern.patients.queries.answers import duty_of, find_own_member_id, fingerprint_of, list_years_lacking_markets
+from govern.patients.queries.groups import list_owners
+from govern.patients.queries.rounds import has_answers, list_asked, list_rounds, list_strikes
 from govern.patients.rules import rounds as rules
-from govern.patients.rules.disclosure import add_up
+from govern.patients.rules.disclosure import add_up, count_as_one
 from govern.patients.rules.figures import Figures, check_figures
+from govern.patients.rules.notes import check_note
 from govern.people.members.models import Member
 from govern.people.members.queries.mergers import list_heirs
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
+from govern.tasks.actions.goals import follow_measurements
 
 
 def open_round(actor: Actor, year: int, question: rules.Question) -> PatientRound:
@@ -133,23 +136,25 @@ def show_result(actor: Actor, patient_round: PatientRound) -> None:
     question = patient_round.question
     stored = db.session.scalars(select(PatientAnswer).filter_by(year=patient_round.year))
     answers = {answer.member_id: Figures.from_text(answer.figures) for answer in stored}
-    # A merger that is recorded for a later day counts too: the two will soon know each other's books.
-    sums = add_up(answers, question.markets, list_heirs(date.max))
+    sums = add_up(answers, question.markets, list_owners(patient_round.year))
 
     gave_patients = {member_id for member_id, figures in answers.items() if figures.patients is not None}
     gave_nights = {member_id for member_id, figures in answers.items() if figures.nights is not None}
     asked = list_asked(patient_round.year, question, today)
     asked_patients = gave_patients | {one.member_id for one in asked if one.category_id in question.patient_categories}
     asked_nights = gave_nights | {one.member_id for one in asked if one.category_id in question.night_categories}
+    # Sisters answer one by one, so only mergers change who has answered.
     heirs = list_heirs(today)
 
     result = {
         "patients": sums.patients,
         "markets": [list(pair) for pair in sums.markets.items()],
+        # Without a breakdown, this would only hint at why there is none.
+        "at_least": bool(sums.markets and list_years_lacking_markets([patient_round.year])),
         "other": sums.other,
         "nights": sums.nights,
-        "asked": {"patients": _count_as_one(asked_patients, heirs), "nights": _count_as_one(asked_nights, heirs)},
-        "answered": {"patients": _count_as_one(gave_patients, heirs), "nights": _count_as_one(gave_nights, heirs)},
+        "asked": {"patients": count_as_one(asked_patients, heirs), "nights": count_as_one(asked_nights, heirs)},
+        "answered": {"patients": count_as_one(gave_patients, heirs), "nights": count_as_one(gave_nights, heirs)},
     }
     covered = {
         "patients": _list_covered(gave_patients, question.patient_categories, heirs),
@@ -162,10 +167,6 @@ def show_result(actor: Actor, patient_round: PatientRound) -> None:
     mails.tell_result(patient_round, today)
 
 
-def _count_as_one(member_ids: set[int], heirs: Mapping[int, int]) -> int:
-    return len({heirs.get(member_id, member_id) for member_id in member_ids})
-
-
 def _list_covered(answered: set[int], categories: frozenset[int], heirs: Mapping[int, int]) -> list[int]:
     """Return who a sum speaks for: those who answered, and the members of these categories that they have absorbed."""
     absorbed = [absorbed_id for absorbed_id, heir_id in heirs.items() if heir_id in answered]
@@ -173,10 +174,32 @@ def _list_covered(answered: set[int], categories: frozenset[int], heirs: Mapping
     return sorted(answered | set(db.session.scalars(of_this_kind)))
 
 
-def add_note(actor: Actor, patient_round: PatientRound, text: str) -> None:
-    rules.check_note(text)
-    if db.session.scalar(select(PatientNote.id).filter_by(year=patient_round.year, text=text)):
+def add_note(actor: Actor, patient_round: PatientRound, text: str, *, strikes: bool = False) -> None:
+    """Correct a result in words. A year that is struck out stays released, so it can never be added up again."""
+    year = patient_round.year
+    today = today_here()
+    check_note(text, year, today)
+    db.session.refresh(patient_round, with_for_update=True)
+    if strikes and year in list_strikes():
+        raise RuleBrokenError(_("%(year)s has been struck out.", year=str(year)))
+    if not strikes and db.session.scalar(select(PatientNote.id).filter_by(year=year, text=text, undone_on=None)):
         raise RuleBrokenError(_("The result already has this note."))
-    db.session.add(PatientNote(year=patient_round.year, text=text, written_on=today_here()))
+    db.session.add(PatientNote(year=year, text=text, written_on=today, strikes=strikes))
     db.session.flush()
-    record(actor, "patient_round.noted", "patient_round", patient_round.year)
+    if strikes:
+        record(actor, "patient_round.struck", "patient_round", year)
+        follow_measurements(actor)
+    else:
+        record(actor, "patient_round.noted", "patient_round", year)
+
+
+def undo_strike(actor: Actor, patient_round: PatientRound) -> None:
+    """Show the sums as they were released, without the note that struck them out."""
+    db.session.refresh(patient_round, with_for_update=True)
+    note = list_strikes().get(patient_round.year)
+    if note is None:
+        raise RuleBrokenError(_("This year is not struck out."))
+    note.undone_on = today_here()
+    db.session.flush()
+    record(actor, "patient_round.restored", "patient_round", patient_round.year)
+    follow_measurements(actor)

@@ -13,6 +13,7 @@ from govern.kernel.canonical import digest
 from govern.kernel.errors import InputError
 from govern.patients.queries.answers import Duty
 from govern.patients.rules.figures import Figures, read_count
+from govern.patients.rules.pasting import TOTAL_NAMES
 from govern.patients.rules.rounds import Question
 from govern.web.forms import CheckboxList, EditForm, Required, date_value, text_value
 
@@ -40,6 +41,7 @@ class NewRoundForm(QuestionForm):
 
 class NoteForm(FlaskForm):
     text = TextAreaField(_l("Note"), validators=[Required(), Length(max=1000)])
+    strikes = BooleanField(_l("Strike out this year"))
 
 
 def _whole_number(_form: FlaskForm, field: Field) -> None:
@@ -78,7 +80,7 @@ class AnswerForm(EditForm):
         """Return for each field the names that it may have in a spreadsheet."""
         names = {}
         if "patients" in self:
-            names["patients"] = [str(self["patients"].label.text), _("Total"), "Total"]
+            names["patients"] = [str(self["patients"].label.text), _("Total"), *TOTAL_NAMES]
         if "nights" in self:
             names["nights"] = [str(self["nights"].label.text), "Nights"]
         for market, field in self.market_fields.items():

@@ -3,7 +3,7 @@
 import json
 from datetime import date, datetime
 
-from sqlalchemy import ForeignKey
+from sqlalchemy import ForeignKey, false
 from sqlalchemy.orm import Mapped, mapped_column
 
 from govern.database import Instant
@@ -67,7 +67,7 @@ class PatientAnswer(Model):
 
 @certified()
 class PatientNote(Model):
-    """A correction to a result, in words."""
+    """A correction to a result, in words. One that ``strikes`` takes the year's sums out of use, until it is undone."""
 
     __tablename__ = "patient_note"
 
@@ -75,3 +75,5 @@ class PatientNote(Model):
     year: Mapped[int] = mapped_column(ForeignKey("patient_round.year"))
     text: Mapped[str]
     written_on: Mapped[date]
+    strikes: Mapped[bool] = mapped_column(default=False, server_default=false())
+    undone_on: Mapped[date | None]

@@ -7,14 +7,14 @@ from sqlalchemy import exists
 from govern.patients.models import PatientRound
 from govern.patients.pending import list_pending_items
 from govern.patients.queries.answers import check_answers
-from govern.patients.queries.results import list_measurements
+from govern.patients.queries.results import list_measurements, list_struck_measurements
 from govern.patients.routes.blueprint import bp
 from govern.patients.rules.access import may_read_patient_results
 from govern.pending import pending_items
 from govern.services.audit.signals import checks
 from govern.services.cluster.rules.settings import Extra
 from govern.services.cluster.signals import extra_data
-from govern.tasks.signals import measurements
+from govern.tasks.signals import measurements, struck_measurements
 from govern.web.navigation import NavEntry
 from govern.web.signals import nav_entries
 
@@ -35,3 +35,4 @@ def register(app: Flask) -> None:
     pending_items.connect(app, list_pending_items)
     checks.connect(app, check_answers)
     measurements.fill(app, list_measurements)
+    struck_measurements.fill(app, list_struck_measurements)

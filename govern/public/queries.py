@@ -161,16 +161,20 @@ def list_patient_years(today: date) -> list[Row]:
             promotion = {"amount": amount, "currency": result.promotion.currency}
         facts = {
             "year": result.year,
+            "struck": result.is_struck,
             "patients": {"number": sums.patients, **asdict(result.patients)},
-            "markets": [{"name": name, "number": number} for name, number in sums.markets.items()],
+            "markets": [
+                {"name": name, "number": number, "at_least": result.at_least} for name, number in sums.markets.items()
+            ],
+            "markets_comparable": result.markets_comparable,
+            "markets_withheld": result.markets_withheld,
             "other": sums.other,
             "nights": {"number": sums.nights, **asdict(result.nights)},
             "compared_with": result.year_before,
             "promotion": promotion,
             "notes": [{"written": note.written_on, "text": note.text} for note in result.notes],
         }
-        updated = max([result.appeared_on, *(note.written_on for note in result.notes)])
-        rows.append(Row(str(result.year), str(result.year), updated, facts, result))
+        rows.append(Row(str(result.year), str(result.year), result.updated_on, facts, result))
     return rows
 
 

@@ -110,6 +110,7 @@ class Goal(Model):
 
     ``target``: "" where the measure says it. ``budget_line``: year and code of what pays for it, as in "2027-L2".
     ``met``: what the judge found; ``closed_why``: why a goal that was missed is followed up no longer.
+    ``measurement``: the key of the result that the judge took, whose words are the first line of ``finding``.
     """
 
     __tablename__ = "goal"
@@ -123,6 +124,7 @@ class Goal(Model):
     judge_department_id: Mapped[int | None] = mapped_column(ForeignKey("department.id"))
     met: Mapped[bool | None]
     finding: Mapped[str] = mapped_column(default="")
+    measurement: Mapped[str] = mapped_column(default="", server_default="")
     judged_at: Mapped[datetime | None] = mapped_column(Instant)
     judged_by: Mapped[str] = mapped_column(default="")
     closed_at: Mapped[datetime | None] = mapped_column(Instant)

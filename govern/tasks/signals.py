@@ -30,5 +30,7 @@ meeting_items: Slot[Callable[[], Select[*tuple[Any, ...]]]] = Slot()
 """Selects every agenda item (``item_id``) with its meeting (``meeting_id``, ``title``, ``starts_at``)."""
 measurements: Slot[Callable[[date], Iterable[tuple[str, str]]]] = Slot()
 """Yields the results that the judge of a goal can take as its measurement, each as a key and a sentence."""
+struck_measurements: Slot[Callable[[Collection[str]], Collection[str]]] = Slot()
+"""Returns those of these keys of measurements that have been struck out as wrong."""
 line_titles: Slot[Callable[[Collection[int]], Mapping[str, str]]] = Slot()
 """Returns the titles of the budget lines of some years, by keys such as "2027-L2"."""

@@ -56,6 +56,7 @@ from govern.voting.votes.models import Decision
 from tests.conftest import running_app
 from tests.support.commands import invoke
 from tests.support.dues import billed
+from tests.support.ownership import same_owner
 
 SAMPLES = Path(__file__).parents[1] / "samples"
 SAMPLE = SAMPLES / "376f59b"
@@ -289,12 +290,14 @@ def test_its_aftercare_agreement_still_proves_the_clause():
 
 
 def test_its_patient_figures_are_still_released(kauri):
+    same_owner(1, 2, 3, 4)
+    db.session.commit()
     sheet = kauri.test_client().as_user("helena.voss@example.org").get("/patients/sheet")
     _head, *rows = csv.reader(sheet.text.splitlines())
-    assert [row[:3] for row in rows] == [
-        ["2025", "Total number of patients", "810"],
-        ["2025", "Australia", "261"],
-        ["2025", "Other, or not stated", "549"],
+    assert rows == [
+        ["2025", "Total number of patients", "810", "6", "6", ""],
+        ["2025", "Australia", "261", "", "", ""],
+        ["2025", "Other, or not stated", "549", "", "", ""],
     ]
 
 

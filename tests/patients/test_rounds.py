@@ -4,7 +4,6 @@ import csv
 import io
 import re
 from datetime import date, timedelta
-from types import SimpleNamespace
 from urllib.parse import urlsplit
 
 import pytest
@@ -12,11 +11,11 @@ from lxml import html
 from sqlalchemy import select, text
 
 from govern.extensions import db
-from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
-from govern.patients.models import PatientRound
+from govern.patients.models import PatientAnswer, PatientRound
 from govern.patients.queries.answers import check_answers
 from govern.patients.queries.results import list_results
+from govern.patients.rules.figures import Figures
 from govern.people.accounts.actions.people import invite
 from govern.people.members.actions.mergers import merge_member
 from govern.people.members.actions.status import move_member
@@ -30,65 +29,9 @@ from govern.tasks.actions.goals import set_goal
 from govern.tasks.rules import SECRETARIAT, Owner
 from tests.support import factories, pages
 from tests.support.mailbox import Mailbox
+from tests.support.patients import ask, delegate, later, office, play_year, send
 
 pytestmark = pytest.mark.usefixtures("at_d")
-
-
-@pytest.fixture
-def house(lite_app):
-    """Six clinics and a hotel on 20 November 2026."""
-    factories.cluster(extras="")
-    clinics = factories.category("CLI", "Clinics")
-    hotels = factories.category("HOT", "Hotels")
-    members = [factories.member(clinics) for _ in range(6)] + [factories.member(hotels)]
-    people = [factories.delegate(member) for member in members]
-    secretary = factories.staff()
-    made = SimpleNamespace(
-        app=lite_app, clinics=clinics.id, hotels=hotels.id, ids=[one.id for one in members], secretary=secretary.id
-    )
-    made.people = [person.id for person in people]
-    made.emails = [person.email for person in people]
-    db.session.commit()
-    return made
-
-
-def office(house):
-    return house.app.test_client().as_user(house.secretary, "staff")
-
-
-def delegate(house, place):
-    return house.app.test_client().as_user(house.people[place], f"member:{house.ids[place]}")
-
-
-def ask(house, year=2025, **changes):
-    question = {
-        "year": year,
-        "patient_categories": house.clinics,
-        "markets": "Germany\nSpain",
-        "closes_on": today_here(),
-    }
-    return office(house).post("/patients/new", data=question | changes)
-
-
-def send(client, year=2025, **by_label):
-    """Fill in the fields by their labels, as the page shows them."""
-    tree = html.fromstring(client.get(f"/patients/{year}/answer").text)
-    names = {label.text_content().strip(): label.get("for") for label in tree.iter("label")}
-    names["Total"] = names.get("Total number of patients")
-    data = {names.get(label, label): value for label, value in by_label.items()}
-    return client.post(f"/patients/{year}/answer", data=data)
-
-
-def later(days=1):
-    return clock.frozen_at(clock.now() + timedelta(days=days))
-
-
-def play_year(house, year, places=range(6)):
-    assert ask(house, year).status_code == 303
-    for place in places:
-        assert send(delegate(house, place), year, Total=100 + place, Germany=50, Spain=place % 2).status_code == 303
-    with later():
-        assert office(house).post(f"/patients/{year}").status_code == 303
 
 
 def test_a_member_that_leaves_after_the_last_day_was_still_asked(house):
@@ -159,7 +102,7 @@ def test_an_answer_is_checked_corrected_and_taken_back(house):
     assert "more than your total of 120" in pages.refusal(send(clinic, Total=120, Germany=60, Spain=61))
 
     doubted = send(clinic, Total=1200, Germany=60, Spain=0)
-    assert "ten times larger or smaller than the previous year's: Total number of patients." in pages.refusal(doubted)
+    assert "three times larger or smaller than in 2024: Total number of patients." in pages.refusal(doubted)
     (confirmed,) = html.fromstring(doubted.text).xpath("//input[@name='confirmed']/@value")
     assert send(clinic, Total=12000, Germany=60, Spain=0, confirmed=confirmed).status_code == 422
     assert send(clinic, Total=1200, Germany=60, Spain=0, confirmed=confirmed).status_code == 303
@@ -176,9 +119,26 @@ def test_an_answer_is_checked_corrected_and_taken_back(house):
     assert db.session.scalars(select(PatientRound.year)).all() == [2024]
 
 
+def test_a_first_answer_is_read_back_until_it_is_sent_unchanged(house):
+    ask(house)
+    clinic = delegate(house, 0)
+
+    def press(page, **typed):
+        (form,) = html.fromstring(page.text).xpath("//*[@id='form-card']//form")
+        return clinic.post(form.action, data=dict(form.form_values()) | typed)
+
+    slip = press(clinic.get("/patients/2025/answer"), patients="4900")
+    assert "4,900" in pages.text_in(slip, "read-back")
+    corrected = press(slip, patients="490")
+    assert "490" in pages.text_in(corrected, "read-back")
+    assert db.session.scalar(select(PatientAnswer)) is None
+    assert press(corrected).status_code == 303
+    assert Figures.from_text(db.session.scalar(select(PatientAnswer.figures))) == Figures(490)
+
+
 def test_pasted_cells_fill_the_form_and_send_nothing(house):
     ask(house)
-    filled = send(delegate(house, 0), pasted="Germany\t60\nItaly\t7\nTotal\t1,200")
+    filled = send(delegate(house, 0), pasted="Germany\t60\nItaly\t7\nGrand Total\t1,200")
     values = html.fromstring(filled.text).xpath("//input[@inputmode='numeric']")
     assert [field.get("value") for field in values] == ["1200", "60", ""]
     assert "Not used: Italy" in pages.text_in(filled, "pasted-note")
@@ -238,8 +198,8 @@ def test_a_result_goes_to_the_ministry_and_the_public_with_its_note(house):
     rows = list(csv.reader(io.StringIO(ministry.get("/patients/sheet").data.decode("utf-8-sig"))))
     assert rows[1:] == [
         ["2025", "Total number of patients", "615", "6", "6", "One member counted visits."],
-        ["2025", "Germany", "300", "", "", ""],
-        ["2025", "Other, or not stated", "315", "", "", ""],
+        ["2025", "Germany", "300", "", "", "One member counted visits."],
+        ["2025", "Other, or not stated", "315", "", "", "One member counted visits."],
     ]
 
     visitor = house.app.test_client()
@@ -253,7 +213,7 @@ def test_a_result_goes_to_the_ministry_and_the_public_with_its_note(house):
     assert "One member counted visits." in pages.text_in(visitor.get("/public/patients"), "result")
     (year,) = visitor.get("/public/patients.json").json["items"]
     assert year["patients"] == {"number": 615, "asked": 6, "answered": 6, "comparable": None}
-    assert (year["markets"], year["other"]) == ([{"name": "Germany", "number": 300}], 315)
+    assert (year["markets"], year["other"]) == ([{"name": "Germany", "number": 300, "at_least": False}], 315)
 
 
 def test_a_goal_takes_a_result_as_its_measurement(house):

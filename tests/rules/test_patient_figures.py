@@ -7,13 +7,14 @@ from random import Random
 import pytest
 
 from govern.kernel.errors import InputError
-from govern.patients.rules.disclosure import add_up, is_safe
+from govern.patients.rules.disclosure import add_up, find_owners, is_safe
 from govern.patients.rules.figures import Figures, is_surprising, read_count
-from govern.patients.rules.pasting import read_pasted
+from govern.patients.rules.notes import check_note
+from govern.patients.rules.pasting import TOTAL_NAMES, read_pasted
 from govern.patients.rules.rounds import first_day_of_result
 
 MARKETS = ("UK", "Germany", "Gulf", "Nordic")
-LABELS = {"patients": ["Total"], "uk": ["United Kingdom"], "at": ["Áustria"]}
+LABELS = {"patients": TOTAL_NAMES, "uk": ["United Kingdom"], "at": ["Áustria"]}
 
 
 @pytest.mark.parametrize(
@@ -55,15 +56,26 @@ def random_round(chance):
         total = sum(markets.values()) + chance.choice([0, chance.randint(0, size)])
         knows_where = chance.random() < 0.9
         answers[member] = Figures(total, markets if knows_where else {}, chance.choice([None, 0, size * 7]))
-    heirs = {member: 0 for member in answers if member and chance.random() < 0.15}
-    return answers, heirs
+    # The last two gave no answer, and can still be the link between others.
+    members = range(len(answers) + 2)
+    heirs = {member: chance.choice([0, 1]) for member in members[2:] if chance.random() < 0.1}
+    groups = [frozenset(chance.sample(members, chance.randint(2, 4))) for _ in range(chance.randint(0, 3))]
+    return answers, groups, heirs
 
 
-def gives_nobody_away(by_member, heirs):
+def spread_knowledge(ties):
+    """Pass the highest id along every tie until nothing changes."""
+    owners = {member: member for tie in ties for member in tie}
+    while uneven := [tie for tie in ties if len({owners[member] for member in tie}) > 1]:
+        owners |= dict.fromkeys(uneven[0], max(owners[member] for member in uneven[0]))
+    return owners
+
+
+def gives_nobody_away(by_member, owners):
     """Worked out as a rival would: the sum, less its own figure, as an estimate of the largest."""
     by_owner = {}
     for member, number in by_member.items():
-        owner = heirs.get(member, member)
+        owner = owners.get(member, member)
         by_owner[owner] = by_owner.get(owner, 0) + number
     numbers = sorted(number for number in by_owner.values() if number)
     if len(numbers) < 5:
@@ -75,14 +87,17 @@ def gives_nobody_away(by_member, heirs):
 def test_nothing_that_is_shown_and_no_sum_or_difference_of_it_gives_a_member_away():
     chance = Random(20261227)  # noqa: S311 - seeded
     kinds = set()
+    changed_by_groups = 0
     for _round in range(1500):
-        answers, heirs = random_round(chance)
-        sums = add_up(answers, MARKETS, heirs)
+        answers, groups, heirs = random_round(chance)
+        sums = add_up(answers, MARKETS, find_owners(groups, heirs))
+        owners = spread_knowledge([*groups, *heirs.items()])
+        changed_by_groups += sums != add_up(answers, MARKETS, heirs)
         totals = {member: figures.patients for member, figures in answers.items()}
         nights = {member: figures.nights or 0 for member, figures in answers.items()}
         # Nothing is hidden without need either.
-        assert sums.patients == (sum(totals.values()) if gives_nobody_away(totals, heirs) else None)
-        assert sums.nights == (sum(nights.values()) if gives_nobody_away(nights, heirs) else None)
+        assert sums.patients == (sum(totals.values()) if gives_nobody_away(totals, owners) else None)
+        assert sums.nights == (sum(nights.values()) if gives_nobody_away(nights, owners) else None)
         kinds.add((sums.patients is None, len(sums.markets)))
         if not sums.markets:
             assert sums.other is None
@@ -93,8 +108,9 @@ def test_nothing_that_is_shown_and_no_sum_or_difference_of_it_gives_a_member_awa
                 added = {member: sum(one.markets.get(name, 0) for name in chosen) for member, one in answers.items()}
                 rest = {member: totals[member] - added[member] for member in answers}
                 assert sum(added.values()) == sum(sums.markets[name] for name in chosen)
-                assert gives_nobody_away(added, heirs)
-                assert gives_nobody_away(rest, heirs)
+                assert gives_nobody_away(added, owners)
+                assert gives_nobody_away(rest, owners)
+    assert changed_by_groups > 100
     assert kinds == {(True, 0), *((False, shown) for shown in range(5))}
 
 
@@ -108,20 +124,23 @@ def test_people_are_counted_in_whole_numbers_however_thousands_are_written():
     assert {read_count(text) for text in ("1.2", "12,00", "0.500", "-3", "about 40", "", "1,200.000", "1e3")} == {None}
 
 
-def test_a_figure_ten_times_off_is_worth_a_question():
-    pairs = [(1200, 120), (12, 120), (0, 120), (1199, 120), (9, 0), (120, None)]
-    assert [is_surprising(*pair) for pair in pairs] == [True, True, True, False, False, False]
+def test_a_figure_three_times_off_is_worth_a_question():
+    assert all(is_surprising(*pair) for pair in [(4900, 497), (51, 497), (360, 120), (40, 120), (0, 120)])
+    assert not any(is_surprising(*pair) for pair in [(359, 120), (41, 120), (2, 0), (120, None)])
 
 
 @pytest.mark.parametrize(
     "cells",
     [
-        "Country\tPatients\r\nunited kingdom\t1,200\r\nAUSTRIA\t0\r\n\r\nTotal\t1 500\r\n",
-        "Country\tUnited Kingdom\tÁustria\tTotal\n2025\t1200\t0\t1500",
+        "Country\tPatients\r\nunited kingdom\t1,200\r\nAUSTRIA\t0\r\nItaly\t7\r\n\r\nTotal\t1 500\r\n",
+        "Italy\tUnited Kingdom\tÁustria\tTotal\n7\t1200\t0\t1500",
+        "Year\t(All)\n\t\nRow Labels\tCount of ID\nAustria\t -   \nItaly\t7\nUnited Kingdom\t1200\nGrand Total\t1500",
+        "\tPaís\tTotal\t\n\tÁustria\t\u2013\t\n\tItaly\t7,00\t\n\tUnited Kingdom\t1.200,00\t\n\tTotal Geral\t1.500,00",
+        "\tColumn Labels\n\tAustria\tItaly\tUnited Kingdom\tTotal Result\nCount of ID\t-\t7\t1200\t1500",
     ],
 )
 def test_pasted_cells_are_matched_by_name_and_the_rest_is_named(cells):
-    assert read_pasted(cells, LABELS) == ({"uk": 1200, "at": 0, "patients": 1500}, ["Country"])
+    assert read_pasted(cells, LABELS) == ({"uk": 1200, "at": 0, "patients": 1500}, ["Italy"])
 
 
 @pytest.mark.parametrize(
@@ -131,9 +150,28 @@ def test_pasted_cells_are_matched_by_name_and_the_rest_is_named(cells):
         ("Total\t1400\t1500", "two columns"),
         ("Total\t9\nTotal\t8", "twice"),
         ("Total\t9\nAustria\t", "no whole number"),
+        ("Total\t9\nAustria\t-3", "no whole number"),
+        ("Total\t9\nAustria\tn/a", "no whole number"),
+        ("Total\t9.50", "no whole number"),
+        ("Year\tAustria\tGrand Total\n2024\t1\t2\n2025\t3\t4", "two columns"),
         ("Spain\t9", "None of the pasted names matches"),
     ],
 )
 def test_cells_whose_meaning_is_not_proved_are_refused(cells, why):
     with pytest.raises(InputError, match=why):
         read_pasted(cells, LABELS)
+
+
+def is_accepted(note):
+    try:
+        check_note(note, 2025, date(2026, 11, 20))
+    except InputError:
+        return False
+    return True
+
+
+def test_a_note_may_name_years_and_epidemics_but_no_figure():
+    harmless = ["the 2025 total is too high", "COVID-19", "Covid19 hit 2020-2021, and Q1.", "O total de 2025 é alto."]
+    figures = ["2848", "2,025", "About 10% less", "UK-360", "COVID-190", "Two thousand", "½", "2025.5"]
+    like_years = ["It should be 2024.", "We had 2019 patients", "O total foi de 2020"]
+    assert list(filter(is_accepted, harmless + figures + like_years)) == harmless

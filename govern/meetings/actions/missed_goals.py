@@ -17,7 +17,7 @@ from govern.people.bodies.rules import BodyKind
 from govern.services.attachments.queries import papers_of
 from govern.services.cluster.queries import translated_for
 from govern.tasks.models import Task
-from govern.tasks.queries.goals import list_missed
+from govern.tasks.queries.goals import describe_findings, list_missed
 
 
 def update_missed_goals_item(actor: Actor) -> None:
@@ -58,7 +58,9 @@ def _describe_missed() -> str:
     """Return a line for each missed goal. Everybody reads it, so one from a closed matter gets only its number."""
     guarded = set(db.session.scalars(select(Task.id).where(guarded_tasks())))
     lines = []
-    for task, owner, goal in list_missed():
+    missed = list_missed()
+    findings = describe_findings([row.Goal for row in missed])
+    for task, owner, _goal in missed:
         if task.id in guarded:
             line = _("Task %(number)s", number=str(task.id))
         else:
@@ -67,7 +69,7 @@ def _describe_missed() -> str:
                 goal=task.title,
                 owner=owner or _("Secretariat"),
                 day=task.due_on,
-                finding=goal.finding,
+                finding=findings[task.id],
             )
         lines.append(str(line))
     return "\n".join(lines)

@@ -1,6 +1,6 @@
 """The figures of single members. Pages reach them only through ``find_own_figures``."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import date
 from typing import NamedTuple
 
@@ -54,6 +54,17 @@ def find_own_figures(actor: Actor, today: date) -> dict[int, Figures]:
         return {}
     answers = db.session.scalars(select(PatientAnswer).filter_by(member_id=member_id))
     return {answer.year: Figures.from_text(answer.figures) for answer in answers}
+
+
+def list_years_lacking_markets(years: Collection[int]) -> set[int]:
+    """Return those of these years in which somebody with patients gave no markets.
+
+    Never tell who, or how many: the fall of a market since the year before would then be that member's figure.
+    """
+    if not years:
+        return set()
+    answers = select(PatientAnswer.year, PatientAnswer.figures).where(PatientAnswer.year.in_(years))
+    return {year for year, figures in db.session.execute(answers) if Figures.from_text(figures).lacks_markets}
 
 
 def duty_of(patient_round: PatientRound, member_id: int) -> Duty:

@@ -2,7 +2,7 @@
 
 import json
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 
@@ -14,9 +14,12 @@ from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
 from govern.overview import signals as overview_signals
 from govern.patients.models import PatientNote, PatientRound
-from govern.patients.queries.rounds import list_rounds
+from govern.patients.queries.answers import list_years_lacking_markets
+from govern.patients.queries.rounds import list_rounds, list_strikes
 from govern.patients.rules.disclosure import Sums
 from govern.services.cluster.queries import get_cluster
+
+NO_SUMS = Sums(patients=None, markets={}, other=None, nights=None)
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,44 +35,87 @@ class Count:
 @dataclass(frozen=True, slots=True)
 class Result:
     year: int
-    appeared_on: date
+    updated_on: date
     sums: Sums
+    """Empty where the year is struck out."""
+    is_struck: bool
+    at_least: bool
+    """Whether the markets lack the patients of somebody who gave only a total."""
+    markets_withheld: bool
     patients: Count
     nights: Count
-    year_before: int | None
-    """The year of the result before this one. A year may have been left out."""
+    before: "Result | None"
+    """The result that this one is compared with. A year between them may have been left out, or struck out."""
     notes: Sequence[PatientNote]
     promotion: Money | None
+
+    @property
+    def year_before(self) -> int | None:
+        return self.before.year if self.before else None
+
+    @property
+    def markets_comparable(self) -> bool | None:
+        """Whether both breakdowns hold all patients of the same members. None unless there are two."""
+        if self.before is None or not (self.sums.markets and self.before.sums.markets):
+            return None
+        return self.patients.comparable and not (self.at_least or self.before.at_least)
 
 
 def list_results(today: date) -> list[Result]:
     """Return every result, the earliest year first."""
-    rounds = [one for one in list_rounds() if one.result_at is not None]
+    rounds = {one.year: one for one in list_rounds() if one.result_at is not None}
     if not rounds:
         return []
     notes = defaultdict(list)
     for note in db.session.scalars(select(PatientNote).order_by(PatientNote.id)):
         notes[note.year].append(note)
-    promotion = _find_promotion([one.year for one in rounds], today)
+    promotion = _find_promotion(list(rounds), today)
+    struck = list_strikes()
+    incomplete = _list_incomplete(rounds.values())
 
     results = []
-    before = None
-    for patient_round in rounds:
-        assert patient_round.result and patient_round.result_at  # noqa: S101, PT018 - both are written together
-        stored = json.loads(patient_round.result)
+    last_standing: Result | None = None
+    for year, patient_round in rounds.items():
+        is_struck = year in struck
+        sums = NO_SUMS if is_struck else _read_sums(patient_round)
+        before = None if is_struck else last_standing
+        round_before = rounds[before.year] if before else None
         result = Result(
-            year=patient_round.year,
-            appeared_on=local_day(patient_round.result_at, get_cluster().zone),
-            sums=Sums(stored["patients"], dict(stored["markets"]), stored["other"], stored["nights"]),
-            patients=_count(patient_round, before, "patients"),
-            nights=_count(patient_round, before, "nights"),
-            year_before=before.year if before else None,
-            notes=notes[patient_round.year],
-            promotion=promotion.get(patient_round.year),
+            year=year,
+            updated_on=_last_change(patient_round, notes[year]),
+            sums=sums,
+            is_struck=is_struck,
+            at_least=bool(sums.markets) and year in incomplete,
+            markets_withheld=bool(patient_round.markets) and not (sums.markets or is_struck),
+            patients=_count(patient_round, round_before, "patients"),
+            nights=_count(patient_round, round_before, "nights"),
+            before=before,
+            notes=[note for note in notes[year] if note.undone_on is None],
+            promotion=promotion.get(year),
         )
         results.append(result)
-        before = patient_round
+        if not is_struck:
+            last_standing = result
     return results
+
+
+def _read_sums(patient_round: PatientRound) -> Sums:
+    stored = json.loads(patient_round.result or "{}")
+    return Sums(stored["patients"], dict(stored["markets"]), stored["other"], stored["nights"])
+
+
+def _list_incomplete(rounds: Collection[PatientRound]) -> set[int]:
+    """Return the years whose markets are incomplete. Results from before 0.4.0 do not say, but their answers do."""
+    said = {one.year: json.loads(one.result or "{}").get("at_least") for one in rounds}
+    incomplete = {year for year, at_least in said.items() if at_least}
+    unsaid = [year for year, at_least in said.items() if at_least is None]
+    return incomplete | list_years_lacking_markets(unsaid)
+
+
+def _last_change(patient_round: PatientRound, notes: Sequence[PatientNote]) -> date:
+    assert patient_round.result_at  # noqa: S101 - it has been released
+    appeared_on = local_day(patient_round.result_at, get_cluster().zone)
+    return max([appeared_on, *(note.undone_on or note.written_on for note in notes)])
 
 
 def _count(patient_round: PatientRound, before: PatientRound | None, figure: str) -> Count:
@@ -98,6 +144,12 @@ def list_measurements(today: date) -> Iterator[tuple[str, str]]:
                 yield key, sentence
 
 
+def list_struck_measurements(keys: Collection[str]) -> set[str]:
+    """Return those keys of ``list_measurements`` whose year has been struck out since."""
+    struck = list_strikes()
+    return {key for key in keys if int(key.split(":")[1]) in struck}
+
+
 def _list_sentences(result: Result) -> Iterator[tuple[str, str]]:
     year = str(result.year)
     sums = result.sums
@@ -111,7 +163,8 @@ def _list_sentences(result: Result) -> Iterator[tuple[str, str]]:
         )
         yield f"patients:{year}", sentence
     for place, (market, number) in enumerate(sums.markets.items()):
-        sentence = _("Patients from %(market)s in %(year)s: %(number)s", market=market, year=year, number=number)
+        shown = _("at least %(number)s", number=number) if result.at_least else number
+        sentence = _("Patients from %(market)s in %(year)s: %(number)s", market=market, year=year, number=shown)
         yield f"patients:{year}:{place}", sentence
     if sums.nights is not None:
         sentence = _("Nights spent by patients from abroad in %(year)s: %(number)s", year=year, number=sums.nights)

@@ -1,6 +1,6 @@
 """Rounds, whom they ask, and who has answered. Nothing here reads a figure."""
 
-from collections import Counter
+from collections import defaultdict
 from collections.abc import Sequence
 from datetime import date, datetime
 from typing import NamedTuple
@@ -10,7 +10,7 @@ from sqlalchemy import and_, select
 from govern.database import Folded, fetch
 from govern.extensions import db
 from govern.kernel.errors import NotFoundError
-from govern.patients.models import PatientAnswer, PatientRound
+from govern.patients.models import PatientAnswer, PatientNote, PatientRound
 from govern.patients.rules.rounds import Question
 from govern.people.members.models import Member
 from govern.people.members.queries.register import on_the_roll
@@ -41,6 +41,12 @@ def list_rounds() -> Sequence[PatientRound]:
     return db.session.scalars(select(PatientRound).order_by(PatientRound.year)).all()
 
 
+def list_strikes() -> dict[int, PatientNote]:
+    """Return for each year that is struck out the note that did it."""
+    notes = db.session.scalars(select(PatientNote).filter_by(strikes=True, undone_on=None))
+    return {note.year: note for note in notes}
+
+
 def list_asked(year: int, question: Question, today: date) -> list[AskedMember]:
     categories = question.patient_categories | question.night_categories
     # Who joins or leaves after the last day changes nothing about who was asked.
@@ -56,8 +62,12 @@ def list_asked(year: int, question: Question, today: date) -> list[AskedMember]:
     return [AskedMember(*row) for row in db.session.execute(statement)]
 
 
-def count_members_by_category(today: date) -> Counter[int]:
-    return Counter(db.session.scalars(select(Member.category_id).where(on_the_roll(today))))
+def list_members_by_category(today: date) -> defaultdict[int, list[int]]:
+    """Return the ids of today's members."""
+    members = defaultdict(list)
+    for member_id, category_id in db.session.execute(select(Member.id, Member.category_id).where(on_the_roll(today))):
+        members[category_id].append(member_id)
+    return members
 
 
 def has_answers(year: int) -> bool:

@@ -12,7 +12,7 @@ from govern.patients import actions
 from govern.patients.forms import AnswerForm, answer_form_for, values_of
 from govern.patients.models import PatientRound
 from govern.patients.queries import answers
-from govern.patients.queries.rounds import get_round
+from govern.patients.queries.rounds import get_round, list_strikes
 from govern.patients.routes.blueprint import bp
 from govern.patients.rules.access import may_answer_patient_round
 from govern.patients.rules.figures import NIGHTS_MEAN, PATIENTS_MEAN, Figures, check_figures, is_surprising
@@ -20,7 +20,7 @@ from govern.patients.rules.pasting import Pasted, read_pasted
 from govern.services.cluster.queries import today_here
 from govern.web import formats
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, editing, run_and_flash, submitted, text_value
+from govern.web.forms import attempt, editing, flash_message, run_and_flash, text_value
 from govern.web.pages import page
 
 
@@ -39,15 +39,29 @@ def answer(patient_round: PatientRound) -> Response:
 
     own = answers.find_own_figures(actor(), today)
     given = values_of(own.get(patient_round.year, Figures()))
-    last_year = values_of(own.get(patient_round.year - 1, Figures()))
+    earlier_year = _find_year_to_compare(own, patient_round.year)
+    earlier = values_of(own[earlier_year]) if earlier_year else {}
+    is_open = patient_round.takes_answers(today)
     form_class = answer_form_for(duty, patient_round.question.markets)
     form = editing(form_class, **{name: str(number) for name, number in given.items()})
 
-    def send() -> None:
+    read_back: dict[str, int] = {}
+
+    def send() -> bool:
         figures = form.figures()
         check_figures(figures)  # a plain mistake comes before a question
-        _ask_about_surprises(form, figures, last_year)
+        typed = values_of(figures)
+        fingerprint = digest(figures.as_text())
+        if is_open and form.confirmed.data != fingerprint:
+            form.confirmed.data = fingerprint
+            # A form from before 0.4.0 lacks this mark, and expects a first answer to be stored at once.
+            if "read_back" in request.form and _has_first_figure(typed, earlier, given):
+                read_back.update(typed)
+            _ask_about_surprises(form, typed, earlier, earlier_year)
+        if read_back:
+            return False
         actions.give_answer(actor(), patient_round, figures)
+        return True
 
     pasted = None
     done = _(
@@ -56,15 +70,18 @@ def answer(patient_round: PatientRound) -> Response:
     # Pasted cells only fill the fields. They are never sent unseen, whichever button was pressed.
     if request.method == "POST" and text_value(form.pasted):
         pasted = attempt(form, lambda: _fill_from_cells(form))
-    elif submitted(form, send, done):
+    elif form.validate_on_submit() and attempt(form, send):
+        flash_message(done)
         return redirect(url_for(".answer", patient_round_id=patient_round.year), code=303)
     return page(
         "patients/answer.html",
         form=form,
         round=patient_round,
-        is_open=patient_round.takes_answers(today),
+        is_open=is_open,
         given=given,
-        last_year=last_year,
+        earlier=earlier,
+        earlier_year=earlier_year,
+        read_back=read_back,
         pasted=pasted,
         predecessors=answers.list_predecessors(patient_round.year, member_id, today),
         meanings={"patients": PATIENTS_MEAN, "nights": NIGHTS_MEAN},
@@ -90,19 +107,30 @@ def _fill_from_cells(form: AnswerForm) -> Pasted:
     return pasted
 
 
-def _ask_about_surprises(form: AnswerForm, figures: Figures, last_year: Mapping[str, int]) -> None:
-    """Refuse, once, figures that are ten times larger or smaller than last year's."""
+def _find_year_to_compare(own: Mapping[int, Figures], year: int) -> int | None:
+    """Return the last year before this one that the member answered for. A struck year may hold its own slip."""
+    standing = own.keys() - list_strikes().keys()
+    return max((one for one in standing if one < year), default=None)
+
+
+def _has_first_figure(typed: Mapping[str, int], earlier: Mapping[str, int], given: Mapping[str, int]) -> bool:
+    """Tell whether a figure is new, and has no earlier year to be checked against."""
+    return any(name not in earlier and number != given.get(name) for name, number in typed.items())
+
+
+def _ask_about_surprises(
+    form: AnswerForm, typed: Mapping[str, int], earlier: Mapping[str, int], earlier_year: int | None
+) -> None:
     surprising = []
-    for name, number in values_of(figures).items():
-        if is_surprising(number, last_year.get(name)):
+    for name, number in typed.items():
+        if is_surprising(number, earlier.get(name)):
             surprising.append(str(form[name].label.text))
-    fingerprint = digest(figures.as_text())
-    if surprising and form.confirmed.data != fingerprint:
-        form.confirmed.data = fingerprint
+    if surprising:
         raise InputError(
             _(
-                "Check these figures, which are at least ten times larger or smaller than the previous "
-                "year's: %(names)s. If they are correct, send them again.",
+                "Check these figures, which are at least three times larger or smaller than in %(year)s: "
+                "%(names)s. If they are correct, send them again.",
+                year=earlier_year,
                 names=", ".join(surprising),
             )
         )

@@ -76,9 +76,11 @@ def _list_rows(result: Result) -> Iterator[Sequence[Cell]]:
     sums = result.sums
     yield _total_row(result, _("Total number of patients"), sums.patients, result.patients)
     for market, number in sums.markets.items():
-        yield (result.year, market, number, "", "", "")
+        yield _market_row(result, market, number, at_least=result.at_least)
     if sums.other is not None:
-        yield (result.year, _("Other, or not stated"), sums.other, "", "", "")
+        yield _market_row(result, _("Other, or not stated"), sums.other, at_least=False)
+    if result.markets_withheld:
+        yield (result.year, _("Main markets"), "", "", "", _("Not shown, to protect members' figures."))
     if result.nights.asked:
         yield _total_row(result, _("Nights"), sums.nights, result.nights)
     if result.promotion is not None:
@@ -86,9 +88,21 @@ def _list_rows(result: Result) -> Iterator[Sequence[Cell]]:
         yield (result.year, _("Spent on promotion"), amount, "", "", result.promotion.currency)
 
 
+def _market_row(result: Result, name: str, number: int, *, at_least: bool) -> Sequence[Cell]:
+    notes = []
+    if at_least:
+        notes.append(_("At least this many: not every member said where its patients live."))
+    if result.markets_comparable is False:
+        notes.append(_("The markets are not comparable with %(year)s.", year=str(result.year_before)))
+    notes += [note.text for note in result.notes]
+    return (result.year, name, number, "", "", " ".join(notes))
+
+
 def _total_row(result: Result, name: str, number: int | None, count: Count) -> Sequence[Cell]:
     notes = []
-    if number is None:
+    if result.is_struck:
+        notes.append(_("%(year)s has been struck out.", year=str(result.year)))
+    elif number is None:
         notes.append(_("Not shown, to protect members' figures."))
     elif count.comparable is False:
         notes.append(_("Not comparable with %(year)s: different members answered.", year=str(result.year_before)))

@@ -1,7 +1,6 @@
 """The secretariat's pages: ask, see who has answered, and let the result appear."""
 
-from collections import Counter
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from datetime import date, timedelta
 from textwrap import shorten
 from typing import Any
@@ -18,15 +17,25 @@ from govern.patients.forms import NewRoundForm, NoteForm, QuestionForm
 from govern.patients.mails import list_unreached
 from govern.patients.models import PatientRound
 from govern.patients.queries import rounds
+from govern.patients.queries.groups import list_owners, name_groups
 from govern.patients.routes.blueprint import bp
 from govern.patients.rules.access import may_manage_patient_rounds
-from govern.patients.rules.disclosure import FEWEST_MEMBERS
+from govern.patients.rules.disclosure import FEWEST_MEMBERS, count_as_one
 from govern.patients.rules.figures import NIGHTS_MEAN, PATIENTS_MEAN
-from govern.patients.rules.rounds import Question, first_day_of_result
+from govern.patients.rules.rounds import Question, first_day_of_result, may_ask_about
 from govern.people.members.queries.categories import list_categories
 from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, editing, flash_message, int_value, prefilled, submitted, text_value
+from govern.web.forms import (
+    PlainForm,
+    editing,
+    flash_message,
+    int_value,
+    prefilled,
+    run_and_flash,
+    submitted,
+    text_value,
+)
 from govern.web.pages import page
 
 USUAL_TIME_TO_ANSWER = timedelta(days=30)
@@ -45,7 +54,9 @@ def new_round() -> Response:
     def act() -> None:
         actions.open_round(actor(), int_value(form.year), form.question())
 
-    return _question_page(form, act, _("The round is open."), lambda: int_value(form.year), today)
+    # A year that will be refused has no groups, so the page shows last year's.
+    year = int_value(form.year) if may_ask_about(form.year.data, today) else today.year - 1
+    return _question_page(form, act, _("The round is open."), year, today)
 
 
 @bp.route("/<int:patient_round_id>/edit", methods=["GET", "POST"])
@@ -56,7 +67,7 @@ def edit_round(patient_round: PatientRound) -> Response:
     def act() -> None:
         actions.change_round(actor(), patient_round, form.question())
 
-    return _question_page(form, act, _("Saved."), lambda: patient_round.year, today_here())
+    return _question_page(form, act, _("Saved."), patient_round.year, today_here())
 
 
 def _values_of(question: Question) -> dict[str, Any]:
@@ -68,34 +79,33 @@ def _values_of(question: Question) -> dict[str, Any]:
     }
 
 
-def _question_page(
-    form: QuestionForm, act: Callable[[], None], done: str, year: Callable[[], int], today: date
-) -> Response:
-    members = rounds.count_members_by_category(today)
+def _question_page(form: QuestionForm, act: Callable[[], None], done: str, year: int, today: date) -> Response:
+    members = rounds.list_members_by_category(today)
+    owners = list_owners(year)
     choices = []
     for category in list_categories():
-        size = ngettext("%(num)s member", "%(num)s members", members[category.id])
+        size = ngettext("%(num)s member", "%(num)s members", len(members[category.id]))
         choices.append(SelectChoice(category.id, f"{category.name} ({size})"))
     form.patient_categories.choices = choices
     form.night_categories.choices = choices
 
-    too_few = _has_too_few(form, members)
+    too_few = _has_too_few(form, members, owners)
 
     def act_unless_hopeless() -> None:
         if too_few and not form.anyway.data:
             raise InputError(
                 _(
-                    "Fewer than five members could answer one of these questions, so its total could never be"
-                    " shown. Add categories, or tick “Ask them anyway”."
+                    "Fewer than five independent members could answer one of these questions, so its total"
+                    " could never be shown. Add categories, or tick “Ask them anyway”."
                 )
             )
         act()
 
     if submitted(form, act_unless_hopeless, done):
-        _warn_of_unreached(rounds.get_round(year()), today)
-        return redirect(url_for(".show_round", patient_round_id=year()), code=303)
+        _warn_of_unreached(rounds.get_round(year), today)
+        return redirect(url_for(".show_round", patient_round_id=year), code=303)
     meanings = {"patients": PATIENTS_MEAN, "nights": NIGHTS_MEAN}
-    return page("patients/question.html", form=form, too_few=too_few, meanings=meanings)
+    return page("patients/question.html", form=form, too_few=too_few, meanings=meanings, groups=name_groups(owners))
 
 
 def _warn_of_unreached(patient_round: PatientRound, today: date) -> None:
@@ -107,9 +117,10 @@ def _warn_of_unreached(patient_round: PatientRound, today: date) -> None:
         flash_message(warning, kind="warn")
 
 
-def _has_too_few(form: QuestionForm, members: Counter[int]) -> bool:
+def _has_too_few(form: QuestionForm, members: Mapping[int, list[int]], owners: Mapping[int, int]) -> bool:
     for field in (form.patient_categories, form.night_categories):
-        if field.data and sum(members[category_id] for category_id in field.data) < FEWEST_MEMBERS:
+        asked = [member_id for category_id in field.data or () for member_id in members[category_id]]
+        if field.data and count_as_one(asked, owners) < FEWEST_MEMBERS:
             return True
     return False
 
@@ -122,15 +133,18 @@ def show_round(patient_round: PatientRound) -> Response:
         return redirect(url_for(".index", year=patient_round.year), code=303)
     today = today_here()
     asked = rounds.list_asked(patient_round.year, patient_round.question, today)
+    answered = [member.member_id for member in asked if member.answered_at is not None]
+    owners = list_owners(patient_round.year)
     return page(
         "patients/round.html",
         form=form,
         round=patient_round,
         asked=asked,
-        answered=sum(member.answered_at is not None for member in asked),
+        answered=len(answered),
         today=today,
         first_day=first_day_of_result(patient_round.year, patient_round.closes_on),
-        fewest=FEWEST_MEMBERS,
+        too_few=count_as_one(answered, owners) < FEWEST_MEMBERS,
+        groups=name_groups(owners),
     )
 
 
@@ -150,6 +164,18 @@ def withdraw_round(patient_round: PatientRound) -> Response:
 @allow(may_manage_patient_rounds, patient_round=rounds.get_round_with_result)
 def add_note(patient_round: PatientRound) -> Response:
     form = NoteForm()
-    if submitted(form, lambda: actions.add_note(actor(), patient_round, text_value(form.text)), _("Saved.")):
+
+    def act() -> None:
+        actions.add_note(actor(), patient_round, text_value(form.text), strikes=bool(form.strikes.data))
+
+    if submitted(form, act, _("Saved.")):
         return redirect(url_for(".index", year=patient_round.year), code=303)
-    return page("patients/note.html", form=form, round=patient_round)
+    is_struck = patient_round.year in rounds.list_strikes()
+    return page("patients/note.html", form=form, round=patient_round, is_struck=is_struck)
+
+
+@bp.post("/<int:patient_round_id>/restoration")
+@allow(may_manage_patient_rounds, patient_round=rounds.get_round_with_result)
+def undo_strike(patient_round: PatientRound) -> Response:
+    run_and_flash(lambda: actions.undo_strike(actor(), patient_round), _("The result is shown again."))
+    return redirect(url_for(".index", year=patient_round.year), code=303)

@@ -6,7 +6,7 @@ passes too.
 """
 
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 
@@ -16,7 +16,7 @@ FEWEST_MEMBERS = 5
 CLOSEST_ESTIMATE = Fraction(20, 100)
 
 Cell = Counter[int]
-"""What each member contributes to one sum, by its id."""
+"""What each member or group contributes to one sum, by the id that stands for it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,13 +40,28 @@ def is_safe(contributions: Iterable[int]) -> bool:
     return sum(others) > CLOSEST_ESTIMATE * largest
 
 
-def add_up(answers: Mapping[int, Figures], markets: Sequence[str], heirs: Mapping[int, int]) -> Sums:
-    """Return the sums that may be shown. ``heirs`` maps a merged member to its successor: the two count as one."""
+def find_owners(groups: Iterable[Collection[int]], heirs: Mapping[int, int]) -> dict[int, int]:
+    """Map members that any chain of ownership and mergers connects to the lowest id among them."""
+    group_of: dict[int, set[int]] = {}
+    for tied in (*groups, *heirs.items()):
+        joined = set(tied)
+        for member_id in tied:
+            joined |= group_of.get(member_id, set())
+        group_of |= dict.fromkeys(joined, joined)
+    return {member_id: min(group) for member_id, group in group_of.items()}
+
+
+def count_as_one(member_ids: Iterable[int], owners: Mapping[int, int]) -> int:
+    return len({owners.get(member_id, member_id) for member_id in member_ids})
+
+
+def add_up(answers: Mapping[int, Figures], markets: Sequence[str], owners: Mapping[int, int]) -> Sums:
+    """Return the sums that may be shown. Members that ``owners`` maps to the same id count as one."""
     total: Cell = Counter()
     nights: Cell = Counter()
     by_market: dict[str, Cell] = {market: Counter() for market in markets}
     for member_id, figures in answers.items():
-        owner = heirs.get(member_id, member_id)
+        owner = owners.get(member_id, member_id)
         total[owner] += figures.patients or 0
         nights[owner] += figures.nights or 0
         for market, number in figures.markets.items():

@@ -18,7 +18,8 @@ NIGHTS_MEAN = _(
     "treatment. Leave out their companions."
 )
 LARGEST = 9_999_999
-SUSPICIOUS_FACTOR = 10
+# Well below ten, or an extra zero would pass whenever the true figure has fallen.
+SUSPICIOUS_FACTOR = 3
 # People come whole, so "1,200" and "1.200" both mean twelve hundred. The three kinds of space are those of sheets.
 _WHOLE_NUMBER = re.compile(r"[0-9]{1,9}|[1-9][0-9]{0,2}(?:([.,' \u00a0\u202f])[0-9]{3})(?:\1[0-9]{3})?")
 
@@ -30,6 +31,11 @@ class Figures:
     patients: int | None = None
     markets: Mapping[str, int] = field(default_factory=dict)
     nights: int | None = None
+
+    @property
+    def lacks_markets(self) -> bool:
+        """Whether there are patients, and nothing says where they live."""
+        return bool(self.patients) and not self.markets
 
     def as_text(self) -> str:
         return canonical_text({"patients": self.patients, "markets": dict(self.markets), "nights": self.nights})
@@ -66,7 +72,7 @@ def check_figures(figures: Figures) -> None:
 
 
 def is_surprising(now: int | None, before: int | None) -> bool:
-    """Tell whether a figure is ten times larger or smaller than last year's, as after one 0 too many."""
+    """Tell whether a figure is three times larger or smaller than an earlier year's, as after one 0 too many."""
     if now is None or before is None:
         return False
     smaller = max(min(now, before), 1)

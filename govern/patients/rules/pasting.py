@@ -1,7 +1,8 @@
 """Read cells pasted from a spreadsheet into the fields of an answer. The member checks them before sending."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Container, Mapping, Sequence
+from itertools import zip_longest
 from typing import NamedTuple
 
 from govern.kernel.errors import InputError
@@ -11,13 +12,22 @@ from govern.patients.rules.figures import read_count
 
 _SEPARATOR = re.compile(r"[\t;]")
 NAME_AND_NUMBER = 2
+# What Excel, Google Sheets and LibreOffice call the last row of a pivot table. A subtotal is not among them.
+TOTAL_NAMES = (
+    *("Total", "Totals", "Sum", "Grand Total", "Total Result", "Overall total", "Total patients"),
+    *("Totais", "Soma", "Total Geral", "Total Global", "Total Resultado", "Resultado total"),
+    *("Total general", "Suma total", "Totale complessivo", "Gesamtergebnis", "Gesamtsumme", "Eindtotaal"),
+)
+# The accounting format shows zero as a dash.
+_DASH = re.compile(r"[-\u2010-\u2015\u2212]+")
+_NO_FRACTION = re.compile(r"[.,]00?$")
 
 
 class Pasted(NamedTuple):
     numbers: Mapping[str, int]
     """By the name of the field."""
     unused: Sequence[str]
-    """The names of the rows that fit no field."""
+    """The names of the rows that have a number and fit no field."""
 
 
 def read_pasted(text: str, labels: Mapping[str, Sequence[str]]) -> Pasted:
@@ -29,12 +39,13 @@ def read_pasted(text: str, labels: Mapping[str, Sequence[str]]) -> Pasted:
 
     numbers: dict[str, int] = {}
     unused = []
-    for name, cell in _list_pairs(text):
+    for name, cell in _list_pairs(text, fields):
         field = fields.get(_key(name))
+        number = _read_cell(cell)
         if field is None:
-            unused.append(name)
+            if name and number is not None:
+                unused.append(name)
             continue
-        number = read_count(cell)
         if number is None:
             raise InputError(_("%(name)s has no whole number beside it. Enter 0 if you had none.", name=name))
         if field in numbers:
@@ -47,25 +58,39 @@ def read_pasted(text: str, labels: Mapping[str, Sequence[str]]) -> Pasted:
     return Pasted(numbers, unused)
 
 
-def _list_pairs(text: str) -> list[tuple[str, str]]:
+def _read_cell(cell: str) -> int | None:
+    if _DASH.fullmatch(cell):
+        return 0
+    return read_count(_NO_FRACTION.sub("", cell))
+
+
+def _list_pairs(text: str, known: Container[str]) -> list[tuple[str, str]]:
     rows = []
     for line in text.splitlines():
-        if line.strip():
-            rows.append([cell.strip() for cell in _SEPARATOR.split(line.rstrip())])
+        cells = [cell.strip().strip('"') for cell in _SEPARATOR.split(line)]
+        if any(cells):
+            rows.append(cells)
 
-    # One row of names above one row of numbers.
-    if len(rows) == NAME_AND_NUMBER and len(rows[0]) == len(rows[1]):
-        names, cells = rows
-        if all(read_count(cell) is not None for cell in cells):
-            return list(zip(names, cells, strict=True))
+    # The names may run across, below a title.
+    for place, row in enumerate(rows):
+        has_several_names = sum(_key(cell) in known for cell in row) > 1
+        if has_several_names or _is_above_numbers(row, rows[place + 1 :]):
+            rows = [list(column) for column in zip_longest(*rows[place:], fillvalue="")]
+            break
 
+    columns = [column for column in zip_longest(*rows, fillvalue="") if any(column)]
     # With two columns of numbers, such as two years, taking either would be a guess.
-    if any(len(row) > NAME_AND_NUMBER for row in rows) or all(len(row) == 1 for row in rows):
+    if len(columns) != NAME_AND_NUMBER:
         raise InputError(_("Paste two columns: the names, and one number beside each."))
-    pairs = []
-    for name, *cells in rows:
-        pairs.append((name, "".join(cells)))
-    return pairs
+    names, numbers = columns
+    return list(zip(names, numbers, strict=True))
+
+
+def _is_above_numbers(row: Sequence[str], below: Sequence[Sequence[str]]) -> bool:
+    """Tell whether this row has no number, and is followed by just one, which has nothing else."""
+    if len(below) != 1 or any(_read_cell(cell) is not None for cell in row):
+        return False
+    return all(_read_cell(cell) is not None for cell in below[0])
 
 
 def _key(name: str) -> str:

@@ -28,10 +28,14 @@ def earliest_result_on(year: int) -> date:
     return date(year + 1, 4, 1)
 
 
+def may_ask_about(year: int | None, today: date) -> bool:
+    return year in range(today.year - YEARS_BACK, today.year)
+
+
 def check_year(year: int, taken: Collection[int], today: date) -> None:
     if year >= today.year:
         raise InputError(_("You can only ask about a year once it has ended."))
-    if year < today.year - YEARS_BACK:
+    if not may_ask_about(year, today):
         raise InputError(_("Choose one of the last ten years."))
     # Two sums of one year would give away whoever answered only once.
     if year in taken:
@@ -68,9 +72,3 @@ def first_day_of_result(year: int, closes_on: date) -> date:
     """Return the first day on which the result may appear."""
     day_after_closing = date.fromordinal(closes_on.toordinal() + 1)
     return max(day_after_closing, earliest_result_on(year))
-
-
-def check_note(text: str) -> None:
-    """Refuse a note with a number: a corrected sum beside the first would reveal one member's correction."""
-    if any(character.isnumeric() for character in text):
-        raise InputError(_("Write the note without numbers. A second figure would reveal what one member corrected."))

@@ -9,12 +9,12 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.bodies.queries import list_seats
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import today_here
+from govern.services.cluster.queries import today_here, translated_for
 from govern.tasks import signals
 from govern.tasks.actions.tasks import add_history, assign_task
 from govern.tasks.mails import letters
 from govern.tasks.models import Goal, Task, TaskDraft
-from govern.tasks.queries.goals import get_goal
+from govern.tasks.queries.goals import get_goal, list_measurements, list_missed
 from govern.tasks.queries.owners import list_people_of
 from govern.tasks.rules import (
     Aim,
@@ -50,11 +50,15 @@ def set_goal(  # noqa: PLR0913 - the fields of a goal
     return task
 
 
-def judge_goal(actor: Actor, task: Task, *, met: bool, finding: str, is_correction: bool = False) -> None:
+def judge_goal(  # noqa: PLR0913 - the fields of a finding
+    actor: Actor, task: Task, *, met: bool, finding: str, measurement: str = "", is_correction: bool = False
+) -> None:
     """Record whether a goal was reached. That ends its task, and a missed goal goes on the assembly's agenda."""
     db.session.refresh(task, with_for_update=True)
     goal = get_goal(task.id)
     state = goal_state(task.state, task.due_on, goal, today_here())
+    if measurement:
+        finding = f"{_quote_measurement(measurement)}\n{finding}".strip()
     check_judging(actor, judge_of(goal), state, finding, belongs=_also_represents(actor, owner_of(task)))
     # A second press, or a colleague's page that is out of date, must not overwrite the finding.
     if goal.met is not None and not is_correction:
@@ -62,6 +66,7 @@ def judge_goal(actor: Actor, task: Task, *, met: bool, finding: str, is_correcti
     was_missed = goal.met is False
     goal.met = met
     goal.finding = finding.strip()
+    goal.measurement = measurement
     goal.judged_at = clock.now()
     goal.judged_by = actor.signature
     task.state = TaskState.DONE
@@ -74,6 +79,21 @@ def judge_goal(actor: Actor, task: Task, *, met: bool, finding: str, is_correcti
     else:
         letters.tell_both_sides(actor, task, event, letters.MISSED)
     if was_missed or not met:
+        signals.missed_goals_changed.send(actor)
+
+
+def _quote_measurement(key: str) -> str:
+    # The finding keeps the words of the result, so it is in the cluster's language like the rest of the record.
+    with translated_for():
+        sentence = str(list_measurements().get(key, ""))
+    if not sentence:
+        raise RuleBrokenError(_("That result is no longer shown. Choose another, or describe what you measured."))
+    return sentence
+
+
+def follow_measurements(actor: Actor) -> None:
+    """Renew the agenda's list of missed goals after a result was struck out or restored, since it may quote that."""
+    if any(row.Goal.measurement for row in list_missed()):
         signals.missed_goals_changed.send(actor)
 
 

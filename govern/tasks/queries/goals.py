@@ -87,3 +87,18 @@ def awaits_judgement(today: date) -> ColumnElement[bool]:
 def list_measurements() -> dict[str, str]:
     """Return the results that a judge can take as the measurement of a goal, as sentences by key."""
     return dict(signals.measurements.get()(today_here()))
+
+
+def describe_findings(goals: Collection[Goal]) -> dict[int, str]:
+    """Return what the judges found, by task. A figure that was struck out since is no longer quoted."""
+    keys = {goal.measurement for goal in goals if goal.measurement}
+    struck = signals.struck_measurements.get()(keys) if keys else ()
+    findings = {}
+    for goal in goals:
+        finding = goal.finding
+        if goal.measurement in struck:
+            _figure, _break, own_words = finding.partition("\n")
+            warning = _("The figure by which this goal was judged has been struck out as wrong.")
+            finding = f"{warning}\n{own_words}".strip()
+        findings[goal.task_id] = finding
+    return findings

@@ -4,12 +4,12 @@ from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.services.cluster.queries import today_here, translated_for
+from govern.services.cluster.queries import today_here
 from govern.tasks import rules
 from govern.tasks.actions.goals import close_missed_goal, judge_goal, set_goal
 from govern.tasks.forms import GoalForm
 from govern.tasks.models import Goal, Task
-from govern.tasks.queries.goals import get_goal, list_budget_lines, list_goals, list_measurements
+from govern.tasks.queries.goals import describe_findings, get_goal, list_budget_lines, list_goals
 from govern.tasks.queries.tasks import get_task
 from govern.tasks.routes.blueprint import bp
 from govern.tasks.routes.task_page import offer_owners, submit_note
@@ -26,6 +26,7 @@ def goals() -> Response:
     return page(
         "tasks/goals.html",
         rows=[(row, rules.goal_state(row.Task.state, row.Task.due_on, row.Goal, today)) for row in rows],
+        findings=describe_findings([row.Goal for row in rows]),
         lines=list_budget_lines({row.Goal.budget_line for row in rows}),
         may_assign=rules.may_assign_tasks(actor()),
     )
@@ -56,12 +57,8 @@ def judge(goal: Goal) -> Response:
         message = _("The goal was missed. It will be on the agenda of the next assembly.")
 
     def act(note: str) -> None:
-        # The finding keeps the words of the result, so it is in the cluster's language like the rest of the record.
-        with translated_for():
-            result = str(list_measurements().get(request.form.get("result", ""), ""))
-        judge_goal(
-            actor(), task, met=met, finding=f"{result}\n{note}".strip(), is_correction="correction" in request.form
-        )
+        key = request.form.get("result", "")
+        judge_goal(actor(), task, met=met, finding=note, measurement=key, is_correction="correction" in request.form)
 
     return submit_note(task, "finding", act, message)
 

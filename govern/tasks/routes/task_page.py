@@ -21,7 +21,7 @@ from govern.tasks.actions.tasks import accept_task, cancel_task, complete_task, 
 from govern.tasks.forms import CancelForm, LongerForm, NoteForm, OwnerForm, ReassignForm, key_of
 from govern.tasks.models import Task, TaskEvent
 from govern.tasks.queries.access import find_reach, list_barred_task_ids
-from govern.tasks.queries.goals import describe_aim, find_goal, is_goal_shown, list_measurements
+from govern.tasks.queries.goals import describe_aim, describe_findings, find_goal, is_goal_shown, list_measurements
 from govern.tasks.queries.lists import get_row, list_part_rows
 from govern.tasks.queries.owners import list_other_owners, list_owners
 from govern.tasks.queries.shared import find_own_part_id, find_running_series, list_names, list_unasked
@@ -275,6 +275,7 @@ def _describe_goal(task: Task, history: Sequence[TaskEvent]) -> dict[str, Any] |
         "aim": describe_aim(rules.aim_of(found)),
         "edits": [event for event in history if event.what == rules.GOAL_EDITED],
         "found": found,
+        "finding": describe_findings([found])[task.id],
         "state": state,
         "may_judge": may_judge,
         "may_close": rules.may_assign_tasks(actor()) and state is rules.GoalState.MISSED,

@@ -1,0 +1,34 @@
+"""What a note on a result may say. This catches a well-meant correction, not somebody who sets out to leak a figure."""
+
+import re
+from datetime import date
+
+from govern.kernel.errors import InputError
+from govern.kernel.messages import gettext as _
+from govern.patients.rules.rounds import YEARS_BACK
+
+# Epidemics and quarters. A pattern for every name with a digit would let "UK-360" through.
+_NAME = re.compile(r"\b(?:covid\W?19|sars\Wcov\W2|h[0-9]n[0-9]|[qt][1-4])\b")
+_FOUR_DIGITS = re.compile(r"\b[0-9]{4}\b")
+# A small cluster's total can look like a year.
+_USED_AS_COUNT = re.compile(
+    r"(?:\b(?:is|was|be|been|were|é|era|eram|foi|foram|são|ser)\s+(?:de\s+)?|(?:total:|=)\s*)[0-9]{4}"
+    r"|[0-9]{4}\s+(?:patients|people|nights|too|doentes|pacientes|pessoas|noites|dormidas)\b"
+)
+_IN_WORDS = re.compile(r"\b(?:hundred|thousand|cem|mil|(?:duz|trez|quinh|(?:quatro|seis|sete|oito|nove)c)ent[oa]s)\b")
+
+
+def check_note(text: str, year: int, today: date) -> None:
+    """Refuse a note with a figure: a corrected sum beside the first would reveal one member's correction."""
+    words = _NAME.sub("name", text.lower())
+    years = range(year - YEARS_BACK, today.year + 2)
+    has_other_number = any(int(digits) not in years for digits in _FOUR_DIGITS.findall(words))
+    has_other_digit = any(character.isnumeric() for character in _FOUR_DIGITS.sub("", words))
+    if has_other_number or has_other_digit or _USED_AS_COUNT.search(words) or _IN_WORDS.search(words):
+        raise InputError(
+            _(
+                "Write the note without numbers, except a year as in “the %(year)s total”. "
+                "A second figure would reveal what one member corrected.",
+                year=str(year),
+            )
+        )
