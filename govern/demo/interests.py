@@ -16,12 +16,13 @@ from govern.demo.people import (
     TOURISM_LIAISON,
 )
 from govern.kernel.actor import Actor, Role
-from govern.people.interests.actions import ask_yearly, confirm, declare
+from govern.people.interests.actions import ask_yearly, confirm, declare, declare_owner
 from govern.people.interests.rules import Counterparty, InterestDraft, InterestKind
 
 DECLARED = -300
 CONFIRMED = -290
 COMPETES = -41
+BOUGHT = -12
 ASKED = -5
 SILENT = "Renata Voss"
 """Never confirmed: the first ballot she wants to cast waits for one click."""
@@ -34,6 +35,7 @@ def plan(world: World) -> None:
     line.add_on(DECLARED, 9, lambda: _declare(world))
     line.add_on(CONFIRMED, 9, lambda: _confirm(world))
     line.add_on(COMPETES, 16, lambda: _compete(world))
+    line.add_on(BOUGHT, 11, lambda: _record_owner(world))
     line.add_on(ASKED, 9, lambda: ask_yearly(world.staff(), line.on(ASKED)))
 
 
@@ -82,6 +84,12 @@ def _everybody(world: World) -> list[Actor]:
 
 def _alternate(world: World, code: str, name: str) -> Actor:
     return replace(world.delegate(code), user_id=world.people[name].id, name=name, roles=frozenset({Role.ALTERNATE}))
+
+
+def _record_owner(world: World) -> None:
+    since = world.timeline.on(BOUGHT)
+    owner = InterestDraft(InterestKind.OWNERSHIP, Counterparty.OTHER, "Meridian Health Group", since)
+    declare_owner(world.staff(), owner, [world.members[code].id for code in ("M03", "M04")])
 
 
 def _compete(world: World) -> None:

@@ -46,6 +46,7 @@ from govern.voting.votes.rules.lifecycle import Choice as Ballot
 from tests.support import factories as make
 from tests.support.cases import APPEAL, PANEL, PDF, on, undertaking, upload
 from tests.support.commitments import adopt
+from tests.support.ownership import same_owner
 
 TODAY = date(2026, 11, 20)
 
@@ -316,6 +317,15 @@ def test_an_exclusion_is_moved_from_the_report_and_the_member_is_heard_without_a
         [change] = list_changes(cluster.members["clinic"])
         assert (change.status, change.reason, change.document) == ("excluded", "C-2026-001", "2026-001")
         assert (db.session.query(Case).count(), case.row.waits_for, case.page("clinic").status_code) == (1, "", 200)
+
+
+@pytest.mark.slow
+def test_a_sister_company_does_not_vote_on_the_exclusion(cluster):
+    staff, _rule = _voting(cluster)
+    same_owner(cluster.members["clinic"], cluster.members["third"])
+    case = cluster.complain().hear().rule(5).accept().publish().do("office", "propose")
+    key = _open(staff, get_vote_detail(case.row.vote_id).vote)
+    assert _roll(key) == {member: name in {"rival", "hotel"} for name, member in cluster.members.items()}
 
 
 def _voting(cluster):

@@ -12,6 +12,7 @@ from govern.kernel.errors import InputError, NotAllowedError
 from govern.people.interests import actions, queries, rules
 from govern.people.interests.models import Interest, InterestConfirmation
 from govern.people.interests.rules import Counterparty, InterestDraft, InterestKind
+from govern.people.interests.ties import list_ties
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.models import Ballot
 from tests.support import factories
@@ -101,7 +102,7 @@ def test_who_declares_for_whom():
     with pytest.raises(NotAllowedError, match="You can only end your own"):
         actions.end(house.delegate("M02"), mine)
     actions.end(house.delegate("M01"), mine)
-    assert [holder for holder, *_tie in queries.list_interests_on(date(2026, 11, 20))] == [("member", other)]
+    assert [holder for holder, *_tie in list_ties(date(2026, 11, 20))] == [("member", other)]
 
 
 @pytest.mark.parametrize(

@@ -8,6 +8,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from tests.support import factories as make
 from tests.support.commitments import TODAY, add, client_of, file, line_of, mails, say, staff_of, state
+from tests.support.ownership import same_owner
 from tests.support.pages import figures, to_do
 
 
@@ -75,6 +76,21 @@ def test_whom_the_committee_names_checks_everybody_but_competitors(world, piece,
     assert checker.get("/papers/on/evidence-1").status_code == (200 if checks else 403)
     checker.post(f"{piece}/verdict", data={"verdict": "accepted"})
     assert state(world, "lumen", "C-05") == ("shown" if checks else "submitted")
+
+
+def test_a_sister_company_checks_neither_evidence_nor_requests(world, piece):
+    seat = make.seat(make.body("CARE", "Care committee"), 1, "Care: seat 1", member_id=world["general"])
+    person, role = make.seat_holder(seat).id, f"seat:{seat.id}"
+    db.session.commit()
+    checker = world["app"].test_client().as_user(person, role)
+    staff_of(world).post("/standards/checks/CARE/checker", data={"checker_id": person})
+    say(client_of(world, "lumen"), world, "lumen", "A-01", "exempt", reason="We do no surgery.")
+    waiting = (f'href="{piece}"', "/standards/requests/")
+    assert [each in checker.get("/standards/checks").text for each in waiting] == [True, True]
+    same_owner(world["general"], world["lumen"])
+    assert [each in checker.get("/standards/checks").text for each in waiting] == [False, False]
+    assert checker.get("/papers/on/evidence-1").status_code == 403
+    assert checker.post(f"{piece}/verdict", data={"verdict": "accepted"}).status_code == 403
 
 
 def test_the_time_to_answer_runs_from_the_clusters_day_of_a_refusal(world):

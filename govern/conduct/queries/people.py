@@ -18,6 +18,7 @@ from govern.people.accounts.queries.validity import agreed_on, valid_on
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.rules import BodyKind
 from govern.people.interests.models import Interest
+from govern.people.interests.ownership import select_sisters
 from govern.people.interests.queries import holds_on
 from govern.people.members.models import Member, Succession
 from govern.people.members.queries.mergers import absorbed_by, list_heirs, select_heirs
@@ -56,7 +57,8 @@ def has_conflict(user_id: Any, day: date) -> ColumnElement[bool]:
     """Return the condition on Case that the person is too close to it to handle or judge it.
 
     They are if they act for a party or for a competitor of the accused, or if an interest is declared with a party.
-    Members that merge count as one, and the parties of a linked case count as parties.
+    Members that merge count as one, and the parties of a linked case count as parties. They also are if they act for
+    a member with the same owner as a party, or have declared an interest of their own in one.
     """
     acted_for = _members_of(user_id, day)
     own_members = acted_for.with_only_columns(_heir_of(acted_for.selected_columns[0]))
@@ -79,7 +81,14 @@ def has_conflict(user_id: Any, day: date) -> ColumnElement[bool]:
     in_a_party = and_(is_own_interest, counterparty.in_(parties))
     of_a_party = and_(holder.in_(parties), counterparty.in_(own_members))
     declared = exists().where(holds_on(day), or_(in_a_party, of_a_party)).correlate_except(Interest)
-    tied = exists().where(_same_matter(), or_(is_party, declared))
+
+    sisters = select_sisters(day)
+    close_to = select(Interest.with_member_id).where(Interest.user_id == user_id, holds_on(day))
+    of_a_sister = exists().where(
+        sisters.c.member_id.in_((_LINKED.member_id, _LINKED.complainant_id)),
+        or_(sisters.c.sister_id.in_(acted_for), sisters.c.sister_id.in_(close_to.correlate_except(Interest))),
+    )
+    tied = exists().where(_same_matter(), or_(is_party, declared, of_a_sister.correlate_except(sisters)))
     return or_(competes.correlate_except(_OWN, _ACCUSED), tied.correlate_except(_LINKED))
 
 

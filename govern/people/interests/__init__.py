@@ -8,4 +8,8 @@ secretariat asks for it, everybody who votes, sits in a body, answers for a depa
 
 Everybody declares for itself, representatives for their member, the secretariat for all on paper. Members, bodies,
 auditors and observers read the register; a liaison and the treasurer their own part; the public the offices alone.
+
+*Common ownership* names a member's owner. Members that such entries connect are *sisters*, and make a *group*. An entry
+makes a group once the secretariat has entered or *accepted* it. From then on only the secretariat *ends* it after a
+sale, or *withdraws* it as a mistake.
 """

@@ -1,16 +1,18 @@
 """Declaring, ending and confirming interests."""
 
+from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date
 
 from govern.database import upsert_into
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
-from govern.kernel.errors import NotAllowedError, RuleBrokenError
+from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.interests import queries, rules, signals
+from govern.people.interests import ownership, queries, rules, signals
 from govern.people.interests.models import Interest, InterestConfirmation, InterestDuty
-from govern.people.interests.rules import InterestDraft, InterestKind
+from govern.people.interests.rules import Counterparty, InterestDraft, InterestKind
 from govern.people.members.queries.register import get_member
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, get_department_by_id
@@ -28,6 +30,9 @@ def declare(
     own_member = rules.may_declare_for_member(actor) and member_id is not None and member_id == actor.member_id
     if not (own or own_member or rules.may_manage_interests(actor)):
         raise NotAllowedError(_("You can only declare your own interests and those of the member you act for."))
+    is_ownership = draft.kind is InterestKind.OWNERSHIP
+    if is_ownership:
+        rules.check_ownership(draft, member_id)
     rules.check_draft(draft)
     interest = Interest(
         member_id=member_id,
@@ -44,7 +49,10 @@ def declare(
         declared_at=clock.now(),
         declared_by=actor.signature,
     )
-    if draft.kind is InterestKind.OWNERSHIP and member_id is not None and rules.may_manage_interests(actor):
+    if is_ownership:
+        _check_new_owner(interest)
+    # On a member's word alone, a rival could be put into its group, and so off a panel or out of a sum.
+    if is_ownership and rules.may_manage_interests(actor):
         interest.accepted_at = clock.now()
     db.session.add(interest)
     db.session.flush()
@@ -54,6 +62,27 @@ def declare(
     if own or own_member:
         _confirm(actor)
     return interest
+
+
+def declare_owner(actor: Actor, draft: InterestDraft, member_ids: Sequence[int]) -> None:
+    """Enter the owner that the draft names for each of these members, so that one can be sold without the others."""
+    if not member_ids:
+        raise InputError(_("Choose the members that have this owner."))
+    owner_id = ownership.find_member_named(" ".join(draft.name.split()))
+    if owner_id is not None:
+        draft = replace(draft, counterparty=Counterparty.MEMBER, member_id=owner_id)
+    owned_ids = sorted({member_id for member_id in member_ids if member_id != owner_id})
+    if not owned_ids:
+        raise InputError(_("A member cannot be its own owner. The entry is made for the member that is owned."))
+    for member_id in owned_ids:
+        declare(actor, draft, member_id=member_id)
+
+
+def _check_new_owner(entry: Interest) -> None:
+    """Refuse a second entry of the same fact, which would keep the member in its group when the first is ended."""
+    if entry.member_id is not None and ownership.is_recorded(entry):
+        name = get_member(entry.member_id).name
+        raise RuleBrokenError(_("The register already has this owner for %(name)s.", name=name))
 
 
 def _name(draft: InterestDraft) -> str:
@@ -66,13 +95,49 @@ def _name(draft: InterestDraft) -> str:
 
 def end(actor: Actor, interest: Interest) -> None:
     """Say that an interest is over, from today on; it stays in the register's past."""
+    db.session.refresh(interest, with_for_update=True)
     if interest.ended_at is not None:
         raise RuleBrokenError(_("This interest has already been ended."))
     if not rules.may_end_interest(actor, interest):
         raise NotAllowedError(_("You can only end your own interests and those of the member you act for."))
+    if interest.accepted_at is not None:
+        _check_outside_group(actor, interest)
     interest.ended_at = clock.now()
     db.session.flush()
     record(actor, "interest.ended", "interest", interest.id, before={"kind": interest.kind, "with": interest.name})
+
+
+def accept_ownership(actor: Actor, interest: Interest) -> None:
+    """Let the common ownership that a member has declared make a group."""
+    db.session.refresh(interest, with_for_update=True)
+    if not rules.is_unaccepted(interest) or interest.ended_at is not None:
+        raise RuleBrokenError(_("This entry is not waiting to be accepted."))
+    _check_new_owner(interest)
+    interest.accepted_at = clock.now()
+    db.session.flush()
+    after = {"member": interest.member_id, "with": interest.name}
+    record(actor, "interest.accepted", "interest", interest.id, after=after)
+    signals.interest_declared.send()
+
+
+def withdraw_ownership(actor: Actor, interest: Interest) -> None:
+    """Say that accepted common ownership was never true. Unlike an ended entry, it counts for no earlier day either."""
+    db.session.refresh(interest, with_for_update=True)
+    if interest.accepted_at is None:
+        raise RuleBrokenError(_("Only accepted common ownership can be withdrawn."))
+    _check_outside_group(actor, interest)
+    interest.accepted_at = None
+    interest.ended_at = interest.ended_at or clock.now()
+    db.session.flush()
+    before = {"member": interest.member_id, "with": interest.name}
+    record(actor, "interest.withdrawn", "interest", interest.id, before=before)
+
+
+def _check_outside_group(actor: Actor, entry: Interest) -> None:
+    """Refuse somebody in the secretariat who also acts for the group: they could let themselves into its cases."""
+    for group in ownership.ownership_groups(since=entry.since):
+        if entry.member_id in group and group & actor.members:
+            raise RuleBrokenError(_("You act for a member of this group. Ask somebody else in the secretariat."))
 
 
 def confirm(actor: Actor) -> None:

@@ -6,9 +6,10 @@ from datetime import date
 
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
-from wtforms import DateField, HiddenField, SelectField, StringField, TextAreaField
+from wtforms import DateField, HiddenField, SelectField, SelectMultipleField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length, Optional
+from wtforms.widgets import CheckboxInput
 
 from govern.people.interests.rules import LONGEST_NAME, LONGEST_NOTE, Counterparty, InterestDraft, InterestKind
 from govern.web.forms import EditForm, Required
@@ -44,6 +45,8 @@ class InterestForm(FlaskForm):
     member = SelectField(_l("Member"), coerce=int)
     department = SelectField(_l("Department"), coerce=int)
     name = StringField(_l("Name"), validators=[Length(max=LONGEST_NAME)])
+    owner = StringField(_l("Owned by"), validators=[Length(max=LONGEST_NAME)])
+    owned = SelectMultipleField(_l("Members that have this owner"), coerce=int, option_widget=CheckboxInput())
     since = DateField(_l("Since"), validators=[Required()])
     until = DateField(_l("Until"), validators=[Optional()])
     note = TextAreaField(_l("Note"), validators=[Length(max=LONGEST_NOTE)])
@@ -53,16 +56,22 @@ class InterestForm(FlaskForm):
         whose: Sequence[tuple[str, str]],
         members: Sequence[tuple[int, str]],
         departments: Sequence[tuple[int, str]],
+        ownable: Sequence[tuple[int, str]],
     ) -> "InterestForm":
         """Fill the lists; 0 stands for none."""
         self.whose.choices = [SelectChoice(key, name) for key, name in whose]
         self.member.choices = [SelectChoice(0, _l("None")), *(SelectChoice(key, name) for key, name in members)]
         self.department.choices = [SelectChoice(0, _l("None")), *(SelectChoice(key, n) for key, n in departments)]
+        self.owned.choices = [SelectChoice(key, name) for key, name in ownable]
         return self
 
     def draft(self) -> InterestDraft:
         """Return what was declared. Only the field of the chosen kind of counterparty counts."""
         counterparty = Counterparty(self.counterparty.data)
+        name = self.name.data
+        if self.kind.data == InterestKind.OWNERSHIP:
+            counterparty = Counterparty.OTHER
+            name = self.owner.data
         member_id = None
         department_id = None
         code = ""
@@ -75,7 +84,7 @@ class InterestForm(FlaskForm):
         return InterestDraft(
             kind=InterestKind(self.kind.data),
             counterparty=counterparty,
-            name=self.name.data or "",
+            name=name or "",
             since=self.since.data or date.max,
             until=self.until.data,
             member_id=member_id,

@@ -8,7 +8,7 @@ from sqlalchemy.orm import Mapped, mapped_column, relationship
 from govern.database import Instant, choice_type
 from govern.extensions import Model
 from govern.people.accounts.models import User
-from govern.people.interests.rules import Counterparty, InterestKind
+from govern.people.interests.rules import Counterparty, InterestKind, is_unaccepted
 from govern.people.members.models import Member
 from govern.services.audit.models import certified
 
@@ -54,6 +54,10 @@ class Interest(Model):
     def holder(self) -> str:
         holder = self.member or self.user
         return holder.name if holder else ""
+
+    @property
+    def is_unaccepted(self) -> bool:
+        return is_unaccepted(self)
 
     @property
     def with_whom(self) -> str:

@@ -7,17 +7,22 @@ ways and through any chain, also through a member that has left. A merger passes
 from datetime import date
 from functools import lru_cache
 
-from sqlalchemy import CTE, ColumnElement, and_, func, or_, select, union_all
+from sqlalchemy import CTE, ColumnElement, and_, exists, func, or_, select, union_all
 
 from govern.database import Folded
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.texts import fold
 from govern.people.interests.models import Interest
 from govern.people.interests.queries import holds_on
 from govern.people.interests.rules import InterestKind
-from govern.people.members.models import Succession
+from govern.people.members.models import Member, Succession
 from govern.people.members.queries.mergers import list_heirs
 from govern.services.cluster.queries import get_cluster, today_here
+
+ANY_OWNER_WAITS = exists().where(
+    Interest.kind == InterestKind.OWNERSHIP, Interest.accepted_at.is_(None), Interest.ended_at.is_(None)
+)
 
 
 def ownership_groups(*, since: date | None = None) -> list[frozenset[int]]:
@@ -41,6 +46,54 @@ def ownership_groups(*, since: date | None = None) -> list[frozenset[int]]:
     return sorted(groups, key=min)
 
 
+def list_groups() -> list[list[Member]]:
+    """Return today's groups, each with its members by name."""
+    groups = ownership_groups()
+    if not groups:
+        return []
+    statement = select(Member).where(Member.id.in_(frozenset().union(*groups))).order_by(Folded(Member.name))
+    members = db.session.scalars(statement).all()
+    return [[member for member in members if member.id in group] for group in groups]
+
+
+def is_owner_waiting() -> bool:
+    """Tell whether a member has declared an owner that the secretariat has neither accepted nor withdrawn."""
+    return bool(db.session.scalar(select(ANY_OWNER_WAITS)))
+
+
+def list_owners() -> list[str]:
+    """Return the names to suggest for an owner: those that the register knows, and those of the members."""
+    known = select(Interest.name).where(Interest.accepted_at.is_not(None))
+    return sorted(db.session.scalars(known.union(select(Member.name))), key=fold)
+
+
+def list_ownable() -> list[tuple[int, str]]:
+    """Return the id and label of every member, also of former ones: their figures and their cases remain."""
+    members = db.session.execute(select(Member.id, Member.code, Member.name).order_by(Member.code))
+    return [(member.id, f"{member.code} {member.name}") for member in members]
+
+
+def find_member_named(name: str) -> int | None:
+    """Return the id of the member with this name or code; of namesakes, the newest."""
+    is_meant = or_(Folded(Member.name) == fold(name), Folded(Member.code) == fold(name))
+    return db.session.scalar(select(func.max(Member.id)).where(is_meant))
+
+
+def is_recorded(entry: Interest) -> bool:
+    """Tell whether an accepted entry already gives this member this owner, on all of these days."""
+    lasts: ColumnElement[bool] = Interest.until.is_(None)
+    if entry.until is not None:
+        lasts = or_(lasts, Interest.until >= entry.until)
+    same = select(Interest.id).where(
+        Interest.member_id == entry.member_id,
+        Folded(Interest.name) == fold(entry.name),
+        Interest.accepted_at.is_not(None),
+        holds_on(entry.since),
+        lasts,
+    )
+    return db.session.scalar(same.limit(1)) is not None
+
+
 @lru_cache(maxsize=2)
 def select_sisters(day: date) -> CTE:
     """Select each member (member_id) beside every other that has the same owner on ``day`` (sister_id)."""
@@ -57,16 +110,23 @@ def _holds_since(day: date) -> ColumnElement[bool]:
 
 def _select_pairs(holds: ColumnElement[bool]) -> CTE:
     """Select (member_id, sister_id) for all members that the accepted entries which fulfil ``holds`` connect."""
-    # Those that name the same owner are each tied to the first of them.
-    first_of_owner = func.min(Interest.member_id).over(partition_by=Folded(Interest.name))
     entries = (
-        select(Interest.member_id, func.coalesce(Interest.with_member_id, first_of_owner).label("other_id"))
+        select(
+            Interest.member_id,
+            # Those that name the same owner are each tied to the first of them.
+            func.min(Interest.member_id).over(partition_by=Folded(Interest.name)).label("other_id"),
+            func.coalesce(Interest.with_member_id, Member.id, Interest.member_id).label("owner_id"),
+        )
+        # An owner that was named in words may have joined since.
+        .outerjoin(Member, and_(Interest.with_member_id.is_(None), Member.name == Interest.name))
         .where(Interest.kind == InterestKind.OWNERSHIP, Interest.accepted_at.is_not(None), holds)
         .cte()
     )
     links = union_all(
         select(entries.c.member_id, entries.c.other_id),
         select(entries.c.other_id, entries.c.member_id),
+        select(entries.c.member_id, entries.c.owner_id),
+        select(entries.c.owner_id, entries.c.member_id),
         select(Succession.from_id, Succession.to_id),
         select(Succession.to_id, Succession.from_id),
     ).cte()

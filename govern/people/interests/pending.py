@@ -1,4 +1,4 @@
-"""The to-do item about the yearly confirmation of one's interests."""
+"""The to-do items about interests: the yearly confirmation, and common ownership that waits to be accepted."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -11,13 +11,15 @@ from govern.database.statements import build_once, fetch_rows
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
-from govern.pending import PendingItem, PendingKind
+from govern.pending import PendingItem, PendingKind, RareItems
 from govern.people.interests.models import InterestConfirmation, InterestDuty
-from govern.people.interests.rules import DAYS_AHEAD, has_to_confirm
+from govern.people.interests.ownership import ANY_OWNER_WAITS
+from govern.people.interests.rules import DAYS_AHEAD, InterestKind, has_to_confirm, may_manage_interests
 
 INTERESTS = PendingKind(
     name="interests", menu_entry="interests", icon="handshake", action=_("See and confirm"), personal=True
 )
+OWNERSHIP = PendingKind(name="ownership", menu_entry="interests", icon="handshake", action=_("See and confirm"))
 
 
 def list_pending_items(actor: Actor, _today: date) -> Iterator[PendingItem]:
@@ -43,3 +45,11 @@ def _select_due_confirmation() -> Select[*tuple[Any, ...]]:
         .outerjoin(InterestConfirmation, InterestConfirmation.user_id == bindparam("user_id"))
         .where(InterestDuty.asked_at <= at_this_instant(), or_(never_confirmed, ends_soon))
     )
+
+
+def _list_declared_owners(_actor: Actor, _today: date) -> Iterator[PendingItem]:
+    link = link_to("interests.index", kind=InterestKind.OWNERSHIP.value, past="yes")
+    yield PendingItem(OWNERSHIP, _("A member has declared its owner"), link)
+
+
+DECLARED_OWNERS = RareItems(may_manage_interests, ANY_OWNER_WAITS, _list_declared_owners)

@@ -14,9 +14,14 @@ from govern.kernel.actor import Actor
 from govern.people.accounts.models import User
 from govern.people.interests import rules
 from govern.people.interests.models import Interest, InterestConfirmation, InterestDuty
-from govern.people.interests.rules import InterestKind
+from govern.people.interests.rules import MAYBE_OWNERSHIP, Counterparty, InterestKind
 from govern.people.members.models import Member
 from govern.services.cluster.queries import today_here
+
+_OWNERSHIP_WORDS = (
+    *("owner", "owned", "owns", "group", "holding", "parent", "sister", "subsidiar", "sharehold"),
+    *("grupo", "dono", "proprie", "filial", "detid", "acionista", "sgps"),
+)
 
 
 def get_interest(interest_id: int) -> Interest:
@@ -44,10 +49,23 @@ def interests_statement(actor: Actor, *, words: str = "", kind: str = "", past: 
         statement = statement.where(Interest.ended_at.is_(None), lasts)
     if kind in set(InterestKind):
         statement = statement.where(Interest.kind == InterestKind(kind))
+    elif kind == MAYBE_OWNERSHIP:
+        statement = statement.where(_may_mean_ownership())
     for word in words.split():
-        places = (Member.name, Member.code, User.name, Interest.name, Interest.code)
+        places = (Member.name, Member.code, User.name, Interest.name, Interest.code, Interest.note)
         statement = statement.where(holds_text(word, *places))
     return statement
+
+
+def _may_mean_ownership() -> ColumnElement[bool]:
+    """Condition: an entry of another kind could have been meant as common ownership. Only a person can tell."""
+    is_vague = and_(
+        Interest.member_id.is_not(None),
+        Interest.kind.in_((InterestKind.PARTNER, InterestKind.FUNDER, InterestKind.FAMILY, InterestKind.OTHER)),
+        Interest.counterparty.in_((Counterparty.MEMBER, Counterparty.OTHER)),
+    )
+    says_so = [holds_text(word, Interest.name, Interest.note) for word in _OWNERSHIP_WORDS]
+    return and_(Interest.kind != InterestKind.OWNERSHIP, or_(is_vague, *says_so))
 
 
 def is_own(actor: Actor) -> Any:
@@ -83,34 +101,6 @@ def has_interest_in(user_id: Any, code: Any, day: date) -> ColumnElement[bool]:
     touches_subject = or_(Interest.code == func.lower(code), Interest.with_member_id.in_(supplier_ids))
     interests = select(Interest.id).where(Interest.user_id == user_id, holds_on(day), touches_subject)
     return interests.correlate_except(Interest).exists()
-
-
-def list_interests_on(day: date) -> list[tuple[Any, ...]]:
-    """Return (holder, its name, kind, counterparty, with_member_id, code, name) of every interest valid on ``day``.
-
-    The holder is ("member", id) or ("user", id).
-    """
-    statement = (
-        select(
-            Interest.member_id,
-            Interest.user_id,
-            func.coalesce(Member.name, User.name),
-            Interest.kind,
-            Interest.counterparty,
-            Interest.with_member_id,
-            Interest.code,
-            Interest.name,
-        )
-        .outerjoin(Interest.member)
-        .outerjoin(Interest.user)
-        .where(holds_on(day))
-        .order_by(Interest.id)
-    )
-    interests = []
-    for member_id, user_id, *details in db.session.execute(statement):
-        holder = ("user", user_id) if member_id is None else ("member", member_id)
-        interests.append((holder, *details))
-    return interests
 
 
 def find_confirmation(user_id: int) -> tuple[datetime | None, datetime | None, datetime | None]:

@@ -1,5 +1,6 @@
 """URLs of interests."""
 
+from itertools import chain
 from typing import Any
 
 from flask import Blueprint, redirect, request, url_for
@@ -10,9 +11,10 @@ from werkzeug.wrappers import Response
 from govern.extensions import db
 from govern.kernel import clock
 from govern.people.accounts.rules.browsers import local_path
-from govern.people.interests import actions, queries, rules
+from govern.people.interests import actions, ownership, queries, rules
 from govern.people.interests.forms import KINDS, ConfirmForm, DutyForm, InterestForm, register_filter
 from govern.people.interests.models import Interest
+from govern.people.interests.rules import InterestKind
 from govern.people.members.queries.register import list_roll
 from govern.services.cluster.queries import list_departments, today_here
 from govern.web.access import actor, allow, public
@@ -30,6 +32,8 @@ def index() -> Response:
     chosen = register_filter(request.args)
     found = queries.interests_statement(actor(), words=chosen.words, kind=chosen.kind, past=chosen.past)
     statement, backwards = keyset(found, Interest.id)
+    reads_all = rules.may_read_all_interests(actor())
+    groups = ownership.list_groups() if reads_all else []
     return page(
         "interests/index.html",
         fragment="list",
@@ -37,7 +41,10 @@ def index() -> Response:
         chosen=chosen,
         may_end=rules.may_end_interest,
         may_manage=rules.may_manage_interests(actor()),
-        reads_all=rules.may_read_all_interests(actor()),
+        reads_all=reads_all,
+        groups=groups,
+        grouped={member.id for member in chain(*groups)},
+        maybe_ownership=rules.MAYBE_OWNERSHIP,
         actor=actor(),
         kinds=KINDS,
         **_standing(),
@@ -51,28 +58,69 @@ def confirmation() -> Response:
     form = prefilled(ConfirmForm, next=local_path(request.args.get("next")))
     if submitted(form, lambda: actions.confirm(actor()), _("Your interests have been confirmed for a year.")):
         return redirect(local_path(form.next.data) or url_for(".index"), code=303)
-    return page("interests/confirmation.html", form=form, lines=queries.list_own(actor()), kinds=KINDS, **_standing())
+    # A member can be in a group by the entries of others alone, so its own lines do not say it all.
+    groups = []
+    for group in ownership.list_groups():
+        if any(member.id == actor().member_id for member in group):
+            groups.append(group)
+    lines = queries.list_own(actor())
+    return page("interests/confirmation.html", form=form, lines=lines, groups=groups, kinds=KINDS, **_standing())
 
 
 @bp.route("/new", methods=["GET", "POST"])
 @allow(rules.may_declare_interests)
 def new() -> Response:
-    form = _offered(prefilled(InterestForm, since=today_here()))
+    """Declare an interest. The secretariat enters an owner for several members at once."""
+    may_manage = rules.may_manage_interests(actor())
+    form = _offered(prefilled(InterestForm, **_suggested()))
 
     def act() -> None:
         member_id, user_id = form.holder
-        actions.declare(actor(), form.draft(), member_id=member_id, user_id=user_id)
+        draft = form.draft()
+        if draft.kind is InterestKind.OWNERSHIP and may_manage:
+            actions.declare_owner(actor(), draft, form.owned.data or [])
+        elif draft.kind is InterestKind.OWNERSHIP and member_id is not None:
+            actions.declare_owner(actor(), draft, [member_id])
+        else:
+            actions.declare(actor(), draft, member_id=member_id, user_id=user_id)
 
     if submitted(form, act, _("The interest has been added to the register.")):
         return redirect(url_for(".index"), code=303)
-    return page("interests/new.html", form=form)
+    owners = ownership.list_owners() if rules.may_read_all_interests(actor()) else []
+    return page("interests/new.html", form=form, may_manage=may_manage, owners=owners)
+
+
+def _suggested() -> dict[str, Any]:
+    """Return what the form starts with. A link can ask for common ownership, and name the owner and members."""
+    values: dict[str, Any] = {"since": today_here()}
+    if request.args.get("kind") == InterestKind.OWNERSHIP:
+        values["kind"] = InterestKind.OWNERSHIP.value
+        values["owner"] = request.args.get("owner", "")
+        values["owned"] = request.args.getlist("owned", type=int)
+    return values
 
 
 @bp.post("/<int:interest_id>/end")
 @allow(rules.may_end_interest, interest=queries.get_interest)
 def end(interest: Interest) -> Response:
     actions.end(actor(), interest)
-    flash_message(_("Interest ended"))
+    flash_message(_("Common ownership withdrawn") if interest.is_unaccepted else _("Interest ended"))
+    return redirect(url_for(".index"), code=303)
+
+
+@bp.post("/<int:interest_id>/accept")
+@allow(rules.may_settle_ownership, interest=queries.get_interest)
+def accept(interest: Interest) -> Response:
+    actions.accept_ownership(actor(), interest)
+    flash_message(_("Common ownership accepted"))
+    return redirect(url_for(".index"), code=303)
+
+
+@bp.post("/<int:interest_id>/withdraw")
+@allow(rules.may_settle_ownership, interest=queries.get_interest)
+def withdraw(interest: Interest) -> Response:
+    actions.withdraw_ownership(actor(), interest)
+    flash_message(_("Common ownership withdrawn"))
     return redirect(url_for(".index"), code=303)
 
 
@@ -116,4 +164,4 @@ def _offered(form: InterestForm) -> InterestForm:
     elif rules.may_declare_for_member(declarer):
         whose.insert(0, (f"member:{declarer.member_id}", declarer.label))
     departments = [(department.id, department.name) for department in list_departments()]
-    return form.offer(whose, members, departments)
+    return form.offer(whose, members, departments, ownership.list_ownable())

@@ -14,6 +14,8 @@ LONGEST_NAME = 200
 LONGEST_NOTE = 2000
 DAYS_AHEAD = 30
 """How long before its end a confirmation is asked for at home."""
+MAYBE_OWNERSHIP = "maybe-ownership"
+"""In the register's filter: entries of other kinds that could mean common ownership."""
 CONFIRM_FIRST = _("Confirm your interests first. One click is enough if nothing has changed.")
 
 
@@ -63,6 +65,8 @@ class Declared(Protocol):
 
     member_id: int | None
     user_id: int | None
+    kind: InterestKind
+    accepted_at: datetime | None
     ended_at: datetime | None
 
 
@@ -85,6 +89,20 @@ def check_draft(draft: InterestDraft) -> None:
         faults.append(_("The last day is before the first. Change one of them."))
     if faults:
         raise InputError(faults)
+
+
+def check_ownership(draft: InterestDraft, member_id: int | None) -> None:
+    """Raise an InputError unless the entry ties a member to another member, or to an owner by name."""
+    if member_id is None:
+        raise InputError(_("Common ownership is declared for a member, not for a person."))
+    by_name = draft.counterparty is Counterparty.OTHER and draft.name.strip()
+    if not (by_name or draft.counterparty is Counterparty.MEMBER):
+        raise InputError(_("Enter the name of the owner."))
+
+
+def is_unaccepted(declaration: Declared) -> bool:
+    """Tell whether it is common ownership that makes no group: it waits for the secretariat, or was withdrawn."""
+    return declaration.kind is InterestKind.OWNERSHIP and declaration.accepted_at is None
 
 
 def confirmed_until(day: date, zone: str) -> datetime:
@@ -134,12 +152,20 @@ def may_manage_interests(actor: Actor) -> bool:
     return actor.is_staff
 
 
+def may_settle_ownership(actor: Actor, _declaration: Declared) -> bool:
+    """The secretariat may accept or withdraw an entry of common ownership."""
+    return actor.is_staff
+
+
 def may_end_interest(actor: Actor, declaration: Declared) -> bool:
-    """The person or member that an interest is about, and the secretariat, may end it."""
+    """The person or member that an interest is about, and the secretariat, may end it (accepted common ownership only
+    the secretariat)."""
     if declaration.ended_at is not None:
         return False
     if actor.is_staff:
         return True
+    if declaration.accepted_at is not None:
+        return False
     if declaration.user_id is not None and declaration.user_id == actor.user_id:
         return True
     return may_declare_for_member(actor) and declaration.member_id == actor.member_id

@@ -50,7 +50,9 @@ class CheckerForm(EditForm):
     checker_id = SelectField(
         _l("Checker"),
         coerce=int,
-        description=_l("Somebody who holds a seat. Nobody can check members in their own category."),
+        description=_l(
+            "Somebody who holds a seat. Nobody can check members in their own category or with the same owner."
+        ),
     )
 
 

@@ -1,4 +1,4 @@
-"""Who checks evidence and requests: the secretariat and whoever is named, but nobody for a competitor."""
+"""Who checks evidence and requests: the secretariat and whoever is named, but nobody for a competitor or a sister."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -13,6 +13,7 @@ from govern.kernel.actor import Actor, Capacity
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.validity import valid_on
 from govern.people.bodies.models import Seat
+from govern.people.interests.ownership import select_sisters
 from govern.people.members.models import Member
 from govern.services.cluster.queries import today_here
 from govern.standards.models import Answer, Evidence, EvidenceClause, Standard
@@ -22,19 +23,22 @@ from govern.standards.rules.commitments import REQUESTS, Proof
 from govern.tasks.rules import answers_for
 
 
-def _select_competitors(actor: Actor) -> Select[int]:
-    """Select the members of every category in which the person acts for a member, or holds a member's seat."""
+def _select_too_close(actor: Actor) -> Select[int]:
+    """Select the members that share a category or an owner with one for which the person acts or holds a seat."""
+    today = today_here()
     post = aliased(Appointment)
     own_member = aliased(Member)
-    competitor = aliased(Member)
-    categories = (
-        select(own_member.category_id)
+    other = aliased(Member)
+    own_ids = (
+        select(func.coalesce(post.member_id, Seat.member_id))
         .select_from(post)
         .outerjoin(Seat, Seat.id == post.seat_id)
-        .join(own_member, own_member.id == func.coalesce(post.member_id, Seat.member_id))
-        .where(post.user_id == actor.user_id, valid_on(today_here(), post))
+        .where(post.user_id == actor.user_id, valid_on(today, post))
     )
-    return select(competitor.id).where(competitor.category_id.in_(categories))
+    categories = select(own_member.category_id).where(own_member.id.in_(own_ids))
+    sisters = select_sisters(today)
+    sister_ids = select(sisters.c.sister_id).where(sisters.c.member_id.in_(own_ids))
+    return select(other.id).where(or_(other.category_id.in_(categories), other.id.in_(sister_ids)))
 
 
 def _select_checked_standards(actor: Actor) -> Select[int]:
@@ -47,15 +51,16 @@ def _select_checked_standards(actor: Actor) -> Select[int]:
 
 
 def checks_evidence(actor: Actor) -> ColumnElement[bool]:
-    """Return the SQL condition that the actor checks every standard that evidence serves, and competes with no side."""
+    """Return the SQL condition that the actor checks every standard that evidence serves, and is close to no side."""
     serves_other_standard = exists().where(
         EvidenceClause.evidence_id == Evidence.id, EvidenceClause.standard_id.not_in(_select_checked_standards(actor))
     )
     other_side = func.coalesce(Evidence.partner_id, Evidence.member_id)
+    too_close = _select_too_close(actor)
     return and_(
         ~serves_other_standard,
-        Evidence.member_id.not_in(_select_competitors(actor)),
-        other_side.not_in(_select_competitors(actor)),
+        Evidence.member_id.not_in(too_close),
+        other_side.not_in(too_close),
     )
 
 
@@ -64,7 +69,7 @@ def checks_request(actor: Actor) -> ColumnElement[bool]:
     return and_(
         Answer.choice.in_(REQUESTS),
         Answer.standard_id.in_(_select_checked_standards(actor)),
-        Answer.member_id.not_in(_select_competitors(actor)),
+        Answer.member_id.not_in(_select_too_close(actor)),
         is_newest(),
     )
 
@@ -106,14 +111,14 @@ def may_see_checks(actor: Actor) -> bool:
 
 
 def may_check_evidence(actor: Actor, proof: Proof) -> bool:
-    """The secretariat and the standard's checker may accept or return evidence, except of their own category."""
+    """The secretariat and the standard's checker may accept or return evidence, except of their category or group."""
     return may_see_checks(actor) and _has_row(
         select(Evidence.id).where(Evidence.id == proof.id, checks_evidence(actor))
     )
 
 
 def may_check_request(actor: Actor, answer: Answer) -> bool:
-    """The secretariat and the standard's checker may decide on exceptions, except for their own category."""
+    """The secretariat and the standard's checker may decide on exceptions, except for their category or group."""
     return may_see_checks(actor) and _has_row(select(Answer.id).where(Answer.id == answer.id, checks_request(actor)))
 
 

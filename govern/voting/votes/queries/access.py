@@ -44,8 +44,8 @@ from govern.people.accounts.queries.validity import in_office_on
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.rules import BodyKind
 from govern.people.interests.models import Interest
-from govern.people.interests.queries import holds_on
 from govern.people.interests.rules import Counterparty, InterestKind
+from govern.people.interests.ties import TIE_COLUMNS, select_ties
 from govern.people.members.models import Member
 from govern.people.members.queries.applications import competitors
 from govern.people.members.rules.admission import SUBJECT
@@ -263,7 +263,7 @@ def _read_own_ground(rows: Sequence[Row[Any]]) -> str:
     """Return why the reader has a conflict of interest in one unopened vote, or "" if too little of it is touched.
 
     Each row pairs a subject of the motion with a declared interest (tie) of the reader, and perhaps with one of a
-    partner (rival). They are taken apart again, and judged by the same rule as for the roll.
+    partner or sister company (rival). They are taken apart again, and judged by the same rule as for the roll.
     """
     subjects = {}
     ties = {}
@@ -273,11 +273,12 @@ def _read_own_ground(rows: Sequence[Row[Any]]) -> str:
             kind="", code=row.subject_code, title=row.subject_title, own_minor=int(row.worth), shares={}
         )
         own_tie = _read_tie(row, prefix="tie", holder_name="")
-        ties[row.tie_id, row.tie_name] = own_tie
+        ties[row.tie_id, row.tie_name, row.tie_with_member_id or 0] = own_tie
         own_holders.append(own_tie.holder)
         if row.rival_id is not None:
-            # The ties of a partner are read too: if it competes with a subject, the reader is recused with it.
-            ties[row.rival_id, row.rival_name] = _read_tie(row, prefix="rival", holder_name=row.rival_member)
+            # The ties of a partner or a sister company are read too, because the reader may be recused with it.
+            rival_tie = _read_tie(row, prefix="rival", holder_name=row.rival_member)
+            ties[row.rival_id, row.rival_name, row.rival_with_member_id or 0] = rival_tie
     grounds = read_grounds(list(subjects.values()), [ties[key] for key in sorted(ties)])
     own_grounds = [grounds[holder] for holder in own_holders if holder in grounds]
     return "; ".join(dict.fromkeys(own_grounds))
@@ -294,14 +295,11 @@ def _read_tie(row: Row[Any], prefix: str, holder_name: str) -> Tie:
 
     It is a member's or a person's.
     """
-    columns = {name: getattr(row, f"{prefix}_{name}") for name in _TIE_COLUMNS}
+    columns = {name: getattr(row, f"{prefix}_{name}") for name in TIE_COLUMNS}
     member_id = columns.pop("member_id")
     user_id = columns.pop("user_id")
     holder = ("user", user_id) if member_id is None else ("member", member_id)
     return Tie(holder, holder_name, **columns)
-
-
-_TIE_COLUMNS = ("member_id", "user_id", "kind", "counterparty", "with_member_id", "code", "name")
 
 
 @lru_cache(maxsize=2)  # composing it takes ten times as long as the answer
@@ -310,7 +308,7 @@ def _select_ties_and_subjects(day: date) -> Select[*tuple[Any, ...]]:
 
     Select every tie of the electors that the person acts for, beside every subject of each unopened vote.
 
-    A tie to a partner comes with the partner's own ties, as ``rival``: a competitor's partners are recused with it.
+    A tie to a partner or a sister company comes with that member's own ties, as ``rival``: they can recuse both.
     """
     line = _select_own_lines(day)
     ties = _select_ties(day)
@@ -319,11 +317,12 @@ def _select_ties_and_subjects(day: date) -> Select[*tuple[Any, ...]]:
     people_in_seat = (
         select(Appointment.user_id).where(Appointment.seat_id == line.c.seat_id, in_office_on(day)).correlate(line)
     )
-    is_partner = and_(tie.c.kind == InterestKind.PARTNER, rival.c.member_id == tie.c.with_member_id)
+    passes_on = or_(tie.c.kind == InterestKind.PARTNER, tie.c.kind == InterestKind.OWNERSHIP)
+    is_ally = and_(passes_on, rival.c.member_id == tie.c.with_member_id)
     shares = select(func.coalesce(func.sum(SubjectShare.minor), 0)).where(SubjectShare.subject_id == Subject.id)
     tie_columns = []
     for alias in (tie, rival):
-        for name in ("id", *_TIE_COLUMNS):
+        for name in ("id", *TIE_COLUMNS):
             tie_columns.append(alias.c[name].label(f"{alias.name}_{name}"))
     return (
         select(
@@ -337,7 +336,7 @@ def _select_ties_and_subjects(day: date) -> Select[*tuple[Any, ...]]:
         )
         .join(Subject, Subject.motion_id == line.c.motion_id)
         .join(tie, or_(tie.c.member_id == line.c.member_id, tie.c.user_id.in_(people_in_seat)))
-        .outerjoin(rival, is_partner)
+        .outerjoin(rival, is_ally)
         .outerjoin(Member, Member.id == rival.c.member_id)
         .where(~_is_lifted(line.c.vote_id, line.c.code))
         .order_by("vote_id", "subject_id", "tie_id", "rival_id")
@@ -345,13 +344,12 @@ def _select_ties_and_subjects(day: date) -> Select[*tuple[Any, ...]]:
 
 
 def _select_ties(day: date) -> CTE:
-    """Select the interests declared for ``day``, and the competitors of applicants whose vote has not opened.
+    """Select the ties in the register on ``day``, and the competitors of applicants whose vote has not opened.
 
     A member competes with an applicant of its own category whether it declares so or not. Both kinds of row have the
     same columns, as they are judged alike for conflicts of interest.
     """
-    declared_columns = [getattr(Interest, name) for name in _TIE_COLUMNS]
-    declared = select(Interest.id, *declared_columns).where(holds_on(day))
+    declared = select(select_ties(day))
     unopened_vote = select(Vote.id).where(Vote.motion_id == Subject.motion_id, Vote.opens_at.is_(None))
     # Finding competitors takes the whole roll, and on most days no admission waits for its vote.
     admission_waits = unopened_vote.where(Subject.kind == SUBJECT).correlate(None).exists()
@@ -365,7 +363,7 @@ def _select_ties(day: date) -> CTE:
         "code": literal(""),
         "name": Subject.title,
     }
-    columns = [values.get(name, cast(null(), Integer)).label(name) for name in ("id", *_TIE_COLUMNS)]
+    columns = [values.get(name, cast(null(), Integer)).label(name) for name in ("id", *TIE_COLUMNS)]
     competing = (
         select(*columns)
         .join(Subject, and_(Subject.kind == SUBJECT, Subject.code == competitor.c.number))

@@ -12,8 +12,8 @@ from govern.people.accounts.queries.posts import sitting
 from govern.people.bodies.models import Seat
 from govern.people.bodies.queries import list_seat_lines
 from govern.people.bodies.rules import BodyKind
-from govern.people.interests.queries import list_interests_on
 from govern.people.interests.rules import Counterparty, InterestKind
+from govern.people.interests.ties import list_ties
 from govern.people.members.queries.applications import competitors
 from govern.people.members.queries.register import list_roll
 from govern.people.members.rules.admission import SUBJECT
@@ -111,7 +111,7 @@ def _find_grounds(vote: Vote, day: date) -> dict[Holder, str]:
     if vote.follows_id:
         grounds = _find_inherited_grounds(get_any_vote_detail(vote.follows_id), day)
     if subjects := subjects_of(vote.motion_id):
-        ties = [Tie(*row) for row in list_interests_on(day)]
+        ties = [Tie(*row) for row in list_ties(day)]
         ties += _list_applicants_competitors(subjects, day)
         for undeclared in signals.undeclared_ties.send(subjects):
             ties += undeclared

@@ -4,6 +4,7 @@ The rule: an interest in a subject of the motion proposes that the elector is re
 partner of a competitor of the subject is proposed with it. Where a motion touches many subjects, the tied ones must
 make up at least a quarter of its amounts (of their number, where there are no amounts): one line does not shut a member
 out of the whole budget. A proposal stands unless it is contested before opening and the chair lifts it.
+A member is also proposed where one with the same owner is the subject, or is proposed for an interest in it.
 """
 
 import re
@@ -112,6 +113,7 @@ def grounds_of(subjects: Sequence[SubjectDraft], ties: Iterable[Tie]) -> dict[Ho
                 touches_by_holder.setdefault(tie.holder, []).append((tie, subject))
 
     grounds = {}
+    tied_members: dict[int | None, str] = {}
     competitors: dict[int | None, tuple[Tie, SubjectDraft]] = {}
     for holder, touches in touches_by_holder.items():
         tied_subjects = {subject.code: subject for _tie, subject in touches}
@@ -120,7 +122,10 @@ def grounds_of(subjects: Sequence[SubjectDraft], ties: Iterable[Tie]) -> dict[Ho
             continue
         grounds[holder] = "; ".join(sorted({_describe_tie(tie, subject) for tie, subject in touches}))
         holder_kind, holder_id = holder
-        if holder_kind == "member" and any(tie.kind is InterestKind.COMPETITOR for tie, _subject in touches):
+        if holder_kind != "member":
+            continue
+        tied_members[holder_id] = min(_name_subject(tie, subject) for tie, subject in touches)
+        if any(tie.kind is InterestKind.COMPETITOR for tie, _subject in touches):
             competitors[holder_id] = touches[0]
 
     # The partner of a recused competitor is recused with it, unless it has a ground of its own.
@@ -131,12 +136,26 @@ def grounds_of(subjects: Sequence[SubjectDraft], ties: Iterable[Tie]) -> dict[Ho
                 "partner of %(partner)s, a competitor of %(what)s", partner=rival.holder_name, what=subject.title
             )
             grounds[tie.holder] = str(ground)
+    return _grounds_of_sisters(ties, tied_members) | grounds
+
+
+def _grounds_of_sisters(ties: Iterable[Tie], tied_members: Mapping[int | None, str]) -> dict[Holder, str]:
+    """Return a ground for each sister company of the ``tied_members``, which has by id what each is tied to."""
+    grounds: dict[Holder, str] = {}
+    for tie in sorted(ties, key=lambda tie: tie.name):
+        if tie.kind is InterestKind.OWNERSHIP and tie.with_member_id in tied_members:
+            what = tied_members[tie.with_member_id]
+            ground = _("same owner as %(sister)s, which has an interest in %(what)s", sister=tie.name, what=what)
+            grounds.setdefault(tie.holder, str(ground))
     return grounds
 
 
+def _name_subject(tie: Tie, subject: SubjectDraft) -> str:
+    return subject.code if tie.counterparty is Counterparty.SUBJECT else subject.title
+
+
 def _describe_tie(tie: Tie, subject: SubjectDraft) -> str:
-    named = subject.code if tie.counterparty is Counterparty.SUBJECT else subject.title
-    return str(_(GROUND_WORDING[tie.kind], what=named))
+    return str(_(GROUND_WORDING[tie.kind], what=_name_subject(tie, subject)))
 
 
 def holders_of(line: RollLine, held_by: Mapping[int, Sequence[Holder]]) -> list[Holder]:
