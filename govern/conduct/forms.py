@@ -142,6 +142,11 @@ class MessageForm(PapersForm):
     """The page says who reads a private one."""
 
     private = BooleanField()
+    arrangement = BooleanField(_l("This is only about arrangements, so the member needs no time to respond"))
+
+
+class AnswerForm(PapersForm, SeenForm):
+    """An answer to all that stood on the page."""
 
 
 class LetterForm(PapersForm):

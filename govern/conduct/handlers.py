@@ -10,6 +10,7 @@ from govern.conduct import mails
 from govern.conduct.actions.appeals import make_final
 from govern.conduct.actions.changes import CLOCK, add_entry, changing, note_turn
 from govern.conduct.actions.complaints import new_case
+from govern.conduct.actions.last_word import follow_days
 from govern.conduct.actions.register import follow_register
 from govern.conduct.actions.reports import end_preview, publish_result
 from govern.conduct.actions.requests import forget_request
@@ -36,6 +37,7 @@ def follow_cases(_arguments: object = None) -> None:
     for key in list_running():
         case = db.session.get_one(Case, key, with_for_update=True)
         follow_register(case)
+        follow_days(case)
         if case.state is State.RULED and case.appeal_by is not None and case.appeal_by < today:
             with changing(case):
                 make_final(case)

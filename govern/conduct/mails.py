@@ -1,4 +1,4 @@
-"""Mails about a case. They hold its number, a day and a link, and no word of it."""
+"""Mails about a case. They hold its number, the kind of step, a day and a link, and no word of it."""
 
 from collections.abc import Collection
 from dataclasses import dataclass, replace
@@ -9,7 +9,8 @@ from sqlalchemy import delete
 
 from govern.conduct.models import Case
 from govern.conduct.queries.people import list_readers, member_of
-from govern.conduct.rules.terms import BENCHES, Side
+from govern.conduct.rules.news import choose_headline
+from govern.conduct.rules.terms import BENCHES, Side, Step
 from govern.extensions import db
 from govern.kernel.actor import Capacity
 from govern.people.accounts.rules.appointments import capacity_key
@@ -33,12 +34,12 @@ class News:
 
 
 def send_news(  # noqa: PLR0913 - who hears what
-    case: Case, key: str, sides: Collection[Side], turn: Collection[Side], *, but: int = 0, is_new: bool = False
+    case: Case, key: str, sides: Collection[Side], turn: Collection[Side], *, but: int = 0, steps: Collection[Step] = ()
 ) -> None:
     """Mail the people of these ``sides`` that there is news, or on their ``turn`` that the case waits for them.
 
-    Each reader gets one mail for a ``key``. ``but`` is the person who acted, and knows already. ``is_new`` says that
-    the complaint has only just arrived.
+    Each reader gets one mail for a ``key``. ``but`` is the person who acted, and knows already. ``steps`` are
+    what has happened.
     """
     # A sitter who has answered the draft is not waited for, though the panel as a whole still is.
     answered = {sitter.user_id for sitter in case.sitters if sitter.agrees is not None}
@@ -46,14 +47,14 @@ def send_news(  # noqa: PLR0913 - who hears what
         # A complainant without an account gets the private link, in the language stored with the case.
         if side is Side.COMPLAINANT and case.email:
             with translated_for(case):
-                news = _arrived(case) if is_new else _news(case, waits=side in turn)
+                news = _arrived(case) if Step.COMPLAIN in steps else _news(case, steps, waits=side in turn)
                 _queue(case, f"{key}:{BY_LINK}", case.email, link(f"/complaint/{case.token}", ""), news)
         for reader in list_readers(case, side):
             if reader.id != but:
                 address = link(f"/cases/{case.id}", _role(case, side))
                 waits = side in turn and reader.id not in answered
                 with translated_for(reader):
-                    news = _news(case, waits=waits)
+                    news = _news(case, steps, waits=waits)
                     if side is BENCHES.get(case.state):
                         # For a stand-in this may be the first mail from the cluster.
                         news = replace(news, lead=_("You are on the panel for this case.") + " " + news.lead)
@@ -83,25 +84,26 @@ def _arrived(case: Case) -> News:
     return News(subject, _("We have received your complaint. Keep this email: its link opens your case."))
 
 
-def _news(case: Case, *, waits: bool) -> News:
-    """Word a mail about a case: that there is news or, if the case ``waits`` for the reader, by when they must act.
-
-    It gives only the case's number, because everything else is confidential.
-    """
+def _news(case: Case, steps: Collection[Step], *, waits: bool) -> News:
+    """Word a mail about a case: what has happened and, if the case ``waits`` for the reader, by when they must act."""
+    headline = choose_headline(steps)
+    if not waits and headline:
+        return News(_("Case %(number)s: %(news)s", number=case.number, news=headline), f"{headline}.")
     if not waits:
         return News(_("Case %(number)s: there is an update", number=case.number), _("There is an update on this case."))
     if case.due_on and case.due_on < today_here():
         subject = _("Case %(number)s: your deadline has passed", number=case.number)
         return News(subject, _("Your deadline has passed, and the case still needs your attention."), case.due_on)
-    return News(
-        _("Case %(title)s needs your attention", title=case.number), _("This case needs your attention."), case.due_on
-    )
+    lead = _("This case needs your attention.")
+    if headline:
+        lead = f"{headline}. {lead}"
+    return News(_("Case %(title)s needs your attention", title=case.number), lead, case.due_on)
 
 
 def _queue(case: Case, key: str, to: str, address: str, news: News, *, user_id: int | None = None) -> None:  # noqa: PLR0913
     """Queue a mail about a case. Without ``user_id`` the reader has no account, and the link is their secret key."""
     facts = [Fact(_("Case"), case.number), Fact(_("Last day"), news.last_day)]
-    confidential = _("The case is confidential, so this email says nothing about it.")
+    confidential = _("The case is confidential, so this email gives no details.")
     queue_mail(
         key=f"case:{case.id}:{key}",
         to=to,

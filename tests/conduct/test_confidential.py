@@ -68,9 +68,8 @@ def test_no_word_of_a_case_is_found_outside_it(cluster):
     look()
     case.admit(text=WORD).do("patient", "disagree", text=WORD).do("clinic", "answer", text=WORD).seat()
     ruling = {"reasons": WORD, "departure": WORD, "stop": WORD, "months": 2, **undertaking(), "remedy": WORD}
-    case.rule(4, **ruling).do("clinic", "appeal", text=WORD).do("patient", "reply", text=WORD).seat(APPEAL).rule(
-        4, APPEAL, **ruling
-    )
+    case.rule(4, **ruling).do("clinic", "appeal", text=WORD).do("patient", "reply", text=WORD)
+    case.do("clinic", "last_word", text=WORD).seat(APPEAL).rule(4, APPEAL, **ruling)
     case.do("clinic", "prove", text=WORD).do("office", "kept", text=WORD).publish(REPORTED)
     assert len(set(steps)) == 8
     assert all(WORD in read(cluster, who, "/cases/1") for who in ("office", "clinic", "judge"))

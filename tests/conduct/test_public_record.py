@@ -62,7 +62,7 @@ def test_a_report_says_that_it_is_under_appeal_and_is_corrected_where_it_stood(c
         assert in_feed() == ("2026-12-10", "Breach: public reprimand · Clinic House · Under appeal")
         assert notices(visitor.get(REPORT), "warn")
     with on(2026, 12, 15):
-        case.do("patient", "reply", text="It was right.").pass_on().rule(0, APPEAL)
+        case.do("patient", "reply", text="It was right.").pass_on().waive().rule(0, APPEAL)
         day, summary = in_feed()
         assert (day, summary.startswith("No breach · Clinic House · Corrected")) == ("2026-12-15", True)
         assert (visitor.get(f"{REPORT}.json").json["text"], list_broken_standards(date(2026, 12, 15))) == ("", set())

@@ -146,6 +146,9 @@ class Matter:
     def pass_on(self, **given):
         return self.confirm("office", "pass_on", **given)
 
+    def waive(self):
+        return self.confirm("clinic", "waive")
+
     def admit(self, code="M-01", **given):
         return self.do("office", "admit", clause=f"{self.cluster.edition}/{code}", **given)
 

@@ -9,13 +9,16 @@ from typing import NamedTuple
 from govern.conduct import mails
 from govern.conduct.models import Case, CaseEntry, CaseFile
 from govern.conduct.queries.cases import NO_HANDLER
-from govern.conduct.queries.people import list_readers
+from govern.conduct.queries.papers import KNOWING
+from govern.conduct.queries.people import list_bench, list_readers
 from govern.conduct.queries.position import get_by_laws, position_of
 from govern.conduct.queries.reports import is_under_appeal
 from govern.conduct.queries.verification import fingerprint
+from govern.conduct.rules.bench import BENCH
 from govern.conduct.rules.deadlines import deadline
+from govern.conduct.rules.news import FOR_MEMBER, ROUTINE
 from govern.conduct.rules.procedure import whose_turn
-from govern.conduct.rules.terms import PARTIES, READERS, Circle, Outcome, Side, Stance, State, Step
+from govern.conduct.rules.terms import BENCHES, PARTIES, READERS, Circle, Outcome, Side, Stance, State, Step
 from govern.conduct.rules.withholding import BLACK
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM
@@ -79,29 +82,40 @@ def changing(case: Case, author: Author = CLOCK, *, is_new: bool = False) -> Ite
     if not new_entries:
         return
     # A side is also told when it has newly become its turn.
-    sides = {side for side in waited_for_now if side not in waited_before}
+    news: dict[Side, list[Step]] = {side: [] for side in waited_for_now if side not in waited_before}
     for entry in new_entries:
-        sides |= _concerned(entry, waited_for_now)
+        for side in _concerned(case, entry, waited_for_now):
+            news.setdefault(side, []).append(entry.step)
     # A complainant gets the receipt of the complaint, but no mail about their own later steps.
     if author.side is Side.COMPLAINANT and not is_new:
-        sides.discard(Side.COMPLAINANT)
-    if case.token and any(entry.ended_link for entry in new_entries):
-        sides.discard(Side.COMPLAINANT)
-        mails.send_link(case, str(new_entries[-1].id))
+        news.pop(Side.COMPLAINANT, None)
     # The key of the last entry makes one mail for each reader and change.
-    mails.send_news(case, str(new_entries[-1].id), sides, waited_for_now, but=author.user_id, is_new=is_new)
+    key = str(new_entries[-1].id)
+    if case.token and any(entry.ended_link for entry in new_entries):
+        news.pop(Side.COMPLAINANT, None)
+        mails.send_link(case, key)
+    for side, steps in sorted(news.items()):
+        mails.send_news(case, key, [side], waited_for_now, but=author.user_id, steps=steps)
 
 
-def _concerned(entry: CaseEntry, turn: frozenset[Side]) -> frozenset[Side]:
+def _concerned(case: Case, entry: CaseEntry, turn: frozenset[Side]) -> frozenset[Side]:
     """Return which readers of an entry get a mail about it.
 
-    The parties always do. Secretariat and panels do for messages and withdrawals, and when it is their turn.
+    The parties do unless it is routine. Secretariat and panels do for messages and withdrawals, and on their turn.
     """
     readers = READERS[entry.circle]
-    if entry.held and entry.step is Step.WRITE:
-        return frozenset({Side.OFFICE})
-    if entry.step in {Step.WRITE, Step.WITHDRAW, Step.PASS_ON, Step.ERASE}:
-        return readers
+    if entry.held:
+        return KNOWING
+    if entry.step in FOR_MEMBER:
+        readers -= {Side.COMPLAINANT}
+    if entry.step in {Step.WRITE, Step.ARRANGE, Step.WITHDRAW, Step.PASS_ON, Step.ERASE}:
+        # The first panel has done its work once the case is on appeal.
+        return readers - {Side.PANEL} if case.state is State.APPEAL else readers
+    # One email is enough for a panel, however many steps it took to appoint.
+    if entry.step in {Step.SEAT, Step.STAND_IN} and len(list_bench(case, BENCHES[case.state])) < BENCH:
+        return frozenset()
+    if entry.step in ROUTINE:
+        return readers & (turn - PARTIES)
     return readers & (PARTIES | turn)
 
 

@@ -3,7 +3,10 @@
 from govern.conduct.actions.changes import CLOCK, StepInProgress, add_entry, forget_answers, last_day
 from govern.conduct.models import Case
 from govern.conduct.queries.position import get_by_laws
+from govern.conduct.queries.submissions import last_submission_id
 from govern.conduct.rules.terms import BENCHES, Side, State, Step, read_sides, write_sides
+from govern.kernel.errors import InputError
+from govern.kernel.messages import gettext as _
 
 
 def ask_to_answer(case: Case, sides: frozenset[Side]) -> None:
@@ -22,7 +25,8 @@ def ask_to_answer(case: Case, sides: frozenset[Side]) -> None:
         case.awaited = write_sides(read_sides(case.awaited) | sides)
         case.silent = write_sides(read_sides(case.silent) - sides)
     forget_answers(case)
-    add_entry(case, CLOCK, Step.ASK).day = due_on
+    step = Step.ASK if Side.MEMBER in sides else Step.ASK_COMPLAINANT
+    add_entry(case, CLOCK, step).day = due_on
 
 
 def note_answer(case: Case, side: Side | None) -> None:
@@ -32,10 +36,18 @@ def note_answer(case: Case, side: Side | None) -> None:
     case.silent = write_sides(read_sides(case.silent) - {side})
     forget_answers(case)
     if awaited == {side}:
-        _start_days_of_bench(case)
+        start_days_of_bench(case)
 
 
-def reply(move: StepInProgress) -> None:
+def check_all_read(case: Case, seen: int) -> None:
+    """Refuse the member's answer if something has come since the entry ``seen``, because it counts as answering all."""
+    if seen and seen < last_submission_id(case):
+        raise InputError(_("Something new has been added to the case. Read it below, then send this form again."))
+
+
+def reply(move: StepInProgress, *, seen: int = 0) -> None:
+    if move.author.side is Side.MEMBER:
+        check_all_read(move.case, seen)
     note_answer(move.case, move.author.side)
 
 
@@ -43,8 +55,8 @@ def stop_waiting(case: Case) -> None:
     """Let the bench rule without the answers that did not come in time."""
     case.silent = write_sides(read_sides(case.silent) | read_sides(case.awaited))
     case.awaited = ""
-    _start_days_of_bench(case)
+    start_days_of_bench(case)
 
 
-def _start_days_of_bench(case: Case) -> None:
+def start_days_of_bench(case: Case) -> None:
     case.due_on = last_day(get_by_laws().days_for(case.state, case.source), case.paused_on)

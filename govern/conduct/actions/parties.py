@@ -1,12 +1,14 @@
 """What the parties write, settle and answer before a ruling."""
 
 from govern.conduct.actions.changes import StepInProgress, close_case, enter_state, set_stance
-from govern.conduct.actions.hearing import note_answer
+from govern.conduct.actions.hearing import check_all_read, note_answer
 from govern.conduct.queries.position import position_of
-from govern.conduct.rules.terms import PARTIES, Outcome, Side, Source, Stance, State, own_circle
+from govern.conduct.rules.terms import PARTIES, Outcome, Side, Source, Stance, State, Step, own_circle
 
 
-def write(move: StepInProgress, *, private: bool = False) -> None:
+def write(move: StepInProgress, *, private: bool = False, arrangement: bool = False) -> None:
+    if arrangement:
+        move.entry.step = Step.ARRANGE
     if private and move.author.side is not None:
         move.entry.circle = own_circle(move.author.side)
 
@@ -30,8 +32,9 @@ def disagree(move: StepInProgress) -> None:
         enter_state(move.case, State.ANSWER)
 
 
-def answer(move: StepInProgress) -> None:
+def answer(move: StepInProgress, *, seen: int = 0) -> None:
     """Record the member's answer. A late one counts until the ruling, so the panel must confirm its draft again."""
+    check_all_read(move.case, seen)
     move.case.answered = True
     note_answer(move.case, Side.MEMBER)
     if move.case.state is State.ANSWER:

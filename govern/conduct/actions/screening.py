@@ -76,6 +76,8 @@ def cover(move: StepInProgress, *, words: Sequence[str], file_ids: Sequence[int]
         has_new_words = entry.side in KNOWING and find_words(text, uncovered)
         exposed.append(Paper(entry, text if has_new_words else "", [file for file in files if file in freed]))
     check_withheld(move, exposed)
+    if any(paper.text or paper.files for paper in exposed):
+        move.entry.step = Step.UNCOVER
 
 
 def check_found(case: Case, words: Sequence[str]) -> None:

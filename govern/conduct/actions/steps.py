@@ -10,6 +10,7 @@ from govern.conduct.actions.complaints import admit, change_clauses, correct
 from govern.conduct.actions.deadlines import extend, pause, resume
 from govern.conduct.actions.exclusion import exclude, plead, propose_exclusion
 from govern.conduct.actions.hearing import reply
+from govern.conduct.actions.last_word import check_submission, follow_days, follow_step, have_last_word, waive_last_word
 from govern.conduct.actions.parties import answer, disagree, end, reopen, settle, show_name, take_over, write
 from govern.conduct.actions.personal_data import (
     change_address,
@@ -85,6 +86,11 @@ EFFECTS: Mapping[Step, Callable[..., object]] = {
     Step.PROPOSE: propose_exclusion,
     Step.EXCLUDE: exclude,
     Step.REPLY: reply,
+    Step.LAST_WORD: have_last_word,
+    Step.WAIVE: waive_last_word,
+    # Their entries are all that these two need.
+    Step.CLOSE_SUBMISSIONS: lambda _move: None,
+    Step.OPEN_SUBMISSIONS: lambda _move: None,
     Step.PASS_ON: pass_on,
     Step.COVER: cover,
     Step.REMOVE: remove,
@@ -113,6 +119,9 @@ def take(
     checked = given.pop("checked", False)
     # A merger or the end of a term may have come with this day, before the daily job has run.
     follow_register(case)
+    # A response or more time that comes just after the member's days still counts.
+    if step not in {Step.LAST_WORD, Step.WAIVE, Step.EXTEND}:
+        follow_days(case)
     with changing(case, author):
         at = position_of(case)
         check_step(at, step, author.side)
@@ -128,7 +137,9 @@ def take(
             store_request(move, step, given)
         else:
             EFFECTS[step](move, **given)
+        check_submission(at, move.entry)
         _protect_complainant(move)
+        follow_step(case, at)
         if move.doubts and not checked:
             raise DoubtError(move.doubts)
     # The step may have linked the case, or put it before a bench that was appointed long ago.

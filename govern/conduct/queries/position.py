@@ -8,7 +8,9 @@ from sqlalchemy.orm import joinedload
 
 from govern.conduct.models import Case, Charge, ConductRules
 from govern.conduct.queries.people import list_bench
+from govern.conduct.queries.submissions import last_word_of
 from govern.conduct.rules.deadlines import ByLaws
+from govern.conduct.rules.last_word import are_submissions_closed
 from govern.conduct.rules.procedure import Position
 from govern.conduct.rules.rulings import REMEMBERED_MONTHS, propose_rung
 from govern.conduct.rules.terms import BENCHES, Rung, Side, Source, Step, read_sides
@@ -31,6 +33,7 @@ def get_by_laws() -> ByLaws:
 def position_of(case: Case) -> Position:
     """Collect from a stored case the facts that the pure rules of the procedure decide on."""
     rulings = case.told_rulings
+    last_word = last_word_of(case)
     return Position(
         state=case.state,
         source=case.source,
@@ -57,6 +60,8 @@ def position_of(case: Case) -> Position:
         paused=case.paused_on is not None,
         awaited=read_sides(case.awaited),
         silent=read_sides(case.silent),
+        last_word=(last_word.owed or last_word.running) and not case.awaited,
+        submissions_closed=are_submissions_closed([entry.step for entry in case.entries]),
         has_link=case.token is not None,
         held=any(entry.held for entry in case.entries),
         forgotten=case.forgotten_on is not None,

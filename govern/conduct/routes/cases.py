@@ -33,6 +33,7 @@ from govern.conduct.queries.papers import (
 from govern.conduct.queries.people import list_bench, list_readers
 from govern.conduct.queries.position import find_earlier, position_of
 from govern.conduct.queries.reports import report_of
+from govern.conduct.queries.submissions import list_unanswered
 from govern.conduct.routes import labels
 from govern.conduct.routes.blueprint import bp
 from govern.conduct.routes.complaining import count_step
@@ -150,6 +151,7 @@ def _page(reading: CaseReading, author: Author, where: dict[str, Any], **options
         ),
         offered=offered,
         previews=previews,
+        unanswered=list_unanswered(case),
         warnings=list_warnings(case, previews),
         asked=read_request(case) if side is Side.OFFICE else {},
         answerers=_name_answerers(case, position.approver) if side is Side.OFFICE else [],

@@ -58,17 +58,41 @@ OFFERS = {
     Step.ANSWER: Offer(
         _("Respond to the complaint"),
         _("The member's answer"),
-        _PAPERS,
+        forms.AnswerForm,
         _("The complainant and the panel will see your answer."),
         usual=True,
     ),
     Step.REPLY: Offer(
         _("Respond to the appeal"),
         _("Response to the appeal"),
-        _PAPERS,
+        forms.AnswerForm,
         _("The appeal panel will read this before it rules."),
         usual=True,
     ),
+    Step.LAST_WORD: Offer(
+        _("Respond to what was added"),
+        _("The member's response"),
+        forms.AnswerForm,
+        _("The panel will read this before it rules."),
+        usual=True,
+    ),
+    Step.WAIVE: Offer(
+        _("We have nothing to add"),
+        _("The member has nothing to add"),
+        forms.SeenForm,
+        _("The panel can then rule without waiting. This does not mean that you agree with what was added."),
+        usual=True,
+    ),
+    Step.CLOSE_SUBMISSIONS: Offer(
+        _("Close submissions"),
+        _("Submissions closed"),
+        _NOTE,
+        _(
+            "The complainant and the secretariat will not be able to add anything. What they have already sent still"
+            " counts, and a party that has time to respond keeps it."
+        ),
+    ),
+    Step.OPEN_SUBMISSIONS: Offer(_("Reopen submissions"), _("Submissions reopened"), _NOTE),
     Step.CLAUSES: Offer(
         _("Change the clauses"),
         _("Clauses changed"),
@@ -305,6 +329,10 @@ DONE = {step: offer.done for step, offer in OFFERS.items()} | {
     Step.FALL: _("Two panel members disagree with the draft: write another draft"),
     Step.RULE: _("Ruling sent to the parties"),
     Step.ASK: _("Time given to respond"),
+    Step.ASK_COMPLAINANT: _("Time given to the complainant to respond"),
+    Step.OFFER_LAST_WORD: _("Time given to the member to respond to what was added"),
+    Step.ARRANGE: _("Message about arrangements"),
+    Step.UNCOVER: _("Blacked-out or withheld material released"),
     Step.SUCCEED: _("The party is now"),
     Step.UNSEAT: _("Can no longer sit"),
     Step.DECLINE: _("Request refused or withdrawn"),

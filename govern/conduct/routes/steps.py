@@ -23,11 +23,13 @@ from govern.conduct.queries.papers import (
 )
 from govern.conduct.queries.people import list_bench, list_seat_holders
 from govern.conduct.queries.position import find_earlier, get_by_laws, list_repeated, proposed_rung
+from govern.conduct.queries.submissions import last_submission_id
 from govern.conduct.routes import labels
 from govern.conduct.rules.bench import BENCH, propose_bench
+from govern.conduct.rules.last_word import LAST_WORD_DAYS
 from govern.conduct.rules.procedure import ABOUT_DATA, Position, needs_second_person
 from govern.conduct.rules.rulings import Terms
-from govern.conduct.rules.terms import BENCHES, Source, State, Step, own_circle
+from govern.conduct.rules.terms import BENCHES, Side, Source, State, Step, own_circle
 from govern.conduct.rules.withholding import find_long_numbers, list_name_parts
 from govern.kernel.texts import fold
 from govern.services.cluster.queries import today_here
@@ -64,6 +66,8 @@ def key_shown(case: Case, step: Step) -> int:
     """Return the key of what the form of this step answers to: the last paper, the request or the draft. 0 for none."""
     if step in {Step.ADMIT, Step.PASS_ON}:
         return max((paper.entry.id for paper in list_unpassed(case)), default=0)
+    if step in {Step.ANSWER, Step.REPLY, Step.LAST_WORD, Step.WAIVE}:
+        return last_submission_id(case)
     shown = case.request if step in {Step.APPROVE, Step.DECLINE} else case.draft
     return shown.id if shown else 0
 
@@ -191,14 +195,25 @@ def _draft(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
     return notes
 
 
-def _write(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
+def _write(form: StepForm, reading: CaseReading, at: Position) -> Notes:
     """Adjust the form for a message in a case: its box for a private message says who then reads it."""
     if reading.case.token or reading.case.complainant_id or reading.side in BENCHES.values():
         form.private.label.text = labels.CIRCLES[own_circle(reading.side)]
     else:
         # Without a complainant, the member and the secretariat have nobody to keep a message from.
         del form.private
-    return []
+    if reading.side is not Side.OFFICE or at.bench is None:
+        del form.arrangement
+    if reading.side not in KNOWING or at.bench is None:
+        return []
+    if at.submissions_closed:
+        return [_("The panel has closed submissions. You can only send this message if you tick a box below.")]
+    return [
+        _(
+            "If the panel can read your message, it must give the member %(days)s days to respond before it rules.",
+            days=LAST_WORD_DAYS,
+        )
+    ]
 
 
 def _link(form: StepForm, reading: CaseReading, _at: Position) -> Notes:

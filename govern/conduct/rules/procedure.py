@@ -30,6 +30,7 @@ class Position:
     ``rung`` the final measure, if there is one. ``round`` counts broken undertakings. A case is ``moot`` if the
     member has left or the sanction was taken back, and ``heard`` if its last ruling was on an appeal.
     The bench waits for the answer of the ``awaited`` parties; ``silent`` ones let their days for it pass.
+    After them the member has the ``last_word``, if there is something that it could not yet answer.
     Something of the complainant is ``held`` until the secretariat passes it on. The ``approver`` must answer a request.
     A complainant is ``forgotten`` once their data were erased. ``noticed``: the result is public without a report.
     """
@@ -58,6 +59,8 @@ class Position:
     erased: bool = False
     awaited: frozenset[Side] = frozenset()
     silent: frozenset[Side] = frozenset()
+    last_word: bool = False
+    submissions_closed: bool = False
     has_link: bool = False
     held: bool = False
     forgotten: bool = False
@@ -151,6 +154,8 @@ def _turn_in_state(at: Position) -> frozenset[Side]:
 def _turn_at_bench(at: Position) -> frozenset[Side]:
     """Return who must act while a bench has the case. The secretariat fills it while the parties answer."""
     turn = at.awaited
+    if at.last_word:
+        turn |= _MEMBER
     bench = BENCHES[at.state]
     if at.seated < BENCH:
         turn |= _OFFICE
@@ -164,7 +169,17 @@ def _turn_at_bench(at: Position) -> frozenset[Side]:
 
 def _may_rule(at: Position, side: Side) -> bool:
     """Let a full bench rule once each party has answered, or has had its days, and all papers have reached it."""
-    return side is at.bench and at.seated == BENCH and not at.awaited and not at.held
+    waits = at.awaited or at.last_word or at.held
+    return side is at.bench and at.seated == BENCH and not waits
+
+
+def _may_reply(at: Position, side: Side) -> bool:
+    """Let a party answer an appeal, also late. A complainant is too late once the bench has closed submissions."""
+    if at.state is not State.APPEAL:
+        return False
+    if side is Side.COMPLAINANT and at.submissions_closed:
+        return side in at.awaited
+    return side in at.awaited | at.silent
 
 
 def _may_go_on(at: Position, _side: Side) -> bool:
@@ -202,6 +217,9 @@ def _may_withdraw(at: Position, side: Side) -> bool:
 def _may_reopen(at: Position, side: Side) -> bool:
     """Allow reopening a complaint that closed without a ruling. Only the secretariat reopens one that it refused."""
     if side is Side.COMPLAINANT and at.source is Source.OFFICE:
+        return False
+    # Withdrawing and reopening must not be a way round the closing of submissions.
+    if side is Side.COMPLAINANT and at.submissions_closed:
         return False
     if at.forgotten and at.source is Source.PERSON:
         return False
@@ -249,7 +267,9 @@ STEPS: Mapping[Step, tuple[frozenset[Side], Callable[[Position, Side], bool]]] =
     Step.ADMIT: (_OFFICE, _in(State.RECEIVED)),
     Step.REFUSE: (_OFFICE, _in(State.RECEIVED)),
     Step.ANSWER: (_MEMBER, lambda at, _: at.state is State.ANSWER or (at.state is State.PANEL and not at.answered)),
-    Step.REPLY: (PARTIES, lambda at, side: at.state is State.APPEAL and side in at.awaited | at.silent),
+    Step.REPLY: (PARTIES, _may_reply),
+    Step.LAST_WORD: (_MEMBER, lambda at, _: at.last_word),
+    Step.WAIVE: (_MEMBER, lambda at, _: at.last_word),
     Step.SETTLE: (
         PARTIES,
         lambda at, side: (
@@ -284,6 +304,8 @@ STEPS: Mapping[Step, tuple[frozenset[Side], Callable[[Position, Side], bool]]] =
     Step.EXCLUDE: (_OFFICE, lambda at, _: at.may_exclude and at.exclusion is Exclusion.ADOPTED),
     Step.RESUME: (_OFFICE, lambda at, _: at.paused),
     Step.WRITE: (frozenset(Side), lambda _at, _: True),
+    Step.CLOSE_SUBMISSIONS: (_SITTERS, lambda at, side: side is at.bench and not at.submissions_closed),
+    Step.OPEN_SUBMISSIONS: (_SITTERS, lambda at, side: side is at.bench and at.submissions_closed),
     Step.CORRECT: (_OFFICE, _in(State.RECEIVED)),
     Step.NAME: (frozenset({Side.COMPLAINANT}), lambda at, _: at.name_hidden and at.state is not State.CLOSED),
     Step.WITHDRAW: (PARTIES, _may_withdraw),
@@ -349,6 +371,8 @@ def check_step(at: Position, step: Step, side: Side) -> None:
         raise RuleBrokenError(
             _("The secretariat has yet to pass on something from the complainant. The panel can rule after that.")
         )
-    if step in {Step.DRAFT, Step.CONFIRM} and at.awaited:
+    if step in {Step.DRAFT, Step.CONFIRM} and (at.awaited or at.last_word):
         raise RuleBrokenError(_("One of the parties still has time to respond. The panel can rule after that."))
+    if step is Step.LAST_WORD and at.bench and not at.awaited:
+        raise RuleBrokenError(_("The panel is no longer waiting for this. Copy your text and send it as a message."))
     raise RuleBrokenError(_("This step is no longer possible, because the case has moved on. Nothing was saved."))

@@ -175,6 +175,14 @@ class Step(StrEnum):
     APPROVE = auto()
     DECLINE = auto()
     NOTICE = auto()
+    ASK_COMPLAINANT = auto()
+    ARRANGE = auto()
+    UNCOVER = auto()
+    OFFER_LAST_WORD = auto()
+    LAST_WORD = auto()
+    WAIVE = auto()
+    CLOSE_SUBMISSIONS = auto()
+    OPEN_SUBMISSIONS = auto()
 
 
 PARTIES = frozenset({Side.COMPLAINANT, Side.MEMBER})

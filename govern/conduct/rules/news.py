@@ -1,0 +1,58 @@
+"""Which steps are worth an email, and what it calls them. It never says what was written or ruled."""
+
+from collections.abc import Collection
+
+from govern.conduct.rules.terms import Step
+from govern.kernel.messages import gettext as _
+
+_HEADLINES = (
+    ({Step.FINAL}, _("The ruling is final")),
+    ({Step.RULE}, _("The panel has ruled")),
+    ({Step.PUBLISH}, _("Report published")),
+    ({Step.NOTICE}, _("Result published")),
+    ({Step.REPORT}, _("The report is ready to read")),
+    ({Step.ADMIT}, _("Complaint admitted")),
+    ({Step.REFUSE, Step.WITHDRAW, Step.END, Step.KEPT}, _("The case has been closed")),
+    ({Step.REOPEN, Step.TAKE_OVER}, _("Case reopened")),
+    ({Step.BACK}, _("The case is back with the panel")),
+    ({Step.APPEAL, Step.LETTER}, _("Appeal received")),
+    ({Step.DROP_APPEAL}, _("Appeal withdrawn")),
+    ({Step.OFFER_LAST_WORD}, _("Something has been added, and the member can respond")),
+    ({Step.ANSWER, Step.REPLY, Step.LAST_WORD}, _("There is a response to read")),
+    ({Step.WRITE, Step.ARRANGE, Step.PASS_ON, Step.UNCOVER}, _("There is something new to read")),
+    ({Step.SEAT, Step.STAND_IN}, _("The panel has been appointed")),
+    ({Step.CLOSE_SUBMISSIONS}, _("Submissions closed")),
+    ({Step.OPEN_SUBMISSIONS}, _("Submissions reopened")),
+    ({Step.CLAUSES}, _("Clauses changed")),
+    ({Step.EXTEND, Step.PAUSE, Step.RESUME}, _("The deadline has changed")),
+)
+"""The most important first."""
+
+ROUTINE = frozenset(
+    {
+        Step.ACCEPT,
+        Step.SEEN,
+        Step.WAIVE,
+        Step.GO_ON,
+        Step.ASK_COMPLAINANT,
+        Step.UNSEAT,
+        Step.REPLACE,
+        Step.STEP_DOWN,
+        Step.COVER,
+        Step.REQUEST,
+        Step.APPROVE,
+        Step.DECLINE,
+    }
+)
+"""A party gets no email about these, unless they make it its turn."""
+
+FOR_MEMBER = frozenset({Step.PASS_ON, Step.UNCOVER, Step.ASK, Step.OFFER_LAST_WORD})
+"""These are no news to the complainant."""
+
+
+def choose_headline(steps: Collection[Step]) -> str:
+    """Return what an email about these steps says has happened, or "" if it has no words for them."""
+    for named, headline in _HEADLINES:
+        if not named.isdisjoint(steps):
+            return str(headline)
+    return ""
