@@ -8,6 +8,9 @@ begins at "ruled".
 A case has one *charge* for each clause. What a complainant sends whose name is *withheld* is *held* until the office
 passes it on, perhaps with words *covered*. Some steps of the office are only a *request* until a second person
 approves.
+What the member's opponent puts before a bench is a *submission*, on which the member has the *last word*. The final
+ruling on the complaint has a *report*, and so has each broken undertaking.
+
 Nobody but its sides finds a case, and whoever has a conflict of interest is no side. Everybody reads the yearly
 figures, and the reports that were published.
 """

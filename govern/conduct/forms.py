@@ -268,6 +268,14 @@ class RulingForm(VerdictForm):
     )
 
 
+class KeepBackForm(ReasonForm):
+    which = RadioField(_l("Which report?"), [Optional()], coerce=int, default=0)
+
+    def values(self) -> dict[str, Any]:
+        values = super().values()
+        return values | {"which": values.get("which") or 0}
+
+
 class ReportForm(StepForm):
     report = _text(_l("Report"))
 

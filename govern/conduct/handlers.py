@@ -15,7 +15,7 @@ from govern.conduct.actions.register import follow_register
 from govern.conduct.actions.reports import end_preview, publish_result
 from govern.conduct.actions.requests import forget_request
 from govern.conduct.models import Case, Sitter
-from govern.conduct.queries.cases import list_running
+from govern.conduct.queries.cases import has_number, list_running
 from govern.conduct.rules.deadlines import KEPT_MONTHS, REMINDED
 from govern.conduct.rules.terms import BENCHES, Exclusion, Report, Side, Source, State, Step
 from govern.extensions import db
@@ -42,9 +42,10 @@ def follow_cases(_arguments: object = None) -> None:
             with changing(case):
                 make_final(case)
         # Otherwise one person could hold back a public reprimand by doing nothing.
-        if case.publish_by is not None and case.publish_by < today:
-            with changing(case):
-                publish_result(case)
+        for reported in case.reports:
+            if reported.publish_by is not None and reported.publish_by < today:
+                with changing(case):
+                    publish_result(case, reported)
         waited = case.waits_for.split()
         end_preview(case)
         turn = note_turn(case)
@@ -97,9 +98,10 @@ def _erase(case: Case) -> None:
         case.salt = token_hex(16)
         case.erased_on = today_here()
         case.happened_on = case.received_on
-        if case.report is not Report.PUBLISHED:
-            case.report = Report.NONE
-            case.report_text = ""
+        for reported in case.reports:
+            if reported.report is not Report.PUBLISHED:
+                reported.report = Report.NONE
+                reported.report_text = ""
     mails.delete_mails(case)
 
 
@@ -107,7 +109,7 @@ def offer_appeal(sanction: StatusChange | Restriction) -> None:
     """Open a case in which a member can appeal against a sanction decided elsewhere, and tell it until when."""
     # A sanction whose reason is a case's number comes from that case's ruling, which could be appealed already.
     is_party = or_(Case.member_id == sanction.member_id, Case.successor_id == sanction.member_id)
-    if db.session.scalar(select(Case.id).where(Case.number == sanction.reason, is_party)):
+    if db.session.scalar(select(Case.id).where(has_number([sanction.reason]), is_party)):
         return
     against = {"restriction_id" if isinstance(sanction, Restriction) else "status_change_id": sanction.id}
     case = new_case(
@@ -127,7 +129,7 @@ def offer_appeal(sanction: StatusChange | Restriction) -> None:
 def _before_assembly(subjects: Sequence[SubjectDraft]) -> Sequence[Case]:
     """The cases whose exclusion a motion is about. Most motions have no such subject, and cost no statement."""
     codes = [each.code for each in subjects if each.code.startswith("C-")]
-    proposed = select(Case).where(Case.number.in_(codes), Case.exclusion != Exclusion.NONE)
+    proposed = select(Case).where(has_number(codes), Case.exclusion != Exclusion.NONE)
     return db.session.scalars(proposed).all() if codes else []
 
 
@@ -135,7 +137,7 @@ def tie_accused(subjects: Sequence[SubjectDraft]) -> list[Tie]:
     """Return a conflict of interest for each member whose exclusion a motion is about, so that it does not vote."""
     what = InterestKind.OTHER, Counterparty.SUBJECT, None
     cases = _before_assembly(subjects)
-    return [Tie(("member", case.party.id), case.party.name, *what, case.number.lower(), "") for case in cases]
+    return [Tie(("member", case.party.id), case.party.name, *what, case.sanction_number.lower(), "") for case in cases]
 
 
 def is_exclusion(subjects: Sequence[SubjectDraft]) -> bool:

@@ -63,7 +63,31 @@ class Charge(NamedTuple):
         return self.promise is not None and self.promise.shields
 
 
-class Case(Model):
+class ReportColumns:
+    """The report on a final ruling. It outlives the ruling, which is erased with the papers.
+
+    ``report_number``: under which it appears, if not that of the case. ``notice_on``: Govern itself published the
+    result, because ``publish_by`` had passed or to correct a report that gave the ``former_rung``. ``revised_on``:
+    what the public reads last changed.
+    """
+
+    report: Mapped[Report] = mapped_column(choice_type(Report), default=Report.NONE)
+    report_text: Mapped[str] = mapped_column(default="")
+    preview_by: Mapped[date | None]
+    published_on: Mapped[date | None]
+    publish_by: Mapped[date | None]
+    notice_on: Mapped[date | None]
+    former_rung: Mapped[int | None]
+    revised_on: Mapped[date | None]
+    report_number: Mapped[str | None]
+
+    @property
+    def is_public(self) -> bool:
+        """Whether anybody can read the report, or at least its result."""
+        return self.report is Report.PUBLISHED or self.notice_on is not None
+
+
+class Case(ReportColumns, Model):
     """A complaint about ``member``, or its appeal against a status or a restriction.
 
     ``token``, ``name``, ``email``, ``locale``: of a complainant without an account. ``told``: the member knows of it.
@@ -73,8 +97,7 @@ class Case(Model):
     ``awaited``: the parties for whose answer the bench waits; ``silent``: those who let their days for it pass.
     ``covered``: the words that member and benches do not read, one a line. ``forgotten_on``: the complainant's data
     were erased on request. ``asked_step`` to ``asked_with``: what waits for a second person, with its fields as JSON.
-    ``notice_on``: Govern itself published the result, because ``publish_by`` had passed or to correct a report that
-    gave the ``former_rung``. ``revised_on``: what the public reads last changed.
+    The report in its row is that on the complaint; ``first_rung`` is its measure once ``later_reports`` have others.
     """
 
     __tablename__ = "conduct_case"
@@ -116,10 +139,6 @@ class Case(Model):
     final_on: Mapped[date | None]
     outcome: Mapped[Outcome | None] = mapped_column(choice_type(Outcome))
     closed_on: Mapped[date | None]
-    report: Mapped[Report] = mapped_column(choice_type(Report), default=Report.NONE)
-    report_text: Mapped[str] = mapped_column(default="")
-    preview_by: Mapped[date | None]
-    published_on: Mapped[date | None]
     exclusion: Mapped[Exclusion] = mapped_column(choice_type(Exclusion), default=Exclusion.NONE)
     vote_id: Mapped[int | None] = mapped_column(ForeignKey("vote.id"))
     erased_on: Mapped[date | None]
@@ -134,15 +153,13 @@ class Case(Model):
     asked_step: Mapped[Step | None] = mapped_column(choice_type(Step))
     asked_by: Mapped[int | None]
     asked_with: Mapped[str | None]
-    publish_by: Mapped[date | None]
-    notice_on: Mapped[date | None]
-    former_rung: Mapped[int | None]
-    revised_on: Mapped[date | None]
+    first_rung: Mapped[int | None]
 
     member: Mapped[Member] = relationship(foreign_keys=member_id, viewonly=True)
     complainant: Mapped[Member | None] = relationship(foreign_keys=complainant_id, viewonly=True)
     successor: Mapped[Member | None] = relationship(foreign_keys=successor_id, viewonly=True)
     further_clauses: Mapped[list["FurtherClause"]] = relationship(order_by="FurtherClause.id", cascade=_OWNED)
+    later_reports: Mapped[list["LaterReport"]] = relationship(order_by="LaterReport.id", cascade=_OWNED)
     entries: Mapped[list["CaseEntry"]] = relationship(order_by="CaseEntry.id", cascade=_OWNED)
     sitters: Mapped[list["Sitter"]] = relationship(order_by="Sitter.id", cascade=_OWNED)
     rulings: Mapped[list["Ruling"]] = relationship(order_by="Ruling.id", cascade=_OWNED)
@@ -157,9 +174,29 @@ class Case(Model):
         return (self.covered or "").splitlines()
 
     @property
-    def is_public(self) -> bool:
-        """Whether anybody can read its report, or at least its result."""
-        return self.report is Report.PUBLISHED or self.notice_on is not None
+    def reports(self) -> list["Reported"]:
+        """The report on the complaint, then one for each broken undertaking."""
+        # Most cases have one round, and need no statement for this.
+        return [self, *self.later_reports] if self.round else [self]
+
+    @property
+    def newest_report(self) -> "Reported":
+        """The one that is written, shown to the parties and published."""
+        return self.reports[-1]
+
+    @property
+    def measure(self) -> int:
+        """That of the report on the complaint."""
+        return self.first_rung or self.rung or 0
+
+    def number_of(self, reported: "Reported") -> str:
+        """Return the number by which outsiders know this report and its measure."""
+        return reported.report_number or self.number
+
+    @property
+    def sanction_number(self) -> str:
+        """The number by which outsiders know its gravest measure."""
+        return self.number_of(max(reversed(self.reports), key=attrgetter("measure")))
 
     @property
     def request(self) -> "CaseEntry | None":
@@ -202,6 +239,32 @@ class Case(Model):
     def told_rulings(self) -> list["Ruling"]:
         """The oldest first."""
         return [each for each in self.rulings if each.told_on is not None]
+
+    def find_appealed(self, ruling: "Ruling") -> "Ruling | None":
+        """Return the first panel's ruling that this one, or this draft, decides the appeal against."""
+        same_round = (each for each in self.told_rulings if each.round == ruling.round)
+        return next((each for each in same_round if each.side is Side.PANEL and each is not ruling), None)
+
+    @property
+    def appealed(self) -> "Ruling | None":
+        """The ruling that the appeal panel has before it. A sanction that was decided elsewhere has none."""
+        if self.state is not State.APPEAL or not self.told_rulings:
+            return None
+        return self.told_rulings[-1]
+
+
+class LaterReport(ReportColumns, Model):
+    """The report on a broken undertaking. The first stays in the case's own row, where the log's hashes expect it."""
+
+    __tablename__ = "conduct_report"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    case_id: Mapped[int] = mapped_column(ForeignKey("conduct_case.id"), index=True)
+    round: Mapped[int]
+    measure: Mapped[int]
+
+
+Reported = Case | LaterReport
 
 
 class FurtherClause(Model):

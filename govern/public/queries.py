@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 from sqlalchemy import Select, select
 
-from govern.conduct.queries.reports import list_broken_standards, list_reports
+from govern.conduct.queries.reports import PublishedRuling, list_broken_standards, list_reports
 from govern.conduct.rules.reports import names_in
 from govern.extensions import db
 from govern.kernel.clock import local_day
@@ -131,6 +131,17 @@ def list_decisions(today: date) -> list[Row]:
     return rows
 
 
+def _describe_ruling(ruling: PublishedRuling) -> dict[str, Any]:
+    return {
+        "about": "undertaking" if ruling.on_undertaking else "complaint",
+        "published": ruling.published_on,
+        "measure": ruling.rung.name.lower(),
+        "text": ruling.text,
+        "under_appeal": ruling.under_appeal,
+        "corrected": ruling.corrected_on,
+    }
+
+
 def list_case_reports(today: date) -> list[Row]:
     rows = []
     for each in list_reports(today):
@@ -145,6 +156,7 @@ def list_case_reports(today: date) -> list[Row]:
             "under_appeal": each.under_appeal,
             "corrected": each.corrected_on,
             "cleared": [charge.clause for charge in each.cleared],
+            "rulings": [_describe_ruling(ruling) for ruling in each.rulings],
         }
         rows.append(Row(each.number, each.clause, each.updated_on, facts, each))
     return rows

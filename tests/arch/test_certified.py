@@ -62,7 +62,7 @@ NOT_CERTIFIED = {
         "mail_opt_out summary_reader calendar_feed saved_mapping setup_skip cluster_logo"
     ),
     "hashed as a whole with a salt that is erased; tests/conduct forges them": (
-        "conduct_case conduct_entry conduct_file conduct_sitter conduct_ruling conduct_clause"
+        "conduct_case conduct_entry conduct_file conduct_sitter conduct_ruling conduct_clause conduct_report"
     ),
     "personal data from lists, which is erased": "contact import_change",
 }

@@ -24,7 +24,7 @@ def added(case):
 
 def test_a_new_accusation_in_the_response_to_an_appeal_waits_for_the_member(cluster):
     case = cluster.complain().hear().rule(2, **undertaking()).do("clinic", "appeal", text="Too hard.").seat(APPEAL)
-    case.do("patient", "reply", text="They forged my consent too.", files=upload()).pass_on()
+    case.do("patient", "reply", text="They forged my consent too.", files=upload()).pass_on(checked="y")
     assert cannot_rule(case, "professor")
     assert (case.waits_on_home("clinic"), case.row.due_on) == (True, date(2026, 11, 27))
     assert added(case) == ["They forged my consent too."]

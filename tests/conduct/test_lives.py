@@ -1,4 +1,6 @@
-"""Random lives of cases beside a small model: nobody rules with a conflict, and nobody is ruled against unheard."""
+"""Random lives of cases beside a small model: nobody rules with a conflict, nobody is ruled against unheard, and the
+public record only grows.
+"""
 
 from collections import Counter
 from datetime import UTC, datetime, timedelta
@@ -9,9 +11,12 @@ import pytest
 from govern.conduct.actions.changes import Author
 from govern.conduct.actions.steps import take
 from govern.conduct.handlers import follow_cases
+from govern.conduct.queries.cases import CaseReading
 from govern.conduct.queries.people import list_bench, list_seat_holders
 from govern.conduct.queries.position import position_of
+from govern.conduct.queries.reports import list_reports
 from govern.conduct.queries.verification import check_cases
+from govern.conduct.routes.steps import form_of
 from govern.conduct.rules.procedure import may_take_step
 from govern.conduct.rules.terms import BENCHES, PARTIES, Side, Step
 from govern.extensions import db
@@ -23,7 +28,15 @@ from govern.people.accounts.queries.people import get_user
 from tests.support.cases import APPEAL, PANEL, undertaking
 
 ANSWER_DAYS = timedelta(days=21)
+LAST_WORD_DAYS = timedelta(days=7)
 WEIGHTS = {
+    Step.WRITE: 0.3,
+    Step.LAST_WORD: 3,
+    Step.WAIVE: 3,
+    Step.CLOSE_SUBMISSIONS: 0.7,
+    Step.REPORT: 8,
+    Step.SEEN: 60,
+    Step.PUBLISH: 90,
     Step.ANSWER: 2,
     Step.REPLY: 2,
     Step.GO_ON: 9,
@@ -44,12 +57,19 @@ class Life:
 
     def __init__(self, cluster, seed):
         self.cluster, self.chance = cluster, Random(seed)  # noqa: S311 - the same lives each time
-        self.case = cluster.complain("third", tried="y").admit()
+        self.case = cluster.complain("third", tried="y")
+        self.case.do("office", "admit", clause=[f"{cluster.edition}/M-01", f"{cluster.edition}/M-02"])
         self.now = datetime(2026, 11, 20, 12, tzinfo=UTC)
         self.owner = {name: name for name in cluster.members}
         self.ties = {("dentist", "rival"), ("hotelier", "hotel")}
         self.unseated = set()
         self.owed = {Side.MEMBER: self.now}
+        self.accused_at = None
+        self.findings = None
+        self.drafted = None
+        self.measures = {}
+        self.published = {}
+        self.named = {}
         self.rulings = 0
         self.done = Counter()
 
@@ -110,16 +130,31 @@ class Life:
             db.session.rollback()
             return
         self.note(step, Side(given.get("party", side)))
+        if step is Step.DRAFT:
+            self.drafted = given
+
+    def find(self):
+        """A first panel finds every clause broken. An appeal panel unticks one of those that its form has ticked."""
+        case = self.case.row
+        broken = [charge.label for charge in case.charges]
+        if case.state == "appeal" and case.needs_findings:
+            with self.cluster.app.test_request_context():
+                form, _notes = form_of(CaseReading(case, Side.APPEAL), position_of(case), Step.DRAFT)
+            assert form.broken.data == (self.drafted["broken"] if case.draft else self.findings)
+            broken = form.broken.data[-1:]
+        rung = self.chance.choice([2, 3, 4])
+        return {"broken": broken, "rung": rung, "months": 1 if rung == 4 else None}
 
     def fields_of(self, step):
         draft = self.case.row.draft
         seen = draft.id if draft else 0
         number = self.done[Step.STAND_IN]
         codes = self.chance.sample(["M-01", "M-02"], self.chance.randint(1, 2))
-        terms = {"rung": 4, "months": 1, "reasons": "So.", "departure": "Grave.", **undertaking()}
+        if step is Step.DRAFT:
+            return {"seen": seen, "reasons": "So.", "departure": "Grave.", **undertaking(), **self.find()}
         return {
             Step.STAND_IN: {"name": f"Guest {number}", "email": f"guest{number}@example.org"},
-            Step.DRAFT: {"seen": seen, "broken": ["Adverts, M-02 (1)"], **terms},
+            Step.REPORT: {"report": f"Account {self.done[Step.REPORT]}."},
             Step.CONFIRM: {"seen": seen, "agrees": True},
             Step.LETTER: {"party": self.chance.choice(sorted(PARTIES))},
             Step.CLAUSES: {"clause": [f"{self.cluster.edition}/{code}" for code in codes]},
@@ -127,6 +162,15 @@ class Life:
 
     def note(self, step, side):
         self.done[step] += 1
+        case = self.case.row
+        if side is Side.MEMBER and step in {Step.ANSWER, Step.REPLY, Step.LAST_WORD, Step.WAIVE}:
+            self.accused_at = None
+        elif side is Side.COMPLAINANT or (side, step) == (Side.OFFICE, Step.WRITE):
+            self.accused_at = self.now
+            if case.state in BENCHES and step in {Step.WRITE, Step.REPLY}:
+                self.done["late accusation"] += 1
+        if step is Step.PUBLISH:
+            self.published[case.round] = f"Account {self.done[Step.REPORT] - 1}."
         if step in {Step.ANSWER, Step.REPLY}:
             self.owed.pop(side, None)
         elif step in {Step.APPEAL, Step.LETTER}:
@@ -151,7 +195,33 @@ class Life:
         assert len(signed - {get_user(key).name for key in self.barred()}) == 3
         assert all(self.now > since + ANSWER_DAYS for since in self.owed.values()), self.owed
         assert case.party.id == self.cluster.members[self.owner["clinic"]]
+        assert self.accused_at is None or self.now > self.accused_at + LAST_WORD_DAYS
         self.owed = {}
+        self.note_ruling()
+
+    def note_ruling(self):
+        """Only an appeal that changes the result of its own round takes a text away."""
+        number = self.case.row.round
+        result = self.drafted["rung"], None if number else self.drafted["broken"]
+        if self.measures.get(number) != result:
+            self.published.pop(number, None)
+        self.measures[number] = result
+        if not number:
+            if self.findings not in (None, self.drafted["broken"]):
+                self.done["partial appeal"] += 1
+            self.findings = self.drafted["broken"]
+
+    def compare_public(self):
+        reports = list_reports(self.now.date())
+        texts = [ruling.text for report in reports for ruling in report.rulings if ruling.text]
+        assert sorted(texts) == sorted(self.published.values())
+        for report in reports:
+            assert [charge.label for charge in report.charges] == self.findings
+            assert self.named.setdefault(report.number, report.member) == report.member
+            for ruling in report.rulings:
+                assert (max(ruling.rung, ruling.former_rung or 0) >= 3) == bool(report.member)
+            if len(report.rulings) > 1:
+                self.done["addition"] += 1
 
 
 @pytest.mark.slow
@@ -159,11 +229,14 @@ class Life:
 def test_no_ruling_is_by_somebody_with_a_conflict_or_against_somebody_without_a_turn(cluster, seed):
     life = Life(cluster, seed)
     deeds = {life.step: 75, life.wait: 14, life.merge: 4, life.end_seat: 4, life.declare_tie: 3}
-    for deed in life.chance.choices(list(deeds), list(deeds.values()), k=120):
+    for deed in life.chance.choices(list(deeds), list(deeds.values()), k=150):
         with clock.frozen_at(life.now):
             deed()
             db.session.commit()
             life.compare()
+            life.compare_public()
     assert check_cases().faults == []
     assert life.rulings >= 3
     assert life.done.keys() >= {"merger", "ended seat", Step.APPEAL, Step.GO_ON, Step.BACK}
+    assert life.done.keys() >= {"late accusation", "partial appeal", "addition"}
+    assert set(life.named.values()) == {None, "Clinic House"}

@@ -7,22 +7,13 @@ import pytest
 
 from govern.conduct.queries.reports import list_broken_standards
 from govern.conduct.queries.verification import check_cases
-from govern.kernel.actor import SYSTEM
 from govern.people.members.queries.register import get_member
-from govern.public.actions import set_public
-from govern.public.rules import Published
 from tests.support import factories as make
-from tests.support.cases import APPEAL, on, upload
+from tests.support.cases import APPEAL, on, undertaking, upload
 from tests.support.pages import leads_to, notices
 
 pytestmark = pytest.mark.slow
 REPORT = "/public/reports/C-2026-001"
-
-
-@pytest.fixture
-def visitor(cluster):
-    set_public(SYSTEM, Published.FACE, public=True)
-    return cluster.client("nobody")
 
 
 def test_a_final_reprimand_takes_the_standard_off_at_once_and_for_two_years(cluster):
@@ -85,7 +76,9 @@ def test_a_report_names_no_outsider(cluster):
 
 def test_the_fullest_page_of_a_case_keeps_within_its_statements(cluster):
     cluster.complain().hear().rule(1).accept()
-    case = cluster.complain(name="Greta Wendelin").hear().do("office", "link", other_id=1).rule(3).accept().publish()
+    case = cluster.complain(name="Greta Wendelin").hear().do("office", "link", other_id=1)
+    case.rule(3, **undertaking()).accept().do("office", "back", text="Not done.").do("clinic", "answer", text="Soon.")
+    case.rule(3).accept().publish()
     case.do("office", "letter", party="complainant", text="Late.", files=upload()).seat(APPEAL[:2])
     cluster.merge("clinic", "rival")
     case.do("office", "keep_back", text="It is appealed.")

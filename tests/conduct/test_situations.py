@@ -328,6 +328,17 @@ def test_a_sister_company_does_not_vote_on_the_exclusion(cluster):
     assert _roll(key) == {member: name in {"rival", "hotel"} for name, member in cluster.members.items()}
 
 
+@pytest.mark.slow
+def test_the_motion_on_an_exclusion_does_not_lead_to_an_anonymous_report(cluster):
+    staff, _rule = _voting(cluster)
+    case = cluster.complain().hear().rule(2, **undertaking()).accept().publish("Anonymous.")
+    case.do("office", "back", text="Not done.").do("clinic", "answer", text="No.").rule(5).accept()
+    sheet = get_vote_detail(case.publish("It went on.").do("office", "propose").row.vote_id)
+    quoted = [each for each in ("C-2026-001", "Anonymous.", "C-2026-002", "It went on.") if each in sheet.text]
+    assert quoted == ["C-2026-002", "It went on."]
+    assert _roll(_open(staff, sheet.vote))[cluster.members["clinic"]] is False
+
+
 def _voting(cluster):
     staff = make.actor_of(get_user(cluster.people["office"]), Capacity.STAFF, Role.SECRETARIAT)
     adopt_ordinary(staff, db.session.get(Body, cluster.assembly))

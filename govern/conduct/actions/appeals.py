@@ -2,7 +2,7 @@
 
 from govern.conduct.actions.changes import CLOCK, StepInProgress, add_entry, close_case, enter_state, set_stance
 from govern.conduct.actions.hearing import ask_to_answer, stop_waiting
-from govern.conduct.actions.reports import outdate_report
+from govern.conduct.actions.results import follow_ruling
 from govern.conduct.actions.screening import hold
 from govern.conduct.models import Case, Ruling
 from govern.conduct.queries.position import is_moot, position_of
@@ -92,38 +92,45 @@ def make_final(case: Case) -> None:
 
 
 def _take_effect(case: Case, ruling: Ruling) -> None:
-    """Make a ruling final: suspend the member's vote if it says so, and bring the case's measure up to date."""
-    today = today_here()
-    ruling.final_on = today
-
-    # After a late appeal, the suspension of the first ruling is already running. The same one goes on; any other ends.
-    appealed = next((earlier for earlier in case.told_rulings[:-1] if earlier.round == ruling.round), None)
-    if appealed is not None and appealed.restriction_id is not None:
-        if (appealed.rung, appealed.months) == (ruling.rung, ruling.months):
-            ruling.restriction_id = appealed.restriction_id
-        else:
-            _lift(case, appealed.restriction_id)
-    if ruling.rung == Rung.SUSPENSION and ruling.restriction_id is None and not is_moot(case):
-        # A suspension always has its months, so the 1 only satisfies the type checker.
-        until = last_of_months(today, ruling.months or 1)
-        # The register of members learns only the number of the case.
-        restriction = restrict_vote(
-            SYSTEM, case.party, valid_from=today, valid_to=until, reason=case.number, document=case.number
-        )
-        ruling.restriction_id = restriction.id
-
+    """Make a ruling final: bring the case's measure and reports up to date, and suspend the vote if it says so."""
+    ruling.final_on = case.final_on = today_here()
     # In each round the last final ruling counts, and the case has the gravest measure of all rounds.
     rung_by_round = {final.round: final.rung for final in case.told_rulings if final.final_on}
     rung = max(rung_by_round.values())
     # Later rounds are about the undertaking, and leave the findings on the clauses as they are.
     cleared = case.cleared if ruling.round else ruling.cleared
+    follow_ruling(case, ruling, rung)
     if (rung, cleared) != (case.rung, case.cleared):
-        # What was reported or proposed for the earlier measure is no longer true.
-        outdate_report(case, rung)
+        # What was proposed for the earlier measure is no longer true.
         case.exclusion = Exclusion.NONE
     case.rung = rung
     case.cleared = cleared
-    case.final_on = today
+    if appealed := case.find_appealed(ruling):
+        _carry_over(appealed, ruling)
+    if ruling.rung == Rung.SUSPENSION and ruling.restriction_id is None and not is_moot(case):
+        _suspend_vote(case, ruling)
+
+
+def _carry_over(appealed: Ruling, ruling: Ruling) -> None:
+    """After a late appeal, keep what has happened under the first ruling as far as the second says the same."""
+    if ruling.remedy == appealed.remedy:
+        ruling.kept_on = appealed.kept_on
+    if appealed.restriction_id is None:
+        return
+    if (appealed.rung, appealed.months) == (ruling.rung, ruling.months):
+        ruling.restriction_id = appealed.restriction_id
+    else:
+        _lift(appealed.restriction_id, get_restriction(appealed.restriction_id).reason)
+
+
+def _suspend_vote(case: Case, ruling: Ruling) -> None:
+    today = today_here()
+    # A suspension always has its months, so the 1 only satisfies the type checker.
+    until = last_of_months(today, ruling.months or 1)
+    # The register of members learns only a number, and never that of an anonymous report.
+    number = case.number_of(case.newest_report)
+    restriction = restrict_vote(SYSTEM, case.party, valid_from=today, valid_to=until, reason=number, document=number)
+    ruling.restriction_id = restriction.id
 
 
 def _decide_sanction(case: Case) -> None:
@@ -138,7 +145,7 @@ def _decide_sanction(case: Case) -> None:
         ruling.final_on = today_here()
     # The sanction was either a suspended vote, or a change of status, which is then the member's latest.
     if overturned and case.restriction_id is not None:
-        _lift(case, case.restriction_id)
+        _lift(case.restriction_id, case.number)
     elif overturned and not is_moot(case):
         change = list_changes(case.member_id)[0]
         if change.status is MemberStatus.EXCLUDED:
@@ -150,7 +157,7 @@ def _decide_sanction(case: Case) -> None:
     close_case(case, Outcome.OVERTURNED if overturned else Outcome.STANDS)
 
 
-def _lift(case: Case, restriction_id: int) -> None:
+def _lift(restriction_id: int, number: str) -> None:
     restriction = get_restriction(restriction_id)
     if restriction.lifted_on is None:
-        lift_restriction(SYSTEM, restriction, on=max(restriction.valid_from, today_here()), reason=case.number)
+        lift_restriction(SYSTEM, restriction, on=max(restriction.valid_from, today_here()), reason=number)

@@ -160,8 +160,8 @@ def enter_state(case: Case, state: State) -> None:
         case.member_says = case.complainant_says = None
     was_under_appeal = is_under_appeal(case)
     case.state = state
-    if case.is_public and is_under_appeal(case) != was_under_appeal:
-        case.revised_on = today_here()
+    if case.newest_report.is_public and is_under_appeal(case) != was_under_appeal:
+        case.newest_report.revised_on = today_here()
     case.due_on = last_day(get_by_laws().days_for(state, case.source))
     case.outcome = case.closed_on = case.paused_on = None
     case.proved = False

@@ -84,7 +84,7 @@ def new_case(source: Source, state: State, **facts: Any) -> Case:
     ``facts`` are its columns.
     """
     today = today_here()
-    number = f"C-{today.year}-{draw_number('case', today.year):03}"
+    number = draw_case_number()
     due_on = last_day(get_by_laws().days_for(state, source))
     # The log holds only a hash of the case, and the salt keeps its readers from testing guesses against it.
     case = Case(
@@ -93,6 +93,11 @@ def new_case(source: Source, state: State, **facts: Any) -> Case:
     db.session.add(case)
     db.session.flush()
     return case
+
+
+def draw_case_number() -> str:
+    year = today_here().year
+    return f"C-{year}-{draw_number('case', year):03}"
 
 
 def _check_day(day: date) -> None:

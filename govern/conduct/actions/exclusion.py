@@ -3,8 +3,10 @@
 from flask_babel import gettext
 
 from govern.conduct.actions.changes import StepInProgress
+from govern.conduct.models import Case
 from govern.conduct.queries.papers import find_name_parts
 from govern.conduct.queries.people import list_names
+from govern.conduct.queries.reports import reports_of
 from govern.conduct.rules.reports import check_report
 from govern.conduct.rules.terms import Circle, Exclusion, Step
 from govern.kernel.actor import SYSTEM
@@ -56,21 +58,29 @@ def propose_exclusion(move: StepInProgress) -> None:
             )
         )
     with translated_for():
-        named = {"name": case.party.name, "number": case.number}
+        named = {"name": case.party.name, "number": case.sanction_number}
         title = gettext("Exclusion of %(names)s", names=case.party.name)
         mover = gettext("Complaints panel")
         parts = [
             gettext("%(name)s is excluded from the cluster on the basis of the report on case %(number)s:", **named),
-            case.report_text,
+            _quote_report(case),
             gettext("The member may speak before the vote, and does not vote."),
         ]
         if statements:
             parts += [gettext("The member's statement:"), statements[-1]]
     # The case's number in the subject is how the vote later finds the case, and recuses the member.
-    subject = SubjectDraft("other", case.number, case.party.name)
+    subject = SubjectDraft("other", case.sanction_number, case.party.name)
     motion = draft_motion(SYSTEM, title=title, text="\n\n".join(parts), mover=mover, subjects=[subject])
     case.exclusion = Exclusion.PROPOSED  # first: the vote asks who has a conflict of interest
     case.vote_id = prepare_vote(SYSTEM, motion, rule).id
+
+
+def _quote_report(case: Case) -> str:
+    """Return what is published under the number of the exclusion. An anonymous report of the case is no part of it."""
+    for report in reports_of(case, today_here()):
+        if report.number == case.sanction_number:
+            return report.text
+    raise RuleBrokenError(_("The report on the exclusion is not public, so the assembly cannot vote on it."))
 
 
 def exclude(move: StepInProgress) -> None:
@@ -80,5 +90,10 @@ def exclude(move: StepInProgress) -> None:
     decision = get_vote_detail(case.vote_id or 0).decision
     move.entry.about = decision.number if decision else ""
     move_member(
-        SYSTEM, case.party, MemberStatus.EXCLUDED, on=today_here(), reason=case.number, document=move.entry.about
+        SYSTEM,
+        case.party,
+        MemberStatus.EXCLUDED,
+        on=today_here(),
+        reason=case.sanction_number,
+        document=move.entry.about,
     )

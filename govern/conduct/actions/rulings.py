@@ -6,7 +6,7 @@ from typing import Any
 
 from govern.conduct.actions.appeals import make_final
 from govern.conduct.actions.changes import CLOCK, StepInProgress, add_entry, enter_state, forget_answers
-from govern.conduct.models import Case, Ruling
+from govern.conduct.models import Case, Charge, Ruling
 from govern.conduct.queries.people import list_bench
 from govern.conduct.queries.position import get_by_laws, proposed_rung
 from govern.conduct.rules.bench import has_fallen, is_carried
@@ -36,18 +36,28 @@ def draft(move: StepInProgress, *, seen: int = 0, broken: Sequence[str] = (), **
     cleared = "\n".join(charge.label for charge in case.charges if charge not in breaches)
     # An appeal against a sanction only upholds or overturns it, so there is no measure to check.
     if case.source is not Source.SANCTION:
-        # A member that the clause did not bind is in breach only if it claimed to comply. Later rounds are about a
-        # broken undertaking, where that no longer matters.
-        shielded = any(charge.shields for charge in breaches) and not case.round
-        highest = get_by_laws().highest_rung
-        proposed = proposed_rung(case, breaches)
-        check_terms(terms, proposed=proposed, highest=highest, shielded=shielded, today=today_here())
+        _check_measure(case, terms, breaches)
     case.rulings.append(Ruling(side=side, round=case.round, cleared=cleared or None, **asdict(terms)))
     db.session.flush()  # before the earlier one goes, so that it has another key
     if earlier is not None:
         case.rulings.remove(earlier)
     forget_answers(case)
     _record_answer(move, agrees=True)
+
+
+def _check_measure(case: Case, terms: Terms, breaches: Sequence[Charge]) -> None:
+    # A member that the clause did not bind is in breach only if it claimed to comply. Later rounds are about a
+    # broken undertaking, where that no longer matters.
+    shielded = any(charge.shields for charge in breaches) and not case.round
+    proposed: int = proposed_rung(case, breaches)
+    set_on = today_here()
+    # What an appeal leaves standing needs neither a new reason nor a new deadline.
+    if appealed := case.appealed:
+        if terms.rung == appealed.rung:
+            proposed = appealed.rung
+        if appealed.told_on and (terms.remedy, terms.remedy_by) == (appealed.remedy, appealed.remedy_by):
+            set_on = appealed.told_on
+    check_terms(terms, proposed=proposed, highest=get_by_laws().highest_rung, shielded=shielded, today=set_on)
 
 
 def confirm(move: StepInProgress, *, seen: int, agrees: bool) -> None:

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from sqlalchemy import ColumnElement, Select, or_, select
 from sqlalchemy.orm import joinedload
 
-from govern.conduct.models import Case, CaseEntry
+from govern.conduct.models import Case, CaseEntry, LaterReport
 from govern.conduct.queries.people import side_of
 from govern.conduct.rules.terms import Outcome, Side, Source, State
 from govern.database import fetch
@@ -60,8 +60,14 @@ def select_cases(actor: Actor) -> Select[Case]:
     return select(Case).where(takes_part).options(joinedload(Case.member))
 
 
+def has_number(numbers: Sequence[str]) -> ColumnElement[bool]:
+    """Return the condition on Case that it, or one of its reports, has one of these numbers."""
+    of_later_report = Case.later_reports.any(LaterReport.report_number.in_(numbers))
+    return or_(Case.number.in_(numbers), Case.report_number.in_(numbers), of_later_report)
+
+
 def list_numbered(actor: Actor, numbers: Sequence[str]) -> Sequence[Case]:
-    return db.session.scalars(select_cases(actor).where(Case.number.in_(numbers)).order_by(Case.id)).all()
+    return db.session.scalars(select_cases(actor).where(has_number(numbers)).order_by(Case.id)).all()
 
 
 def may_list_cases(actor: Actor) -> bool:

@@ -1,38 +1,48 @@
 """What the public reads of cases."""
 
+from collections import defaultdict
 from datetime import date
 from typing import NamedTuple
 
-from sqlalchemy import or_, select
+from sqlalchemy import ColumnElement, Select, or_, select
 from sqlalchemy.orm import joinedload
 
-from govern.conduct.models import Case, Charge
+from govern.conduct.models import Case, Charge, Reported
 from govern.conduct.rules.reports import is_named
-from govern.conduct.rules.terms import Report, Rung, State
+from govern.conduct.rules.terms import Report, Rung
 from govern.extensions import db
 from govern.people.members.models import Member
 from govern.people.members.queries.mergers import list_heirs
 
 
-class CaseReport(NamedTuple):
-    """What was published of a case. ``member_id`` and ``member``: None where it is not named, or no longer.
+class PublishedRuling(NamedTuple):
+    """One final ruling as the public reads it: on the complaint, or ``on_undertaking`` that was said to be broken.
 
     ``text`` is empty where only the result is public. ``former_rung`` is what was published before ``corrected_on``.
-    ``merged_into`` names the successor of a named member.
     """
 
-    number: str
+    on_undertaking: bool
     published_on: date
     updated_on: date
-    charges: list[Charge]
-    cleared: list[Charge]
     rung: Rung
     text: str
-    member_id: int | None
-    member: str | None
     under_appeal: bool
     corrected_on: date | None
     former_rung: int | None
+
+
+class CaseReport(NamedTuple):
+    """The rulings that are published under one number, the oldest first.
+
+    ``member_id`` and ``member``: None where it is not named, or no longer. ``merged_into`` names its successor.
+    """
+
+    number: str
+    rulings: list[PublishedRuling]
+    charges: list[Charge]
+    cleared: list[Charge]
+    member_id: int | None
+    member: str | None
     merged_into: str | None = None
 
     @property
@@ -43,45 +53,107 @@ class CaseReport(NamedTuple):
     def words(self) -> str:
         return "\n".join(charge.words for charge in self.charges)
 
+    @property
+    def published_on(self) -> date:
+        return min(ruling.published_on for ruling in self.rulings)
 
-def report_of(case: Case, today: date, *, preview: bool = False) -> CaseReport:
-    """Return the report as the public reads it today. A ``preview`` has the text that is shown to the parties too."""
-    published_on = case.published_on or today
-    rung = Rung(case.rung or 0)
+    @property
+    def updated_on(self) -> date:
+        return max(ruling.updated_on for ruling in self.rulings)
+
+    @property
+    def corrected_on(self) -> date | None:
+        return max((ruling.corrected_on for ruling in self.rulings if ruling.corrected_on), default=None)
+
+    @property
+    def rung(self) -> Rung:
+        return max(ruling.rung for ruling in self.rulings)
+
+    @property
+    def text(self) -> str:
+        return "\n\n".join(ruling.text for ruling in self.rulings if ruling.text)
+
+    @property
+    def under_appeal(self) -> bool:
+        return any(ruling.under_appeal for ruling in self.rulings)
+
+
+def _naming_rung(reported: Reported) -> int:
     # A member that a report has named is named in its correction too, or nobody would learn that it was cleared.
-    named = is_named(max(rung, case.former_rung or 0), published_on, today)
-    has_text = case.report is Report.PUBLISHED or (preview and case.report is Report.SHOWN)
+    return max(reported.measure, reported.former_rung or 0)
+
+
+def names_member(reported: Reported) -> bool:
+    """Return whether this report names the member, did so, or will."""
+    return _naming_rung(reported) >= Rung.REPRIMAND
+
+
+def names_member_on(reported: Reported, day: date) -> bool:
+    return is_named(_naming_rung(reported), reported.published_on or day, day)
+
+
+def reports_of(case: Case, today: date, *, preview: bool = False) -> list[CaseReport]:
+    """Return what the public reads of a case today. A ``preview`` has the text that is shown to the parties too."""
+    by_number = defaultdict(list)
+    for reported in case.reports:
+        if reported.is_public or (preview and reported.report is Report.SHOWN):
+            by_number[case.number_of(reported)].append(reported)
     # Beside a measure stand only the clauses that were broken.
     charges = case.list_broken() or case.charges
-    return CaseReport(
-        number=case.number,
+    cleared = [charge for charge in case.charges if charge not in charges]
+    reports = []
+    for number, together in by_number.items():
+        # A ruling whose time of naming is over does not stand beside one that still names the member.
+        named = [reported for reported in together if names_member_on(reported, today)]
+        rulings = [_ruling_of(case, reported, today, preview=preview) for reported in named or together]
+        report = CaseReport(
+            number=number,
+            rulings=rulings,
+            charges=charges,
+            cleared=[] if rulings[0].on_undertaking else cleared,
+            member_id=case.member_id if named else None,
+            member=case.member.name if named else None,
+        )
+        reports.append(report)
+    return reports
+
+
+def _ruling_of(case: Case, reported: Reported, today: date, *, preview: bool) -> PublishedRuling:
+    published_on = reported.published_on or today
+    has_text = reported.report is Report.PUBLISHED or (preview and reported.report is Report.SHOWN)
+    return PublishedRuling(
+        on_undertaking=reported is not case,
         published_on=published_on,
-        updated_on=case.revised_on or published_on,
-        charges=charges,
-        cleared=[charge for charge in case.charges if charge not in charges],
-        rung=rung,
-        text=case.report_text if has_text else "",
-        member_id=case.member_id if named else None,
-        member=case.member.name if named else None,
-        under_appeal=is_under_appeal(case),
-        corrected_on=None if case.former_rung is None else case.notice_on,
-        former_rung=case.former_rung,
+        updated_on=reported.revised_on or published_on,
+        rung=Rung(reported.measure),
+        text=reported.report_text if has_text else "",
+        under_appeal=reported is case.newest_report and is_under_appeal(case),
+        corrected_on=None if reported.former_rung is None else reported.notice_on,
+        former_rung=reported.former_rung,
     )
 
 
 def is_under_appeal(case: Case) -> bool:
-    """Return whether a ruling that has taken effect is appealed. Of any other ruling the public knows nothing."""
-    if case.state is not State.APPEAL or not case.told_rulings:
+    """Return whether the ruling of the newest report is appealed. Of any other ruling the public knows nothing."""
+    ruling = case.appealed
+    if ruling is None or ruling.final_on is None:
         return False
-    return case.told_rulings[-1].final_on is not None
+    # The finding that an undertaking was kept has no report.
+    return bool(ruling.rung) or not ruling.round
+
+
+def _select_with_reports(wanted: ColumnElement[bool]) -> Select[Case]:
+    return select(Case).where(wanted).options(joinedload(Case.further_clauses), joinedload(Case.later_reports))
 
 
 def list_reports(today: date) -> list[CaseReport]:
     """Return the published reports, results and corrections, the newest first."""
-    public = select(Case).where(or_(Case.report == Report.PUBLISHED, Case.notice_on.is_not(None)))
-    public = public.options(joinedload(Case.member), joinedload(Case.further_clauses))
-    cases = db.session.scalars(public.order_by(Case.published_on.desc(), Case.id)).unique()
-    reports = [report_of(case, today) for case in cases]
+    may_be_public = or_(Case.report == Report.PUBLISHED, Case.notice_on.is_not(None), Case.round > 0)
+    cases = db.session.scalars(_select_with_reports(may_be_public).options(joinedload(Case.member))).unique()
+    reports = [report for case in cases for report in reports_of(case, today)]
+    # Within a day by number, so that the order does not show which reports are of one case.
+    reports.sort(key=lambda report: report.number)
+    reports.sort(key=lambda report: report.rulings[-1].published_on, reverse=True)
     heirs = list_heirs(today) if reports else {}
     if not heirs:
         return reports
@@ -92,10 +164,11 @@ def list_reports(today: date) -> list[CaseReport]:
 
 def list_broken_standards(today: date) -> set[tuple[int, int | None]]:
     """Return (member, standard) for each final measure for which a report names the member, or would if it were out."""
-    grave = select(Case).where(Case.rung >= Rung.REPRIMAND.value).options(joinedload(Case.further_clauses))
+    grave = _select_with_reports(Case.rung >= Rung.REPRIMAND.value)
     broken = set()
     for case in db.session.scalars(grave).unique():
-        since = case.published_on or case.final_on or today
-        if is_named(case.rung or 0, since, today):
-            broken |= {(case.member_id, charge.standard_id) for charge in case.list_broken()}
+        for reported in case.reports:
+            since = reported.published_on or case.final_on or today
+            if is_named(reported.measure, since, today):
+                broken |= {(case.member_id, charge.standard_id) for charge in case.list_broken()}
     return broken

@@ -20,7 +20,7 @@ _UNHASHED = frozenset({"waits_for", "content"})
 def fingerprint(case: Case) -> str:
     """Return the hash of a case with its salt, entries, files, sitters and rulings. The log holds only this hash."""
     files = [file for entry in case.entries for file in entry.files]
-    rows = (case, *case.entries, *files, *case.sitters, *case.rulings, *case.further_clauses)
+    rows = (case, *case.entries, *files, *case.sitters, *case.rulings, *case.further_clauses, *case.reports[1:])
     return digest([_facts(row) for row in rows])
 
 

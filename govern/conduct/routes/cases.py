@@ -32,14 +32,14 @@ from govern.conduct.queries.papers import (
 )
 from govern.conduct.queries.people import list_bench, list_readers
 from govern.conduct.queries.position import find_earlier, position_of
-from govern.conduct.queries.reports import report_of
+from govern.conduct.queries.reports import reports_of
 from govern.conduct.queries.submissions import list_unanswered
 from govern.conduct.routes import labels
 from govern.conduct.routes.blueprint import bp
 from govern.conduct.routes.complaining import count_step
-from govern.conduct.routes.steps import form_of, key_shown
+from govern.conduct.routes.steps import form_of, key_shown, name_reports
 from govern.conduct.rules.procedure import STEPS, check_step, may_take_step, needs_second_person, whose_turn
-from govern.conduct.rules.terms import BENCHES, Report, Side, State, Step
+from govern.conduct.rules.terms import BENCHES, Side, State, Step
 from govern.conduct.rules.withholding import DoubtError
 from govern.config import address
 from govern.extensions import csrf
@@ -154,6 +154,7 @@ def _page(reading: CaseReading, author: Author, where: dict[str, Any], **options
         unanswered=list_unanswered(case),
         warnings=list_warnings(case, previews),
         asked=read_request(case) if side is Side.OFFICE else {},
+        asked_report=name_reports(case).get(read_request(case).get("which", 0)),
         answerers=_name_answerers(case, position.approver) if side is Side.OFFICE else [],
         whom_to_appoint=ANOTHER_IN_SECRETARIAT,
         offers=offers,
@@ -210,9 +211,7 @@ def _papers(reading: CaseReading) -> dict[str, Any]:
         # A draft ruling is secret to the panel that is writing it.
         "draft": draft if draft is not None and draft.side is side else None,
         "benches": {bench_side: list_bench(case, bench_side) for bench_side in BENCHES.values()},
-        "report": report_of(case, today_here(), preview=True)
-        if case.is_public or case.report is Report.SHOWN
-        else None,
+        "reports": reports_of(case, today_here(), preview=True),
         # The member's earlier breach is not for the complainant.
         "earlier": find_earlier(case) if case.clause and side is not Side.COMPLAINANT else None,
         # Before admitting a complaint, the secretariat looks for duplicates.

@@ -308,7 +308,7 @@ OFFERS = {
         _("Back to the panel: was the undertaking broken?"),
         _REASON,
     ),
-    Step.KEEP_BACK: Offer(_("Withhold or withdraw the report"), _("No report will be published"), _REASON),
+    Step.KEEP_BACK: Offer(_("Withhold or withdraw the report"), _("Report withheld or withdrawn"), forms.KeepBackForm),
     Step.EXTEND: Offer(_("Give more time"), _("More time given"), forms.ExtendForm),
     Step.PAUSE: Offer(
         _("Pause for court proceedings"),
@@ -378,6 +378,14 @@ RUNGS = {
     Rung.SUSPENSION: _("Breach: vote suspended"),
     Rung.EXCLUSION: _("Breach: exclusion proposed to the assembly"),
 }
+RUNGS_ON_UNDERTAKING = {
+    Rung.NONE: _("Undertaking not broken"),
+    Rung.ADVICE: _("Undertaking broken: advice"),
+    Rung.UNDERTAKING: _("Undertaking broken: new undertaking"),
+    Rung.REPRIMAND: _("Undertaking broken: public reprimand"),
+    Rung.SUSPENSION: _("Undertaking broken: vote suspended"),
+    Rung.EXCLUSION: _("Undertaking broken: exclusion proposed to the assembly"),
+}
 VERDICTS = {Rung.ADVICE: OUTCOMES[Outcome.STANDS], Rung.NONE: OUTCOMES[Outcome.OVERTURNED]}
 SIDES = {
     Side.COMPLAINANT: _("Complainant"),
@@ -400,3 +408,8 @@ PROMISES = {
     Promise.EXCEPTION: _("The member had been granted an exception."),
     Promise.DISSENT: _("The member had answered “We do not agree”."),
 }
+
+
+def name_result(rung: int, *, on_undertaking: bool) -> str:
+    names = RUNGS_ON_UNDERTAKING if on_undertaking else RUNGS
+    return names[Rung(rung)]

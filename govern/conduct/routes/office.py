@@ -72,7 +72,10 @@ def figures() -> Response:
     head = [_("Clause"), _("Complaints"), *map(str, COLUMNS.values())]
     if "file" in request.args:
         return send_table(f"complaints-{year}", head, rows)
-    reports = [entry for entry in list_reports(today) if entry.published_on.year == year]
+    reports = []
+    for report in list_reports(today):
+        if any(ruling.published_on.year == year for ruling in report.rulings):
+            reports.append(report)
     return page("conduct/figures.html", year=year, today=today, head=head, rows=rows, reports=reports, labels=labels)
 
 

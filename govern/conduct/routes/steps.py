@@ -10,7 +10,7 @@ from govern.conduct import forms
 from govern.conduct.actions.bench import why_cannot_sit
 from govern.conduct.actions.complaints import doubts_of
 from govern.conduct.forms import StepForm, offer
-from govern.conduct.models import Case
+from govern.conduct.models import Case, Ruling
 from govern.conduct.queries.cases import CaseReading, list_linkable
 from govern.conduct.queries.clauses import list_clauses
 from govern.conduct.queries.papers import (
@@ -29,7 +29,7 @@ from govern.conduct.rules.bench import BENCH, propose_bench
 from govern.conduct.rules.last_word import LAST_WORD_DAYS
 from govern.conduct.rules.procedure import ABOUT_DATA, Position, needs_second_person
 from govern.conduct.rules.rulings import Terms
-from govern.conduct.rules.terms import BENCHES, Side, Source, State, Step, own_circle
+from govern.conduct.rules.terms import BENCHES, Report, Rung, Side, Source, State, Step, own_circle
 from govern.conduct.rules.withholding import find_long_numbers, list_name_parts
 from govern.kernel.texts import fold
 from govern.services.cluster.queries import today_here
@@ -77,11 +77,18 @@ def _stored(reading: CaseReading, step: Step) -> dict[str, Any]:
     case = reading.case
     # A draft ruling is secret to the panel that wrote it, so no other side gets it into a form.
     if step is Step.DRAFT and case.draft is not None and case.draft.side is reading.side:
-        terms = {field.name: getattr(case.draft, field.name) for field in fields(Terms)}
-        return terms | {"broken": [charge.label for charge in case.list_broken(case.draft)]}
+        return _fields_of(case, case.draft)
+    # An appeal changes only what it overturns. Its reasons are the appeal panel's own.
+    if step is Step.DRAFT and case.appealed is not None:
+        return _fields_of(case, case.appealed) | {"reasons": "", "departure": ""}
     if step is Step.CORRECT:
         return {"member_id": case.member_id, "happened_on": case.happened_on}
-    return {"report": case.report_text} if step is Step.REPORT else {}
+    return {"report": case.newest_report.report_text} if step is Step.REPORT else {}
+
+
+def _fields_of(case: Case, ruling: Ruling) -> dict[str, Any]:
+    terms = {field.name: getattr(ruling, field.name) for field in fields(Terms)}
+    return terms | {"broken": [charge.label for charge in case.list_broken(ruling)]}
 
 
 def _admit(form: StepForm, reading: CaseReading, at: Position) -> Notes:
@@ -171,11 +178,16 @@ def _draft(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
         offer(form.rung, {rung.value: name for rung, name in labels.VERDICTS.items()})
         return []
     highest = get_by_laws().highest_rung
-    offer(form.rung, {rung.value: name for rung, name in labels.RUNGS.items() if rung <= highest})
+    allowed = [rung.value for rung in Rung if rung <= highest]
+    names = {rung: labels.name_result(rung, on_undertaking=case.round > 0) for rung in allowed}
+    offer(form.rung, names)
     # Whether the member claimed to comply matters only for a clause that did not bind it, in the first round.
     if case.round or not any(charge.shields for charge in case.charges):
         del form.claimed
-    notes = [_("If you find a breach, Govern proposes “%(measure)s”.", measure=labels.RUNGS[proposed_rung(case)])]
+    notes = [_("If you find a breach, Govern proposes “%(measure)s”.", measure=names[proposed_rung(case)])]
+    if case.appealed is not None:
+        notes.insert(0, _("This form starts from the first panel's ruling. Change only what you overturn."))
+        form.broken.description = _("Unticking a clause clears the member of it, even if nobody appealed against it.")
     if case.needs_findings:
         offer(form.broken, {charge.label: f"{charge.clause}: {charge.words}" for charge in case.charges})
         if earlier := find_earlier(case):
@@ -255,6 +267,42 @@ def _remove(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
     return []
 
 
+def name_reports(case: Case) -> dict[int, str]:
+    """Return the reports that can be withheld or withdrawn, by their place in the case, counted from 1."""
+    names = {}
+    for position, reported in enumerate(case.reports, 1):
+        is_coming = reported is case.newest_report and reported.report is not Report.KEPT_BACK
+        if reported.is_public or reported.publish_by or is_coming:
+            result = labels.name_result(reported.measure, on_undertaking=reported is not case)
+            names[position] = f"{position}. {result} ({case.number_of(reported)})"
+    return names
+
+
+def _keep_back(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
+    if len(reading.case.reports) > 1:
+        offer(form.which, {0: _("All reports on this case")} | name_reports(reading.case))
+    else:
+        del form.which
+    return []
+
+
+def _report(_form: StepForm, reading: CaseReading, _at: Position) -> Notes:
+    """Say where the report will appear, if that is not on its own under the number of the case."""
+    case = reading.case
+    *earlier, newest = case.reports
+    if any(each.is_public and each.report_number == newest.report_number for each in earlier):
+        return [_("This will be added below the published report. Write only about the undertaking.")]
+    if newest.report_number:
+        return [
+            _(
+                "This will appear separately, as case %(number)s, so that no anonymous report is linked to one that"
+                " names the member. Do not repeat or refer to the earlier report.",
+                number=newest.report_number,
+            )
+        ]
+    return []
+
+
 def _letter(form: StepForm, _opened: CaseReading, at: Position) -> Notes:
     offer(form.party, {side.value: labels.SIDES[side] for side in sorted(at.parties)})
     return []
@@ -272,4 +320,6 @@ _FILLERS: Mapping[Step, Callable[[StepForm, CaseReading, Position], Notes]] = {
     Step.DRAFT: _draft,
     Step.WRITE: _write,
     Step.LETTER: _letter,
+    Step.KEEP_BACK: _keep_back,
+    Step.REPORT: _report,
 }

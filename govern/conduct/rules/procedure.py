@@ -33,6 +33,7 @@ class Position:
     After them the member has the ``last_word``, if there is something that it could not yet answer.
     Something of the complainant is ``held`` until the secretariat passes it on. The ``approver`` must answer a request.
     A complainant is ``forgotten`` once their data were erased. ``noticed``: the result is public without a report.
+    ``report`` is the state of the newest one; ``reported_before``: an earlier one is public, or is due to be.
     """
 
     state: State
@@ -65,6 +66,7 @@ class Position:
     held: bool = False
     forgotten: bool = False
     noticed: bool = False
+    reported_before: bool = False
     approver: Side | None = None
 
     @property
@@ -98,7 +100,7 @@ class Position:
 
     @property
     def is_public(self) -> bool:
-        return self.report is Report.PUBLISHED or self.noticed
+        return self.report is Report.PUBLISHED or self.noticed or self.reported_before
 
     @property
     def may_exclude(self) -> bool:

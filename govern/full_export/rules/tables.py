@@ -85,7 +85,15 @@ AREAS = (
         "bank_account bank_import bank_statement bank_movement bank_line line_booking clearing earlier_books",
     ),
 )
-CASE_TABLES = ("conduct_case", "conduct_clause", "conduct_entry", "conduct_ruling", "conduct_sitter", "conduct_file")
+CASE_TABLES = (
+    "conduct_case",
+    "conduct_clause",
+    "conduct_entry",
+    "conduct_ruling",
+    "conduct_report",
+    "conduct_sitter",
+    "conduct_file",
+)
 NAMED_BALLOT_TABLES = ("ballot", "option_ballot", "ballot_reason", "ballot_mandate")
 YEAR_TABLES = {"account": "", "fund": "", "payment": "received_on"}
 """The tables in the finances of a year, each with the column that puts a row into a year, if any."""

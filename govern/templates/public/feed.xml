@@ -16,7 +16,12 @@
     <category term="{{ kind }}"/>
     <summary>{{ summary(kind, row, source) }}</summary>
     {#- Many feed readers show the content alone. #}
-    {%- if kind == "reports" and (row.under_appeal or row.corrected or not row.text) %}
+    {%- if kind == "reports" and source.rulings[-1].on_undertaking %}
+    <content type="text">{{ summary(kind, row, source) }}.
+      {%- for ruling in source.rulings %}{{ "\n\n" }}
+      {{- ruling.published_on|day }} · {{ words.name_result(ruling.rung, on_undertaking=ruling.on_undertaking) }}. {{ ruling.text }}
+      {%- endfor %}</content>
+    {%- elif kind == "reports" and (row.under_appeal or row.corrected or not row.text) %}
     <content type="text">{{ summary(kind, row, source) }}. {{ row.text }}</content>
     {%- elif "text" in row %}
     <content type="text">{{ row.text }}</content>

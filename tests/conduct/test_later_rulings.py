@@ -1,0 +1,151 @@
+"""A later ruling adds to the earlier one, and an anonymous report never leads to a named one."""
+
+from datetime import date
+
+import feedparser
+import lxml.html
+import pytest
+from sqlalchemy import select
+
+from govern.conduct.models import Case
+from govern.conduct.queries.reports import list_broken_standards
+from govern.conduct.queries.verification import check_cases
+from govern.extensions import db
+from govern.people.members.models import Restriction
+from tests.support.cases import APPEAL, on, undertaking
+
+pytestmark = pytest.mark.slow
+
+FIRST, SECOND = "C-2026-001", "C-2026-002"
+ADVERT, AGAIN = "An advert promised a cure.", "It was still there in December."
+
+
+def public(visitor):
+    """Name and rulings by number."""
+    found = {}
+    for item in visitor.get("/public/reports.json").json["items"]:
+        found[item["id"]] = [item["member"], *((each["measure"], each["text"]) for each in item["rulings"])]
+    return found
+
+
+def published(cluster, rung):
+    return cluster.complain().hear().rule(rung, **undertaking()).accept().publish()
+
+
+def break_undertaking(case, rung, **given):
+    return case.do("office", "back", text="Not done.").do("clinic", "answer", text="Soon.").rule(rung, **given).accept()
+
+
+def appeal_late(case):
+    case.do("office", "letter", party="complainant", text="Late.").pass_on()
+    return case.do("clinic", "reply", text="No.").seat(APPEAL)
+
+
+def as_offered(case):
+    """What the appeal panel's form sends if nobody touches it."""
+    [form] = lxml.html.fromstring(case.page("professor", "draft").text).xpath("//form[contains(@action, 'do=draft')]")
+    return dict(form.form_values()) | {"broken": [value for name, value in form.form_values() if name == "broken"]}
+
+
+def test_an_appeal_changes_only_the_findings_that_it_overturns(cluster, visitor):
+    both = ["Adverts, M-01 (1)", "Adverts, M-02 (1)"]
+    case = cluster.complain().do("office", "admit", clause=[f"{cluster.edition}/M-0{number}" for number in (1, 2)])
+    case.do("clinic", "answer", text="No.").seat().rule(3, broken=both, **undertaking())
+    case.do("clinic", "appeal", text="We accept M-01.").do("patient", "reply", text="No.").pass_on().waive().seat(
+        APPEAL
+    )
+    fields = as_offered(case) | {"reasons": "There was consent."}
+    assert fields["broken"] == both
+    assert case.refuses("professor", "draft", **fields | {"rung": 0, "remedy": "", "remedy_by": ""})
+    case.rule(bench=APPEAL, **fields | {"broken": both[:1]}).publish()
+    assert case.page("clinic").text.count("Changed on appeal") == 1
+    told = visitor.get(f"/public/reports/{FIRST}.json").json
+    assert (told["clause"], told["cleared"], told["measure"]) == ("Adverts, M-01", ["Adverts, M-02"], "reprimand")
+    assert (case.row.state, case.row.told_rulings[-1].remedy) == ("remedy", "Change the advert.")
+
+
+def test_a_late_appeal_that_fails_leaves_the_report_and_the_fulfilled_undertaking(cluster, visitor):
+    case = published(cluster, 3).do("office", "kept")
+    with on(2027, 2, 1):
+        appeal_late(case).rule(bench=APPEAL, **as_offered(case) | {"reasons": "It was right."})
+        assert (case.row.state, public(visitor)) == ("closed", {FIRST: ["Clinic House", ("reprimand", ADVERT)]})
+
+
+def test_a_broken_undertaking_adds_to_the_report_and_each_ruling_is_named_for_its_own_time(cluster, visitor):
+    case = published(cluster, 3)
+    first, second = ("reprimand", ADVERT), ("suspension", AGAIN)
+    with on(2026, 12, 28):
+        break_undertaking(case, 4, months=3).do("office", "report", report=AGAIN)
+        assert public(visitor) == {FIRST: ["Clinic House", first]}
+        case.publish(AGAIN)
+        told = visitor.get(f"/public/reports/{FIRST}.json").json
+        assert (told["measure"], told["corrected"], told["text"]) == ("suspension", None, f"{ADVERT}\n\n{AGAIN}")
+        assert [each["published"] for each in told["rulings"]] == ["2026-11-20", "2026-12-28"]
+        [entry] = feedparser.parse(visitor.get("/public/reports.atom").data).entries
+        for text in (entry.content[0].value, visitor.get(f"/public/reports/{FIRST}").text):
+            assert text.index(ADVERT) < text.rindex("Undertaking broken: vote suspended") < text.index(AGAIN)
+    with on(2028, 11, 19):
+        assert (case.row.rulings, public(visitor)) == ([], {FIRST: ["Clinic House", first, second]})
+    with on(2028, 11, 20):
+        assert public(visitor) == {FIRST: ["Clinic House", second]}
+    with on(2028, 12, 28):
+        assert public(visitor) == {FIRST: [None, first, second]}
+    assert list_broken_standards(date(2028, 12, 27))
+    assert check_cases().faults == []
+
+
+def test_results_that_nobody_reports_on_are_each_published(cluster, visitor):
+    break_undertaking(cluster.complain().hear().rule(3, **undertaking()).accept(), 3)
+    with on(2027, 1, 6):
+        assert public(visitor) == {FIRST: ["Clinic House", ("reprimand", ""), ("reprimand", "")]}
+
+
+def test_an_undertaking_that_was_not_broken_changes_nothing_in_public(cluster, visitor):
+    case = published(cluster, 3)
+    before = visitor.get("/public/reports.json").json
+    appeal_late(break_undertaking(case, 0))
+    assert visitor.get("/public/reports.json").json == before
+
+
+def test_an_anonymous_report_stays_as_it_is_and_the_suspension_has_another_number(cluster, visitor):
+    case = published(cluster, 2)
+    before = visitor.get(f"/public/reports/{FIRST}.json").json
+    with on(2026, 12, 28):
+        break_undertaking(case, 4, months=3)
+        assert case.refuses("office", "report", report=f"See {FIRST}.", checked="y")
+        appeal_late(case.publish(AGAIN))
+        assert visitor.get(f"/public/reports/{FIRST}.json").json == before
+        assert public(visitor)[SECOND] == ["Clinic House", ("suspension", AGAIN)]
+        assert visitor.get(f"/public/members/{case.row.member.code}.json").json["reports"] == [SECOND]
+        assert db.session.scalars(select(Restriction.reason)).all() == [SECOND]
+        assert db.session.scalars(select(Case.number)).all() == [FIRST]
+        case.rule(0, APPEAL)
+        assert public(visitor) == {FIRST: [None, ("undertaking", ADVERT)], SECOND: ["Clinic House", ("none", "")]}
+
+
+def test_a_milder_measure_for_a_broken_undertaking_names_nobody(cluster, visitor):
+    break_undertaking(published(cluster, 3), 1).publish(AGAIN)
+    assert public(visitor) == {FIRST: ["Clinic House", ("reprimand", ADVERT)], SECOND: [None, ("advice", AGAIN)]}
+
+
+def test_an_anonymous_report_that_an_appeal_overturns_does_not_get_the_name(cluster, visitor):
+    case = appeal_late(published(cluster, 2)).rule(3, APPEAL)
+    assert ADVERT not in case.page("office", "report").text
+    case.publish(AGAIN)
+    assert public(visitor) == {SECOND: ["Clinic House", ("reprimand", AGAIN)]}
+
+
+def test_an_anonymous_report_does_not_take_the_number_of_an_overturned_suspension(cluster, visitor):
+    case = break_undertaking(cluster.complain().hear().rule(2, **undertaking()).accept(), 4, months=1)
+    appeal_late(case).rule(0, APPEAL).publish()
+    assert public(visitor) == {SECOND: [None, ("undertaking", ADVERT)]}
+
+
+def test_one_report_is_withdrawn_or_all(cluster, visitor):
+    case = break_undertaking(published(cluster, 3), 4, months=1).publish(AGAIN)
+    case.do("office", "keep_back", text="It shows the patient.", which=2)
+    assert "2. Undertaking broken" in case.page("judge").text
+    case.confirm("judge", "approve")
+    assert public(visitor) == {FIRST: ["Clinic House", ("reprimand", ADVERT)]}
+    case.do("office", "keep_back", text="So does the first.").confirm("judge", "approve")
+    assert public(visitor) == {}
