@@ -25,6 +25,7 @@ from govern.budgets.rules.income import Income, Source
 from govern.cli import govern
 from govern.conduct.handlers import follow_cases
 from govern.conduct.models import Case
+from govern.conduct.queries.reports import list_reports
 from govern.conduct.queries.verification import fingerprint
 from govern.extensions import db
 from govern.finance.banking.models import LineBooking
@@ -307,4 +308,9 @@ def test_its_ruling_is_still_published():
     assert (case.member.name, case.state, case.rung) == ("Hazel Clinic", "closed", 3)
     assert [charge.clause for charge in case.list_broken()] == ["Care Standard, M-01"]
     assert (case.report, case.published_on) == ("published", date(2026, 10, 20))
-    assert case.report_text == "An advert promised a cure."
+    [report] = list_reports(date(2026, 11, 20))
+    assert (report.number, report.member, report.rung) == (case.number, "Hazel Clinic", 3)
+    assert (report.text, report.corrected_on, len(report.rulings)) == ("An advert promised a cure.", None, 1)
+    before = fingerprint(case)
+    follow_cases()
+    assert fingerprint(case) == before

@@ -149,3 +149,12 @@ def test_one_report_is_withdrawn_or_all(cluster, visitor):
     assert public(visitor) == {FIRST: ["Clinic House", ("reprimand", ADVERT)]}
     case.do("office", "keep_back", text="So does the first.").confirm("judge", "approve")
     assert public(visitor) == {}
+
+
+def test_a_late_appeal_corrects_the_single_report_that_an_older_version_made_of_two_rulings(cluster, visitor):
+    case = break_undertaking(published(cluster, 3), 4, months=1)
+    case.row.later_reports = []
+    case.row.first_rung = None
+    assert public(visitor) == {FIRST: ["Clinic House", ("suspension", ADVERT)]}
+    appeal_late(case).rule(0, APPEAL)
+    assert public(visitor) == {FIRST: ["Clinic House", ("reprimand", "")]}

@@ -142,7 +142,7 @@ class Life:
                 form, _notes = form_of(CaseReading(case, Side.APPEAL), position_of(case), Step.DRAFT)
             assert form.broken.data == (self.drafted["broken"] if case.draft else self.findings)
             broken = form.broken.data[-1:]
-        rung = self.chance.choice([2, 3, 4])
+        rung = self.chance.choice([3, 4]) if case.round else 2
         return {"broken": broken, "rung": rung, "months": 1 if rung == 4 else None}
 
     def fields_of(self, step):
@@ -225,7 +225,8 @@ class Life:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", [1, pytest.param(2, marks=pytest.mark.sweep)])
+# These lives reach every kind of event that the last lines ask for.
+@pytest.mark.parametrize("seed", [4, pytest.param(6, marks=pytest.mark.sweep)])
 def test_no_ruling_is_by_somebody_with_a_conflict_or_against_somebody_without_a_turn(cluster, seed):
     life = Life(cluster, seed)
     deeds = {life.step: 75, life.wait: 14, life.merge: 4, life.end_seat: 4, life.declare_tie: 3}

@@ -77,6 +77,7 @@ def test_a_patient_complains_and_the_public_reads_the_report(house, visitor):
     send(step(clinic, "Appeal", text="It was the first time."))
     send(step(patient, "Respond to the appeal", text="It ran for a whole year."))
     send(step(office, "Check and pass on"))
+    send(step(clinic, "Respond to what was added", text="It ran for a month."))
     send(step(office, "Appoint the panel"))
     rule(sitter, case, list(BENCHES[1][3]), "Breach: undertaking", remedy="Change the advert.", remedy_by=day)
     send(step(clinic, "Send the proof", text="It is changed."))
