@@ -57,5 +57,5 @@ def _select_named_ties(day: date) -> Select[*tuple[Any, ...]]:
         .select_from(tie)
         .outerjoin(Member, Member.id == tie.c.member_id)
         .outerjoin(User, User.id == tie.c.user_id)
-        .order_by(tie.c.id, tie.c.name)
+        .order_by(tie.c.id, tie.c.with_member_id)
     )
