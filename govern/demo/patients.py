@@ -2,6 +2,7 @@
 
 from functools import partial
 
+from govern.demo import past_campaigns
 from govern.demo.founding import World
 from govern.demo.people import RECORDS
 from govern.patients.actions import give_answer, open_round, show_result
@@ -39,6 +40,7 @@ def plan(world: World) -> None:
         line.add_on(-105, 11, partial(_answer, world, year, place))
         line.add_on(-95, 10, partial(_add_up, world, year))
     last_year = first_year + 3
+    past_campaigns.plan(world, range(first_year, last_year))
     line.add_on(-12, 10, partial(_ask, world, last_year, closes_in=18))
     line.add_on(-8, 11, partial(_answer, world, last_year, 3))
 

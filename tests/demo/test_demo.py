@@ -13,6 +13,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.overview.queries.year import list_year_parts
 from govern.overview.rules.year import Topic
+from govern.patients.queries.results import list_results
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.rules.appointments import capacity_key
 from govern.people.members.actions.licence_warnings import warn_of_licences
@@ -101,3 +102,7 @@ def test_a_delegate_finds_the_statutes_and_a_message_of_the_secretariat(demo_app
     paper = re.search(r'href="(/papers/\d+[^"]*)"', delegate.get("/statutes").text)[1]
     assert "Article 30." in delegate.get(paper, buffered=True).text
     assert 'href="/messages/1"' in delegate.get("/messages/").text
+
+
+def test_every_released_year_of_patients_shows_what_promotion_cost(demo_app):
+    assert [result.promotion.minor for result in list_results(today_here())] == [14_200_00, 19_650_00, 23_400_00]
