@@ -170,7 +170,7 @@ def test_the_text_in_force_is_taken_away_and_read_back_unchanged(demo_app):
 
 def test_each_version_of_a_motion_is_taken_away_as_it_was_written(demo_app):
     vote_id, text = db.session.execute(
-        select(Vote.id, Motion.text).join(Motion, Motion.id == Vote.motion_id).order_by(Vote.id.desc())
+        select(Vote.id, Motion.text).join(Motion, Motion.id == Vote.motion_id).order_by(Vote.closes_at.desc())
     ).first()
     office = _office(demo_app)
     page = office.get(f"/votes/{vote_id}/versions").text

@@ -260,7 +260,7 @@ def test_what_was_taken_back_before_its_first_day_does_not_come_next(demo_app, h
         db.session.get_one(Vote, decision.vote_id).annulled_at = clock.now()
     elif how:
         other = db.session.scalars(
-            db.select(Decision).filter_by(outcome="adopted").order_by(Decision.id.desc())
+            db.select(Decision).filter_by(outcome="adopted").order_by(Decision.decided_at.desc())
         ).first()
         enter_act(staff, decision, ActKind.RESCINDED, effective_on=today, by=other.number, reason="Too early")
     db.session.commit()
