@@ -38,7 +38,7 @@ def test_a_tie_counts_through_a_merger_and_after_a_sale_in_that_year(house, sold
 
 @pytest.mark.slow
 def test_opening_and_releasing_show_the_groups_and_warn_of_too_few(house):
-    assert "No members are recorded" in pages.text_in(office(house).get("/patients/new"), "groups")
+    assert pages.leads_to(office(house).get("/patients/new"), "/interests/new?kind=ownership", "groups")
     same_owner(*house.ids[:3])
     names = [db.session.get(Member, member_id).name for member_id in house.ids]
     db.session.commit()
