@@ -268,8 +268,8 @@ class RulingForm(VerdictForm):
     )
 
 
-class KeepBackForm(ReasonForm):
-    which = RadioField(_l("Which report?"), [Optional()], coerce=int, default=0)
+class WhichReportForm(ReasonForm):
+    which = RadioField(_l("Which report?"), [Optional()], coerce=int)
 
     def values(self) -> dict[str, Any]:
         values = super().values()

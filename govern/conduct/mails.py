@@ -9,8 +9,9 @@ from sqlalchemy import delete
 
 from govern.conduct.models import Case
 from govern.conduct.queries.people import list_readers, member_of
+from govern.conduct.queries.position import position_of
 from govern.conduct.rules.news import choose_headline
-from govern.conduct.rules.terms import BENCHES, Side, Step
+from govern.conduct.rules.terms import BENCHES, Side, State, Step
 from govern.extensions import db
 from govern.kernel.actor import Capacity
 from govern.people.accounts.rules.appointments import capacity_key
@@ -44,17 +45,21 @@ def send_news(  # noqa: PLR0913 - who hears what
     # A sitter who has answered the draft is not waited for, though the panel as a whole still is.
     answered = {sitter.user_id for sitter in case.sitters if sitter.agrees is not None}
     for side in sorted(sides):
+        last_day = case.due_on
+        # Only during an undertaking do two periods run at once.
+        if case.state is State.REMEDY:
+            last_day = position_of(case).last_day_for(side)
         # A complainant without an account gets the private link, in the language stored with the case.
         if side is Side.COMPLAINANT and case.email:
             with translated_for(case):
-                news = _arrived(case) if Step.COMPLAIN in steps else _news(case, steps, waits=side in turn)
+                news = _arrived(case) if Step.COMPLAIN in steps else _news(case, steps, last_day, waits=side in turn)
                 _queue(case, f"{key}:{BY_LINK}", case.email, link(f"/complaint/{case.token}", ""), news)
         for reader in list_readers(case, side):
             if reader.id != but:
                 address = link(f"/cases/{case.id}", _role(case, side))
                 waits = side in turn and reader.id not in answered
                 with translated_for(reader):
-                    news = _news(case, steps, waits=waits)
+                    news = _news(case, steps, last_day, waits=waits)
                     if side is BENCHES.get(case.state):
                         # For a stand-in this may be the first mail from the cluster.
                         news = replace(news, lead=_("You are on the panel for this case.") + " " + news.lead)
@@ -84,20 +89,20 @@ def _arrived(case: Case) -> News:
     return News(subject, _("We have received your complaint. Keep this email: its link opens your case."))
 
 
-def _news(case: Case, steps: Collection[Step], *, waits: bool) -> News:
+def _news(case: Case, steps: Collection[Step], last_day: date | None, *, waits: bool) -> News:
     """Word a mail about a case: what has happened and, if the case ``waits`` for the reader, by when they must act."""
     headline = choose_headline(steps)
     if not waits and headline:
         return News(_("Case %(number)s: %(news)s", number=case.number, news=headline), f"{headline}.")
     if not waits:
         return News(_("Case %(number)s: there is an update", number=case.number), _("There is an update on this case."))
-    if case.due_on and case.due_on < today_here():
+    if last_day and last_day < today_here():
         subject = _("Case %(number)s: your deadline has passed", number=case.number)
-        return News(subject, _("Your deadline has passed, and the case still needs your attention."), case.due_on)
+        return News(subject, _("Your deadline has passed, and the case still needs your attention."), last_day)
     lead = _("This case needs your attention.")
     if headline:
         lead = f"{headline}. {lead}"
-    return News(_("Case %(title)s needs your attention", title=case.number), lead, case.due_on)
+    return News(_("Case %(title)s needs your attention", title=case.number), lead, last_day)
 
 
 def _queue(case: Case, key: str, to: str, address: str, news: News, *, user_id: int | None = None) -> None:  # noqa: PLR0913

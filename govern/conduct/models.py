@@ -68,7 +68,7 @@ class ReportColumns:
 
     ``report_number``: under which it appears, if not that of the case. ``notice_on``: Govern itself published the
     result, because ``publish_by`` had passed or to correct a report that gave the ``former_rung``. ``revised_on``:
-    what the public reads last changed.
+    what the public reads last changed. ``withdrawn_as`` and ``withdrawn_notice_on``: what a withdrawal took away.
     """
 
     report: Mapped[Report] = mapped_column(choice_type(Report), default=Report.NONE)
@@ -80,6 +80,13 @@ class ReportColumns:
     former_rung: Mapped[int | None]
     revised_on: Mapped[date | None]
     report_number: Mapped[str | None]
+    withdrawn_as: Mapped[Report | None] = mapped_column(choice_type(Report))
+    withdrawn_notice_on: Mapped[date | None]
+
+    @property
+    def is_withdrawn(self) -> bool:
+        """Whether it was public until it was kept back, and can return as it was."""
+        return self.report is Report.KEPT_BACK and self.withdrawn_as is not None
 
     @property
     def is_public(self) -> bool:
@@ -239,6 +246,12 @@ class Case(ReportColumns, Model):
     def told_rulings(self) -> list["Ruling"]:
         """The oldest first."""
         return [each for each in self.rulings if each.told_on is not None]
+
+    @property
+    def undertaking(self) -> "Ruling":
+        """The ruling that says what the member must do now. Finding an undertaking not broken leaves that one."""
+        last_by_round = {ruling.round: ruling for ruling in self.told_rulings}
+        return [ruling for ruling in last_by_round.values() if ruling.rung or not ruling.round][-1]
 
     def find_appealed(self, ruling: "Ruling") -> "Ruling | None":
         """Return the first panel's ruling that this one, or this draft, decides the appeal against."""

@@ -13,6 +13,7 @@ from govern.conduct.rules.reports import names_in
 from govern.extensions import db
 from govern.kernel.clock import local_day
 from govern.kernel.currency import major_text
+from govern.kernel.messages import gettext as _
 from govern.meetings.models import AgendaItem
 from govern.meetings.queries.lists import items_of_vote
 from govern.meetings.rules.competition import sensitive_words
@@ -158,7 +159,8 @@ def list_case_reports(today: date) -> list[Row]:
             "cleared": [charge.clause for charge in each.cleared],
             "rulings": [_describe_ruling(ruling) for ruling in each.rulings],
         }
-        rows.append(Row(each.number, each.clause, each.updated_on, facts, each))
+        title = each.clause or str(_("Ruling on an undertaking"))
+        rows.append(Row(each.number, title, each.updated_on, facts, each))
     return rows
 
 

@@ -12,6 +12,8 @@ depends_on = None
 def upgrade() -> None:
     op.add_column("conduct_case", sa.Column("first_rung", sa.Integer()))
     op.add_column("conduct_case", sa.Column("report_number", sa.String()))
+    op.add_column("conduct_case", sa.Column("withdrawn_as", sa.String(32)))
+    op.add_column("conduct_case", sa.Column("withdrawn_notice_on", sa.Date()))
     op.create_table(
         "conduct_report",
         sa.Column("id", sa.Integer(), primary_key=True),
@@ -27,11 +29,15 @@ def upgrade() -> None:
         sa.Column("notice_on", sa.Date()),
         sa.Column("former_rung", sa.Integer()),
         sa.Column("revised_on", sa.Date()),
+        sa.Column("withdrawn_as", sa.String(32)),
+        sa.Column("withdrawn_notice_on", sa.Date()),
     )
     op.create_index("ix_conduct_report_case_id", "conduct_report", ["case_id"])
 
 
 def downgrade() -> None:
     op.drop_table("conduct_report")
+    op.drop_column("conduct_case", "withdrawn_notice_on")
+    op.drop_column("conduct_case", "withdrawn_as")
     op.drop_column("conduct_case", "report_number")
     op.drop_column("conduct_case", "first_rung")

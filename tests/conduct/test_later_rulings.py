@@ -8,8 +8,10 @@ import pytest
 from sqlalchemy import select
 
 from govern.conduct.models import Case
+from govern.conduct.queries.position import position_of
 from govern.conduct.queries.reports import list_broken_standards
 from govern.conduct.queries.verification import check_cases
+from govern.conduct.rules.terms import Side
 from govern.extensions import db
 from govern.people.members.models import Restriction
 from tests.support.cases import APPEAL, on, undertaking
@@ -115,6 +117,7 @@ def test_an_anonymous_report_stays_as_it_is_and_the_suspension_has_another_numbe
         assert case.refuses("office", "report", report=f"See {FIRST}.", checked="y")
         appeal_late(case.publish(AGAIN))
         assert visitor.get(f"/public/reports/{FIRST}.json").json == before
+        assert all("M-01" not in visitor.get(f"/public/reports/{SECOND}{form}").text for form in ("", ".json", ".atom"))
         assert public(visitor)[SECOND] == ["Clinic House", ("suspension", AGAIN)]
         assert visitor.get(f"/public/members/{case.row.member.code}.json").json["reports"] == [SECOND]
         assert db.session.scalars(select(Restriction.reason)).all() == [SECOND]
@@ -141,7 +144,7 @@ def test_an_anonymous_report_does_not_take_the_number_of_an_overturned_suspensio
     assert public(visitor) == {SECOND: [None, ("undertaking", ADVERT)]}
 
 
-def test_one_report_is_withdrawn_or_all(cluster, visitor):
+def test_one_report_is_withdrawn_or_all_and_can_return(cluster, visitor):
     case = break_undertaking(published(cluster, 3), 4, months=1).publish(AGAIN)
     case.do("office", "keep_back", text="It shows the patient.", which=2)
     assert "2. Undertaking broken" in case.page("judge").text
@@ -149,6 +152,10 @@ def test_one_report_is_withdrawn_or_all(cluster, visitor):
     assert public(visitor) == {FIRST: ["Clinic House", ("reprimand", ADVERT)]}
     case.do("office", "keep_back", text="So does the first.").confirm("judge", "approve")
     assert public(visitor) == {}
+    case.do("office", "restore", text="The first does not.", which=1)
+    assert public(visitor) == {}
+    case.confirm("judge", "approve")
+    assert public(visitor) == {FIRST: ["Clinic House", ("reprimand", ADVERT)]}
 
 
 def test_a_late_appeal_corrects_the_single_report_that_an_older_version_made_of_two_rulings(cluster, visitor):
@@ -158,3 +165,23 @@ def test_a_late_appeal_corrects_the_single_report_that_an_older_version_made_of_
     assert public(visitor) == {FIRST: ["Clinic House", ("suspension", ADVERT)]}
     appeal_late(case).rule(0, APPEAL)
     assert public(visitor) == {FIRST: ["Clinic House", ("reprimand", "")]}
+
+
+def test_a_withdrawn_correction_returns_without_the_text_that_was_only_shown(cluster, visitor):
+    case = appeal_late(published(cluster, 3)).rule(0, APPEAL).do("office", "report", report="Unfinished.")
+    before = visitor.get("/public/reports.json").json
+    case.do("office", "keep_back", text="A slip.").confirm("professor", "approve").do("office", "restore", text="Back.")
+    assert visitor.get("/public/reports.json").json == before
+
+
+def test_an_undertaking_that_was_not_broken_runs_on_until_its_day(cluster):
+    case = break_undertaking(published(cluster, 3), 0)
+    assert (case.row.state, case.row.due_on) == ("remedy", date(2026, 12, 20))
+    with on(2026, 12, 28):
+        assert break_undertaking(case, 0).row.state == "closed"
+
+
+def test_the_member_is_told_the_last_day_to_read_the_report_and_not_that_of_its_undertaking(cluster):
+    case = cluster.complain().hear().rule(3, **undertaking()).accept().do("office", "report", report=ADVERT)
+    assert "4 Dec 2026" in cluster.mails("clinic")[-1].text
+    assert position_of(case.do("clinic", "seen").row).last_day_for(Side.MEMBER) == date(2026, 12, 20)

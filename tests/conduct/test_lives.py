@@ -216,7 +216,7 @@ class Life:
         texts = [ruling.text for report in reports for ruling in report.rulings if ruling.text]
         assert sorted(texts) == sorted(self.published.values())
         for report in reports:
-            assert [charge.label for charge in report.charges] == self.findings
+            assert [charge.label for charge in report.charges] == ([] if report.member else self.findings)
             assert self.named.setdefault(report.number, report.member) == report.member
             for ruling in report.rulings:
                 assert (max(ruling.rung, ruling.former_rung or 0) >= 3) == bool(report.member)

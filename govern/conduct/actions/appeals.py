@@ -1,5 +1,7 @@
 """Accepting or appealing a ruling, and letting it take effect."""
 
+from datetime import date
+
 from govern.conduct.actions.changes import CLOCK, StepInProgress, add_entry, close_case, enter_state, set_stance
 from govern.conduct.actions.hearing import ask_to_answer, stop_waiting
 from govern.conduct.actions.results import follow_ruling
@@ -81,14 +83,26 @@ def make_final(case: Case) -> None:
     # After a late appeal was withdrawn, the ruling is in effect already.
     if ruling.final_on is None:
         _take_effect(case, ruling)
-    # No undertaking was ruled, or it has been kept. Rung 0 is the finding that there was no breach.
-    if ruling.remedy_by is None or ruling.kept_on is not None:
+    remedy_by = _find_open_deadline(case)
+    if remedy_by is None:
+        # Rung 0 is the finding that there was no breach.
         close_case(case, Outcome.BREACH if case.rung else Outcome.NO_BREACH)
         return
     enter_state(case, State.REMEDY)
     # If the undertaking's day has passed meanwhile, the member keeps the new period that the state gives.
-    if ruling.remedy_by > today_here():
-        case.due_on = ruling.remedy_by
+    if remedy_by > today_here():
+        case.due_on = remedy_by
+
+
+def _find_open_deadline(case: Case) -> date | None:
+    """Return the day of the undertaking that the member has still to prove, if there is one."""
+    ruling = case.undertaking
+    if ruling.remedy_by is None or ruling.kept_on is not None:
+        return None
+    # A later panel has found it not broken. After its day that means it was kept; before, it goes on.
+    if ruling is not case.told_rulings[-1] and ruling.remedy_by < today_here():
+        return None
+    return ruling.remedy_by
 
 
 def _take_effect(case: Case, ruling: Ruling) -> None:

@@ -114,6 +114,9 @@ def _concerned(case: Case, entry: CaseEntry, turn: frozenset[Side]) -> frozenset
     # One email is enough for a panel, however many steps it took to appoint.
     if entry.step in {Step.SEAT, Step.STAND_IN} and len(list_bench(case, BENCHES[case.state])) < BENCH:
         return frozenset()
+    # Whoever has yet to do the same has already been asked.
+    if entry.step in {Step.CONFIRM, Step.SEEN} and not entry.text:
+        return frozenset()
     if entry.step in ROUTINE:
         return readers & (turn - PARTIES)
     return readers & (PARTIES | turn)

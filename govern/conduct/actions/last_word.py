@@ -77,5 +77,7 @@ def check_submission(before: Position, entry: CaseEntry) -> None:
     if entry.step in {Step.APPEAL, Step.REPLY, Step.PASS_ON, Step.UNCOVER, Step.NAME}:
         return
     if entry.step is Step.WRITE:
-        raise InputError(_("The panel has closed submissions. You can only send this message if you tick a box below."))
+        raise InputError(
+            _("The panel has closed submissions. You can only send the kind of message that you can tick below.")
+        )
     raise InputError(_("The panel has closed submissions. Leave the note empty."))

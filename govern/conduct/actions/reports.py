@@ -91,11 +91,28 @@ def publish(move: StepInProgress) -> None:
 
 
 def keep_back(move: StepInProgress, *, which: int = 0) -> None:
-    """Withhold or withdraw one report of the case, counted from 1, or with 0 all of them."""
-    for position, reported in enumerate(move.case.reports, 1):
-        if which in {0, position}:
-            reported.report = Report.KEPT_BACK
-            reported.publish_by = reported.notice_on = None
+    for reported in _list_chosen(move.case, which):
+        if reported.report is Report.KEPT_BACK:
+            continue
+        reported.withdrawn_as = reported.report if reported.is_public else None
+        reported.withdrawn_notice_on = reported.notice_on
+        reported.report = Report.KEPT_BACK
+        reported.publish_by = reported.notice_on = None
+
+
+def restore(move: StepInProgress, *, which: int = 0) -> None:
+    """Make public again what was withdrawn, with its own dates. A text that only the parties had read stays out."""
+    for reported in _list_chosen(move.case, which):
+        if not reported.is_withdrawn:
+            continue
+        reported.report = Report.PUBLISHED if reported.withdrawn_as is Report.PUBLISHED else Report.NONE
+        reported.notice_on = reported.withdrawn_notice_on
+        reported.revised_on = today_here()
+
+
+def _list_chosen(case: Case, which: int) -> list[Reported]:
+    """Return one report of the case, counted from 1, or with 0 all of them."""
+    return [reported for position, reported in enumerate(case.reports, 1) if which in {0, position}]
 
 
 def publish_result(case: Case, reported: Reported) -> None:

@@ -9,7 +9,7 @@ from govern.conduct.actions.requests import forget_request
 from govern.conduct.models import Case, LaterReport, Reported, Ruling
 from govern.conduct.queries.position import get_by_laws
 from govern.conduct.queries.reports import names_member, names_member_on
-from govern.conduct.rules.terms import Report, Rung, Step
+from govern.conduct.rules.terms import ABOUT_REPORTS, Report, Rung
 from govern.services.cluster.queries import today_here
 
 
@@ -48,7 +48,7 @@ def _add(case: Case, ruling: Ruling) -> None:
             added.report_text = before.report_text
     case.first_rung = case.measure
     case.later_reports.append(added)
-    _forget_request_to_withhold(case)
+    _forget_request_about_reports(case)
 
 
 def _correct_later(case: Case, later: LaterReport, rung: int) -> None:
@@ -65,7 +65,7 @@ def _correct_later(case: Case, later: LaterReport, rung: int) -> None:
     if not _has_used_number(before):
         before.report_number = _choose_number(case, before.measure)
     case.later_reports.remove(later)
-    _forget_request_to_withhold(case)
+    _forget_request_about_reports(case)
 
 
 def _correct(case: Case, reported: Reported, rung: int) -> None:
@@ -92,7 +92,7 @@ def _correct(case: Case, reported: Reported, rung: int) -> None:
     else:
         reported.former_rung = reported.notice_on = None
         reported.publish_by = _last_day_to_publish(rung)
-    _forget_request_to_withhold(case)
+    _forget_request_about_reports(case)
 
 
 def _choose_number(case: Case, rung: int) -> str | None:
@@ -125,6 +125,6 @@ def _last_day_to_publish(rung: int) -> date | None:
     return last_day(laws.preview_days + 1, last_day(laws.report_days))
 
 
-def _forget_request_to_withhold(case: Case) -> None:
-    if case.asked_step is Step.KEEP_BACK:
+def _forget_request_about_reports(case: Case) -> None:
+    if case.asked_step in ABOUT_REPORTS:
         forget_request(case)

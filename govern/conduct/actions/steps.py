@@ -21,7 +21,7 @@ from govern.conduct.actions.personal_data import (
     renew_link,
 )
 from govern.conduct.actions.register import follow_register, link_cases
-from govern.conduct.actions.reports import keep_back, note_seen, publish, write_report
+from govern.conduct.actions.reports import keep_back, note_seen, publish, restore, write_report
 from govern.conduct.actions.requests import answer_request, store_request
 from govern.conduct.actions.rulings import confirm, draft
 from govern.conduct.actions.screening import check_withheld, cover, hold, pass_on
@@ -82,6 +82,7 @@ EFFECTS: Mapping[Step, Callable[..., object]] = {
     Step.SEEN: note_seen,
     Step.PUBLISH: publish,
     Step.KEEP_BACK: keep_back,
+    Step.RESTORE: restore,
     Step.PLEAD: plead,
     Step.PROPOSE: propose_exclusion,
     Step.EXCLUDE: exclude,

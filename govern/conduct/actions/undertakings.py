@@ -13,7 +13,7 @@ def prove(move: StepInProgress) -> None:
 
 
 def confirm_kept(move: StepInProgress) -> None:
-    move.case.told_rulings[-1].kept_on = today_here()
+    move.case.undertaking.kept_on = today_here()
     close_case(move.case, Outcome.BREACH)
 
 

@@ -13,7 +13,7 @@ from govern.conduct.rules.deadlines import ByLaws
 from govern.conduct.rules.last_word import are_submissions_closed
 from govern.conduct.rules.procedure import Position
 from govern.conduct.rules.rulings import REMEMBERED_MONTHS, propose_rung
-from govern.conduct.rules.terms import BENCHES, Rung, Side, Source, Step, read_sides
+from govern.conduct.rules.terms import ABOUT_REPORTS, BENCHES, Rung, Side, Source, read_sides
 from govern.extensions import db
 from govern.people.members.queries.membership import get_restriction, list_changes, list_statuses
 from govern.people.members.rules.status import GONE
@@ -67,6 +67,7 @@ def position_of(case: Case) -> Position:
         forgotten=case.forgotten_on is not None,
         noticed=any(reported.notice_on for reported in case.reports),
         reported_before=any(reported.is_public or reported.publish_by for reported in case.reports[:-1]),
+        withdrawn=any(reported.is_withdrawn for reported in case.reports),
         approver=_find_approver(case),
         erased=case.erased_on is not None,
     )
@@ -77,7 +78,7 @@ def _find_approver(case: Case) -> Side | None:
     if case.asked_step is None:
         return None
     # Only those who made a measure public can let it stay unpublished, as long as one of them is in office.
-    if case.asked_step is Step.KEEP_BACK and case.told_rulings:
+    if case.asked_step in ABOUT_REPORTS and case.told_rulings:
         bench = case.told_rulings[-1].side
         if list_bench(case, bench):
             return bench

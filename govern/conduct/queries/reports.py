@@ -106,10 +106,12 @@ def reports_of(case: Case, today: date, *, preview: bool = False) -> list[CaseRe
         # A ruling whose time of naming is over does not stand beside one that still names the member.
         named = [reported for reported in together if names_member_on(reported, today)]
         rulings = [_ruling_of(case, reported, today, preview=preview) for reported in named or together]
+        # The clause would lead from a report that stands apart to the one that it is kept apart from.
+        stands_apart = number != case.number_of(case)
         report = CaseReport(
             number=number,
             rulings=rulings,
-            charges=charges,
+            charges=[] if stands_apart else charges,
             cleared=[] if rulings[0].on_undertaking else cleared,
             member_id=case.member_id if named else None,
             member=case.member.name if named else None,

@@ -238,8 +238,8 @@ OFFERS = {
         _("Report shown to the parties"),
         forms.ReportForm,
         _(
-            "Say what happened and what others can learn. Do not name anybody. The parties will see "
-            "the report before it is published."
+            "Say what happened and what others can learn. Mention any undertaking, and how long a suspension lasts. "
+            "Do not name anybody. The parties will see the report before it is published."
         ),
         usual=True,
     ),
@@ -308,7 +308,15 @@ OFFERS = {
         _("Back to the panel: was the undertaking broken?"),
         _REASON,
     ),
-    Step.KEEP_BACK: Offer(_("Withhold or withdraw the report"), _("Report withheld or withdrawn"), forms.KeepBackForm),
+    Step.KEEP_BACK: Offer(
+        _("Withhold or withdraw the report"), _("Report withheld or withdrawn"), forms.WhichReportForm
+    ),
+    Step.RESTORE: Offer(
+        _("Publish a withdrawn report again"),
+        _("Report published again"),
+        forms.WhichReportForm,
+        _("It will return with the same words and dates."),
+    ),
     Step.EXTEND: Offer(_("Give more time"), _("More time given"), forms.ExtendForm),
     Step.PAUSE: Offer(
         _("Pause for court proceedings"),
@@ -327,7 +335,7 @@ DONE = {step: offer.done for step, offer in OFFERS.items()} | {
     Step.COMPLAIN: _("Complaint"),
     Step.SANCTION: _("Decision against the member"),
     Step.FALL: _("Two panel members disagree with the draft: write another draft"),
-    Step.RULE: _("Ruling sent to the parties"),
+    Step.RULE: _("Ruling given by the panel"),
     Step.ASK: _("Time given to respond"),
     Step.ASK_COMPLAINANT: _("Time given to the complainant to respond"),
     Step.OFFER_LAST_WORD: _("Time given to the member to respond to what was added"),

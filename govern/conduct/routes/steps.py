@@ -1,6 +1,6 @@
 """The form of a step, filled with what can be chosen in this case."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import fields
 from typing import Any
 
@@ -10,7 +10,7 @@ from govern.conduct import forms
 from govern.conduct.actions.bench import why_cannot_sit
 from govern.conduct.actions.complaints import doubts_of
 from govern.conduct.forms import StepForm, offer
-from govern.conduct.models import Case, Ruling
+from govern.conduct.models import Case, Reported, Ruling
 from govern.conduct.queries.cases import CaseReading, list_linkable
 from govern.conduct.queries.clauses import list_clauses
 from govern.conduct.queries.papers import (
@@ -170,7 +170,7 @@ def _replace(form: StepForm, reading: CaseReading, at: Position) -> Notes:
     return []
 
 
-def _draft(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
+def _draft(form: StepForm, reading: CaseReading, at: Position) -> Notes:
     """Fill the form for a ruling with the measures that the panel can choose, and return the notes above it."""
     case = reading.case
     # An appeal against a sanction is only upheld or overturned.
@@ -188,6 +188,8 @@ def _draft(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
     if case.appealed is not None:
         notes.insert(0, _("This form starts from the first panel's ruling. Change only what you overturn."))
         form.broken.description = _("Unticking a clause clears the member of it, even if nobody appealed against it.")
+    if at.held or at.last_word:
+        notes.append(_("To keep your text meanwhile, copy it into a message that is only for the panel."))
     if case.needs_findings:
         offer(form.broken, {charge.label: f"{charge.clause}: {charge.words}" for charge in case.charges})
         if earlier := find_earlier(case):
@@ -204,6 +206,7 @@ def _draft(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
     # A later round begins when an undertaking is said to be broken.
     if case.round:
         notes.append(_("You decide only whether the undertaking was broken. The first ruling stands."))
+        notes.append(_("If it was broken and the member must still fulfil it, enter it again with a new deadline."))
     return notes
 
 
@@ -219,7 +222,7 @@ def _write(form: StepForm, reading: CaseReading, at: Position) -> Notes:
     if reading.side not in KNOWING or at.bench is None:
         return []
     if at.submissions_closed:
-        return [_("The panel has closed submissions. You can only send this message if you tick a box below.")]
+        return [_("The panel has closed submissions. You can only send the kind of message that you can tick below.")]
     return [
         _(
             "If the panel can read your message, it must give the member %(days)s days to respond before it rules.",
@@ -268,21 +271,36 @@ def _remove(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
 
 
 def name_reports(case: Case) -> dict[int, str]:
-    """Return the reports that can be withheld or withdrawn, by their place in the case, counted from 1."""
+    """Return what to call each report, by its place in the case, counted from 1."""
     names = {}
     for position, reported in enumerate(case.reports, 1):
-        is_coming = reported is case.newest_report and reported.report is not Report.KEPT_BACK
-        if reported.is_public or reported.publish_by or is_coming:
-            result = labels.name_result(reported.measure, on_undertaking=reported is not case)
-            names[position] = f"{position}. {result} ({case.number_of(reported)})"
+        result = labels.name_result(reported.measure, on_undertaking=reported is not case)
+        names[position] = f"{position}. {result} ({case.number_of(reported)})"
     return names
 
 
-def _keep_back(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
-    if len(reading.case.reports) > 1:
-        offer(form.which, {0: _("All reports on this case")} | name_reports(reading.case))
-    else:
+def _offer_reports(form: StepForm, case: Case, reports: Sequence[Reported]) -> None:
+    """Ask which of these reports is meant, if the case has several. The newest is preselected."""
+    if len(case.reports) == 1:
         del form.which
+        return
+    names = {position: name for position, name in name_reports(case).items() if case.reports[position - 1] in reports}
+    offer(form.which, names | {0: _("All reports on this case")})
+    if not form.is_submitted():
+        form.which.data = max(names, default=0)
+
+
+def _keep_back(form: StepForm, reading: CaseReading, at: Position) -> Notes:
+    *earlier, newest = reading.case.reports
+    reports = [reported for reported in earlier if reported.is_public or reported.publish_by]
+    if at.report is not Report.KEPT_BACK:
+        reports.append(newest)
+    _offer_reports(form, reading.case, reports)
+    return []
+
+
+def _restore(form: StepForm, reading: CaseReading, _at: Position) -> Notes:
+    _offer_reports(form, reading.case, [reported for reported in reading.case.reports if reported.is_withdrawn])
     return []
 
 
@@ -295,8 +313,9 @@ def _report(_form: StepForm, reading: CaseReading, _at: Position) -> Notes:
     if newest.report_number:
         return [
             _(
-                "This will appear separately, as case %(number)s, so that no anonymous report is linked to one that"
-                " names the member. Do not repeat or refer to the earlier report.",
+                "This will appear separately, as case %(number)s, because only one of the reports names the member."
+                " Do not repeat or refer to the earlier report. If readers could still guess that they belong"
+                " together, withdraw the anonymous one.",
                 number=newest.report_number,
             )
         ]
@@ -321,5 +340,6 @@ _FILLERS: Mapping[Step, Callable[[StepForm, CaseReading, Position], Notes]] = {
     Step.WRITE: _write,
     Step.LETTER: _letter,
     Step.KEEP_BACK: _keep_back,
+    Step.RESTORE: _restore,
     Step.REPORT: _report,
 }

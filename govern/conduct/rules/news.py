@@ -8,7 +8,8 @@ from govern.kernel.messages import gettext as _
 _HEADLINES = (
     ({Step.FINAL}, _("The ruling is final")),
     ({Step.RULE}, _("The panel has ruled")),
-    ({Step.PUBLISH}, _("Report published")),
+    ({Step.PUBLISH, Step.RESTORE}, _("Report published")),
+    ({Step.KEEP_BACK}, _("Report withheld or withdrawn")),
     ({Step.NOTICE}, _("Result published")),
     ({Step.REPORT}, _("The report is ready to read")),
     ({Step.ADMIT}, _("Complaint admitted")),
@@ -23,6 +24,8 @@ _HEADLINES = (
     ({Step.SEAT, Step.STAND_IN}, _("The panel has been appointed")),
     ({Step.CLOSE_SUBMISSIONS}, _("Submissions closed")),
     ({Step.OPEN_SUBMISSIONS}, _("Submissions reopened")),
+    ({Step.DRAFT}, _("Ruling drafted")),
+    ({Step.REQUEST}, _("A second person has been asked to confirm")),
     ({Step.CLAUSES}, _("Clauses changed")),
     ({Step.EXTEND, Step.PAUSE, Step.RESUME}, _("The deadline has changed")),
 )

@@ -6,6 +6,7 @@ from datetime import date
 
 from govern.conduct.rules.bench import BENCH
 from govern.conduct.rules.terms import (
+    ABOUT_REPORTS,
     BENCHES,
     PARTIES,
     Exclusion,
@@ -67,6 +68,7 @@ class Position:
     forgotten: bool = False
     noticed: bool = False
     reported_before: bool = False
+    withdrawn: bool = False
     approver: Side | None = None
 
     @property
@@ -105,6 +107,13 @@ class Position:
     @property
     def may_exclude(self) -> bool:
         return self.is_final and self.rung == Rung.EXCLUSION and not self.moot
+
+    def last_day_for(self, side: Side) -> date | None:
+        """A party's days to read the report can end before the undertaking's day, which is that of the case."""
+        reads_report = side in PARTIES and side in _turn_in_report(self)
+        if reads_report and self.preview_by and self.due_on:
+            return self.preview_by if side is Side.COMPLAINANT else min(self.preview_by, self.due_on)
+        return self.due_on
 
     def without(self, stance: Stance) -> frozenset[Side]:
         """The parties that have not said this."""
@@ -324,6 +333,7 @@ STEPS: Mapping[Step, tuple[frozenset[Side], Callable[[Position, Side], bool]]] =
         _OFFICE,
         lambda at, _: at.is_public or (at.is_final and at.report is not Report.KEPT_BACK),
     ),
+    Step.RESTORE: (_OFFICE, lambda at, _: at.withdrawn),
     Step.EXTEND: (_OFFICE, _RUNNING),
     Step.PAUSE: (_OFFICE, _RUNNING),
     Step.END: (_OFFICE, _may_end),
@@ -343,7 +353,7 @@ _PROTECTING = ABOUT_DATA | _ON_REQUESTS | {Step.PASS_ON, Step.COVER}
 
 def needs_second_person(at: Position, step: Step, side: Side) -> bool:
     """Return whether the step is only a request until somebody else approves it."""
-    if step is Step.KEEP_BACK:
+    if step in ABOUT_REPORTS:
         # From a reprimand on, being public is part of the measure. A correction is owed to the member.
         return (at.rung or 0) >= Rung.REPRIMAND or at.noticed
     return side is Side.OFFICE and step in ABOUT_DATA

@@ -183,8 +183,10 @@ class Step(StrEnum):
     WAIVE = auto()
     CLOSE_SUBMISSIONS = auto()
     OPEN_SUBMISSIONS = auto()
+    RESTORE = auto()
 
 
+ABOUT_REPORTS = frozenset({Step.KEEP_BACK, Step.RESTORE})
 PARTIES = frozenset({Side.COMPLAINANT, Side.MEMBER})
 BENCHES = {State.PANEL: Side.PANEL, State.APPEAL: Side.APPEAL}
 
