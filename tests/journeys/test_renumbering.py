@@ -40,6 +40,11 @@ def propose(member, vote, place, old, new):
     words.fill(words.input_value().replace(old, new))
     page.get_by_label("Reason").fill("Our insurer asks for it.")
     member.press("Propose an amendment")
+    if place == LINE:
+        page.get_by_label("Should the own share make up for it?").select_option(
+            label="No: the total becomes EUR 19,000.00"
+        )
+        member.press("Propose an amendment")
     member.check_on_a_phone()
     return page.url.partition("/votes/")[2]
 
