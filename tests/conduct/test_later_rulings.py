@@ -185,3 +185,9 @@ def test_the_member_is_told_the_last_day_to_read_the_report_and_not_that_of_its_
     case = cluster.complain().hear().rule(3, **undertaking()).accept().do("office", "report", report=ADVERT)
     assert "4 Dec 2026" in cluster.mails("clinic")[-1].text
     assert position_of(case.do("clinic", "seen").row).last_day_for(Side.MEMBER) == date(2026, 12, 20)
+
+
+def test_a_text_goes_when_an_appeal_shortens_the_suspension_that_it_reports(cluster, visitor):
+    case = break_undertaking(published(cluster, 3), 4, months=6).publish("Suspended for six months.")
+    appeal_late(case).rule(4, APPEAL, months=1)
+    assert public(visitor) == {FIRST: ["Clinic House", ("reprimand", ADVERT), ("suspension", "")]}

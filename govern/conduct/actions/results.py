@@ -15,19 +15,27 @@ from govern.services.cluster.queries import today_here
 
 def follow_ruling(case: Case, ruling: Ruling, rung: int) -> None:
     """Bring the reports in line with a final ruling, after which the gravest measure of the case will be ``rung``."""
-    newest = case.newest_report
     appealed = case.find_appealed(ruling)
+    # Only a late appeal meets a ruling that has taken effect.
+    replaced = appealed if appealed and appealed.final_on else None
+    if replaced and _result_of(replaced) == _result_of(ruling):
+        return
+    newest = case.newest_report
     if not ruling.round:
-        if (ruling.rung, ruling.cleared) != (case.rung, case.cleared):
-            _correct(case, case, ruling.rung)
+        _correct(case, case, ruling.rung)
     elif isinstance(newest, LaterReport) and newest.round == ruling.round:
         _correct_later(case, newest, ruling.rung)
-    elif appealed and appealed.final_on and appealed.rung:
-        # An older version of Govern put the appealed ruling into the one report that a case then had.
+    elif replaced and replaced.rung:
+        # An older version of Govern put that ruling into the one report that a case then had.
         if rung != case.rung:
             _correct(case, case, rung)
     elif ruling.rung:
         _add(case, ruling)
+
+
+def _result_of(ruling: Ruling) -> tuple[int, str | None, int | None, str]:
+    """Return what a report says of a ruling: the measure, the findings, the months and the undertaking."""
+    return ruling.rung, ruling.cleared, ruling.months, ruling.remedy
 
 
 def _add(case: Case, ruling: Ruling) -> None:
@@ -53,8 +61,6 @@ def _add(case: Case, ruling: Ruling) -> None:
 
 def _correct_later(case: Case, later: LaterReport, rung: int) -> None:
     """Follow a late appeal against the finding that an undertaking was broken."""
-    if rung == later.measure:
-        return
     if rung or later.is_public:
         _correct(case, later, rung)
         later.measure = rung
