@@ -1,6 +1,7 @@
 """Text without signs that nobody sees and no XML file may hold, and as it is compared."""
 
 import re
+from collections.abc import Iterable
 from unicodedata import normalize
 
 _SOFT_BREAK = re.compile(r" *[\x0b\x0c\x85\u2028\u2029]+ *")
@@ -35,3 +36,18 @@ def printable(text: str, line_break: str = " ") -> str:
 def in_fours(text: str) -> str:
     """Account numbers and references in groups of four, as they are printed."""
     return " ".join(text[start : start + 4] for start in range(0, len(text), 4))
+
+
+def names_in(text: str, names: Iterable[str]) -> list[str]:
+    """Return those of the names that occur in the text as whole words, whatever their capitals and accents."""
+    plain_text = " ".join(fold(text).split())
+    found = []
+    for name in dict.fromkeys(names):
+        plain_name = " ".join(fold(name).split())
+        if plain_name and plain_name in plain_text and has_word(plain_text, plain_name):
+            found.append(name)
+    return found
+
+
+def has_word(text: str, word: str) -> bool:
+    return re.search(rf"(?<!\w){re.escape(word)}(?!\w)", text) is not None

@@ -16,11 +16,12 @@ from govern.patients import mails
 from govern.patients.models import PatientAnswer, PatientNote, PatientRound
 from govern.patients.queries.answers import duty_of, find_own_member_id, fingerprint_of, list_years_lacking_markets
 from govern.patients.queries.groups import list_owners
+from govern.patients.queries.results import list_measurement_keys
 from govern.patients.queries.rounds import has_answers, list_asked, list_rounds, list_strikes
 from govern.patients.rules import rounds as rules
 from govern.patients.rules.disclosure import add_up, count_as_one
 from govern.patients.rules.figures import Figures, check_figures
-from govern.patients.rules.notes import check_note
+from govern.patients.rules.notes import check_names_nobody, check_note
 from govern.people.members.models import Member
 from govern.people.members.queries.mergers import list_heirs
 from govern.services.audit.actions import record
@@ -178,17 +179,19 @@ def add_note(actor: Actor, patient_round: PatientRound, text: str, *, strikes: b
     """Correct a result in words. A year that is struck out stays released, so it can never be added up again."""
     year = patient_round.year
     today = today_here()
+    check_names_nobody(text, db.session.scalars(select(Member.name)))
     check_note(text, year, today)
     db.session.refresh(patient_round, with_for_update=True)
     if strikes and year in list_strikes():
         raise RuleBrokenError(_("%(year)s has been struck out.", year=str(year)))
     if not strikes and db.session.scalar(select(PatientNote.id).filter_by(year=year, text=text, undone_on=None)):
         raise RuleBrokenError(_("The result already has this note."))
-    db.session.add(PatientNote(year=year, text=text, written_on=today, strikes=strikes))
+    note = PatientNote(year=year, text=text, written_on=today, strikes=strikes)
+    db.session.add(note)
     db.session.flush()
     if strikes:
         record(actor, "patient_round.struck", "patient_round", year)
-        follow_measurements(actor)
+        _tell_of_strike(actor, patient_round, note)
     else:
         record(actor, "patient_round.noted", "patient_round", year)
 
@@ -202,4 +205,23 @@ def undo_strike(actor: Actor, patient_round: PatientRound) -> None:
     note.undone_on = today_here()
     db.session.flush()
     record(actor, "patient_round.restored", "patient_round", patient_round.year)
-    follow_measurements(actor)
+    _tell_of_strike(actor, patient_round, note)
+
+
+def _tell_of_strike(actor: Actor, patient_round: PatientRound, note: PatientNote) -> None:
+    mails.tell_strike(patient_round, note, today_here())
+    follow_measurements(actor, list_measurement_keys(patient_round), is_struck=note.undone_on is None, occasion=note.id)
+
+
+def withdraw_note(actor: Actor, patient_round: PatientRound, note_id: int) -> None:
+    """Stop showing the words of a note. A year that it struck out stays struck out, by a note without words."""
+    db.session.refresh(patient_round, with_for_update=True)
+    standing = db.session.scalars(select(PatientNote).filter_by(year=patient_round.year, undone_on=None))
+    note = {one.id: one for one in standing}.get(note_id)
+    if note is None or not note.text:
+        raise RuleBrokenError(_("This note has already been withdrawn."))
+    note.undone_on = today_here()
+    if note.strikes:
+        db.session.add(PatientNote(year=note.year, text="", written_on=note.written_on, strikes=True))
+    db.session.flush()
+    record(actor, "patient_round.note_withdrawn", "patient_round", note.year)

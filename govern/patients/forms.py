@@ -13,7 +13,7 @@ from govern.kernel.canonical import digest
 from govern.kernel.errors import InputError
 from govern.patients.queries.answers import Duty
 from govern.patients.rules.figures import Figures, read_count
-from govern.patients.rules.pasting import TOTAL_NAMES
+from govern.patients.rules.pasting import TOTAL_NAMES, name_market
 from govern.patients.rules.rounds import Question
 from govern.web.forms import CheckboxList, EditForm, Required, date_value, text_value
 
@@ -84,7 +84,7 @@ class AnswerForm(EditForm):
         if "nights" in self:
             names["nights"] = [str(self["nights"].label.text), "Nights"]
         for market, field in self.market_fields.items():
-            names[field.name] = [market]
+            names[field.name] = name_market(market, self.markets)
         return names
 
 

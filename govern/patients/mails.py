@@ -5,7 +5,7 @@ from datetime import date, time
 
 from govern.kernel import clock
 from govern.kernel.messages import gettext as _
-from govern.patients.models import PatientRound
+from govern.patients.models import PatientNote, PatientRound
 from govern.patients.queries.answers import list_staff_ids
 from govern.patients.queries.rounds import AskedMember, list_asked
 from govern.patients.rules.figures import NIGHTS_MEAN, PATIENTS_MEAN
@@ -82,19 +82,39 @@ def _link_to_answer(patient_round: PatientRound, reader: Reader) -> str:
 
 def tell_result(patient_round: PatientRound, today: date) -> None:
     year = str(patient_round.year)
+    subject = _("Patients from abroad in %(year)s: the result", year=year)
+    text = _(
+        "The result for %(year)s is ready. It shows every total that does not reveal a member's figures.", year=year
+    )
+    _tell_readers(patient_round, today, f"patients-result:{year}", subject, text)
+
+
+def tell_strike(patient_round: PatientRound, note: PatientNote, today: date) -> None:
+    """Say that a year is struck out, or no longer. The note is not quoted, because an email cannot be withdrawn."""
+    year = str(patient_round.year)
+    if note.undone_on is None:
+        subject = _("Patients from abroad in %(year)s: struck out", year=year)
+        text = _(
+            "The result for %(year)s was wrong. Stop using its totals, and tell anybody you gave them to.", year=year
+        )
+        _tell_readers(patient_round, today, f"patients-struck:{note.id}", subject, text)
+    else:
+        subject = _("Patients from abroad in %(year)s: shown again", year=year)
+        text = _("The result for %(year)s is no longer struck out. Its totals have not changed.", year=year)
+        _tell_readers(patient_round, today, f"patients-restored:{note.id}", subject, text)
+
+
+def _tell_readers(patient_round: PatientRound, today: date, key: str, subject: str, text: str) -> None:
     for _member, reader in list_readers(patient_round, today):
         with translated_for(reader.user):
-            button = (str(_("See the result")), link(f"/patients/?year={year}", reader.role))
+            button = (str(_("See the result")), link(f"/patients/?year={patient_round.year}", reader.role))
             if reader.invitation:
                 button = accepting_button(reader.invitation, "/patients/")
             queue_mail(
-                key=f"patients-result:{year}:{reader.user.id}",
+                key=f"{key}:{reader.user.id}",
                 to=reader.user.email,
-                subject=_("Patients from abroad in %(year)s: the result", year=year),
-                text=_(
-                    "The result for %(year)s is ready. It shows every total that does not reveal a member's figures.",
-                    year=year,
-                ),
+                subject=subject,
+                text=text,
                 button=button,
                 user_id=reader.user.id,
                 secret=reader.invitation is not None,

@@ -9,11 +9,11 @@ from typing import Any, NamedTuple
 from sqlalchemy import Select, select
 
 from govern.conduct.queries.reports import PublishedRuling, list_broken_standards, list_reports
-from govern.conduct.rules.reports import names_in
 from govern.extensions import db
 from govern.kernel.clock import local_day
 from govern.kernel.currency import major_text
 from govern.kernel.messages import gettext as _
+from govern.kernel.texts import names_in
 from govern.meetings.models import AgendaItem
 from govern.meetings.queries.lists import items_of_vote
 from govern.meetings.rules.competition import sensitive_words

@@ -12,11 +12,13 @@ from govern.patients.models import PatientRound
 from govern.patients.queries.results import list_results
 from govern.patients.queries.rounds import get_round
 from govern.patients.rules.figures import Figures
+from govern.people.members.models import Member
 from govern.services.cluster.queries import today_here
 from govern.tasks.actions.goals import set_goal
 from govern.tasks.queries.goals import list_measurements
 from govern.tasks.rules import SECRETARIAT, Owner
 from tests.support import pages
+from tests.support.mailbox import Mailbox
 from tests.support.patients import ask, delegate, later, office, read_public, read_sheet, release, send
 
 pytestmark = pytest.mark.usefixtures("at_d")
@@ -111,6 +113,7 @@ def test_the_next_answer_is_not_measured_against_a_struck_slip(house):
     assert send(delegate(house, 0), Total=510, read_back="y").status_code == 303
 
 
+@pytest.mark.reads_back("mail:goal-figure")
 def test_a_goal_no_longer_quotes_or_takes_a_struck_figure(house):
     release(house, 2024, CLINICS)
     owner = Owner(member_id=house.ids[6])
@@ -120,10 +123,46 @@ def test_a_goal_no_longer_quotes_or_takes_a_struck_figure(house):
     with later():
         judge = office(house)
         judge.post(f"/tasks/goals/{goal_id}/finding", data=finding)
-        assert "1000" in pages.text_in(judge.get("/tasks/goals"), "goals")
+        assert "1,000" in pages.text_in(judge.get("/tasks/goals"), "goals")
         judge.post("/patients/2024/note", data=STRIKE)
         for address, card in ((f"/tasks/{goal_id}", "goal"), ("/tasks/goals", "goals")):
             shown = pages.text_in(judge.get(address), card)
             assert "struck out as wrong. Too few." in shown
-            assert "1000" not in shown
+            assert "1,000" not in shown
         assert "no longer shown" in pages.refusal(judge.post(f"/tasks/goals/{goal_id}/finding", data=finding))
+        [mail] = Mailbox().take("goal-figure")
+        mail.says("has been struck out as wrong")
+        assert f"/tasks/{goal_id}" in mail.button
+
+
+@pytest.mark.reads_back("mail:patients-struck", "mail:patients-restored")
+def test_members_hear_that_a_year_is_struck_out_and_that_it_is_back(house):
+    release(house, 2024, CLINICS)
+    assert "tell the secretariat" in pages.text_in(delegate(house, 0).get("/patients/2024/answer"), "form-card")
+    office(house).post("/patients/2024/note", data=STRIKE)
+    Mailbox().one("patients-struck", to=house.emails[5]).says("The result for 2024 was wrong")
+    office(house).post("/patients/2024/restoration")
+    Mailbox().one("patients-restored", to=house.emails[5]).says("no longer struck out")
+
+
+@pytest.mark.parametrize(("strikes", "total"), [("y", None), ("", 1000)])
+def test_a_note_names_no_member_and_is_withdrawn_without_changing_the_sums(house, strikes, total):
+    db.session.get(Member, house.ids[0]).name = "Hospital do Tejo, S.A. (Lisboa)"
+    db.session.commit()
+    release(house, 2024, CLINICS)
+    naming = office(house).post("/patients/2024/note", data={"text": "Hospital Tejo made a typing mistake"})
+    assert "names Hospital do Tejo" in pages.refusal(naming)
+    office(house).post("/patients/2024/note", data=STRIKE | {"strikes": strikes})
+    feed = read_public(house, ".atom").text
+    assert "<title>Patients from abroad · 2024</title>" in feed
+    assert STRIKE["text"] in feed
+    office(house).post("/patients/2024/note/withdrawal", data={"note": 1})
+    assert not any(STRIKE["text"] in read_public(house, address).text for address in ("", ".atom"))
+    [year] = read_public(house).json["items"]
+    assert (year["notes"], year["patients"]["number"]) == ([], total)
+
+
+def test_the_read_back_has_one_button_that_sends(house):
+    ask(house)
+    read_back = send(delegate(house, 0), Total=510, read_back="y")
+    assert pages.text_in(read_back, "form-card").lower().count("send the figures") == 1

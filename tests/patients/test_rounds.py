@@ -138,9 +138,10 @@ def test_a_first_answer_is_read_back_until_it_is_sent_unchanged(house):
 
 def test_pasted_cells_fill_the_form_and_send_nothing(house):
     ask(house)
-    filled = send(delegate(house, 0), pasted="Germany\t60\nItaly\t7\nGrand Total\t1,200")
+    filled = send(delegate(house, 0), pasted="Alemanha\t60\nItaly\t7\nGrand Total\t1,200")
     values = html.fromstring(filled.text).xpath("//input[@inputmode='numeric']")
     assert [field.get("value") for field in values] == ["1200", "60", ""]
+    assert "for: Spain." in pages.text_in(filled, "pasted-note")
     assert "Not used: Italy" in pages.text_in(filled, "pasted-note")
     assert "0 of 6" in pages.text_in(office(house).get("/patients/2025"), "asked")
 

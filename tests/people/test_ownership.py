@@ -18,6 +18,7 @@ from govern.voting.votes.models import Elector
 from govern.voting.votes.queries.access import find_ground
 from govern.voting.votes.queries.recusals import get_recusals
 from govern.voting.votes.rules.subjects import SubjectDraft
+from tests.support import pages
 from tests.support import votes as story
 from tests.support.motions import attached, sign_in, tie
 from tests.support.ownership import same_owner
@@ -132,20 +133,21 @@ def test_an_entry_of_another_kind_makes_no_group_but_is_found_and_recorded(app, 
 
 
 @pytest.mark.parametrize(
-    ("code", "title", "ground"),
+    ("code", "title", "recused", "ground"),
     [
-        ("L3", "Fairs", "same owner as Member M01, which has an interest in L3"),
-        ("X1", "Member M01", "in common ownership with Member M01"),
+        ("L3", "Fairs", "M01 M02 M03", "same owner as Member M01, which has an interest in L3"),
+        ("X1", "Member M01", "M02 M03", "in the same group of companies as Member M01"),
     ],
 )
-def test_sisters_are_proposed_for_recusal_and_lose_the_papers(house, code, title, ground):
+def test_sisters_are_proposed_for_recusal_and_lose_the_papers(house, code, title, recused, ground):
+    tie(house, "M02", InterestKind.SUPPLIER, counterparty=Counterparty.MEMBER, member_id=house.members["M01"].id)
     tie(house, "M01", InterestKind.SUPPLIER, code="L3")
     owned_by(house, "M01", "M02")
     owned_by(house, "M02", "M03")
     same_owner(*ids(house, "M04", "M05"))
     vote = story.prepare(house, story.adopt(house, story.simple()), subjects=[SubjectDraft("other", code, title)])
     proposed = {each.code: each.ground for each in get_recusals(vote.id).proposals}
-    assert (sorted(proposed), proposed["M03"]) == (["M01", "M02", "M03"], ground)
+    assert (sorted(proposed), proposed["M03"]) == (recused.split(), ground)
     for each in house.members:
         assert find_ground(house.delegate(each), vote) == proposed.get(each)
 
@@ -167,3 +169,48 @@ def test_sisters_keep_their_own_votes_and_dues_and_nobody_succeeds(app):
     owned_by(house, "M01", "M02")
     changed = {name for name, now in stored().items() if now != rows[name] and not name.startswith("audit")}
     assert (changed, standing(), list_heirs(date.max)) == ({"interest"}, roll, {})
+
+
+def test_a_similar_owner_is_asked_about_when_recording_and_accepting(app, house):
+    staff, member = (sign_in(app, house, who) for who in ("staff", "M03"))
+    send(staff, owner="Grupo Luz Saúde", owned=ids(house, "M01"))
+    for name in ("Luz Saude, S.A.", "Lus Saude Group", "Luz SGPS"):
+        assert "Yes, it is Grupo Luz Saúde" in send(staff, owner=name, owned=ids(house, "M02")).text
+    send(staff, owner="Luz Saude, S.A.", owned=ids(house, "M02"), same_owner="Grupo Luz Saúde")
+    send(member, owner="Luz Saude Lda")
+    assert "Yes, it is Grupo Luz Saúde" in staff.post("/interests/3/accept").text
+    assert groups(house) == ["M01 M02"]
+    staff.post("/interests/3/accept", data={"same_owner": "Grupo Luz Saúde"})
+    send(staff, owner="Cruz Saúde", owned=ids(house, "M04"), same_owner="Cruz Saúde")
+    assert send(staff, owner="Trofa Saúde", owned=ids(house, "M05")).status_code == 303
+    joined, alone = pages.text_in(staff.get("/patients/new"), "groups").split("with nobody")
+    assert "Member M01 · Member M02 · Member M03 (owned by Grupo Luz Saúde)" in joined
+    assert "Member M04 (owned by Cruz Saúde)" in alone
+
+
+def test_the_day_of_a_sale_decides_which_years_count(app, house):
+    same_owner(*ids(house, "M01", "M02"))
+    staff = sign_in(app, house, "staff")
+    assert f'value="{TODAY}"' in staff.get("/interests/1/end").text
+    for slip in ("1999-12-31", "2026-11-21", "soon"):
+        assert staff.post("/interests/1/end", data={"sold_on": slip}).status_code == 422
+    assert "31 Dec 2025" in " ".join(
+        staff.post("/interests/1/end", data={"sold_on": "2025-12-31"}, follow_redirects=True).text.split()
+    )
+    assert (groups(house, since=date(2025, 1, 1)), groups(house, since=NEW_YEAR)) == (["M01 M02"], [])
+
+
+def test_one_press_recuses_the_sisters_of_a_member_that_is_recused_by_hand(app, house):
+    same_owner(*ids(house, "M01", "M02", "M03"))
+    vote_id = story.prepare(house, story.adopt(house, story.simple())).id
+    staff = sign_in(app, house, "staff")
+    for step in ("check", "tell-recused"):
+        check = staff.post(
+            f"/votes/{vote_id}/{step}", data={"closes_on": "2026-12-20", "recusals": "M01: sells & lets"}
+        )
+        assert "Member M02, Member M03." in pages.text_in(check, "sisters")
+    [offer] = lxml.html.fromstring(check.text).xpath("//*[@id='sisters']//form")
+    check = staff.post(offer.action, data=dict(offer.form_values()))
+    assert not pages.has(check, "sisters")
+    assert pages.text_in(check, "more").count("same owner as Member M01, which has a conflict") == 2
+    assert "sells & lets" in pages.text_in(check, "more")

@@ -133,6 +133,8 @@ def test_a_figure_three_times_off_is_worth_a_question():
     "cells",
     [
         "Country\tPatients\r\nunited kingdom\t1,200\r\nAUSTRIA\t0\r\nItaly\t7\r\n\r\nTotal\t1 500\r\n",
+        "Country;Patients;Share%\nAustria;0;0\nItaly;7;1\nUnited Kingdom;1200;80\nTotal;1500;100",
+        "Country;Q1;Q2;Grand Total\nAustria;;;0\nItaly;7;;7\nUnited Kingdom;700;500;1200\nTotal;900;600;1500",
         "Italy\tUnited Kingdom\tÁustria\tTotal\n7\t1200\t0\t1500",
         "Year\t(All)\n\t\nRow Labels\tCount of ID\nAustria\t -   \nItaly\t7\nUnited Kingdom\t1200\nGrand Total\t1500",
         "\tPaís\tTotal\t\n\tÁustria\t\u2013\t\n\tItaly\t7,00\t\n\tUnited Kingdom\t1.200,00\t\n\tTotal Geral\t1.500,00",
@@ -154,6 +156,8 @@ def test_pasted_cells_are_matched_by_name_and_the_rest_is_named(cells):
         ("Total\t9\nAustria\tn/a", "no whole number"),
         ("Total\t9.50", "no whole number"),
         ("Year\tAustria\tGrand Total\n2024\t1\t2\n2025\t3\t4", "two columns"),
+        ("Country;2024;2025;Total\nAustria;1;2;3", "two columns"),
+        ("Country;Q1;Q2;Total\nAustria;1;2;4", "two columns"),
         ("Spain\t9", "None of the pasted names matches"),
     ],
 )

@@ -49,7 +49,7 @@ STEPS = {
         meeting_title merge mistaken_member numbering recount reminders skip_step undelivered
         vote_title""",
     "paper_votes": "ask_to_undo ask_to_undo_row confirm keep refuse undo",
-    "patients": "edit_round show_round undo_strike withdraw_round",
+    "patients": "edit_round show_round undo_strike withdraw_note withdraw_round",
     "people": """agree_to_dates confirm_erasure confirm_name confirm_rescue correct_term delete end fetch_data
         keep_dates leaving privacy refuse_erasure refuse_name refuse_rescue remind second_step
         send_password_link sign_out_everywhere uninvited""",

@@ -7,12 +7,13 @@ from govern.conduct.models import Case, Reported
 from govern.conduct.queries.papers import find_name_parts
 from govern.conduct.queries.people import list_names
 from govern.conduct.queries.position import get_by_laws
-from govern.conduct.rules.reports import check_report, list_possible_names, names_in, without_title
+from govern.conduct.rules.reports import check_report, list_possible_names, without_title
 from govern.conduct.rules.terms import PARTIES, Report, Stance, State, Step
 from govern.conduct.rules.withholding import find_words
 from govern.extensions import db
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+from govern.kernel.texts import names_in
 from govern.people.accounts.models import User
 from govern.people.members.models import Member
 from govern.services.cluster.queries import today_here

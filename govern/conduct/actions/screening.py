@@ -7,11 +7,11 @@ from govern.conduct.actions.hearing import ask_to_answer
 from govern.conduct.models import Case, CaseEntry
 from govern.conduct.queries.cases import CaseReading
 from govern.conduct.queries.papers import KNOWING, Paper, list_for_member, list_papers, list_unpassed, list_warnings
-from govern.conduct.rules.reports import names_in
 from govern.conduct.rules.terms import Side, Stance, Step
 from govern.conduct.rules.withholding import find_words, list_name_parts
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+from govern.kernel.texts import names_in
 
 
 def hold(case: Case, entry: CaseEntry) -> None:

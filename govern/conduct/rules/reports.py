@@ -9,23 +9,8 @@ from govern.conduct.rules.terms import Rung
 from govern.conduct.rules.withholding import TITLES
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
-from govern.kernel.texts import fold, plain_words
+from govern.kernel.texts import fold, has_word, names_in, plain_words
 from govern.tariffs.years import add_months
-
-
-def names_in(text: str, names: Iterable[str]) -> list[str]:
-    """Return those of the names that occur in the text as whole words, whatever their capitals and accents."""
-    plain_text = " ".join(fold(text).split())
-    found = []
-    for name in dict.fromkeys(names):
-        plain_name = " ".join(fold(name).split())
-        if plain_name and plain_name in plain_text and _has_word(plain_text, plain_name):
-            found.append(name)
-    return found
-
-
-def _has_word(text: str, word: str) -> bool:
-    return re.search(rf"(?<!\w){re.escape(word)}(?!\w)", text) is not None
 
 
 def check_report(text: str, people: Sequence[str], others: Iterable[str]) -> None:
@@ -34,7 +19,7 @@ def check_report(text: str, people: Sequence[str], others: Iterable[str]) -> Non
     if not found:
         # A last name alone counts only with its capital, because many are ordinary words too.
         last_names = [name.split()[-1] for name in people if name.strip()]
-        found = [name for name in last_names if name.istitle() and _has_word(text, name)]
+        found = [name for name in last_names if name.istitle() and has_word(text, name)]
     if found:
         raise InputError(
             _(

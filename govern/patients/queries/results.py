@@ -5,6 +5,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
+from decimal import Decimal
 
 from sqlalchemy import select
 
@@ -90,7 +91,7 @@ def list_results(today: date) -> list[Result]:
             patients=_count(patient_round, round_before, "patients"),
             nights=_count(patient_round, round_before, "nights"),
             before=before,
-            notes=[note for note in notes[year] if note.undone_on is None],
+            notes=[note for note in notes[year] if note.text and note.undone_on is None],
             promotion=promotion.get(year),
         )
         results.append(result)
@@ -144,6 +145,13 @@ def list_measurements(today: date) -> Iterator[tuple[str, str]]:
                 yield key, sentence
 
 
+def list_measurement_keys(patient_round: PatientRound) -> list[str]:
+    """Return the keys that ``list_measurements`` can have given for this year."""
+    year = patient_round.year
+    markets = [f"patients:{year}:{place}" for place in range(len(patient_round.question.markets))]
+    return [f"patients:{year}", f"nights:{year}", *markets]
+
+
 def list_struck_measurements(keys: Collection[str]) -> set[str]:
     """Return those keys of ``list_measurements`` whose year has been struck out since."""
     struck = list_strikes()
@@ -151,21 +159,23 @@ def list_struck_measurements(keys: Collection[str]) -> set[str]:
 
 
 def _list_sentences(result: Result) -> Iterator[tuple[str, str]]:
+    # A message would take an int of four digits for a year, and write it without a separator.
     year = str(result.year)
     sums = result.sums
     if sums.patients is not None:
         sentence = _(
             "Patients from abroad in %(year)s: %(number)s (%(answered)s of %(asked)s members answered)",
             year=year,
-            number=sums.patients,
+            number=Decimal(sums.patients),
             answered=result.patients.answered,
             asked=result.patients.asked,
         )
         yield f"patients:{year}", sentence
     for place, (market, number) in enumerate(sums.markets.items()):
-        shown = _("at least %(number)s", number=number) if result.at_least else number
+        shown = _("at least %(number)s", number=Decimal(number)) if result.at_least else Decimal(number)
         sentence = _("Patients from %(market)s in %(year)s: %(number)s", market=market, year=year, number=shown)
         yield f"patients:{year}:{place}", sentence
     if sums.nights is not None:
-        sentence = _("Nights spent by patients from abroad in %(year)s: %(number)s", year=year, number=sums.nights)
+        nights = Decimal(sums.nights)
+        sentence = _("Nights spent by patients from abroad in %(year)s: %(number)s", year=year, number=nights)
         yield f"nights:{year}", sentence

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from textwrap import shorten
 from typing import Any
 
-from flask import redirect, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import ngettext
 from werkzeug.wrappers import Response
@@ -105,7 +105,8 @@ def _question_page(form: QuestionForm, act: Callable[[], None], done: str, year:
         _warn_of_unreached(rounds.get_round(year), today)
         return redirect(url_for(".show_round", patient_round_id=year), code=303)
     meanings = {"patients": PATIENTS_MEAN, "nights": NIGHTS_MEAN}
-    return page("patients/question.html", form=form, too_few=too_few, meanings=meanings, groups=name_groups(owners))
+    groups = name_groups(owners, year)
+    return page("patients/question.html", form=form, too_few=too_few, meanings=meanings, groups=groups)
 
 
 def _warn_of_unreached(patient_round: PatientRound, today: date) -> None:
@@ -144,7 +145,7 @@ def show_round(patient_round: PatientRound) -> Response:
         today=today,
         first_day=first_day_of_result(patient_round.year, patient_round.closes_on),
         too_few=count_as_one(answered, owners) < FEWEST_MEMBERS,
-        groups=name_groups(owners),
+        groups=name_groups(owners, patient_round.year),
     )
 
 
@@ -178,4 +179,12 @@ def add_note(patient_round: PatientRound) -> Response:
 @allow(may_manage_patient_rounds, patient_round=rounds.get_round_with_result)
 def undo_strike(patient_round: PatientRound) -> Response:
     run_and_flash(lambda: actions.undo_strike(actor(), patient_round), _("The result is shown again."))
+    return redirect(url_for(".index", year=patient_round.year), code=303)
+
+
+@bp.post("/<int:patient_round_id>/note/withdrawal")
+@allow(may_manage_patient_rounds, patient_round=rounds.get_round_with_result)
+def withdraw_note(patient_round: PatientRound) -> Response:
+    note_id = request.form.get("note", 0, type=int)
+    run_and_flash(lambda: actions.withdraw_note(actor(), patient_round, note_id), _("The note has been withdrawn."))
     return redirect(url_for(".index", year=patient_round.year), code=303)

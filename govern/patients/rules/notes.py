@@ -1,10 +1,13 @@
 """What a note on a result may say. This catches a well-meant correction, not somebody who sets out to leak a figure."""
 
 import re
+from collections.abc import Iterable
 from datetime import date
 
+from govern.kernel.companies import core_name
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+from govern.kernel.texts import names_in
 from govern.patients.rules.rounds import YEARS_BACK
 
 # Epidemics and quarters. A pattern for every name with a digit would let "UK-360" through.
@@ -32,3 +35,11 @@ def check_note(text: str, year: int, today: date) -> None:
                 year=str(year),
             )
         )
+
+
+def check_names_nobody(text: str, members: Iterable[str]) -> None:
+    """Refuse a note that names one of these members, with or without its legal form or what follows in brackets."""
+    by_core = {core_name(name.partition(" (")[0]): name for name in members}
+    named = [by_core[core] for core in names_in(core_name(text), by_core)]
+    if named:
+        raise InputError(_("The note names %(names)s. Write “a member” instead.", names=named))

@@ -5,6 +5,8 @@ from collections.abc import Container, Mapping, Sequence
 from itertools import zip_longest
 from typing import NamedTuple
 
+from babel import Locale
+
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import plain_words
@@ -21,6 +23,9 @@ TOTAL_NAMES = (
 # The accounting format shows zero as a dash.
 _DASH = re.compile(r"[-\u2010-\u2015\u2212]+")
 _NO_FRACTION = re.compile(r"[.,]00?$")
+_SHARE = re.compile(r"%|^(?:share|percent|percentage|percentagem|quota|peso)$", re.IGNORECASE)
+# A number above 12 is no month or quarter, so it may be a year.
+_NOT_A_PART = re.compile(r"1[3-9]|[2-9][0-9]|\b(?:years?|anos?|nights|noites|dormidas)\b", re.IGNORECASE)
 
 
 class Pasted(NamedTuple):
@@ -79,11 +84,44 @@ def _list_pairs(text: str, known: Container[str]) -> list[tuple[str, str]]:
             break
 
     columns = [column for column in zip_longest(*rows, fillvalue="") if any(column)]
+    if len(columns) > NAME_AND_NUMBER:
+        columns = [columns[0], *(column for column in columns[1:] if not _is_share(column))]
+    if len(columns) > NAME_AND_NUMBER and _ends_in_total(columns[1:]):
+        columns = [columns[0], columns[-1]]
     # With two columns of numbers, such as two years, taking either would be a guess.
     if len(columns) != NAME_AND_NUMBER:
         raise InputError(_("Paste two columns: the names, and one number beside each."))
     names, numbers = columns
     return list(zip(names, numbers, strict=True))
+
+
+def _is_share(column: Sequence[str]) -> bool:
+    return any(_SHARE.search(cell) for cell in column)
+
+
+def _ends_in_total(columns: Sequence[Sequence[str]]) -> bool:
+    """Tell whether the last column is headed as a total and adds up the others, which are not years."""
+    total_names = {_key(name) for name in TOTAL_NAMES}
+    is_heading = True
+    for *parts, total in zip(*columns, strict=True):
+        if is_heading:
+            if any(_NOT_A_PART.search(part) for part in parts):
+                return False
+            is_heading = _key(total) not in total_names
+        elif sum(_read_cell(part) or 0 for part in parts) != _read_cell(total):
+            return False
+    return not is_heading
+
+
+def name_market(market: str, markets: Sequence[str]) -> list[str]:
+    """Return a market's name and, for a country, its English and Portuguese ones that no other market has."""
+    languages = [Locale.parse(language).territories for language in ("en", "pt_PT", "pt_BR")]
+    taken = {_key(name) for name in markets}
+    for code in languages[0]:
+        names = [language[code] for language in languages if code in language]
+        if _key(market) in map(_key, names):
+            return [market, *(name for name in names if _key(name) not in taken)]
+    return [market]
 
 
 def _is_above_numbers(row: Sequence[str], below: Sequence[Sequence[str]]) -> bool:

@@ -15,7 +15,7 @@ from govern.people.interests.models import Interest, InterestConfirmation, Inter
 from govern.people.interests.rules import Counterparty, InterestDraft, InterestKind
 from govern.people.members.queries.register import get_member
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import get_cluster, get_department_by_id
+from govern.services.cluster.queries import get_cluster, get_department_by_id, today_here
 
 
 def declare(
@@ -93,8 +93,8 @@ def _name(draft: InterestDraft) -> str:
     return " ".join(draft.name.split())
 
 
-def end(actor: Actor, interest: Interest) -> None:
-    """Say that an interest is over, from today on; it stays in the register's past."""
+def end(actor: Actor, interest: Interest, *, sold_on: date | None = None) -> None:
+    """Say that an interest is over; it stays in the register's past. Ownership can have ended before today."""
     db.session.refresh(interest, with_for_update=True)
     if interest.ended_at is not None:
         raise RuleBrokenError(_("This interest has already been ended."))
@@ -102,21 +102,33 @@ def end(actor: Actor, interest: Interest) -> None:
         raise NotAllowedError(_("You can only end your own interests and those of the member you act for."))
     if interest.accepted_at is not None:
         _check_outside_group(actor, interest)
+        if sold_on is not None:
+            rules.check_sale(sold_on, interest.since, today_here())
+            interest.until = sold_on
+        elif interest.since <= today_here():
+            interest.until = min(today_here(), interest.until or date.max)
     interest.ended_at = clock.now()
     db.session.flush()
-    record(actor, "interest.ended", "interest", interest.id, before={"kind": interest.kind, "with": interest.name})
+    before = {"kind": interest.kind, "with": interest.name}
+    record(actor, "interest.ended", "interest", interest.id, before=before, after={"until": interest.until})
 
 
-def accept_ownership(actor: Actor, interest: Interest) -> None:
-    """Let the common ownership that a member has declared make a group."""
+def accept_ownership(actor: Actor, interest: Interest, owner: str) -> None:
+    """Let the common ownership that a member has declared make a group, under this name of the owner."""
     db.session.refresh(interest, with_for_update=True)
     if not rules.is_unaccepted(interest) or interest.ended_at is not None:
         raise RuleBrokenError(_("This entry is not waiting to be accepted."))
+    before = {"with": interest.name}
+    if owner != interest.name:
+        interest.name = owner
+        interest.with_member_id = interest.with_member_id or ownership.find_member_named(owner)
+        if interest.with_member_id is not None:
+            interest.counterparty = Counterparty.MEMBER
     _check_new_owner(interest)
     interest.accepted_at = clock.now()
     db.session.flush()
     after = {"member": interest.member_id, "with": interest.name}
-    record(actor, "interest.accepted", "interest", interest.id, after=after)
+    record(actor, "interest.accepted", "interest", interest.id, before=before, after=after)
     signals.interest_declared.send()
 
 

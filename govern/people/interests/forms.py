@@ -4,13 +4,15 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 
+from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
-from wtforms import DateField, HiddenField, SelectField, SelectMultipleField, StringField, TextAreaField
+from wtforms import DateField, HiddenField, RadioField, SelectField, SelectMultipleField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length, Optional
 from wtforms.widgets import CheckboxInput
 
+from govern.kernel.errors import InputError
 from govern.people.interests.rules import LONGEST_NAME, LONGEST_NOTE, Counterparty, InterestDraft, InterestKind
 from govern.web.forms import EditForm, Required
 
@@ -33,7 +35,28 @@ COUNTERPARTIES = {
 }
 
 
-class InterestForm(FlaskForm):
+class SameOwnerForm(FlaskForm):
+    """A question that appears only where a new owner's name is like a known one."""
+
+    same_owner = RadioField(_l("Is it the same owner?"), choices=[], validate_choice=False)
+
+    def settle_owner(self, name: str, similar: Sequence[str]) -> str:
+        """Return the name to record. InputError, with the question on the form, until that is answered."""
+        if not similar:
+            return name
+        choices = [SelectChoice(known, _("Yes, it is %(name)s", name=known)) for known in similar]
+        choices.append(SelectChoice(name, _("No, %(name)s is a different owner", name=name)))
+        self.same_owner.choices = choices
+        if self.same_owner.data not in (name, *similar):
+            raise InputError(_("The register has a name similar to %(name)s. Say if it is the same owner.", name=name))
+        return str(self.same_owner.data)
+
+
+class EndForm(FlaskForm):
+    sold_on = DateField(_l("Last day with this owner"), validators=[Optional()])
+
+
+class InterestForm(SameOwnerForm):
     """One interest. ``offer`` fills its lists."""
 
     whose = SelectField(_l("Whose interest"), validators=[Required()])

@@ -12,6 +12,7 @@ from sqlalchemy import CTE, ColumnElement, and_, exists, func, or_, select, unio
 from govern.database import Folded
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.companies import are_alike, core_name
 from govern.kernel.texts import fold
 from govern.people.interests.models import Interest
 from govern.people.interests.queries import holds_on
@@ -65,6 +66,25 @@ def list_owners() -> list[str]:
     """Return the names to suggest for an owner: those that the register knows, and those of the members."""
     known = select(Interest.name).where(Interest.accepted_at.is_not(None))
     return sorted(db.session.scalars(known.union(select(Member.name))), key=fold)
+
+
+def list_similar_owners(name: str) -> list[str]:
+    """Return the known owners and members that a new owner's name may mean."""
+    owners = db.session.scalars(select(Interest.name).where(Interest.accepted_at.is_not(None))).all()
+    if fold(name) in map(fold, owners):
+        return []
+    similar = {owner for owner in owners if are_alike(name, owner)}
+    # Hospitals are often named after their owner, so a member's name has to be closer.
+    for member_name in db.session.scalars(select(Member.name)):
+        if core_name(member_name) == core_name(name) and fold(member_name) != fold(name):
+            similar.add(member_name)
+    return sorted(similar)
+
+
+def list_owner_names(since: date) -> list[tuple[int, str]]:
+    """Return the member's id and the owner's name of each accepted entry that holds on this day or a later one."""
+    entries = select(Interest.member_id, Interest.name).where(Interest.accepted_at.is_not(None), _holds_since(since))
+    return [(entry.member_id, entry.name) for entry in db.session.execute(entries.order_by(Interest.id))]
 
 
 def list_ownable() -> list[tuple[int, str]]:

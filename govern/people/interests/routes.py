@@ -1,5 +1,7 @@
 """URLs of interests."""
 
+from dataclasses import replace
+from datetime import date
 from itertools import chain
 from typing import Any
 
@@ -12,7 +14,15 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.people.accounts.rules.browsers import local_path
 from govern.people.interests import actions, ownership, queries, rules
-from govern.people.interests.forms import KINDS, ConfirmForm, DutyForm, InterestForm, register_filter
+from govern.people.interests.forms import (
+    KINDS,
+    ConfirmForm,
+    DutyForm,
+    EndForm,
+    InterestForm,
+    SameOwnerForm,
+    register_filter,
+)
 from govern.people.interests.models import Interest
 from govern.people.interests.rules import InterestKind
 from govern.people.members.queries.register import list_roll
@@ -78,7 +88,9 @@ def new() -> Response:
         member_id, user_id = form.holder
         draft = form.draft()
         if draft.kind is InterestKind.OWNERSHIP and may_manage:
-            actions.declare_owner(actor(), draft, form.owned.data or [])
+            name = " ".join(draft.name.split())
+            owner = form.settle_owner(name, ownership.list_similar_owners(name))
+            actions.declare_owner(actor(), replace(draft, name=owner), form.owned.data or [])
         elif draft.kind is InterestKind.OWNERSHIP and member_id is not None:
             actions.declare_owner(actor(), draft, [member_id])
         else:
@@ -100,20 +112,29 @@ def _suggested() -> dict[str, Any]:
     return values
 
 
-@bp.post("/<int:interest_id>/end")
+@bp.route("/<int:interest_id>/end", methods=["GET", "POST"])
 @allow(rules.may_end_interest, interest=queries.get_interest)
 def end(interest: Interest) -> Response:
-    actions.end(actor(), interest)
-    flash_message(_("Common ownership withdrawn") if interest.is_unaccepted else _("Interest ended"))
-    return redirect(url_for(".index"), code=303)
+    """End an interest. Only for a sale does the register lead to the page, which asks for the day."""
+    form = prefilled(EndForm, sold_on=min(today_here(), interest.until or date.max))
+    done = _("Common ownership withdrawn") if interest.is_unaccepted else _("Interest ended")
+    if submitted(form, lambda: actions.end(actor(), interest, sold_on=form.sold_on.data), done):
+        return redirect(url_for(".index", past="yes" if interest.accepted_at else None), code=303)
+    return page("interests/end.html", form=form, interest=interest, kinds=KINDS)
 
 
 @bp.post("/<int:interest_id>/accept")
 @allow(rules.may_settle_ownership, interest=queries.get_interest)
 def accept(interest: Interest) -> Response:
-    actions.accept_ownership(actor(), interest)
-    flash_message(_("Common ownership accepted"))
-    return redirect(url_for(".index"), code=303)
+    form = SameOwnerForm()
+
+    def act() -> None:
+        owner = form.settle_owner(interest.name, ownership.list_similar_owners(interest.name))
+        actions.accept_ownership(actor(), interest, owner)
+
+    if submitted(form, act, _("Common ownership accepted")):
+        return redirect(url_for(".index"), code=303)
+    return page("interests/accept.html", form=form, interest=interest)
 
 
 @bp.post("/<int:interest_id>/withdraw")

@@ -100,6 +100,13 @@ def check_ownership(draft: InterestDraft, member_id: int | None) -> None:
         raise InputError(_("Enter the name of the owner."))
 
 
+def check_sale(sold_on: date, since: date, today: date) -> None:
+    if sold_on > today:
+        raise InputError(_("Record the sale once it has happened. Enter today or an earlier day."))
+    if sold_on < since:
+        raise InputError(_("This entry starts on %(day)s. Enter that day or a later one, or withdraw it.", day=since))
+
+
 def is_unaccepted(declaration: Declared) -> bool:
     """Tell whether it is common ownership that makes no group: it waits for the secretariat, or was withdrawn."""
     return declaration.kind is InterestKind.OWNERSHIP and declaration.accepted_at is None

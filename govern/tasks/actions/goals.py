@@ -1,5 +1,6 @@
 """Setting goals, judging them, and closing those that were missed."""
 
+from collections.abc import Collection
 from typing import Unpack
 
 from govern.extensions import db
@@ -14,7 +15,7 @@ from govern.tasks import signals
 from govern.tasks.actions.tasks import add_history, assign_task
 from govern.tasks.mails import letters
 from govern.tasks.models import Goal, Task, TaskDraft
-from govern.tasks.queries.goals import get_goal, list_measurements, list_missed
+from govern.tasks.queries.goals import get_goal, list_judged_by, list_measurements, list_missed
 from govern.tasks.queries.owners import list_people_of
 from govern.tasks.rules import (
     Aim,
@@ -91,8 +92,10 @@ def _quote_measurement(key: str) -> str:
     return sentence
 
 
-def follow_measurements(actor: Actor) -> None:
-    """Renew the agenda's list of missed goals after a result was struck out or restored, since it may quote that."""
+def follow_measurements(actor: Actor, keys: Collection[str], *, is_struck: bool, occasion: int) -> None:
+    """Tell the judges who took these results that they are struck out or restored, and renew the missed goals."""
+    for row in list_judged_by(keys):
+        letters.tell_judge_of_strike(row.Task, row.Goal, is_struck=is_struck, occasion=occasion)
     if any(row.Goal.measurement for row in list_missed()):
         signals.missed_goals_changed.send(actor)
 

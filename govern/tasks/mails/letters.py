@@ -165,6 +165,26 @@ def ask_judge(task: Task, goal: Goal) -> None:
             )
 
 
+def tell_judge_of_strike(task: Task, goal: Goal, *, is_struck: bool, occasion: int) -> None:
+    """Tell the judge that the figure it took is struck out, or no longer. Whoever struck it may not know the goal."""
+    for reader in readers_for_owner(judge_of(goal)).values():
+        with translated_for(reader.user):
+            text = _("The figure by which this goal was judged is no longer struck out.")
+            label = _("See the goal")
+            if is_struck:
+                text = _("The figure by which this goal was judged has been struck out as wrong.")
+                label = _("Correct the result")
+            queue_mail(
+                key=f"goal-figure:{task.id}:{occasion}:{is_struck}:{reader.user.id}",
+                to=reader.user.email,
+                subject=_("Check the result of this goal: %(title)s", title=_title_for(task, reader)),
+                text=[text, _link_accepts(reader)],
+                button=_button(label, task, reader),
+                user_id=reader.user.id,
+                secret=reader.invitation is not None,
+            )
+
+
 def mail_reminder(tasks: Sequence[tuple[Task, Reader]], today: date) -> None:
     """Email one person all its tasks that are late or nearly due. Each comes with the role that it concerns."""
     readers = [reader for _task, reader in tasks]

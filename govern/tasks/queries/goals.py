@@ -68,6 +68,11 @@ def list_missed() -> Sequence[Row[*tuple[Any, ...]]]:
     return db.session.execute(missed.order_by(Task.due_on, Task.id).limit(MOST_GOALS)).all()
 
 
+def list_judged_by(keys: Collection[str]) -> Sequence[Row[*tuple[Any, ...]]]:
+    """Return (task, name of its owner, goal) of the goals that rest on one of these measurements and are not closed."""
+    return db.session.execute(_select_goals().where(Goal.measurement.in_(keys), Goal.closed_at.is_(None))).all()
+
+
 def _select_goals() -> Select[*tuple[Any, ...]]:
     return select_with_owner().add_columns(Goal).join(Goal, Goal.task_id == Task.id)
 

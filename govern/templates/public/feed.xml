@@ -10,7 +10,11 @@
   {%- for kind, row, source in entries %}
   <entry>
     <id>{{ row.url }}</id>
+    {%- if kind == "patients" %}
+    <title>{{ _("Patients from abroad") }} · {{ row.title }}</title>
+    {%- else %}
     <title>{{ row.title if kind in ("standards", "members") else row.id ~ " · " ~ row.title }}</title>
+    {%- endif %}
     <updated>{{ row.updated.isoformat() }}T12:00:00Z</updated>
     <link href="{{ row.url }}"/>
     <category term="{{ kind }}"/>
@@ -23,6 +27,8 @@
       {%- endfor %}</content>
     {%- elif kind == "reports" and (row.under_appeal or row.corrected or not row.text) %}
     <content type="text">{{ summary(kind, row, source) }}. {{ row.text }}</content>
+    {%- elif kind == "patients" and row.notes %}
+    <content type="text">{{ summary(kind, row, source) }}. {{ row.notes|join(" ", "text") }}</content>
     {%- elif "text" in row %}
     <content type="text">{{ row.text }}</content>
     {%- endif %}

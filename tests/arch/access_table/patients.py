@@ -16,5 +16,6 @@ TABLE = {
     "patients.withdraw_round": ("may_manage_patient_rounds", STAFF, OPEN),
     "patients.add_note": ("may_manage_patient_rounds", STAFF, {"patient_round_id": 2024}),
     "patients.undo_strike": ("may_manage_patient_rounds", STAFF, {"patient_round_id": 2024}),
+    "patients.withdraw_note": ("may_manage_patient_rounds", STAFF, {"patient_round_id": 2024}),
     "public.switch_patients": ("may_publish", STAFF),
 }

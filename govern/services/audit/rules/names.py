@@ -330,6 +330,7 @@ ACTIONS = {
     "paper_vote.undone": _("Record of a paper vote undone"),
     "patient_round.answered": _("Patient figures submitted"),
     "patient_round.changed": _("Reporting round for patient figures changed"),
+    "patient_round.note_withdrawn": _("Note on patient figures withdrawn"),
     "patient_round.noted": _("Note added to patient figures"),
     "patient_round.opened": _("Members asked for patient figures"),
     "patient_round.restored": _("Striking out of patient figures undone"),

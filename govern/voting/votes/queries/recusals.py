@@ -12,6 +12,7 @@ from govern.people.accounts.queries.posts import sitting
 from govern.people.bodies.models import Seat
 from govern.people.bodies.queries import list_seat_lines
 from govern.people.bodies.rules import BodyKind
+from govern.people.interests.ownership import ownership_groups
 from govern.people.interests.rules import Counterparty, InterestKind
 from govern.people.interests.ties import list_ties
 from govern.people.members.queries.applications import competitors
@@ -254,3 +255,22 @@ def _list_possible_electors(detail: VoteDetail, day: date) -> list[RollLine]:
         for line in list_seat_lines(detail.body_id, day)
         if line.seat.votes
     ]
+
+
+def list_voting_sisters(vote: Vote, roll: Sequence[RollLine]) -> list[tuple[RollLine, RollLine]]:
+    """Return each elector that would vote beside the one with the same owner that is recused by hand."""
+    recused = [line for line in roll if line.recused]
+    groups = ownership_groups() if recused else []
+    groups = [group for group in groups if any(line.member_id in group for line in recused)]
+    if not groups:
+        return []
+    proposed = {proposal.code for proposal in get_recusals(vote.id).proposals}
+    from_register = proposed - {recusal.code for recusal in list_entered_recusals(vote)}
+    # One that is proposed and still votes has the chair's ruling on its side.
+    voting = [line for line in roll if line.entitled and not line.recused and line.code not in proposed]
+    pairs = []
+    for group in groups:
+        by_hand = [line for line in recused if line.member_id in group and line.code not in from_register]
+        if by_hand:
+            pairs += [(line, by_hand[0]) for line in voting if line.member_id in group]
+    return pairs

@@ -17,7 +17,7 @@ from govern.finance.dues.queries.accounts import list_late
 from govern.finance.dunning.queries import bank_known_until
 from govern.people.accounts.queries.people import list_invited, list_seat_holders
 from govern.people.members.rules.admission import SUBJECT as ADMISSION
-from govern.services.cluster.queries import list_departments, today_here
+from govern.services.cluster.queries import list_departments, today_here, translated_for
 from govern.voting.bylaws.queries.profiles import as_shown, bylaw_of
 from govern.voting.bylaws.rules.choices import METHOD_EXPLANATIONS, WITH_MAJORITY
 from govern.voting.bylaws.rules.roll import RollLine
@@ -28,7 +28,7 @@ from govern.voting.votes.actions.mails import list_invited_for
 from govern.voting.votes.actions.opening import open_vote
 from govern.voting.votes.forms.lifecycle import ConfirmedOpeningForm, OpeningForm
 from govern.voting.votes.queries.proposals import find_proposed, has_brought_into_force
-from govern.voting.votes.queries.recusals import get_recusals, list_entered_recusals
+from govern.voting.votes.queries.recusals import get_recusals, list_entered_recusals, list_voting_sisters
 from govern.voting.votes.queries.roll import Opening, days_proposed, list_without_voter, plan_opening
 from govern.voting.votes.queries.unreached import list_unreached
 from govern.voting.votes.queries.votes import VoteDetail, get_motion, get_vote, get_vote_detail
@@ -231,6 +231,7 @@ def _check_page_values(planned: Opening, vote: VoteDetail) -> dict[str, Any]:
         "voting": voting,
         "votes": sum(line.weight for line in voting),
         "recused": [line for line in planned.roll if line.recused],
+        "sisters": _offer_sisters(planned, vote),
         "without": [line for line in planned.roll if not line.entitled],
         "sentences": sentences(as_shown(bylaw)),
         "majority": None if kind else labels.majority(bylaw.rule, vote.body_kind),
@@ -247,6 +248,17 @@ def _check_page_values(planned: Opening, vote: VoteDetail) -> dict[str, Any]:
         ],
         "part": kind_pages.check if kind_pages else None,
     }
+
+
+def _offer_sisters(planned: Opening, vote: VoteDetail) -> list[dict[str, str]]:
+    """Return the name of each sister of a member that is recused by hand, and the form's line that recuses it too."""
+    offers = []
+    for sister, recused in list_voting_sisters(vote.vote, planned.roll):
+        # The reason goes on the record, which is in the cluster's language.
+        with translated_for():
+            ground = _("same owner as %(name)s, which has a conflict of interest", name=recused.label)
+        offers.append({"name": sister.label, "line": f"{sister.label} ({sister.code}): {ground}"})
+    return offers
 
 
 def _remark_on_no_effect(planned: Opening) -> list[Remark]:

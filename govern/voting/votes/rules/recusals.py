@@ -5,6 +5,7 @@ partner of a competitor of the subject is proposed with it. Where a motion touch
 make up at least a quarter of its amounts (of their number, where there are no amounts): one line does not shut a member
 out of the whole budget. A proposal stands unless it is contested before opening and the chair lifts it.
 A member is also proposed where one with the same owner is the subject, or is proposed for an interest in it.
+The subject itself is treated as it would be without a group.
 """
 
 import re
@@ -33,7 +34,7 @@ GROUND_WORDING = {
     InterestKind.FUNDER: _("funder of %(what)s"),
     InterestKind.OFFICE: _("holds an office at %(what)s"),
     InterestKind.FAMILY: _("family tie to %(what)s"),
-    InterestKind.OWNERSHIP: _("in common ownership with %(what)s"),
+    InterestKind.OWNERSHIP: _("in the same group of companies as %(what)s"),
     InterestKind.OTHER: _("connected to %(what)s"),
 }
 Holder = tuple[str, int]
@@ -57,6 +58,9 @@ class Tie:
         if self.counterparty is Counterparty.SUBJECT:
             return self.code == subject.code.lower()
         return self.name.casefold() == subject.title.casefold()
+
+
+Touches = list[tuple[Tie, SubjectDraft]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,14 +110,14 @@ def _total_minor(subjects: Iterable[SubjectDraft]) -> int:
 def grounds_of(subjects: Sequence[SubjectDraft], ties: Iterable[Tie]) -> dict[Holder, str]:
     """Return who is tied to enough of the motion to be recused, with the ground in words."""
     ties = list(ties)
-    touches_by_holder: dict[Holder, list[tuple[Tie, SubjectDraft]]] = {}
+    touches_by_holder: dict[Holder, Touches] = {}
     for tie in ties:
         for subject in subjects:
             if tie.touches(subject):
                 touches_by_holder.setdefault(tie.holder, []).append((tie, subject))
 
     grounds = {}
-    tied_members: dict[int | None, str] = {}
+    tied_members: dict[int | None, Touches] = {}
     competitors: dict[int | None, tuple[Tie, SubjectDraft]] = {}
     for holder, touches in touches_by_holder.items():
         tied_subjects = {subject.code: subject for _tie, subject in touches}
@@ -124,7 +128,7 @@ def grounds_of(subjects: Sequence[SubjectDraft], ties: Iterable[Tie]) -> dict[Ho
         holder_kind, holder_id = holder
         if holder_kind != "member":
             continue
-        tied_members[holder_id] = min(_name_subject(tie, subject) for tie, subject in touches)
+        tied_members[holder_id] = touches
         if any(tie.kind is InterestKind.COMPETITOR for tie, _subject in touches):
             competitors[holder_id] = touches[0]
 
@@ -136,15 +140,23 @@ def grounds_of(subjects: Sequence[SubjectDraft], ties: Iterable[Tie]) -> dict[Ho
                 "partner of %(partner)s, a competitor of %(what)s", partner=rival.holder_name, what=subject.title
             )
             grounds[tie.holder] = str(ground)
-    return _grounds_of_sisters(ties, tied_members) | grounds
+    return _grounds_of_sisters(subjects, ties, tied_members) | grounds
 
 
-def _grounds_of_sisters(ties: Iterable[Tie], tied_members: Mapping[int | None, str]) -> dict[Holder, str]:
+def _grounds_of_sisters(
+    subjects: Sequence[SubjectDraft], ties: Iterable[Tie], tied_members: Mapping[int | None, Touches]
+) -> dict[Holder, str]:
     """Return a ground for each sister company of the ``tied_members``, which has by id what each is tied to."""
     grounds: dict[Holder, str] = {}
     for tie in sorted(ties, key=lambda tie: tie.name):
-        if tie.kind is InterestKind.OWNERSHIP and tie.with_member_id in tied_members:
-            what = tied_members[tie.with_member_id]
+        if tie.kind is not InterestKind.OWNERSHIP or tie.with_member_id not in tied_members:
+            continue
+        touches = tied_members[tie.with_member_id]
+        # A sister's tie to this very member is no reason to recuse it.
+        itself = {subject.code for other, subject in touches if ("member", other.with_member_id) == tie.holder}
+        shared = {subject.code: subject for _other, subject in touches if subject.code not in itself}
+        if _share_of_motion(subjects, list(shared.values())) >= LEAST_PART:
+            what = min(_name_subject(other, subject) for other, subject in touches if subject.code in shared)
             ground = _("same owner as %(sister)s, which has an interest in %(what)s", sister=tie.name, what=what)
             grounds.setdefault(tie.holder, str(ground))
     return grounds
