@@ -21,6 +21,8 @@ from govern.kernel.actor import SYSTEM
 from govern.meetings.models import AgendaItem, Attendance, Meeting
 from govern.meetings.queries.meetings import get_item
 from govern.meetings.queries.votes import list_votes
+from govern.people.accounts.models import Appointment, User
+from govern.people.bodies.models import Body, Seat
 from govern.people.members.actions.register import report_units
 from govern.reviews.models import Review
 from govern.services.audit.models import AuditEntry
@@ -73,7 +75,13 @@ def stored(*columns):
 
 @pytest.mark.parametrize(
     ("release", "confirmed_by"),
-    [("15ee3b4", None), ("376f59b", None), ("5bb051b", None), ("1de8ad2", "Petra Lund, Secretariat")],
+    [
+        ("15ee3b4", None),
+        ("376f59b", None),
+        ("5bb051b", None),
+        ("1de8ad2", "Petra Lund, Secretariat"),
+        ("d4cdd02", "Petra Lund, Secretariat"),
+    ],
 )
 def test_the_main_job_is_done_with_the_forms_of_a_release(clients, release, confirmed_by):
     replay(release, clients)
@@ -95,7 +103,7 @@ def test_the_main_job_is_done_with_the_forms_of_a_release(clients, release, conf
     assert stored(Task.title, Task.due_on) == [("Sign the lease", date(2027, 1, 15)), ("Book a hall", date(2027, 2, 1))]
     assert db.session.get(Task, 1).state == "done"
 
-    # Only the forms of 1de8ad2 had the box for competition law.
+    # The forms before 1de8ad2 had no box for competition law.
     assert meeting.competition_confirmed_by == confirmed_by
     assert stored(Vote.competition_confirmed_by) == [(confirmed_by,)] * 2
     logged = db.session.scalars(
@@ -107,6 +115,35 @@ def test_the_main_job_is_done_with_the_forms_of_a_release(clients, release, conf
     for address in ("/meetings/1", "/votes/1"):
         page = clients["secretariat"].get(address)
         assert ("Confirmed by" in page.text) is (confirmed_by is not None)
+
+
+@pytest.mark.slow
+def test_seats_are_made_and_people_come_and_go_with_the_forms_of_a_release(clients):
+    replay("d4cdd02", clients)
+
+    assert stored(Body.code, Body.kind) == [("GA", "assembly"), ("BOARD", "board")]
+    assert stored(Seat.label, Seat.member_id, Seat.is_chair, Seat.votes) == [
+        ("Chair", None, True, True),
+        ("Seat of Alder", 1, False, True),
+        ("First substitute", None, False, False),
+    ]
+
+    ended = datetime(2027, 2, 1, 22, tzinfo=UTC)
+    posts = db.session.scalars(select(Appointment).order_by(Appointment.id))
+    assert [(post.user.name, post.role, post.seat_id, post.member_id, post.ended_at) for post in posts] == [
+        ("Petra Lund", "secretariat", None, None, None),
+        ("Helena Voss", "liaison", None, None, ended),
+        ("Dana Alder", "delegate", None, 1, ended),
+        ("Dana Birch", "delegate", None, 2, ended),
+        ("Irene Moss", "chair", 1, None, None),
+        ("Noa Rangi", "seat", 2, None, ended),
+        ("Owen Pike", "seat", 3, None, ended),
+        ("Robin Alder", "delegate", None, 1, None),
+    ]
+    corrected = db.session.get_one(Appointment, 5)
+    assert (corrected.valid_from, corrected.valid_to) == (date(2026, 12, 15), date(2028, 12, 14))
+    closed = [name for name, active in stored(User.name, User.active) if not active]
+    assert closed == ["Helena Voss", "Owen Pike"]
 
 
 def test_the_form_of_an_item_still_attaches_keeps_and_removes_its_vote(lite_app, at_d):
