@@ -4,7 +4,8 @@ The sample of 376f59b is the demo's cluster on 19 November 2026: a standard, a b
 minutes, papers, a secret election, an approved relief and a merger. That of 5bb051b is nine clinics on
 12 December 2026: a complaint, a deferral, a write-off, two mandates, an assembly with an election, and an extract of
 its minutes. Its closed_case.zip is another cluster, with a reprimand upheld on appeal and published.
-That of 1de8ad2 is seven members in Auckland's time zone on 19 November 2026; the last tests here say what it holds.
+That of 1de8ad2 is seven members in Auckland's time zone on 19 November 2026, and that of d4cdd02 four members in
+Mexico City's on the same day. The tests with ``kauri`` and ``sierra`` say what they hold.
 The keys of each were made for it alone.
 """
 
@@ -30,16 +31,18 @@ from govern.conduct.queries.verification import fingerprint
 from govern.extensions import db
 from govern.finance.banking.models import LineBooking
 from govern.finance.dues.actions.payments import account_into
-from govern.finance.dues.models import Payment
+from govern.finance.dues.models import OpenItem, Payment
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.invoices import list_unsent
 from govern.finance.invoices.rules.claims import DOCUMENT
 from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.rules.chart import BANK
 from govern.kernel import clock
-from govern.meetings.models import Meeting
+from govern.meetings.models import Correction, Meeting, MinutesUpload, OldMinutes
 from govern.meetings.queries.meetings import list_items
 from govern.meetings.queries.votes import list_votes
+from govern.meetings.rules.document import MINUTES_FILE
+from govern.meetings.rules.old_minutes import OLD_MINUTES
 from govern.people.accounts.models import Appointment, User
 from govern.people.bodies.models import Seat
 from govern.people.members.models import Member
@@ -51,12 +54,13 @@ from govern.standards.models import Answer, Evidence
 from govern.standards.queries.commitments import find_party, list_parties, open_book
 from govern.standards.queries.editions import in_force
 from govern.voting.bylaws.queries.doubts import list_doubts
-from govern.voting.bylaws.queries.profiles import find_assembly_profile
-from govern.voting.discussion.models import Amendment
-from govern.voting.votes.models import Decision
+from govern.voting.bylaws.queries.profiles import find_assembly_profile, terms_of
+from govern.voting.discussion.models import Amendment, Comment
+from govern.voting.votes.models import Decision, Vote
 from tests.conftest import running_app
 from tests.support.commands import invoke
 from tests.support.dues import billed
+from tests.support.moving_in import stored
 from tests.support.ownership import same_owner
 
 SAMPLES = Path(__file__).parents[1] / "samples"
@@ -85,7 +89,7 @@ def folder(tmp_path, monkeypatch):
     return tmp_path / "instance"
 
 
-@pytest.mark.parametrize(("version", "decisions"), [("376f59b", 6), ("5bb051b", 2), ("1de8ad2", 1)])
+@pytest.mark.parametrize(("version", "decisions"), [("376f59b", 6), ("5bb051b", 2), ("1de8ad2", 1), ("d4cdd02", 2)])
 @pytest.mark.slow
 def test_its_database_is_upgraded_checked_and_exported(folder, tmp_path, version, decisions):
     shutil.copytree(SAMPLES / version / "instance", folder)
@@ -129,14 +133,15 @@ def test_its_answers_still_count_and_its_evidence_waits_to_be_accepted(folder):
 
 
 @pytest.mark.usefixtures("folder")
-@pytest.mark.parametrize("version", ["376f59b", "5bb051b", "1de8ad2"])
+@pytest.mark.parametrize("version", ["376f59b", "5bb051b", "1de8ad2", "d4cdd02"])
 @pytest.mark.slow
 def test_its_backup_is_restored(version):
     assert "every check holds" in run("restore", SAMPLES / version / "backup.zip")
 
 
 @pytest.mark.parametrize(
-    "file", ["376f59b/bundle.zip", "5bb051b/bundle.zip", "5bb051b/extract.zip", "1de8ad2/bundle.zip"]
+    "file",
+    ["376f59b/bundle.zip", "5bb051b/bundle.zip", "5bb051b/extract.zip", "1de8ad2/bundle.zip", "d4cdd02/bundle.zip"],
 )
 def test_its_bundle_is_verified(file):
     assert "The bundle holds." in run("verify", SAMPLES / file)
@@ -152,7 +157,7 @@ def shape(address):
     return re.sub(r"<(?:(\w+)[^>]*:)?\w+>", lambda part: f"<{part[1] or 'string'}>", address)
 
 
-@pytest.mark.parametrize("version", ["15ee3b4", "376f59b", "5bb051b", "1de8ad2"])
+@pytest.mark.parametrize("version", ["15ee3b4", "376f59b", "5bb051b", "1de8ad2", "d4cdd02"])
 def test_every_address_is_still_there(lite_app, version):
     today = {shape(f"{method} {rule}") for rule in lite_app.url_map.iter_rules() for method in rule.methods}
     then = (SAMPLES / version / "addresses.txt").read_text().splitlines()
@@ -203,15 +208,19 @@ def test_its_closed_case_is_unchanged_and_provable(folder):
             assert fingerprint(case) == before
 
 
-@pytest.fixture(scope="module")
-def upgraded_1de8ad2(tmp_path_factory):
-    folder = shutil.copytree(SAMPLES / "1de8ad2" / "instance", tmp_path_factory.mktemp("1de8ad2") / "instance")
+def upgrade_copy(version, tmp_path_factory):
+    folder = shutil.copytree(SAMPLES / version / "instance", tmp_path_factory.mktemp(version) / "instance")
     for key in folder.glob("*.key"):
         key.chmod(0o600)
     with pytest.MonkeyPatch.context() as patch:
         point_commands_at(folder, patch)
         run("upgrade")
     return folder
+
+
+@pytest.fixture(scope="module")
+def upgraded_1de8ad2(tmp_path_factory):
+    return upgrade_copy("1de8ad2", tmp_path_factory)
 
 
 @pytest.fixture
@@ -314,3 +323,124 @@ def test_its_ruling_is_still_published():
     before = fingerprint(case)
     follow_cases()
     assert fingerprint(case) == before
+
+
+@pytest.fixture(scope="module")
+def upgraded_d4cdd02(tmp_path_factory):
+    return upgrade_copy("d4cdd02", tmp_path_factory)
+
+
+@pytest.fixture
+def sierra(upgraded_d4cdd02, tmp_path, at_d):
+    """An application on a copy of the cluster of d4cdd02, after the upgrade."""
+    folder = shutil.copytree(upgraded_d4cdd02, tmp_path / "instance")
+    with running_app(folder, f"sqlite:///{folder / 'govern.db'}") as app:
+        yield app
+
+
+def terms_on(seat_id):
+    return [term for term in stored(Appointment) if term.seat_id == seat_id]
+
+
+@pytest.mark.usefixtures("sierra")
+def test_its_ended_and_unaccepted_terms_keep_their_dates():
+    terms = [term for term in stored(Appointment) if term.ended_at or term.awaits]
+    assert [(term.user.name, term.awaits, term.valid_from, term.ended_at) for term in terms] == [
+        ("Elena Soto", None, date(2025, 1, 10), datetime(2026, 6, 30, 18, tzinfo=UTC)),
+        ("Owen Vega", "person", date(2025, 1, 10), None),
+        # He attended a meeting without ever accepting, and the secretary ended his term.
+        ("Luis Prado", "person", date(2025, 1, 10), datetime(2026, 6, 30, 18, tzinfo=UTC)),
+        # She declined.
+        ("Dana Cedar", "person", date(2026, 3, 2), datetime(2026, 3, 9, 18, tzinfo=UTC)),
+        # The secretary withdrew his invitation after two hours.
+        ("Walter Cruz", "person", date(2026, 3, 2), datetime(2026, 3, 2, 20, tzinfo=UTC)),
+        # These two were imported, and never invited.
+        ("Sara Nieto", "invitation", date(2026, 3, 1), None),
+        ("Simon Paz", "invitation", date(2026, 3, 1), None),
+    ]
+
+
+@pytest.mark.usefixtures("sierra")
+@pytest.mark.parametrize(
+    ("label", "is_chair", "holders"),
+    [
+        ("President", True, [("Irene Mora", "chair"), ("Nora Campos", "seat")]),
+        ("Convener", False, [("Carmen Luna", "chair")]),
+        ("Tesorero", False, [("Hana Rios", "seat")]),
+        ("Treasurer", False, [("Tomas Gil", "seat")]),
+        ("Suplente", False, [("Sara Nieto", "seat")]),
+        ("Substitute", False, [("Simon Paz", "seat")]),
+    ],
+)
+def test_its_seats_keep_their_votes_and_holders_whatever_their_names_suggest(label, is_chair, holders):
+    seat = db.session.scalars(select(Seat).filter_by(label=label)).one()
+    assert (seat.is_chair, seat.votes) == (is_chair, True)
+    terms = terms_on(seat.id)
+    assert [(term.user.name, term.role) for term in terms] == holders
+    assert {(term.valid_to, term.ended_at) for term in terms} == {(None, None)}
+
+
+def test_its_uploaded_minutes_keep_their_states_and_files(sierra):
+    assert [(meeting.title, meeting.minutes_state, meeting.signed_by) for meeting in stored(Meeting)] == [
+        ("Board in June", "approved", "Irene Mora"),
+        ("Board in July", "approved", ""),
+        ("Board in September", "draft", ""),
+        ("Board in October", "draft", ""),
+        ("Board in November", "circulated", ""),
+        ("Assembly of 2025", "approved", ""),
+    ]
+    assert only(Correction).text == "The balance is MXN 39,365."
+    secretary = sierra.test_client().as_user("petra.lund@example.org")
+    for meeting_id in (1, 2, 3, 5):
+        [original] = papers_of(MINUTES_FILE, meeting_id)
+        assert b"catamaran" in secretary.get(f"/papers/{original.id}").data
+        assert "39,356" in secretary.get(f"/meetings/{meeting_id}/minutes").text
+
+    # October's file was left in the preview.
+    assert only(MinutesUpload).meeting_id == 4
+    assert "catamaran" in secretary.get("/meetings/4/minutes/preview").text
+
+
+def test_its_minutes_that_were_filed_whole_can_still_be_read(sierra):
+    secretary = sierra.test_client().as_user("petra.lund@example.org")
+    [item] = list_items(6)
+    [recorded] = papers_of("agenda_item", item.id)
+    assert secretary.get(f"/papers/{recorded.id}").data == b"The accounts of 2024 were approved.\n"
+    [old] = papers_of(OLD_MINUTES, only(OldMinutes).id)
+    assert secretary.get(f"/papers/{old.id}").data == b"The tariff was adopted.\n"
+
+
+@pytest.mark.usefixtures("sierra")
+def test_its_part_payments_of_two_years_leave_the_same_debts():
+    # Member 2 paid 1,000 of 1,320 in each year. Member 3 paid 500 and then 400, of 1,380 a year.
+    owed = [standing_of(member_id, TODAY).owed_minor for member_id in range(1, 5)]
+    assert owed == [0, 640_00, 1860_00, 0]
+    items = db.session.scalars(select(OpenItem).where(OpenItem.until_on > TODAY))
+    debts = sorted((item.member_id, item.due_on.year, item.open_minor) for item in items)
+    assert debts == [(2, 2026, 640_00), (3, 2025, 480_00), (3, 2026, 1380_00)]
+
+
+@pytest.mark.usefixtures("sierra")
+def test_its_standard_that_an_advisory_vote_adopted_stays_in_force():
+    decision = db.session.scalars(select(Decision).filter_by(number="2026-002")).one()
+    vote = db.session.get_one(Vote, decision.vote_id)
+    assert (decision.outcome, terms_of(vote).binding) == ("adopted", False)
+    assert "Adverts name the clinic." in vote.text
+    assert {adopted.standard.code for adopted in in_force(TODAY)} == {"ADS", "CARE"}
+
+
+def test_its_proposed_standard_is_still_under_discussion(sierra):
+    delegate = sierra.test_client().as_user("dana.elm@example.org")
+    page = delegate.get("/votes/4/discussion").text
+    assert "Patients are called after 30 days." in page
+    assert "Thirty days is too late." in page
+    assert delegate.post("/votes/4/comments/new", data={"text": "We call after ten."}).status_code == 303
+    assert len(stored(Comment)) == 2
+
+
+@pytest.mark.usefixtures("sierra")
+@pytest.mark.parametrize(("member_id", "state"), [(1, "shown"), (2, "submitted")])
+def test_its_evidence_stays_accepted_or_waiting(member_id, state):
+    lines = open_book(TODAY, member_id).lines_of(find_party(member_id))
+    states = {line.clause.code: line.state for line in lines}
+    assert states["C-01"] == state
