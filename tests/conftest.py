@@ -27,6 +27,7 @@ pytest.register_assert_rewrite("tests.support")  # before any of it is imported
 from tests.support import mailbox, quick, selection, worlds  # noqa: E402
 from tests.support.client import CheckedClient  # noqa: E402
 from tests.support.pgserver import temp_postgres  # noqa: E402
+from tests.support.small_cluster import found_small_cluster  # noqa: E402
 
 quick.install()
 # The same cases every time, so that what fails somewhere fails everywhere. TESTS_AT_RANDOM=1 looks further.
@@ -269,6 +270,12 @@ def at_d():
     """The clock stands at D."""
     with clock.frozen_at(D):
         yield D
+
+
+@pytest.fixture
+def small_cluster(app, at_d):
+    """Twelve members in Mexico with one secretary, and a board that has not wholly accepted."""
+    return found_small_cluster()
 
 
 @pytest.fixture(scope="session")
