@@ -59,7 +59,7 @@ def send_circular(  # noqa: PLR0913 - the fields of the form
     db.session.add(circular)
     db.session.flush()
 
-    recipients = list_recipients(actor, circular)
+    recipients = list_recipients(circular)
     has_readers = recipients.people.accepted or recipients.people.invited
     if not has_readers and not any(member.addresses for member in recipients.others):
         raise RuleBrokenError(_("Nobody would get this message. Appoint people first."))

@@ -86,9 +86,9 @@ def list_members_in(categories: Sequence[Category]) -> Sequence[int]:
     ).all()
 
 
-def list_recipients(actor: Actor, circular: Circular) -> Recipients:
+def list_recipients(circular: Circular) -> Recipients:
     today = today_here()
-    people = list(list_participants(actor, circular.body, today))
+    people = list(list_participants(circular.body, today))
     others = list_without_delegate(circular.body, today, {person.member_id for person in people})
     if circular.category_names is not None:
         member_ids = circular.member_ids

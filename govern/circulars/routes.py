@@ -121,7 +121,7 @@ def _address_like(form: CircularForm, earlier: Circular) -> None:
 
 def _tell_who_is_reached(sent: Circular) -> None:
     flash_message(_("The message is being sent."))
-    recipients = queries.list_recipients(actor(), sent)
+    recipients = queries.list_recipients(sent)
     if uninvited := ", ".join(person.name for person in recipients.people.uninvited):
         flash_message(_("Not invited yet, so they get no email: %(names)s.", names=uninvited), kind="warn")
     if unreached := recipients.unreached:

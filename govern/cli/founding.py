@@ -106,7 +106,7 @@ def _again(app: Flask, cluster: str, email: str | None) -> str:
 def add_cluster(answers: Mapping[str, str], *, email: str, person: str) -> User:
     """Add the cluster (name, zone, currency, locale), its assembly and its first administrator. The caller commits."""
     from govern.people.accounts.actions.people import add_user, appoint
-    from govern.people.bodies.actions import add_body
+    from govern.people.bodies.actions.bodies import add_body
     from govern.people.bodies.rules import BodyKind
     from govern.services.cluster.actions import found_cluster
 

@@ -36,7 +36,7 @@ def _write_up(world: World) -> None:
         place="Video call",
         people=[],
     )
-    list_body_for_ticks(clerk, meeting)
+    list_body_for_ticks(meeting)
     presence = {}
     for place, person in enumerate(list_attendance(meeting.id)):
         presence[person.id] = Presence.ONLINE if place < PRESENT else Presence.EXCUSED

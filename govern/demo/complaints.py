@@ -17,7 +17,7 @@ from govern.demo.people import RECORDS
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.people.accounts.actions.people import appoint
-from govern.people.bodies.actions import add_seat
+from govern.people.bodies.actions.seats import add_seat
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.public.actions import set_public

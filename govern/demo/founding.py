@@ -29,7 +29,8 @@ from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
 from govern.people.accounts.actions.people import add_user, appoint
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.mailboxes import find_person
-from govern.people.bodies.actions import add_body, add_seat
+from govern.people.bodies.actions.bodies import add_body
+from govern.people.bodies.actions.seats import add_seat
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.actions.categories import add_category, add_college
@@ -88,7 +89,7 @@ class World:
             capacity=Capacity.SEAT,
             capacity_key=f"seat:{seat.id}",
             label=seat.label,
-            roles=frozenset({Role.CHAIR, Role.SEAT} if code == "chair" else {Role.SEAT}),
+            roles=frozenset({seat.role}),
             seat_id=seat.id,
             body_id=seat.body_id,
         )
@@ -216,8 +217,7 @@ def _organs(world: World) -> None:
     started = world.timeline.on(-400)
     chair = add_seat(SYSTEM, world.bodies["BOARD"], position=1, label="Board: independent chair", is_chair=True)
     world.seats["chair"] = chair
-    for role in (Role.SEAT, Role.CHAIR):
-        appoint(SYSTEM, world.person(CHAIR), Capacity.SEAT, role, valid_from=started, seat_id=chair.id)
+    appoint(SYSTEM, world.person(CHAIR), Capacity.SEAT, chair.role, valid_from=started, seat_id=chair.id)
     for body, codes in (("BOARD", BOARD), ("STD", COMMITTEE)):
         for position, code in enumerate(codes, 2):
             label = f"{world.bodies[body].name}: {world.members[code].name}"

@@ -45,6 +45,26 @@ def map_columns(upload: Upload, given: Mapping[str, str]) -> None:
     said_columns(sheet.headers, upload.kind.labels, given)  # only to refuse a map that does not fit the file
     lock_waiting(upload.run)
     upload.run.mapping = canonical_text(dict(given))
+    upload.run.answers = "{}"
+
+
+def answer_proposals(actor: Actor, upload: Upload, chosen: Mapping[str, str]) -> None:
+    """Store what was chosen on the preview, by the name of each field. InputError if the choices do not go together."""
+    sheet = read_upload(upload)
+    lock_waiting(upload.run)
+    plan = plan_upload(actor, upload, sheet)
+    answers = {}
+    for proposal in plan.proposals:
+        answer = proposal.answers.get(chosen.get(proposal.field_name, proposal.chosen))
+        if answer is None:
+            raise InputError(_("%(label)s: choose one.", label=proposal.label))
+        answers[str(proposal.row)] = dict(answer.cells)
+    upload.run.answers = canonical_text(answers)
+    db.session.flush()
+    labels = {proposal.row: proposal.label for proposal in plan.proposals}
+    faults = [fault for fault in plan_upload(actor, upload, sheet).faults if fault.row in labels]
+    if faults:
+        raise InputError([f"{labels[fault.row]}: {fault.why}" for fault in faults])
 
 
 def lock_waiting(run: TableImport) -> None:

@@ -12,11 +12,12 @@ from govern.extensions import Model
 from govern.services.audit.models import certified
 
 
-@certified(without=("content", "mapping"))
+@certified(without=("content", "mapping", "answers"))
 class TableImport(Model):
     """One uploaded file. Its ``content`` is kept only until it is imported or cancelled.
 
     ``mapping``: JSON of what a person has said about its columns or, for minutes, of the files in it.
+    ``answers``: JSON, by row, of the cells that were chosen on the preview in place of the file's.
     ``made``: JSON of the ids that it stored, by name.
     """
 
@@ -28,6 +29,7 @@ class TableImport(Model):
     file_hash: Mapped[str]
     uploaded_at: Mapped[datetime] = mapped_column(Instant)
     mapping: Mapped[str] = mapped_column(default="{}")
+    answers: Mapped[str] = mapped_column(default="{}", server_default="{}")
     content: Mapped[bytes | None] = mapped_column(LargeBinary, deferred=True)
     row_count: Mapped[int] = mapped_column(default=0)
     made: Mapped[str] = mapped_column(default="{}")

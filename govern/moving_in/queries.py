@@ -1,5 +1,6 @@
 """The kinds of table, the uploaded files, and what a file would bring in."""
 
+import json
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
@@ -13,7 +14,7 @@ from govern.kernel.errors import InputError, NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.moving_in.models import TableImport
 from govern.moving_in.rules.plans import Plan
-from govern.moving_in.rules.rows import read_rows
+from govern.moving_in.rules.rows import Row, read_rows
 from govern.moving_in.signals import TableKind, table_kinds
 from govern.services.cluster.queries import get_cluster, written_here
 from govern.tables.doubts import check_not_garbled
@@ -165,6 +166,8 @@ def plan_upload(actor: Actor, upload: Upload, sheet: Sheet) -> Plan[Any]:
     taken = find_columns(upload, sheet)
     _check_columns_are_clear(upload, sheet)
     rows, faults = read_rows(sheet, upload.kind.columns, taken, upload.run.given, get_cluster().currency)
+    answers = json.loads(upload.run.answers)
+    rows = [Row(row.number, {**row.values, **answers.get(str(row.number), {})}) for row in rows]
     plan = upload.kind.plan(actor, rows)
     plan.faults = sorted([*faults, *plan.faults], key=lambda fault: fault.row)
     return plan

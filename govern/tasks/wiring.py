@@ -4,12 +4,13 @@ from flask import Flask
 
 from govern.holdings import member_holdings
 from govern.pending import pending_items
-from govern.people.accounts.signals import became_reachable, merged
+from govern.people.accounts.signals import became_reachable, belongings, merged
 from govern.people.bodies.signals import body_renamed
 from govern.people.members.signals import category_renamed
 from govern.reviews.signals import objected
 from govern.services.jobs.signals import daily_jobs
 from govern.tasks.actions.following import follow_circle_name, follow_merged_person
+from govern.tasks.actions.handing_over import list_named_tasks
 from govern.tasks.actions.reminders import remind_of_tasks, repeat_tasks
 from govern.tasks.handlers import meet_objections, send_missed_tasks, task_of_objection, task_of_vacancy
 from govern.tasks.holdings import list_holdings
@@ -29,3 +30,4 @@ def register(app: Flask) -> None:
     objected.connect(app, task_of_objection)
     pending_items.connect(app, list_pending_items)
     member_holdings.connect(app, list_holdings)
+    belongings.connect(app, list_named_tasks)

@@ -17,7 +17,8 @@ from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.meetings import get_meeting, list_items
 from govern.meetings.queries.next_agenda import first_items
 from govern.meetings.rules.lifecycle import ItemKind, Presence
-from govern.people.bodies.actions import add_body, add_seat
+from govern.people.bodies.actions.bodies import add_body
+from govern.people.bodies.actions.seats import add_seat
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.rules import BodyKind
 from govern.people.interests.actions import declare as declare_interest

@@ -27,7 +27,8 @@ from govern.patients.queries.rounds import list_rounds
 from govern.patients.rules.figures import Figures
 from govern.people.accounts.actions.erasure import request_erasure
 from govern.people.accounts.models import Appointment, SignInSession, User
-from govern.people.bodies.actions import add_body, add_seat
+from govern.people.bodies.actions.bodies import add_body
+from govern.people.bodies.actions.seats import add_seat
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.actions.applications import examine, submit_application

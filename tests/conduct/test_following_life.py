@@ -16,7 +16,7 @@ from govern.conduct.rules.terms import Side
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
-from govern.people.accounts.actions.people import end_appointment
+from govern.people.accounts.actions.ending import end_appointment
 from govern.people.accounts.queries.people import get_user
 from govern.people.members.models import Restriction
 from tests.support.cases import APPEAL, on, upload

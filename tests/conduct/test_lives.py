@@ -23,7 +23,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.people.accounts.actions.people import end_appointment
+from govern.people.accounts.actions.ending import end_appointment
 from govern.people.accounts.queries.people import get_user
 from tests.support.cases import APPEAL, PANEL, undertaking
 

@@ -17,7 +17,7 @@ from govern.meetings.queries.meetings import get_meeting, list_items
 from govern.meetings.queries.votes import find_open_vote
 from govern.meetings.rules.lifecycle import ItemKind
 from govern.people.accounts.models import User
-from govern.people.bodies.actions import change_rules
+from govern.people.bodies.actions.bodies import change_rules
 from govern.people.bodies.models import Body
 from govern.people.interests.actions import confirm
 from govern.people.members.models import Member

@@ -12,7 +12,8 @@ from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions.item_votes import attach_vote
 from govern.overview.rules.verification.bundle import verify
 from govern.people.accounts.queries.people import list_seat_holders
-from govern.people.bodies.actions import add_seat, change_rules
+from govern.people.bodies.actions.bodies import change_rules
+from govern.people.bodies.actions.seats import add_seat
 from govern.services.audit.actions import seal
 from govern.services.audit.signals import checks
 from govern.voting.bylaws.queries.profiles import get_profile
@@ -130,8 +131,8 @@ def test_whoever_is_elected_while_a_colleague_still_sits_follows_that_colleague(
     seats = [add_seat(staff, house.board, position=position, label=f"Seat {position}").id for position in (8, 9)]
     colleague, last = make.user(name="Colleague"), hall.now.date() + timedelta(days=20)
     make.appointment(colleague, Capacity.MEMBER, Role.ALTERNATE, member_id=house.members["M04"])
-    post = make.appointment(colleague, Capacity.SEAT, Role.SEAT, seat_id=seats[1])
-    post.term_to, post.valid_to = (last, None) if stays else (None, last)
+    appointment = make.appointment(colleague, Capacity.SEAT, Role.SEAT, seat_id=seats[1])
+    appointment.term_to, appointment.valid_to = (last, None) if stays else (None, last)
     options = [OptionDraft(name, user_id=house.people[name]) for name in ("dora", "emil", "fay")]
     vote = prepare(hall, options, Terms(), Method.APPROVAL, seats=2, body_id=house.board.id)
     meet(hall, vote)
@@ -139,7 +140,11 @@ def test_whoever_is_elected_while_a_colleague_still_sits_follows_that_colleague(
     hall.press(hall.block(3), "Put to the vote", "Show of hands", "Close with these totals", **numbers)
     assert f"/votes/{vote}/seats" not in hall.get("/").text
     seated = list_seat_holders(seats, hall.now.date(), coming=True)
-    assert [(user.name, post.seat_id, post.valid_from) for post, user in seated if user.name != "Colleague"] == [
+    assert [
+        (user.name, appointment.seat_id, appointment.valid_from)
+        for appointment, user in seated
+        if user.name != "Colleague"
+    ] == [
         ("Emil", seats[0], hall.now.date()),
         ("Dora", seats[1], last + timedelta(days=1)),
     ]

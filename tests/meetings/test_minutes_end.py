@@ -20,7 +20,7 @@ from govern.meetings.queries.meetings import get_meeting, list_items
 from govern.meetings.queries.next_agenda import approval_title
 from govern.meetings.queries.seal import check_minutes
 from govern.meetings.rules.lifecycle import Duty, ItemKind, Mark, MinutesState, Presence
-from govern.people.accounts.actions.people import end_appointment
+from govern.people.accounts.actions.ending import end_appointment
 from govern.people.accounts.models import Appointment
 from govern.people.bodies.models import Seat
 from govern.services.audit.models import AuditEntry
@@ -116,8 +116,8 @@ def test_the_next_in_line_signs_when_the_chair_was_away_and_nobody_is_noted(app,
 def test_the_chair_of_today_signs_for_one_that_left_the_body(app, house):
     first = sent_out(house)
     with clock.frozen_at(LATER):
-        for post in db.session.scalars(select(Appointment).where(Appointment.user_id == house.people["irene"])):
-            end_appointment(house["staff"], post)
+        for appointment in db.session.scalars(select(Appointment).where(Appointment.user_id == house.people["irene"])):
+            end_appointment(house["staff"], appointment)
         nora = make.seat_holder(db.session.get_one(Seat, house.seats["chair"]), "Nora", Role.CHAIR).id
         approve(house["staff"], get_meeting(first))
         chair = app.test_client().as_user(nora, seat(house, "chair"))

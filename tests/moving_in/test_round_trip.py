@@ -31,7 +31,8 @@ def describe():
     facts = {key: sorted(map(str, get_kind(key).list_rows(READER))) for key in KEYS[1:]}
     facts["balances"] = {member.code: standings[member.id].balance_minor for member in stored(Member)}
     facts["terms"] = sorted(
-        str((term.user.name, term.body, term.post.role, term.first, term.last, term.ends)) for term in list_offices()
+        str((term.user.name, term.body, term.appointment.role, term.first, term.last, term.ends))
+        for term in list_offices()
     )
     return facts
 

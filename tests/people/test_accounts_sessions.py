@@ -12,8 +12,9 @@ from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts.actions.attempts import count_attempt
+from govern.people.accounts.actions.ending import end_appointment
 from govern.people.accounts.actions.login import forget_expired, mail_sign_in_link
-from govern.people.accounts.actions.people import add_user, appoint, end_appointment
+from govern.people.accounts.actions.people import add_user, appoint
 from govern.people.accounts.models import Appointment, RateWindow, SignInLink, SignInSession, User
 from govern.people.accounts.queries.people import list_representatives
 from govern.people.accounts.queries.signed_in import load_signed_in
@@ -25,7 +26,7 @@ from tests.support import factories
 from tests.support.accounts import PASSWORD, found_house, hash_cheaply, is_in, make_session, post, sign_in
 from tests.support.client import counted_statements
 from tests.support.factories import ZONE
-from tests.support.pages import has, leads_to, wrong_fields
+from tests.support.pages import has, wrong_fields
 
 
 @pytest.fixture
@@ -189,8 +190,8 @@ def test_an_ended_appointment_takes_its_rights_at_once(app, house):
     secretariat = app.test_client()
     sign_in(secretariat, staff.email)
     page = f"/appointments/{held}/end"
-    assert leads_to(secretariat.get(page), page, "main")
-    assert post(secretariat, page, {"document": "Letter of 20 November"}, page=page).status_code == 303
+    leaving = secretariat.get(page).location
+    assert post(secretariat, page, {"document": "Letter of 20 November"}, page=leaving).status_code == 303
     assert "Sorriso Dental Centre" not in old.get("/account").text
     kept = db.session.get(Appointment, held)
     assert kept.ended_at is not None
@@ -268,7 +269,7 @@ def test_a_member_admin_ends_others_of_the_own_member_only(app, house):
     of = dict(db.session.execute(select(Appointment.user_id, Appointment.id)).all())
     assert "Joana Pires" in client.get("/people").text
     assert staff.name not in client.get("/people").text
-    assert client.get(f"/appointments/{of[alternate]}/end").status_code == 200
+    assert client.get(f"/appointments/{of[alternate]}/end", follow_redirects=True).status_code == 200
     assert client.get(f"/appointments/{of[delegate.id]}/end").status_code == 403
     assert client.get(f"/appointments/{of[staff.id]}/end").status_code == 403
 

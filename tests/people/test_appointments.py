@@ -64,12 +64,12 @@ def address_of(user_id):
 
 
 def replace(app, house, **given):
-    """Petra replaces Conor by Nora Vance; the page's own ticks are sent unless ``ends`` is given."""
+    """Petra replaces Conor by Nora Vance; the form of earlier releases, with its usual ticks."""
     client = browse(app, house["petra"])
     appointment = held(house["conor"], Role.DELEGATE, house["member"])
     path = f"/members/{house['member']}/representatives/{appointment}/replace"
-    shown = client.get(path).text
-    ticked = re.findall(r'<input checked[^>]* name="ends"[^>]* value="(\d+)"', shown)
+    shown = client.get(path, follow_redirects=True).text
+    ticked = [held(house["conor"], role, house["member"]) for role in (Role.MEMBER_ADMIN, Role.DUES_CONTACT)]
     nora = {"email": "nora@example.org", "name": "Nora Vance", "valid_from": "2026-11-20", "ends": ticked}
     answer = client.post(path, data=nora | LETTER | given)
     return shown, answer
@@ -79,8 +79,8 @@ def test_who_is_replaced_has_no_rights_at_the_member(app, house):
     conor = browse(app, house["conor"], f"member:{house['member']}")
     assert conor.get("/people").status_code == 200
     shown, answer = replace(app, house)
-    for post, place in (("Dues contact", "Lumen Eye Clinic"), ("Seat holder", "Board: clinics")):
-        assert f"<b>{post}</b><span>{place}</span>" in shown
+    for other_role in ("Lumen Eye Clinic (dues contact)", "Board: clinics (seat holder)"):
+        assert other_role in shown
     assert answer.status_code == 303
     left = select(Appointment.member_id, Appointment.role).filter_by(user_id=house["conor"], ended_at=None)
     assert sorted(db.session.execute(left).all(), key=str) == [(house["other"], "dues_contact"), (None, "seat")], (

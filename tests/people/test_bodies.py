@@ -10,7 +10,9 @@ from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.people.accounts.rules.names import seat_label
-from govern.people.bodies import actions, queries
+from govern.people.bodies import queries
+from govern.people.bodies.actions.bodies import add_body
+from govern.people.bodies.actions.seats import add_seat
 from govern.people.bodies.rules import BodyKind
 from govern.voting.bylaws.queries.profiles import find_profile_for, rule_data
 from tests.support import factories
@@ -29,11 +31,11 @@ def secretariat(staff):
 
 def test_bodies_and_seats_are_added(staff):
     who = secretariat(staff)
-    board = actions.add_body(who, code="board", name="Board", kind=BodyKind.BOARD)
+    board = add_body(who, code="board", name="Board", kind=BodyKind.BOARD)
     college = factories.college()
     member = factories.member(factories.category(in_college=college), "M01")
-    chair = actions.add_seat(who, board, position=1, label="Chair", is_chair=True)
-    seat = actions.add_seat(who, board, position=2, label="College I", member=member, college=college)
+    chair = add_seat(who, board, position=1, label="Chair", is_chair=True)
+    seat = add_seat(who, board, position=2, label="College I", member=member, college=college)
     assert list(queries.list_bodies()) == [board]
     assert board.code == "BOARD"
     assert [line.id for line in queries.list_seats(board.id)] == [chair.id, seat.id]
@@ -46,17 +48,17 @@ def test_bodies_and_seats_are_added(staff):
 
 def test_what_cannot_be_added(staff):
     who = secretariat(staff)
-    board = actions.add_body(who, code="B", name="Board", kind=BodyKind.BOARD)
-    actions.add_seat(who, board, position=1, label="Chair", is_chair=True)
+    board = add_body(who, code="B", name="Board", kind=BodyKind.BOARD)
+    add_seat(who, board, position=1, label="Chair", is_chair=True)
     with pytest.raises(InputError, match="already in use"):
-        actions.add_body(who, code="b", name="Another", kind=BodyKind.PANEL)
+        add_body(who, code="b", name="Another", kind=BodyKind.PANEL)
     with pytest.raises(InputError, match="The next free number is 2"):
-        actions.add_seat(who, board, position=1, label="Again")
-    actions.add_seat(who, board, position=3, label="Third")
+        add_seat(who, board, position=1, label="Again")
+    add_seat(who, board, position=3, label="Third")
     with pytest.raises(InputError, match="The next free number is 2"):
-        actions.add_seat(who, board, position=3, label="Again")
+        add_seat(who, board, position=3, label="Again")
     with pytest.raises(RuleBrokenError, match="already has a chair"):
-        actions.add_seat(who, board, position=2, label="Second chair", is_chair=True)
+        add_seat(who, board, position=2, label="Second chair", is_chair=True)
 
 
 def test_pages(app, staff):

@@ -21,7 +21,7 @@ from govern.meetings.actions.reply_tokens import reply_token
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.presence import count_expected
 from govern.meetings.rules.lifecycle import Answer, ItemKind, Mark, Mode, Presence
-from govern.people.accounts.actions.people import end_appointment
+from govern.people.accounts.actions.ending import end_appointment
 from govern.people.accounts.models import Appointment, User
 from govern.people.members.models import Member
 from govern.services.jobs.actions.queue import run_chains

@@ -14,13 +14,13 @@ from govern.meetings.actions.agreed import assign_task as assign_under_item
 from govern.meetings.queries.meetings import list_items
 from govern.overview.mails import tell_results
 from govern.people.accounts import keys
-from govern.people.accounts.actions.people import dismiss, end_appointment, invite
+from govern.people.accounts.actions.ending import dismiss, end_appointment
+from govern.people.accounts.actions.people import invite
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.people import get_appointment
 from govern.people.accounts.rules.appointments import Awaits
 from govern.people.interests.rules import InterestKind
 from govern.people.members.actions.mergers import merge_member
-from govern.people.members.actions.representatives import replace_representative
 from govern.people.members.actions.status import move_member
 from govern.people.members.rules.status import MemberStatus
 from govern.services.jobs.actions.queue import run_due
@@ -37,6 +37,7 @@ from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.conftest import D
 from tests.support import factories, meetings
 from tests.support import votes as story
+from tests.support.accounts import replace_holder
 from tests.support.audit import seal_all
 from tests.support.factories import ZONE
 from tests.support.mailbox import Mailbox
@@ -84,7 +85,7 @@ def waits(appointment_id):
 
 
 def test_the_link_accepts_and_opens_that_ballot_alone_for_as_long_as_the_vote_runs(lite_app, house):
-    post = invite_nia(house)
+    appointment = invite_nia(house)
     vote = open_vote(house)
     page = f"/votes/{vote.id}"
     mail = Mailbox().one("vote", to=NIA)
@@ -96,14 +97,14 @@ def test_the_link_accepts_and_opens_that_ballot_alone_for_as_long_as_the_vote_ru
         assert nia.get(link).status_code == 410
     with clock.frozen_at(D + timedelta(days=29)):
         assert "Member M02 (delegate)" in text_in(nia.get(link), "accepts")
-        assert waits(post), "mail programs open links automatically"
+        assert waits(appointment), "mail programs open links automatically"
         assert nia.post(link).location == page
-        assert not waits(post)
+        assert not waits(appointment)
         assert nia.post(f"{page}/ballots", data={"choice": "yes"}).status_code == 303
         assert db.session.scalars(db.select(Ballot)).one()
         for other in ("/account", "/account/password", "/"):
             assert nia.get(other).location.startswith("/sign-in")
-        assert get_appointment(post).user.password_hash is None
+        assert get_appointment(appointment).user.password_hash is None
         assert lite_app.test_client().post(link).status_code == 410
 
 
@@ -150,7 +151,7 @@ def test_the_words_of_closed_matters_stay_out_until_the_person_has_accepted(hous
 @pytest.mark.parametrize("closed", ["", "confidential", "conflict"])
 @pytest.mark.slow
 def test_notice_result_and_annulment_go_to_the_invited_without_closed_words(lite_app, house, closed):
-    post = invite_nia(house)
+    appointment = invite_nia(house)
     box = Mailbox()
     vote = story.prepare(house, house.rule, title=TITLE, text=WORDS)
     set_confidential(house.staff, vote, confidential=closed == "confidential")
@@ -169,7 +170,7 @@ def test_notice_result_and_annulment_go_to_the_invited_without_closed_words(lite
         db.session.commit()
         nia = lite_app.test_client()
         assert nia.post(path_of(result.button), follow_redirects=True).request.path == "/decisions/2026-001"
-    assert not waits(post)
+    assert not waits(appointment)
     if closed:
         result.never_says(WORDS)
         annulment.never_says("too short")
@@ -215,8 +216,8 @@ def test_the_page_that_circulates_minutes_names_who_does_not_get_them(lite_app, 
     hana = db.session.scalars(db.select(Appointment.id).filter_by(user_id=house.people["hana"])).all()
     staff = lite_app.test_client().as_user(house.people["petra"])
     assert "Clinic M01" not in _left_out(staff, key)
-    for post in hana:
-        get_appointment(post).awaits = Awaits.PERSON
+    for appointment in hana:
+        get_appointment(appointment).awaits = Awaits.PERSON
     db.session.commit()
     assert "Clinic M01" in _left_out(staff, key)
 
@@ -228,17 +229,17 @@ def _left_out(client, meeting_id):
 
 @pytest.mark.parametrize("end", ["withdrawn", "invited again", "replaced", "left", "merged"])
 def test_the_link_ends_with_the_invitation(lite_app, house, end):
-    post = invite_nia(house)
+    appointment = invite_nia(house)
     open_vote(house)
     link = path_of(Mailbox().one("vote", to=NIA).button)
     member, today = house.members["M02"], D.date()
     if end == "withdrawn":
-        dismiss(house.staff, get_appointment(post))
+        dismiss(house.staff, get_appointment(appointment))
     elif end == "invited again":
         invite_nia(house)
     elif end == "replaced":
-        held = get_appointment(post)
-        replace_representative(house.staff, member, held, factories.user(), document="Letter", valid_from=today)
+        held = get_appointment(appointment)
+        replace_holder(house.staff, held, factories.user())
     elif end == "left":
         move_member(house.staff, member, MemberStatus.EXCLUDED, on=today, reason="Fraud", document="Decision")
     else:
@@ -246,19 +247,19 @@ def test_the_link_ends_with_the_invitation(lite_app, house, end):
     nia = lite_app.test_client()
     assert nia.get(link).status_code == 410
     assert nia.post(link).status_code == 410
-    assert waits(post)
+    assert waits(appointment)
 
 
 def test_nothing_is_accepted_before_the_second_step(lite_app, house):
-    post = invite_nia(house)
+    appointment = invite_nia(house)
     secret = keys.new_totp_secret()
-    get_appointment(post).user.totp_secret = secret
+    get_appointment(appointment).user.totp_secret = secret
     open_vote(house)
     nia = lite_app.test_client()
     step = nia.post(path_of(Mailbox().one("vote", to=NIA).button)).location
-    assert waits(post)
+    assert waits(appointment)
     assert nia.post(step, data={"code": pyotp.TOTP(secret).at(clock.now())}).status_code == 303
-    assert not waits(post)
+    assert not waits(appointment)
 
 
 def test_who_shares_a_mailbox_is_asked_for_a_password_after_accepting(lite_app, house):
@@ -312,12 +313,12 @@ def test_the_administrator_of_a_member_reminds_its_own_people_alone(lite_app, ho
 
 
 def test_home_tells_somebody_invited_to_accept(lite_app, house):
-    post = invite_nia(house)
+    appointment = invite_nia(house)
     nobody = factories.user().id
     assert "no role" in lite_app.test_client().as_user(nobody).get("/").text
     home = lite_app.test_client().as_user(NIA).get("/")
     assert "no role" not in home.text
-    assert f"/appointments/{post}" in to_do(home)
+    assert f"/appointments/{appointment}" in to_do(home)
 
 
 def test_a_task_reaches_the_invited_and_its_link_accepts_and_opens_that_task(lite_app, house):
@@ -327,7 +328,7 @@ def test_a_task_reaches_the_invited_and_its_link_accepts_and_opens_that_task(lit
     form = {"title": "Send the list", "owner": member_id, "due_on": due_on}
     assert "nobody acts" in flashed(petra.post("/tasks/new", data=form, follow_redirects=True), "warn")
 
-    post = invite_to(staff, member_id)
+    appointment = invite_to(staff, member_id)
     page = f"/tasks/{assign_task(staff, title='Send the report', member_id=member_id, due_on=due_on).id}"
     box = Mailbox()
     mail = box.one("task-assigned", to=NIA)
@@ -339,7 +340,7 @@ def test_a_task_reaches_the_invited_and_its_link_accepts_and_opens_that_task(lit
         nia = lite_app.test_client()
         assert "Open your task" in nia.get(path_of(mail.button)).text
         assert nia.post(path_of(mail.button)).location == page
-        assert not waits(post)
+        assert not waits(appointment)
         assert nia.post(f"{page}/accept").location.startswith(page)
         assert nia.get("/tasks/1").location.startswith("/sign-in")
 

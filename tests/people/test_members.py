@@ -1,7 +1,7 @@
 """The register of members: who sees what, who writes, representatives, page sizes."""
 
 import re
-from datetime import date, timedelta
+from datetime import date
 
 import pytest
 from sqlalchemy import select
@@ -15,7 +15,7 @@ from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts.queries.people import list_representatives
 from govern.people.members.actions.categories import add_category
 from govern.people.members.actions.register import add_member, report_units
-from govern.people.members.actions.representatives import appoint_representative, replace_representative
+from govern.people.members.actions.representatives import appoint_representative
 from govern.people.members.actions.status import move_member
 from govern.people.members.models import Category, College, Licence, Member, Site, UnitReport
 from govern.people.members.queries.register import list_roll
@@ -205,24 +205,16 @@ def test_a_replaced_delegate_loses_its_rights_at_once(app, cluster):
         assert before.get("/dues/mine").status_code == 200
     client = browse(app, cluster["staff"])
     address = f"/members/{key}/representatives/{appointment}/replace"
-    assert "Beatriz Amaral" in text_in(client.get(address), "main")
+    assert "Beatriz Amaral" in text_in(client.get(address, follow_redirects=True), "main")
     typed = {"email": "rui@example.org", "name": "Rui Tavares", "valid_from": "2026-11-20", "document": "Letter"}
-    assert client.post(address, data=typed | {"document": ""}).status_code == 422
+    for slip in ({"document": ""}, {"email": "", "name": ""}, {"valid_from": "2026-11-21"}):
+        assert client.post(address, data=typed | slip).status_code == 422
     assert client.post(address, data=typed).status_code == 303
     factories.accept(app, "rui@example.org")
     people = [(user.name, held.role) for held, user in list_representatives(key, TODAY)]
     assert people == [("Rui Tavares", Role.DELEGATE)]
     assert browse(app, old, f"member:{key}").get("/dues/mine").status_code == 403
     assert browse(app, "rui@example.org", f"member:{key}").get("/dues/mine").status_code == 200
-
-
-def test_a_replacement_cannot_begin_later(cluster):
-    member = row_of(Member, cluster["first"])
-    factories.delegate(member)
-    appointment = list_representatives(member.id, TODAY)[0].Appointment
-    later = TODAY + timedelta(days=1)
-    with pytest.raises(RuleBrokenError, match="takes effect at once"):
-        replace_representative(SYSTEM, member, appointment, factories.user(), document="Letter", valid_from=later)
 
 
 def test_nobody_represents_the_votes_of_two_members(cluster):
@@ -254,7 +246,7 @@ def test_a_member_has_one_delegate_and_ordered_alternates(app, cluster):
     assert people.index("Alt 1") < people.index("Alt 2")
     appointment = next(held.id for held, user in list_representatives(key, TODAY) if user.name == "Alt 1")
     end = f"/members/{key}/representatives/{appointment}/end"
-    assert client.get(end).status_code == 200
+    assert client.get(end, follow_redirects=True).status_code == 200
     assert client.post(end, data={"document": "Letter of resignation"}).status_code == 303
     assert len(list_representatives(key, TODAY)) == 2
 

@@ -6,6 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from govern.extensions import db
+from govern.kernel.actor import Capacity, Role
 from govern.people.accounts.models import Appointment
 from govern.people.bodies.rules import BodyKind
 from tests.support import factories
@@ -38,8 +39,8 @@ def test_a_term_that_is_over_is_not_entered_as_running(app, seat):
 
 
 def test_a_seat_is_not_given_for_days_on_which_somebody_else_held_it(app, seat):
-    factories.seat_holder(seat)
-    assert "Somebody else has held" in refusal(invite(app, seat, "2025-05-20"))
+    factories.appointment(factories.user("Ada"), Capacity.SEAT, Role.SEAT, seat_id=seat.id, valid_to=date(2025, 5, 20))
+    assert "Ada holds this position" in refusal(invite(app, seat, "2025-05-20"))
 
 
 @pytest.mark.parametrize("others", [{"since": "2027-05-20"}, {"since": "2025-05-20", "role": "auditor", "target": ""}])

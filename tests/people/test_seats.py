@@ -12,7 +12,7 @@ from govern.people.accounts.actions import people
 from govern.people.accounts.actions.people import appoint
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.people import list_seat_holders
-from govern.people.bodies.actions import change_rules
+from govern.people.bodies.actions.bodies import change_rules
 from govern.people.bodies.queries import list_seats
 from govern.people.bodies.rules import BodyKind
 from govern.voting.elections.actions.seats import seat_elected
@@ -81,8 +81,8 @@ def test_who_competes_is_asked_of_the_person_who_sits_there(house, category, rec
 def test_a_recused_seat_is_not_waited_for_in_the_quorum(house):
     vote = story.open_now(house, admission(house, "REC"))
     voting = db.select(Elector.seat_id).where(Elector.vote_id == vote.id, Elector.recused.is_(False))
-    for post, user in list_seat_holders(db.session.scalars(voting).all(), clock.now().date()):
-        who = factories.actor_of(user, Capacity.SEAT, Role.SEAT, seat_id=post.seat_id, body_id=house.board.id)
+    for appointment, user in list_seat_holders(db.session.scalars(voting).all(), clock.now().date()):
+        who = factories.actor_of(user, Capacity.SEAT, Role.SEAT, seat_id=appointment.seat_id, body_id=house.board.id)
         cast_ballot(who, vote, Choice.YES)
     with story.after_closing(vote):
         assert declare(house.staff, vote).outcome == "adopted"
@@ -113,8 +113,8 @@ def test_elected_persons_begin_when_the_last_term_ends(house):
     change_rules(house.staff, house.board, most_seats=0, term_months=24, stays=True)
     seats = {seat.position: seat for seat in list_seats(house.board.id)}
     outgoing = db.session.scalars(db.select(Appointment).where(Appointment.seat_id.is_not(None))).all()
-    for post in outgoing:
-        post.term_to = last
+    for appointment in outgoing:
+        appointment.term_to = last
     seats[1].member_id = None
     again, new = house.delegates[HOTEL], factories.user("Nora Lind")
     options = (OptionDraft("Again", user_id=again.id), OptionDraft("New", user_id=new.id), OptionDraft("Other"))
@@ -129,8 +129,11 @@ def test_elected_persons_begin_when_the_last_term_ends(house):
         assert all(place.sits_already for place in places), "done once"
         assert {place.begins for place in places} == {last + timedelta(days=1)}
     begun = list_seat_holders([seats[1].id, seats[3].id], last + timedelta(days=1))
-    assert [(post.seat_id, user.name) for post, user in begun] == [(seats[1].id, new.name), (seats[3].id, again.name)]
-    assert {post.valid_from for post, _user in begun} == {last + timedelta(days=1)}
+    assert [(appointment.seat_id, user.name) for appointment, user in begun] == [
+        (seats[1].id, new.name),
+        (seats[3].id, again.name),
+    ]
+    assert {appointment.valid_from for appointment, _user in begun} == {last + timedelta(days=1)}
     assert list_seat_holders([seats[1].id], last)[0].User.name != new.name
 
 

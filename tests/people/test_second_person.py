@@ -19,7 +19,7 @@ from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.findings import Finding, RowFault
-from govern.people.accounts.actions.people import end_appointment
+from govern.people.accounts.actions.ending import end_appointment
 from govern.people.accounts.keys import new_totp_secret
 from govern.people.accounts.models import Appointment, Erasure, Rescue, User
 from govern.people.accounts.signals import any_elected

@@ -8,7 +8,7 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
-from govern.people.accounts.actions.people import end_appointment
+from govern.people.accounts.actions.ending import end_appointment
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.people import get_appointment, get_user, list_holders
 from govern.people.accounts.signals import any_elected
@@ -30,7 +30,7 @@ class Board:
     def __init__(self, app):
         factories.cluster()
         body = factories.body("B", "Board", BodyKind.BOARD)
-        self.seats = [factories.seat(body, place, f"Seat {place}").id for place in (1, 2)]
+        self.seats = [factories.seat(body, place, f"Seat {place}", is_chair=place == 1).id for place in (1, 2)]
         clara = factories.user("Clara Stein", "clara@example.org")
         self.clara_id = clara.id
         self.seat(clara, valid_to=date(2026, 12, 31))

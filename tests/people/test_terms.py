@@ -9,7 +9,7 @@ import pytest
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
-from govern.people.accounts.actions.people import end_appointment
+from govern.people.accounts.actions.ending import end_appointment
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.terms import list_terms
 from govern.people.bodies.models import Seat
@@ -97,13 +97,13 @@ def test_a_term_that_has_not_begun_is_named_when_a_member_leaves(app, board):
     with on(2028, 6, 1):
         seat = factories.seat(db.session.get(Seat, board["seat"]).body, 3, "Presidenta")
         ada = db.session.get(User, board["ada"])
-        post = factories.appointment(ada, Capacity.SEAT, Role.SEAT, seat_id=seat.id, valid_from=date(2028, 8, 1))
+        appointment = factories.appointment(ada, Capacity.SEAT, Role.SEAT, seat_id=seat.id, valid_from=date(2028, 8, 1))
         db.session.commit()
-        ending = f"/appointments/{post.id}/end"
+        ending = f"/appointments/{appointment.id}/end"
         staff = app.test_client().as_user(board["staff"], "staff")
         leaving = f"/members/{board['hotel']}/leaving"
         assert "Presidenta" in staff.get(leaving).text
-        assert leads_to(staff.get("/people"), ending)
+        assert leads_to(staff.get("/people"), staff.get(ending).location)
         assert staff.post(ending, data={"document": "Statutes"}).status_code == 303
         staff.get("/people")
         assert "Presidenta" not in staff.get(leaving).text
@@ -184,7 +184,7 @@ def test_who_stayed_after_the_term_leaves_when_somebody_follows(app, two_years):
         staff = app.test_client().as_user(two_years["staff"], "staff")
         bo = {"email": "bo@example.org", "name": "Bo Lind", "role": "seat", "target": f"seat:{two_years['seat']}"}
         assert staff.post("/people/invite", data=bo | {"document": "Election of 2029"}).status_code == 303
-        assert sits(app, two_years, "Ada Reis"), "until the invitation is accepted"
+        assert not sits(app, two_years, "Ada Reis"), "the seat is the successor's before they accept"
         factories.accept(app, "bo@example.org")
         assert sits(app, two_years, "Bo Lind")
         assert not sits(app, two_years, "Ada Reis")
@@ -233,8 +233,8 @@ def test_a_successor_reads_what_is_open_and_who_was_there_before(app, board):
         end_appointment(SYSTEM, former)
         before = former.id
         bo = factories.user("Bo Lind")
-        post = factories.appointment(bo, Capacity.SEAT, Role.SEAT, seat_id=seat.id, valid_from=today)
-        key, successor = post.id, bo.id
+        appointment = factories.appointment(bo, Capacity.SEAT, Role.SEAT, seat_id=seat.id, valid_from=today)
+        key, successor = appointment.id, bo.id
         db.session.commit()
         own = app.test_client().as_user(successor)
         (address,) = re.findall(r'href="(/appointments/\d+/hand-over[^"]*)"', own.get(f"/people/{successor}").text)

@@ -14,10 +14,11 @@ from govern.meetings.actions.calling import call_meeting
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.meetings import list_items
 from govern.people.accounts.actions.earlier_offices import send_invitations
-from govern.people.accounts.actions.people import dismiss, invite
+from govern.people.accounts.actions.ending import dismiss
+from govern.people.accounts.actions.people import invite
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.rules.appointments import Awaits
-from govern.people.bodies.actions import renew_terms
+from govern.people.bodies.actions.bodies import renew_terms
 from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import today_here
 from govern.services.jobs.actions.queue import run_due
@@ -91,11 +92,11 @@ def test_all_four_are_on_the_roll_and_the_invited_one_votes_by_the_link(lite_app
 
 
 def test_a_seat_counts_from_its_first_day_to_its_last_unless_it_waits_for_somebody_else(house):
-    [post] = posts_of_tom()
+    [appointment] = posts_of_tom()
     day = timedelta(days=1)
-    days = [post.valid_from - day, post.valid_from, post.valid_to, post.valid_to + day]
+    days = [appointment.valid_from - day, appointment.valid_from, appointment.valid_to, appointment.valid_to + day]
     assert [seats_on(house.board.id, on)[1].entitled for on in days] == [False, True, True, False]
-    post.awaits = Awaits.SECRETARIAT
+    appointment.awaits = Awaits.SECRETARIAT
     db.session.flush()
     assert not seats_on(house.board.id, today_here())[1].entitled
 
@@ -149,16 +150,16 @@ def test_one_invitation_accepts_both_appointments(lite_app, house, seat_first):
     tom = lite_app.test_client()
     form = lxml.html.fromstring(tom.get(path).text).get_element_by_id("accept")
     assert tom.post(path, data=dict(form.form_values())).status_code == 303
-    assert [post.awaits for post in posts_of_tom()] == [None, None]
+    assert [appointment.awaits for appointment in posts_of_tom()] == [None, None]
 
 
 def test_an_invitation_accepts_nothing_unticked_and_nothing_of_others(lite_app, house):
     invite_for_member(house)
-    other_id = next(post.id for post in stored(Appointment) if post.awaits is Awaits.INVITATION)
+    other_id = next(appointment.id for appointment in stored(Appointment) if appointment.awaits is Awaits.INVITATION)
     send_invitations(house.staff, [other_id])
     path = urlsplit(Mailbox().one("invitation", to=TOM).button).path
     lite_app.test_client().post(path, data={"name": "Tom Vale", "also": other_id})
-    assert [post.awaits for post in posts_of_tom()] == [Awaits.PERSON, None]
+    assert [appointment.awaits for appointment in posts_of_tom()] == [Awaits.PERSON, None]
     assert db.session.get_one(Appointment, other_id).awaits is Awaits.PERSON
 
 
@@ -166,13 +167,13 @@ def test_the_invitation_outlives_one_of_its_appointments(lite_app, house):
     dismiss(house.staff, invite_for_member(house))
     path = urlsplit(Mailbox().one("invitation").button).path
     lite_app.test_client().post(path, data={"name": "Tom Vale"})
-    assert [post.awaits for post in posts_of_tom()] == [None, Awaits.PERSON]
+    assert [appointment.awaits for appointment in posts_of_tom()] == [None, Awaits.PERSON]
 
 
 def test_the_invitation_ends_with_its_last_appointment(lite_app, house):
     invite_for_member(house)
-    for post in posts_of_tom():
-        dismiss(house.staff, post)
+    for appointment in posts_of_tom():
+        dismiss(house.staff, appointment)
     path = urlsplit(Mailbox().one("invitation").button).path
     assert lite_app.test_client().post(path, data={"name": "Tom Vale"}).status_code == 410
 
@@ -186,5 +187,5 @@ def test_one_reminder_names_both_appointments(house):
 
 def test_another_term_is_no_way_round_accepting(house):
     renew_terms(house.staff, house.board, document="Decision 4")
-    assert [post.awaits for post in posts_of_tom()] == [Awaits.INVITATION] * 2
+    assert [appointment.awaits for appointment in posts_of_tom()] == [Awaits.INVITATION] * 2
     assert Mailbox().take() == []

@@ -22,7 +22,7 @@ from govern.meetings.models import Proposal
 from govern.meetings.queries.meetings import list_items
 from govern.meetings.rules.lifecycle import Answer, ItemKind
 from govern.overview.routes.summaries import send_summaries
-from govern.people.accounts.actions.people import end_appointment
+from govern.people.accounts.actions.ending import end_appointment
 from govern.people.accounts.models import Appointment, User
 from govern.people.members.models import Category
 from govern.services.notifications.actions.preferences import choose_summary

@@ -13,10 +13,11 @@ from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.people.accounts import keys
 from govern.people.accounts.actions import closing
+from govern.people.accounts.actions.ending import dismiss
 from govern.people.accounts.actions.erasure import fetch_data
 from govern.people.accounts.actions.identity import ask_address
 from govern.people.accounts.actions.mailboxes import send_password_link
-from govern.people.accounts.actions.people import agree, dismiss, invite, refuse
+from govern.people.accounts.actions.people import agree, invite, refuse
 from govern.people.accounts.actions.rescue import ask_rescue, confirm_rescue, report_lost
 from govern.people.bodies.rules import BodyKind
 from govern.people.installation.actions import raise_alarm, try_server
@@ -69,16 +70,16 @@ def work():
 @pytest.mark.reads_back("mail:invitation", "mail:posts", "mail:appointed", "mail:accept", "mail:ended")
 def test_an_appointment_from_its_beginning_to_its_end(house):
     box = Mailbox()
-    post = appoint(house, Role.DUES_CONTACT, last_day=date(2027, 3, 31))
+    appointment = appoint(house, Role.DUES_CONTACT, last_day=date(2027, 3, 31))
     days = "from Fri 20 Nov 2026 to Wed 31 Mar 2027"
     box.one("invitation", to=NIA).says("Petra Lund", "dues contact", "Member M01", days)
     mail = box.one("posts", to=house.marta.email)
     assert mail.items == [
         f"- Nia Brook has been appointed for Member M01 (dues contact), {days}. Document: Letter 7/26"
     ]
-    agree(factories.actor_of(post.user), post)
+    agree(factories.actor_of(appointment.user), appointment)
     box.one("appointed", to=NIA).says("Member M01 (dues contact)", "Wed 31 Mar 2027")
-    dismiss(house.staff, post)
+    dismiss(house.staff, appointment)
     box.one("ended", to=NIA).says("Petra Lund", "Member M01 (dues contact)")
 
     known = house.delegates["M02"]
@@ -94,9 +95,9 @@ def test_an_appointment_that_somebody_else_has_to_agree_to(house):
     box = Mailbox()
     clerk = factories.delegate(house.member, "Ines Faro", Role.MEMBER_ADMIN)
     by = factories.actor_of(clerk, Capacity.MEMBER, Role.MEMBER_ADMIN, member_id=house.member.id)
-    post = appoint(house, Role.ALTERNATE, by=by)
+    appointment = appoint(house, Role.ALTERNATE, by=by)
     box.one("seen", to=house.staff_user.email).says("Ines Faro", "Nia Brook as deputy of Member M01", "Letter 7/26")
-    refuse(house.staff, post, "The letter is not signed")
+    refuse(house.staff, appointment, "The letter is not signed")
     box.one("refused", to=clerk.email).says("Nia Brook as deputy of Member M01", "The letter is not signed")
 
     samir = factories.staff("Samir Okoye")
@@ -113,8 +114,8 @@ def test_the_days_of_a_deputy(house):
     box = Mailbox()
     marta = house.marta.email
     story.open_now(house, story.prepare(house, story.adopt(house, story.simple()), title="Budget 2027"), days=20)
-    post = appoint(house, Role.ALTERNATE, day=TODAY + timedelta(days=2), last_day=TODAY + timedelta(days=4))
-    agree(factories.actor_of(post.user), post)
+    appointment = appoint(house, Role.ALTERNATE, day=TODAY + timedelta(days=2), last_day=TODAY + timedelta(days=4))
+    agree(factories.actor_of(appointment.user), appointment)
     later = {"day": TODAY + timedelta(days=8), "last_day": TODAY + timedelta(days=9)}
     appoint(house, Role.ALTERNATE, email="rui@clinic.example", name="Rui Costa", **later)
     with after(2):

@@ -5,7 +5,7 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM
-from govern.people.accounts.actions.people import dismiss
+from govern.people.accounts.actions.ending import dismiss
 from govern.people.accounts.models import Appointment
 from govern.reviews.queries.liaisons import list_liaisons
 from tests.support.mailbox import Mailbox

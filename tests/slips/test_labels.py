@@ -16,7 +16,7 @@ from govern.kernel.actor import SYSTEM
 from govern.overview.queries.bundle import build_bundle
 from govern.overview.rules.verification.bundle import verify
 from govern.people.accounts.models import Appointment
-from govern.people.bodies.actions import rename_body
+from govern.people.bodies.actions.bodies import rename_body
 from govern.people.members.models import Member
 from govern.services.audit.actions import record
 from govern.services.audit.queries.payloads import find_last_payload
@@ -91,8 +91,8 @@ def test_the_first_rule_of_a_body_follows_its_name(secretary):
 
 @pytest.mark.slow
 def test_a_decision_still_verifies_after_its_body_is_renamed(demo_app):
-    post = next(post for post in stored(Appointment) if post.role == "secretariat")
-    secretary = demo_app.test_client().as_user(post.user_id, "staff")
+    appointment = next(appointment for appointment in stored(Appointment) if appointment.role == "secretariat")
+    secretary = demo_app.test_client().as_user(appointment.user_id, "staff")
     for body_id in (1, 2):
         edit(secretary, f"/bodies/{body_id}/edit", name=f"Council {body_id}")
     seal_all()

@@ -7,7 +7,11 @@ from argon2 import PasswordHasher
 
 from govern.extensions import db
 from govern.people.accounts import keys
+from govern.people.accounts.actions.leaving import see_off
 from govern.people.accounts.actions.login import open_session
+from govern.people.accounts.queries.leaving import get_person
+from govern.people.accounts.rules.leaving import Departure, Successor
+from govern.services.cluster.queries import today_here
 from tests.support import factories
 
 PASSWORD = "seven quiet harbours"
@@ -58,3 +62,8 @@ def make_session(user):
 
 
 LINK = re.compile(r"http://127\.0\.0\.1:8000(/\S+)")
+
+
+def replace_holder(actor, appointment, successor):
+    departure = Departure([appointment.id], today_here(), "Letter", Successor(successor.email, successor.name))
+    return see_off(actor, get_person(appointment.user_id), departure)

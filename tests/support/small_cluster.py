@@ -14,7 +14,7 @@ from govern.finance.invoices.rules.sender import Sender
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.people.accounts.models import User
 from govern.people.accounts.rules.appointments import Awaits
-from govern.people.bodies.actions import add_body
+from govern.people.bodies.actions.bodies import add_body
 from govern.people.bodies.rules import BodyKind
 from tests.support import factories
 from tests.support.worlds import copied
@@ -98,8 +98,8 @@ def found_small_cluster():
         auditor=_appoint(user("Octavio Ríos"), Capacity.OFFICE, Role.AUDITOR, title="Comisario"),
         liaison=_appoint(user("Ximena Duarte"), Capacity.LIAISON, Role.LIAISON, department_id=ministry.id),
         chair=_add_seat(board, 1, "Presidenta", user("Patricia Núñez"), is_chair=True),
-        vice_chair=_add_seat(board, 2, "Vicepresidente", user("Vicente Ávila")),
-        treasurer=_add_seat(board, 3, "Tesorero", user("Tomás Gil")),
+        vice_chair=_add_seat(board, 2, "Vicepresidente", user("Vicente Ávila"), is_office=True),
+        treasurer=_add_seat(board, 3, "Tesorero", user("Tomás Gil"), is_office=True),
         seated_delegate=_add_seat(board, 4, "Primer vocal", first_delegate),
         unaccepted_director=_add_seat(board, 5, "Segundo vocal", user("Ramón Vega"), awaits=Awaits.PERSON),
         substitute=_add_seat(board, 6, "Primer suplente", user("Sara Nieto"), votes=False),
@@ -133,5 +133,5 @@ def _add_seat(board, position, label, holder, *, awaits=None, **given):
 
 
 def _appoint(user, capacity, role, **given):
-    post = factories.appointment(user, capacity, role, **given)
-    return Person(user.id, user.name, user.email, post.id, post.seat_id, post.member_id)
+    appointment = factories.appointment(user, capacity, role, **given)
+    return Person(user.id, user.name, user.email, appointment.id, appointment.seat_id, appointment.member_id)

@@ -9,8 +9,9 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.people.accounts.actions.mails import post_text
-from govern.people.accounts.actions.people import agree, appoint, end_appointment
+from govern.people.accounts.actions.ending import end_appointment
+from govern.people.accounts.actions.mails import appointment_text
+from govern.people.accounts.actions.people import agree, appoint
 from govern.people.accounts.queries.people import list_acting_holders, list_seat_holders
 from govern.people.accounts.queries.term_dates import is_elected_term
 from govern.people.bodies.queries import get_seat
@@ -62,9 +63,9 @@ class Board:
         self.rule = story.adopt(self.house, story.simple(), terms=Terms(purpose="election", majority="valid"))
 
     def sit(self, name, seat, *, days_left):
-        post = factories.appointment(self.people[name], Capacity.SEAT, Role.SEAT, seat_id=self.seats[seat])
-        post.term_to = None if days_left is None else today_here() + days_left * DAY
-        return post
+        appointment = factories.appointment(self.people[name], Capacity.SEAT, Role.SEAT, seat_id=self.seats[seat])
+        appointment.term_to = None if days_left is None else today_here() + days_left * DAY
+        return appointment
 
     def prepare(self, office, *candidates, seats=1):
         options = [
@@ -98,7 +99,8 @@ class Board:
     def holders(self, days=0):
         labels = {seat: label for label, seat in self.seats.items()}
         return sorted(
-            (labels[post.seat_id], user.name) for post, user in list_acting_holders(labels, today_here() + days * DAY)
+            (labels[appointment.seat_id], user.name)
+            for appointment, user in list_acting_holders(labels, today_here() + days * DAY)
         )
 
 
@@ -114,7 +116,7 @@ def test_officers_elected_one_by_one_get_their_own_offices(board):
     [(chair, _ada)] = list_seat_holders([board.seats["Chair"]], today_here())
     assert chair.role is Role.CHAIR
     assert is_elected_term(chair)
-    assert post_text(chair) == "Board (chair)"
+    assert appointment_text(chair) == "Board (chair)"
     assert "Office to fill: Treasurer (Board)." in loads(find_certificate(decision.id).document)["sentences"]
 
 
@@ -162,8 +164,8 @@ def test_the_new_term_follows_the_running_one_however_far_off(board, office, sea
     decision = board.elect(office, winner, "Abe")
     seat_elected(board.staff, decision, on=today_here())
     assert (seat, "Ada") in board.holders(160)
-    [(post, user)] = list_seat_holders([board.seats[seat]], today_here() + 161 * DAY, coming=True)
-    assert (user.name, post.valid_from) == (winner, today_here() + 161 * DAY)
+    [(appointment, user)] = list_seat_holders([board.seats[seat]], today_here() + 161 * DAY, coming=True)
+    assert (user.name, appointment.valid_from) == (winner, today_here() + 161 * DAY)
 
 
 def test_a_winner_counts_for_the_limit_in_a_run_off_that_was_prepared_before(board):
@@ -224,8 +226,8 @@ def test_a_winner_without_an_account_is_invited_and_sits_on_accepting(board):
     )
     detail = get_contest(decision.vote_id)
     [place] = plan_seats(decision, detail, today_here())
-    assert (place.post.user.email, board.holders()) == ("nora@example.org", [("Chair", "Bo")])
-    agree(board.staff, place.post)
+    assert (place.appointment.user.email, board.holders()) == ("nora@example.org", [("Chair", "Bo")])
+    agree(board.staff, place.appointment)
     assert board.holders() == [("Chair", "Nora")]
 
 

@@ -10,7 +10,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.people.accounts.models import Appointment, User
 from govern.people.interests.rules import InterestKind
-from govern.people.members.actions.representatives import appoint_representative, replace_representative
+from govern.people.members.actions.representatives import appoint_representative
 from govern.services.jobs.actions.queue import run_due
 from govern.services.notifications.models import Mail
 from govern.voting.bylaws.queries.profiles import find_newest_profile
@@ -31,6 +31,7 @@ from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.accounts import replace_holder
 from tests.support.motions import tie
 from tests.support.pages import has
 from tests.support.votes import YES
@@ -127,11 +128,10 @@ def appoint(house, user, **given):
 def test_who_takes_over_is_told_for_whom_and_gets_its_ballots(app, house):
     open_vote, cast, closed = (story.open_now(house, prepare(house), days=days) for days in (14, 14, 1))
     cast_ballot(house.delegate("M02"), cast, YES)
-    old, new, member = house.delegates["M02"], factories.user("Nia Brook"), house.members["M02"]
+    old, new = house.delegates["M02"], factories.user("Nia Brook")
     (held,) = db.session.scalars(db.select(Appointment).filter_by(user_id=old.id))
     with clock.frozen_at(closed.closes_at):
-        day = clock.now().date()
-        replace_representative(house.staff, member, held, new, document="Letter", valid_from=day)
+        replace_holder(house.staff, held, new)
         db.session.commit()
         (asked,) = to(new)
         assert "as delegate (Member M02)" in asked.text

@@ -11,7 +11,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import NotAllowedError, NotFoundError, RuleBrokenError
-from govern.people.accounts.actions.people import end_appointment
+from govern.people.accounts.actions.ending import end_appointment
 from govern.people.accounts.models import Appointment
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.rules.status import MemberStatus

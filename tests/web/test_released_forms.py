@@ -129,8 +129,11 @@ def test_seats_are_made_and_people_come_and_go_with_the_forms_of_a_release(clien
     ]
 
     ended = datetime(2027, 2, 1, 22, tzinfo=UTC)
-    posts = db.session.scalars(select(Appointment).order_by(Appointment.id))
-    assert [(post.user.name, post.role, post.seat_id, post.member_id, post.ended_at) for post in posts] == [
+    appointments = db.session.scalars(select(Appointment).order_by(Appointment.id))
+    assert [
+        (appointment.user.name, appointment.role, appointment.seat_id, appointment.member_id, appointment.ended_at)
+        for appointment in appointments
+    ] == [
         ("Petra Lund", "secretariat", None, None, None),
         ("Helena Voss", "liaison", None, None, ended),
         ("Dana Alder", "delegate", None, 1, ended),

@@ -41,7 +41,7 @@ AREAS = (
         application application_answer criterion""",
     ),
     Area("people", may_manage_personal_data, "user appointment body seat interest interest_confirmation interest_duty"),
-    Area("people", may_manage_personal_data, "term_request"),
+    Area("people", may_manage_personal_data, "term_request seat_version seat_request"),
     Area(
         "votes",
         is_record_keeper,

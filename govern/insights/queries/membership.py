@@ -78,7 +78,7 @@ def list_board_seats(day: date) -> Sequence[Item]:
     statement = (
         select(Seat.label, Body.id, is_filled)
         .join(Seat.body)
-        .where(Body.kind == BodyKind.BOARD)
+        .where(Body.kind == BodyKind.BOARD, ~Seat.abolished)
         .order_by(Body.id, Seat.position)
     )
     return [Item(label, int(part), 1, "body", body) for label, body, part in db.session.execute(statement)]

@@ -39,7 +39,7 @@ def call_meeting(
     """
     lock_prepared(meeting)
     items = list_items(meeting.id)
-    notice = plan_notice(actor, meeting)
+    notice = plan_notice(meeting)
     vote_texts = words_to_vote(meeting.id)
     check_call(
         meeting.state,

@@ -89,11 +89,11 @@ def _tidy(text: str) -> str:
     return text
 
 
-def hold_for_preview(actor: Actor, meeting: Meeting, upload: MinutesUpload) -> None:
+def hold_for_preview(meeting: Meeting, upload: MinutesUpload) -> None:
     lock_minutable(meeting)
     forget_upload(meeting)
     if meeting.recorded and meeting.other_text is None:
-        list_body_for_ticks(actor, meeting)
+        list_body_for_ticks(meeting)
     upload.meeting_id = meeting.id
     db.session.add(upload)
     db.session.flush()

@@ -1,12 +1,11 @@
 """Keeping the list of a called meeting in step with appointments until it begins."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.kernel.actor import SYSTEM, Capacity, Role
+from govern.kernel.actor import SYSTEM, Role
 from govern.meetings.actions import invitations
 from govern.meetings.actions.attendance import strike_lines
 from govern.meetings.models import Attendance, Meeting
@@ -16,12 +15,10 @@ from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.participants import Addressee, list_participants
 from govern.meetings.rules.lifecycle import Participant
 from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.bodies.rules import BodyKind
 from govern.services.audit.actions import record
-
-CLERK = replace(SYSTEM, capacity=Capacity.STAFF, roles=frozenset({Role.SECRETARIAT}))
-"""The clock, looking after everybody's appointments as the secretariat does."""
 
 
 def follow_appointments(_arguments: Mapping[str, object] | None = None) -> None:
@@ -33,18 +30,18 @@ def follow_appointments(_arguments: Mapping[str, object] | None = None) -> None:
 def _update_list(meeting: Meeting) -> None:
     """Invite whoever has taken over a post since the call, and take those who have left theirs off the list."""
     db.session.refresh(meeting, with_for_update=True)
-    participants = list_participants(CLERK, meeting.body, day_of_meeting(meeting))
-    entitled = {_post_key(person): person for person in participants}
+    participants = list_participants(meeting.body, day_of_meeting(meeting))
+    entitled = {holder_key(person): person for person in participants}
     listed = list_lines(meeting.id)
-    lines = {_post_key(line): line for line in listed}
+    lines = {holder_key(line): line for line in listed}
     # The list takes each name once for an organisation, also if the person has two accounts.
     names = {(line.name, line.organisation) for line in listed}
 
     # Stand-ins were chosen by their organisation and guests by the secretariat, not by a post, so they stay.
-    gone = [line for post, line in lines.items() if post not in entitled and line.by_post]
+    gone = [line for key, line in lines.items() if key not in entitled and line.by_post]
     new = []
-    for post, person in entitled.items():
-        if post not in lines and (person.name, person.organisation) not in names:
+    for key, person in entitled.items():
+        if key not in lines and (person.name, person.organisation) not in names:
             new.append(person)
     if not gone and not new:
         return
@@ -58,7 +55,9 @@ def _update_list(meeting: Meeting) -> None:
 
     # Somebody who still has another post is still invited.
     off_the_list = [person for person in left if not lines_of(meeting.id, person.user_id)]
-    invitations.send_no_longer_invited(meeting, off_the_list)
+    # Whoever has left for good has had their last email.
+    still_here = [person for person in off_the_list if get_user(person.user_id).active]
+    invitations.send_no_longer_invited(meeting, still_here)
     if new:
         # This raises the sequence number of the calendar entry, without which calendars would ignore it.
         meeting.late_notices += 1
@@ -68,10 +67,14 @@ def _update_list(meeting: Meeting) -> None:
     record(SYSTEM, "meeting.list_followed", "meeting", meeting.id, before=before, after=after)
 
 
-def send_missed_notices(user: User, posts: Sequence[Appointment]) -> None:
+def send_missed_notices(user: User, appointments: Sequence[Appointment]) -> None:
     """Send the notices of coming meetings to somebody whom they have not reached in these posts."""
-    roles = {capacity_of(post) for post in posts}
-    invited_for = [post.member_id for post in posts if post.member_id and post.role is Role.DELEGATE and post.awaits]
+    roles = {capacity_of(appointment) for appointment in appointments}
+    invited_for = [
+        appointment.member_id
+        for appointment in appointments
+        if appointment.member_id and appointment.role is Role.DELEGATE and appointment.awaits
+    ]
     for meeting in list_coming_meetings():
         listed = [participant_of(line, user) for line in lines_of(meeting.id, user.id)]
         people = [person for person in listed if person.role in roles]
@@ -109,7 +112,7 @@ def put_on_list(meeting: Meeting, person: Participant) -> None:
     db.session.add(line)
 
 
-def _post_key(person: Participant | Attendance) -> tuple[int | None, int | None, int | None]:
+def holder_key(person: Participant | Attendance) -> tuple[int | None, int | None, int | None]:
     """Return (account, seat, member), by which lines and participants are matched. A seat's member is left out."""
     member_id = None if person.seat_id else person.member_id
     return person.user_id, person.seat_id, member_id

@@ -99,7 +99,7 @@ def circulate(actor: Actor, meeting: Meeting) -> None:
     db.session.flush()
     lines = list_item_lines(actor, meeting.id, with_tasks=True)
     # A deputy who came can tell whether the minutes are right, which the delegate who stayed away cannot.
-    audience = split_audience(list_participants(actor, meeting.body, today))
+    audience = split_audience(list_participants(meeting.body, today))
     readers = [*list_attending_voters(meeting, today), *audience.accepted]
     mails.send_circulated(meeting, readers, lines)
     ask_to_confirm(meeting)

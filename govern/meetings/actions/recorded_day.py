@@ -9,6 +9,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.meetings.actions.past_lists import update_past_list
 from govern.meetings.actions.titles import correct_item_title
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.decided import IS_DRAFT, list_decided
@@ -44,6 +45,8 @@ def correct_day(actor: Actor, meeting: Meeting, day: date) -> None:
         meeting.times_corrected_on = today_here()
     meeting.changes += 1
     _rename_approvals(actor, meeting, old_title)
+    if meeting.circulated_at is None:
+        update_past_list(meeting)
     db.session.flush()
     after = {"starts_at": meeting.starts_at, "ends_at": meeting.ends_at}
     record(actor, "meeting.changed", "meeting", meeting.id, before=before, after=after)

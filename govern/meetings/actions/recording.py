@@ -53,12 +53,12 @@ def record_held(  # noqa: PLR0913 - what is known of such a meeting
     return meeting
 
 
-def list_body_for_ticks(actor: Actor, meeting: Meeting) -> None:
+def list_body_for_ticks(meeting: Meeting) -> None:
     """Put those who belonged to the body on that day on the list. Whoever was typed in keeps their line."""
     lines = list_lines(meeting.id)
     listed = {line.user_id for line in lines}
     typed = {fold(line.name): line for line in lines if line.user_id is None}
-    for person in list_participants(actor, meeting.body, day_of_meeting(meeting)):
+    for person in list_participants(meeting.body, day_of_meeting(meeting), meeting.starts_at):
         if line := typed.pop(fold(person.name), None):
             line.user_id = person.user_id
             line.member_id = person.member_id

@@ -19,7 +19,7 @@ from govern.meetings.models import ItemDecision, Meeting
 from govern.meetings.queries.attendance import list_attendance, vote_of
 from govern.meetings.queries.bylaws import ORDINARY, list_rules
 from govern.meetings.queries.decided import list_decided
-from govern.meetings.queries.meetings import day_of_meeting
+from govern.meetings.queries.meetings import day_of_meeting, roll_time
 from govern.meetings.queries.presence import list_proxies
 from govern.meetings.queries.votes import list_meeting_votes
 from govern.meetings.rules.competition import check_released, names_no_subject
@@ -158,7 +158,9 @@ class DecisionChecker:
 
     def _get_roll(self, profile: RuleProfile) -> list[RollLine]:
         if profile.id not in self._rolls:
-            self._rolls[profile.id] = draw_up_roll(self.meeting.body, profile.counting, terms_of(profile), self.day)
+            self._rolls[profile.id] = draw_up_roll(
+                self.meeting.body, profile.counting, terms_of(profile), self.day, roll_time(self.meeting)
+            )
         return self._rolls[profile.id]
 
     def _list_voters(self, roll: Sequence[RollLine], most_proxies: int) -> list[Group]:

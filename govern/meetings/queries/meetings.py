@@ -1,7 +1,7 @@
 """A meeting and its agenda items."""
 
 from collections.abc import Sequence
-from datetime import date, time
+from datetime import date, datetime, time
 
 from sqlalchemy import select
 
@@ -40,3 +40,8 @@ def find_meeting_on(body_id: int, day: date) -> Meeting | None:
         Meeting.starts_at <= clock.at_local(day, time.max, zone),
     )
     return db.session.scalar(statement.order_by(Meeting.id).limit(1))
+
+
+def roll_time(meeting: Meeting) -> datetime | None:
+    """Return the instant by whose seats and holders a meeting goes once it has begun; None until then."""
+    return meeting.starts_at if meeting.starts_at <= clock.now() else None

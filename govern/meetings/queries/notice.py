@@ -7,7 +7,6 @@ from typing import NamedTuple
 
 from govern.finance.dues.queries.tariffs import weights
 from govern.kernel import clock
-from govern.kernel.actor import Actor
 from govern.meetings.models import Meeting
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.participants import Addressee, list_participants, list_without_delegate, split_audience
@@ -64,7 +63,7 @@ class Notice:
         return len(people) + len(addresses)
 
 
-def plan_notice(actor: Actor, meeting: Meeting) -> Notice:
+def plan_notice(meeting: Meeting) -> Notice:
     """Return the notice as it would go out today: whom it reaches, and whether it is early enough."""
     today = today_here()
     meets_on = day_of_meeting(meeting)
@@ -72,7 +71,7 @@ def plan_notice(actor: Actor, meeting: Meeting) -> Notice:
     waits = list_waits(meeting, meets_on)
 
     roll_day = max(today, meets_on)
-    participants = list_participants(actor, meeting.body, roll_day)
+    participants = list_participants(meeting.body, roll_day)
     others = list_without_delegate(meeting.body, roll_day, {person.member_id for person in participants})
 
     # Votes weighed by dues are a problem only while the dues of that year are not calculated.

@@ -1,23 +1,23 @@
 """Who is invited to the meetings of a body, and which members have nobody to invite."""
 
 from collections.abc import Collection, Iterable, Sequence
-from datetime import date
+from datetime import date, datetime
 from typing import NamedTuple
 
-from sqlalchemy import ColumnElement, and_, select
+from sqlalchemy import ColumnElement, and_, func, or_, select
 
 from govern.database import Folded
 from govern.extensions import db
 from govern.finance.invoices.queries.payers import addresses_in, contacts_of
-from govern.kernel.actor import Actor, Capacity, Role
+from govern.kernel.actor import Capacity, Role
 from govern.meetings.rules.lifecycle import Participant
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.invited import find_unaccepted_seats
-from govern.people.accounts.queries.people import people_statement
+from govern.people.accounts.queries.people import join_targets
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.queries.validity import in_office_on, stands_on
 from govern.people.accounts.rules.appointments import Awaits, capacity_key
-from govern.people.bodies.models import Body
+from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.queries import list_chair_seats, list_seat_lines
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Member
@@ -25,32 +25,34 @@ from govern.people.members.queries.register import list_roll
 from govern.services.cluster.queries import today_here
 
 
-def list_participants(actor: Actor, body: Body, day: date) -> Sequence[Participant]:
+def list_participants(body: Body, day: date, at: datetime | None = None) -> Sequence[Participant]:
     """Return whom a meeting of the body on ``day`` invites: chair and delegates, or the holders of its seats.
 
-    ``actor`` must be of the secretariat, which sees everybody's appointments.
+    ``at``: the start of a meeting that is over. Some of its people may have left since, so do not write to them.
     """
     if body.kind is BodyKind.ASSEMBLY:
-        people = _delegates(actor, day)
+        people = _delegates(day, at)
     else:
-        people = _holders(body, day)
+        people = _holders(body, day, at)
     unique: dict[tuple[int, str], Participant] = {}
     for person in people:
         unique.setdefault((person.user_id, person.organisation), person)
     return list(unique.values())
 
 
-def _delegates(actor: Actor, day: date) -> list[Participant]:
+def _delegates(day: date, at: datetime | None) -> list[Participant]:
     """Return the chair of the assembly, followed by the delegates in the order of the roll."""
-    rows = db.session.execute(people_statement(actor, day, awaited=True).where(in_office_on(day))).all()
-    chair_seats = list_chair_seats()
+    chair_seats = list_chair_seats(day, at)
+    people = select(Appointment, User, func.coalesce(Member.name, Seat.label)).join_from(Appointment, Appointment.user)
+    takes_part = or_(Appointment.role == Role.DELEGATE, Appointment.seat_id.in_(chair_seats))
+    rows = db.session.execute(join_targets(people).where(takes_part, in_office_on(day, at=at)).order_by(Appointment.id))
     chairs = []
     delegates_of: dict[int, list[Participant]] = {}
-    for _id, appointment, user, label in rows:
-        if appointment.role is Role.CHAIR and appointment.seat_id in chair_seats:
+    for appointment, user, label in rows:
+        if appointment.seat_id in chair_seats:
             chairs.append(_participant(user, label, capacity_of(appointment), seat_id=appointment.seat_id))
         # Until its delegate accepts, the member itself is written to: see ``list_without_delegate``.
-        if appointment.role is Role.DELEGATE and appointment.awaits is None:
+        elif appointment.awaits is None or at is not None:
             delegate = _participant(user, label, capacity_of(appointment), member_id=appointment.member_id)
             delegates_of.setdefault(appointment.member_id, []).append(delegate)
 
@@ -62,10 +64,10 @@ def _delegates(actor: Actor, day: date) -> list[Participant]:
     return [chair for chair in chairs if chair.user_id not in delegate_ids] + delegates
 
 
-def _holders(body: Body, day: date) -> list[Participant]:
+def _holders(body: Body, day: date, at: datetime | None) -> list[Participant]:
     """Return the holders of the body's seats, in the order of the seats."""
     holders = []
-    for line in list_seat_lines(body.id, day):
+    for line in list_seat_lines(body.id, day, at):
         # In its own minutes a body need not be named.
         label = line.label.removeprefix(f"{body.name}: ")
         role = capacity_key(Capacity.SEAT, line.seat.id)
@@ -103,11 +105,11 @@ def split_audience(people: Iterable[Participant]) -> Audience:
     unaccepted = find_unaccepted_seats(today_here())
     audience = Audience(accepted=[], invited=[], uninvited=[])
     for person in people:
-        post = unaccepted.get((person.user_id, person.seat_id))
-        if post is None:
+        appointment = unaccepted.get((person.user_id, person.seat_id))
+        if appointment is None:
             audience.accepted.append(person)
-        elif post.awaits is Awaits.PERSON:
-            audience.invited.append((person, post))
+        elif appointment.awaits is Awaits.PERSON:
+            audience.invited.append((person, appointment))
         else:
             audience.uninvited.append(person)
     return audience
@@ -154,12 +156,12 @@ def list_without_delegate(body: Body, day: date, invited: Collection[int | None]
     return addressees
 
 
-def list_left_out(actor: Actor, body: Body, day: date) -> list[str]:
+def list_left_out(body: Body, day: date) -> list[str]:
     """Name those who get no minutes: members without a delegate, and seats whose holder has not accepted yet."""
     if body.kind is BodyKind.ASSEMBLY:
-        reached = {person.member_id for person in list_participants(actor, body, day)}
+        reached = {person.member_id for person in list_participants(body, day)}
         return [member.name for member in list_roll(day) if member.id not in reached]
-    holders = list_participants(actor, body, day)
+    holders = list_participants(body, day)
     accepted = split_audience(holders).accepted
     return [f"{holder.name}, {holder.organisation}" for holder in holders if holder not in accepted]
 

@@ -13,7 +13,7 @@ from govern.kernel.canonical import digest
 from govern.meetings.models import AgendaItem, Attendance, ItemVote, Meeting, Movement
 from govern.meetings.queries.attendance import list_lines, vote_of
 from govern.meetings.queries.bylaws import ORDINARY, list_rules, most_proxies
-from govern.meetings.queries.meetings import day_of_meeting
+from govern.meetings.queries.meetings import day_of_meeting, roll_time
 from govern.meetings.queries.votes import find_open_vote
 from govern.meetings.rules.lifecycle import CAME, Answer, Presence, is_running
 from govern.meetings.rules.presence import MeetingProxy, Quorum, count_quorums, list_voters, voter_key
@@ -228,7 +228,9 @@ def _draw_up(meeting: Meeting, profiles: Sequence[RuleProfile], day: date) -> tu
         if meeting.second_call_at and is_second_call(terms, clock.now() - meeting.starts_at):
             # On second call the rule has its lower quorum.
             rule = rule_of_call(rule, terms, call=2)
-    roll = draw_up_roll(meeting.body, counting, terms, day)
+    # While it runs, the count must agree with the roll of a vote that would open now.
+    at = None if is_running(meeting, clock.now()) else roll_time(meeting)
+    roll = draw_up_roll(meeting.body, counting, terms, day, at)
     return Electorate(rule, list_voters(roll), list_proxies(meeting, day), terms.proxies), roll
 
 

@@ -43,7 +43,7 @@ def call(meeting: Meeting) -> Response:
     if submitted(form, act, _("The meeting has been called. The notice is on its way.")):
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
     items = list_items(meeting.id)
-    notice = plan_notice(actor(), meeting)
+    notice = plan_notice(meeting)
     # Minutes from the start until a second call with a lower quorum, which the notice must announce; 0 for none.
     wait = second_call_after(meeting)
     return page(

@@ -62,7 +62,7 @@ def upload_minutes(meeting: Meeting) -> Response:
         files = uploads([form.file.data])
         upload = document.read_document(files[0] if files else None, text_value(form.text))
         start_writing()
-        document.hold_for_preview(actor(), get_meeting(meeting_id), upload)
+        document.hold_for_preview(get_meeting(meeting_id), upload)
 
     if form.validate_on_submit() and accepted(form, act):
         return redirect(url_for(".preview_minutes", meeting_id=meeting_id), code=303)

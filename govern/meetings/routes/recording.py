@@ -75,7 +75,7 @@ def _record(form: RecordForm) -> str:
         people=form.names(),
     )
     if upload is not None:
-        hold_for_preview(actor(), meeting, upload)
+        hold_for_preview(meeting, upload)
         return url_for(".preview_minutes", meeting_id=meeting.id)
     recording.file_whole(actor(), meeting, text=text, files=files, approved=bool(form.approved.data))
     return url_for(".minutes", meeting_id=meeting.id)

@@ -19,6 +19,8 @@ from govern.moving_in.rules.seating import (
     choose_body,
     choose_seat,
     list_named_seats,
+    names_chair,
+    propose_seat,
     read_answer,
     read_number,
 )
@@ -55,7 +57,7 @@ class Office:
 
 def list_offices() -> list[Term]:
     """Return the terms of all seats and offices, with those that are not accepted yet, oldest first."""
-    terms = [term for term in list_terms(awaited=True) if term.post.kind in {Capacity.SEAT, Capacity.OFFICE}]
+    terms = [term for term in list_terms(awaited=True) if term.appointment.kind in {Capacity.SEAT, Capacity.OFFICE}]
     return terms[::-1]
 
 
@@ -95,14 +97,15 @@ class _Planner:
             self.people_at[user.email].append(user)
         # Invited delegates count too: while an association moves in, hardly anybody has accepted yet.
         self.acts_for: dict[int, set[int]] = defaultdict(set)
-        for post in db.session.scalars(select(Appointment).where(stands_on(self.today))):
-            if post.member_id is not None:
-                self.acts_for[post.user_id].add(post.member_id)
+        for appointment in db.session.scalars(select(Appointment).where(stands_on(self.today))):
+            if appointment.member_id is not None:
+                self.acts_for[appointment.user_id].add(appointment.member_id)
         self.emails_of: dict[str, set[str]] = defaultdict(set)
         for row in rows:
             if looks_like_email(row["email"]):
                 self.emails_of[key_of(row["name"])].add(row["email"].lower())
         self.without_body = {key_of(row["name"]) for row in rows if not row["body"] and not self.has_ended(row)}
+        self.with_chair_row = {key_of(row["body"]) for row in rows if names_chair(row)}
         self.officers: dict[Role, list[Tenure]] = defaultdict(list)
         self.bodies: list[PlannedBody] = []
         self._load_holders()
@@ -116,14 +119,14 @@ class _Planner:
         self.bodies += bodies.values()
         seats = {}
         for seat in db.session.scalars(select(Seat).order_by(Seat.position)):
-            seats[seat.id] = PlannedSeat(seat.position, seat.label, seat.is_chair, seat.votes, seat.member_id, seat.id)
+            seats[seat.id] = PlannedSeat(seat.position, seat.label, seat.facts, seat.member_id, seat.id)
             bodies[seat.body_id].seats.append(seats[seat.id])
         for term in list_offices():
             tenure = self._tenure(term.user.name, term.user, term.first, term.ends, stays=term.last is None)
-            if term.post.seat_id is None:
-                self.officers[term.post.role].append(tenure)
+            if term.appointment.seat_id is None:
+                self.officers[term.appointment.role].append(tenure)
             else:
-                seats[term.post.seat_id].tenures.append(tenure)
+                seats[term.appointment.seat_id].tenures.append(tenure)
 
     def _tenure(self, name: str, user: User | None, first: date, last: date | None, *, stays: bool) -> Tenure:
         last = last or date.max
@@ -203,6 +206,7 @@ class _Planner:
     def _plan_seat(self, office: Office) -> None:
         row = office.row
         body = choose_body(row, self.bodies)
+        body.has_chair_row = key_of(row["body"]) in self.with_chair_row
         if body.is_blank:
             body.term_months = body.term_months or read_number(row, "term_months")
         if office.last is None:
@@ -227,8 +231,9 @@ class _Planner:
             self.bodies.append(body)
         if seat not in body.seats:
             body.seats.append(seat)
+            self.plan.proposals.append(propose_seat(row, seat))
         seat.tenures.append(tenure)
-        self._add(replace(office, role=Role.CHAIR if seat.is_chair else Role.SEAT, body=body, seat=seat))
+        self._add(replace(office, role=Role.CHAIR if seat.facts.is_chair else Role.SEAT, body=body, seat=seat))
 
     def _check_sitter(self, user: User | None, body: PlannedBody, seat: PlannedSeat, tenure: Tenure) -> None:
         """Check what an invitation checks, counting the seats that earlier rows take."""
@@ -244,12 +249,12 @@ class _Planner:
 
     def _add(self, office: Office) -> None:
         row = office.row
-        remarks = [_("previous holder") if self.has_ended(row) else _("to be invited")]
+        remarks: list[str] = [_("previous holder") if self.has_ended(row) else _("to be invited")]
         shown = {"email": office.email, "last_day": office.last}
         if office.body and office.seat:
             shown["body"] = office.body.name
-            if office.seat.is_chair:
-                remarks.append(_("chair"))
+            if office.seat.id is not None:
+                remarks.append(office.seat.facts.words)
             if office.seat.id is None and len(office.seat.tenures) == 1:
                 remarks.append(_("new seat"))
             # The page of the body says that holders stay, so the exception has to be said.

@@ -35,9 +35,11 @@ from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.mailboxes import find_person
 from govern.people.accounts.rules.access import may_invite_holders, may_read_person
 from govern.people.accounts.rules.appointments import KIND_OF
-from govern.people.bodies.actions import add_body, add_seat, change_rules, remove_unused_seats
+from govern.people.bodies.actions.bodies import add_body, change_rules
+from govern.people.bodies.actions.seats import add_seat, remove_unused_seats
 from govern.people.bodies.forms import LONGEST
 from govern.people.bodies.queries import get_body_by_id, get_seat, list_bodies
+from govern.people.bodies.rules import SeatKind
 from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import today_here
 from govern.tables.headings import key_of
@@ -64,6 +66,12 @@ COLUMNS = (
     Column("member", _("Seat belongs to"), rare=True),
     Column("body_kind", _("Kind of body"), hint=_("Board, committee, panel or appeal."), rare=True),
     Column("term_months", _("Length of a term in months"), rare=True),
+    Column(
+        "other_office",
+        _("Other office"),
+        hint=_("For example, the treasurer. An election to ordinary seats does not fill it."),
+        rare=True,
+    ),
 )
 
 
@@ -126,7 +134,14 @@ def _store_seat(actor: Actor, planned: PlannedBody, seat: PlannedSeat) -> int:
         change_rules(actor, body, most_seats=body.most_seats, term_months=planned.term_months, stays=body.stays)
     member = get_member(seat.member_id) if seat.member_id else None
     stored = add_seat(
-        actor, body, position=seat.position, label=seat.label, member=member, votes=seat.votes, is_chair=seat.is_chair
+        actor,
+        body,
+        position=seat.position,
+        label=seat.label,
+        member=member,
+        votes=seat.facts.votes,
+        is_chair=seat.facts.is_chair,
+        is_office=seat.facts.kind is SeatKind.OFFICE,
     )
     return stored.id
 
@@ -193,7 +208,7 @@ def list_office_rows(actor: Actor) -> Iterator[Cells]:
     today = today_here()
     for term in list_offices():
         last = term.ends
-        if term.post.ended_at is not None and last == today:
+        if term.appointment.ended_at is not None and last == today:
             # Whoever was dismissed today must not come in as being in office until tonight.
             last = today - timedelta(days=1)
         if last is not None and last < term.first:
@@ -201,20 +216,21 @@ def list_office_rows(actor: Actor) -> Iterator[Cells]:
         has_address = actor.is_staff and not term.user.email.endswith(".invalid")
         cells: dict[str, str | int | date] = {
             "name": term.user.name,
-            "office": term.post.role.value,
+            "office": term.appointment.role.value,
             "first_day": term.first,
             "last_day": last or "",
             "email": term.user.email if has_address else "",
-            "document": term.post.document if actor.is_staff else "",
+            "document": term.appointment.document if actor.is_staff else "",
         }
-        if term.post.seat_id is not None:
-            seat = get_seat(term.post.seat_id)
+        if term.appointment.seat_id is not None:
+            seat = get_seat(term.appointment.seat_id)
             cells |= {
                 "office": seat.label,
                 "body": seat.body.name,
                 "stays": _("Yes") if term.last is None else "",
                 "position": seat.position,
                 "chair": _("Yes") if seat.is_chair else _("No"),
+                "other_office": _("Yes") if seat.kind is SeatKind.OFFICE else _("No"),
                 "votes": _("Yes") if seat.votes else _("No"),
                 "member": get_member(seat.member_id).code if seat.member_id else "",
                 "body_kind": seat.body.kind.value,

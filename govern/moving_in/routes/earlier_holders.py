@@ -21,5 +21,5 @@ def earlier_holders() -> Response:
     if submitted(form, lambda: remove_past_term(actor(), appointment_id), _("Removed.")):
         return redirect(url_for(".earlier_holders"), code=303)
     imported = index_past_terms()
-    terms = [term for term in list_offices() if term.post.id in imported]
+    terms = [term for term in list_offices() if term.appointment.id in imported]
     return page("moving_in/earlier_holders.html", form=form, terms=terms)

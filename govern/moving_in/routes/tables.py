@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from flask import redirect, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import ngettext
 from werkzeug.wrappers import Response
@@ -65,7 +65,12 @@ def show(upload: Upload) -> Response:
     form_class = kind.form or ImportForm
     form = form_class()
 
+    def answer() -> None:
+        if "answered" in request.form:
+            actions.answer_proposals(actor(), upload, request.form)
+
     def act() -> None:
+        answer()
         try:
             actions.import_table(actor(), upload, form.data, skip_faulty=form.skip_faulty.data)
         except StepMissingError as missing:
@@ -73,7 +78,10 @@ def show(upload: Upload) -> Response:
             missing.link = link_to(missing.link.endpoint, **missing.link.values, upload=run.id)
             raise
 
-    if form.validate_on_submit() and accepted(form, act):
+    if "as_election" in request.form:
+        if form.validate_on_submit() and accepted(form, answer):
+            return redirect(url_for("paper_votes.new", kind="election", draft=run.id), code=303)
+    elif form.validate_on_submit() and accepted(form, act):
         done = ngettext("%(num)s row imported.", "%(num)s rows imported.", run.row_count)
         if kind.next_address and (next_address := kind.next_address(run)):
             flash_message(done)

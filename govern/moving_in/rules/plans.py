@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, field
-from typing import Any, Generic, TypeVar
+from typing import Any, Generic, NamedTuple, TypeVar
 
 from govern.kernel.errors import GovernError
 from govern.kernel.messages import gettext as _
@@ -41,6 +41,27 @@ class Line:
     remark: str
 
 
+class Answer(NamedTuple):
+    """One way to read a row, in words and as the cells that would say so."""
+
+    words: str
+    cells: Mapping[str, str]
+
+
+@dataclass(frozen=True, slots=True)
+class Proposal:
+    """A reading of a row that the preview shows, and lets a person change. ``chosen`` is a key of ``answers``."""
+
+    row: int
+    label: str
+    answers: Mapping[str, Answer]
+    chosen: str
+
+    @property
+    def field_name(self) -> str:
+        return f"row-{self.row}"
+
+
 @dataclass(slots=True)
 class Plan(Generic[Item]):
     """``items`` are what gets stored. ``notes`` stand above the button, such as who will be able to read the rows."""
@@ -50,6 +71,7 @@ class Plan(Generic[Item]):
     skipped: dict[str, list[int]] = field(default_factory=dict)
     faults: list[Fault] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
+    proposals: list[Proposal] = field(default_factory=list)
 
     def add(self, row: Row, item: Item, remark: str = "", **shown: Any) -> None:
         """Plan to store a row. ``shown`` has, by column, what a cell was understood as, such as a member's name."""

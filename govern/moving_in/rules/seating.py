@@ -3,11 +3,12 @@
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 from datetime import date
+from itertools import product
 
 from govern.kernel.messages import gettext as _
-from govern.moving_in.rules.plans import CellError, in_column
+from govern.moving_in.rules.plans import Answer, CellError, Proposal, in_column
 from govern.moving_in.rules.rows import Row, find_meaning, read_yes_or_no
-from govern.people.bodies.rules import BodyKind, check_seat, free_number
+from govern.people.bodies.rules import BodyKind, SeatFacts, SeatKind, check_seat, free_number, propose_facts
 from govern.tables.headings import key_of
 
 LARGEST_NUMBER = 1000
@@ -33,8 +34,7 @@ class PlannedSeat:
 
     position: int
     label: str
-    is_chair: bool
-    votes: bool
+    facts: SeatFacts
     member_id: int | None = None
     id: int | None = None
     tenures: list[Tenure] = field(default_factory=list)
@@ -55,6 +55,8 @@ class PlannedBody:
     most_seats: int = 0
     id: int | None = None
     seats: list[PlannedSeat] = field(default_factory=list)
+    has_chair_row: bool = False
+    """Whether a row of the table plainly names its chair."""
 
     @property
     def is_blank(self) -> bool:
@@ -109,14 +111,16 @@ def choose_seat(row: Row, body: PlannedBody, tenure: Tenure, *, is_past: bool) -
     named = list_named_seats(row, body)
     position = read_number(row, "position")
     is_chair = read_answer(row, "chair")
-    fitting = [seat for seat in named if is_chair in {None, seat.is_chair}]
+    fitting = [seat for seat in named if is_chair in {None, seat.facts.is_chair}]
+    if not is_past:
+        fitting = [seat for seat in fitting if not seat.facts.abolished]
     for seat in fitting:
         if seat.find_holder(tenure) is None:
             return seat
     # The body was larger then. One more seat would be vacant today, and count towards the quorum.
     if is_past and len(fitting) > 1:
         return fitting[0]
-    if fitting and (is_past or position or fitting[0].is_chair or not body.is_blank):
+    if fitting and (is_past or position or fitting[0].facts.is_chair or not body.is_blank):
         holders = _names_of_holders(fitting, tenure)
         why = _(
             "For part of this period the seat is held by %(names)s. If they left early, end their "
@@ -150,26 +154,48 @@ def _plan_seat(row: Row, body: PlannedBody, *, is_past: bool) -> PlannedSeat:
             number=free_number(taken),
         )
         raise CellError("position", why)
-    is_chair = read_answer(row, "chair")
-    has_chair = any(other.is_chair for other in body.seats)
-    if is_chair is None:
-        is_chair = find_meaning(row["office"], "seat_names") == "chair"
-        if not is_chair and not has_chair and _could_be_chair(row["office"]):
-            raise CellError(
-                "chair", _("Does the holder of this office chair the body? Add this column, and enter yes or no.")
-            )
-    votes = read_answer(row, "votes")
-    if votes is None and is_past and not is_chair:
+    has_chair = any(other.facts.is_chair for other in body.seats)
+    facts = _read_facts(row, has_chair=has_chair or body.has_chair_row)
+    if read_answer(row, "votes") is None and is_past and not facts.is_chair:
         raise CellError(
             "votes", _("Nobody currently holds this seat. Enter yes if it is vacant, or no if it has been abolished.")
         )
-    seat = PlannedSeat(position, row["office"], is_chair=is_chair, votes=votes is not False)
     with in_column("office"):
-        check_seat(body.kind, votes=seat.votes, is_chair=is_chair, has_chair=has_chair)
-    return seat
+        check_seat(body.kind, votes=facts.votes, is_chair=facts.is_chair, has_chair=has_chair)
+    return PlannedSeat(position, row["office"], facts)
 
 
-def _could_be_chair(office: str) -> bool:
-    """Return whether a title leaves it open: an Executive Chair presides, a Programme Chair does not."""
-    meanings = {find_meaning(word, "seat_names") for word in key_of(office).split()}
-    return "chair" in meanings and "not_chair" not in meanings
+def names_chair(row: Row) -> bool:
+    """Tell whether a row is plainly the chair's. A title such as "Programme Chair" leaves that open."""
+    if row["chair"]:
+        return find_meaning(row["chair"], "yes_or_no") == "yes"
+    return find_meaning(row["office"], "seat_names") == "chair"
+
+
+def _read_facts(row: Row, *, has_chair: bool) -> SeatFacts:
+    """Return what the cells say of a new seat and, where they are empty, what its name proposes."""
+    kind, votes, _abolished = propose_facts(row["office"], has_chair=has_chair or read_answer(row, "chair") is False)
+    is_office = read_answer(row, "other_office")
+    if names_chair(row):
+        kind = SeatKind.CHAIR
+    elif is_office is not None:
+        kind = SeatKind.OFFICE if is_office else SeatKind.ORDINARY
+    stated_vote = read_answer(row, "votes")
+    return SeatFacts(kind, votes if stated_vote is None else stated_vote)
+
+
+def propose_seat(row: Row, seat: PlannedSeat) -> Proposal:
+    """Offer every kind of seat for a row that adds one."""
+    answers = {}
+    for kind, votes in product(SeatKind, [True, False]):
+        facts = SeatFacts(kind, votes)
+        if facts.is_chair and not votes:
+            continue
+        said = {"chair": facts.is_chair, "other_office": kind is SeatKind.OFFICE, "votes": votes}
+        cells = {column: "yes" if is_so else "no" for column, is_so in said.items()}
+        answers[_answer_key(facts)] = Answer(facts.words, cells)
+    return Proposal(row.number, f"{seat.label} ({row['name']})", answers, _answer_key(seat.facts))
+
+
+def _answer_key(facts: SeatFacts) -> str:
+    return facts.kind.value if facts.votes else f"{facts.kind.value}-no-vote"

@@ -36,9 +36,13 @@ def hand_over(appointment: Appointment) -> Response:
         user = get_user(appointment.user_id)
         label = get_appointment_label(appointment)
     holder = replace(acting_in(appointment, actor()), name=user.name, label=label)
+    leaving = ""
+    if actor().is_staff and appointment.ended_at is None:
+        leaving = url_for("people.leaving", user_id=user.id, appointment=appointment.id)
     return page(
         "overview/handover.html",
         person=user,
+        leaving=leaving,
         label=label,
         role=ROLE_NAMES[appointment.role],
         needs=_todo_rows_of(holder),
@@ -62,36 +66,37 @@ def _todo_rows_of(holder: Actor) -> list[TodoRow]:
     return rows
 
 
-def _links_to_promises(post: Appointment) -> list[tuple[str, str]]:
+def _links_to_promises(appointment: Appointment) -> list[tuple[str, str]]:
     """Return the label and address of each page that shows what was promised in this office."""
     links = []
     has_standards = "standards.commitments" in current_app.view_functions  # an installation can leave them out
-    if post.member_id and has_standards:
-        links.append((_("Responses to our standards"), url_for("standards.commitments", member_id=post.member_id)))
-    if post.department_id or post.kind is Capacity.STAFF:
+    if appointment.member_id and has_standards:
+        links.append(
+            (_("Responses to our standards"), url_for("standards.commitments", member_id=appointment.member_id))
+        )
+    if appointment.department_id or appointment.kind is Capacity.STAFF:
         links.append((_("Department funds"), url_for("ledger.promises")))
     return links
 
 
-def _terms_of_office(post: Appointment) -> list[Term]:
+def _terms_of_office(appointment: Appointment) -> list[Term]:
     """Return the terms of everybody who has or had the same office, the newest first."""
-    if post.kind is Capacity.SEAT:
-        seat = get_seat(post.seat_id or 0)
-        return [term for term in list_terms(body_id=seat.body_id) if term.post.seat_id == seat.id]
-    return list_terms(member_id=post.member_id, department_id=post.department_id, role=post.role)
+    if appointment.kind is Capacity.SEAT:
+        return list_terms(seat_id=appointment.seat_id)
+    return list_terms(member_id=appointment.member_id, department_id=appointment.department_id, role=appointment.role)
 
 
-def acting_in(post: Appointment, reader: Actor) -> Actor:
+def acting_in(appointment: Appointment, reader: Actor) -> Actor:
     """Return the holder of the post as an actor, with the conflicts of interest of ``reader``."""
     return Actor(
-        user_id=post.user_id,
+        user_id=appointment.user_id,
         name="",
-        capacity=post.kind,
-        roles=frozenset({post.role}),
-        member_id=post.member_id,
-        department_id=post.department_id,
-        seat_id=post.seat_id,
-        body_id=get_seat(post.seat_id).body_id if post.seat_id else None,
+        capacity=appointment.kind,
+        roles=frozenset({appointment.role}),
+        member_id=appointment.member_id,
+        department_id=appointment.department_id,
+        seat_id=appointment.seat_id,
+        body_id=get_seat(appointment.seat_id).body_id if appointment.seat_id else None,
         members=reader.members,
         seats=reader.seats,
     )

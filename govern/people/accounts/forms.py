@@ -6,18 +6,20 @@ from typing import Any
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
-from wtforms import Field, HiddenField, PasswordField, RadioField, SelectField, StringField
+from wtforms import BooleanField, Field, HiddenField, PasswordField, RadioField, SelectField, StringField
 from wtforms.validators import InputRequired, Length, Optional, Regexp, ValidationError
 
 from govern.kernel.actor import Actor
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.mailboxes import find_person, list_people_at
 from govern.people.accounts.queries.people import acts_for, list_held
+from govern.people.accounts.rules.appointments import ENDINGS
+from govern.people.accounts.rules.leaving import Departure, Successor
 from govern.people.accounts.rules.names import looks_like_email
 from govern.services.cluster.forms import DayToCome
 from govern.services.cluster.queries import today_here
 from govern.web.dates import DateField
-from govern.web.forms import CheckboxList, EditForm, Required, text_value
+from govern.web.forms import CheckboxList, EditForm, Required, date_value, text_value
 
 NEW = "new"
 LONGEST_NAME = 120
@@ -117,14 +119,48 @@ class InvitationForm(WhoseForm):
     since = DateField(_l("In office since"), [Optional()])
     last_day = DayToCome(_l("Last day"), [Optional()])
     document = StringField(_l("Appointment document"), [Length(max=300)])
+    holder = HiddenField()
+    """The appointment of the seat's present holder, once the page has asked about them."""
+    holder_last_day = DateField(_l("Last day"), [Optional()])
 
 
 class UninvitedForm(FlaskForm):
     offices = CheckboxList(_l("Who to invite"))
 
 
-class EndForm(FlaskForm):
+class LeavingForm(WhoseForm):
+    # The action takes only what the actor may end.
+    ends = CheckboxList(_l("Roles and seats"), coerce=int, choices=[], validate_choice=False)
+    passes = CheckboxList(_l("Tasks and addresses"), choices=[], validate_choice=False)
+    closes = BooleanField(_l("Close the account"))
+    mistake = BooleanField(_l("The invitation was a mistake"))
+    last_day = DateField(_l("Last day"), [Required()])
+    email = StringField(_l("Successor's email address"))
+    name = StringField(_l("Successor's full name"), [Length(max=LONGEST_NAME)])
     document = StringField(_l("Document"), [Length(max=300)])
+
+    def validate_email(self, field: Field) -> None:
+        if text_value(field) or text_value(self.name):
+            an_email(self, field)
+
+    @property
+    def departure(self) -> Departure:
+        email = text_value(self.email)
+        return Departure(
+            appointment_ids=self.ends.data or (),
+            last_day=date_value(self.last_day),
+            document=text_value(self.document),
+            successor=Successor(email, text_value(self.name)) if email else None,
+            belonging_keys=self.passes.data or (),
+            closes_account=self.closes.data,
+            is_mistake=self.mistake.data,
+        )
+
+
+class EndingForm(EditForm):
+    ending = RadioField(
+        _l("What happened?"), [Required()], choices={ending.value: words for ending, words in ENDINGS.items()}
+    )
 
 
 class RefusalForm(FlaskForm):
@@ -169,10 +205,10 @@ def knows_whose(form: Any, actor: Actor, member_id: int) -> bool:
 
 
 def _known_as(user: User) -> str:
-    posts = [label for _held, label in list_held(user.id, today_here()) if label]
-    if not posts:
+    appointments = [label for _held, label in list_held(user.id, today_here()) if label]
+    if not appointments:
         return user.name
-    return f"{user.name} ({', '.join(dict.fromkeys(posts))})"
+    return f"{user.name} ({', '.join(dict.fromkeys(appointments))})"
 
 
 class TermDatesForm(EditForm):

@@ -8,7 +8,7 @@ from sqlalchemy.orm import Mapped, declared_attr, mapped_column, relationship
 from govern.database import Instant, choice_type
 from govern.extensions import Model
 from govern.kernel.actor import Capacity, Role
-from govern.people.accounts.rules.appointments import Awaits
+from govern.people.accounts.rules.appointments import Awaits, Ending
 from govern.people.accounts.rules.term_dates import TermDates
 from govern.services.audit.models import certified
 
@@ -57,6 +57,8 @@ class Appointment(Model):
     ``kind`` says which of member, seat, department is filled. Days are the cluster's; ``valid_to`` is the last day.
     ``term_to``: the last day of a term of office after which the person stays until somebody follows.
     ``awaits``: who has yet to agree; it gives no right before. A liaison with a ``rank`` is a deputy.
+    ``role``: for a seat, always the one that the seat gives (``Seat.role``), unless the seat is still unchecked.
+    ``relieves_id``: the appointment of the last secretary or administrator, which lasts until this one can act.
     """
 
     __tablename__ = "appointment"
@@ -85,11 +87,17 @@ class Appointment(Model):
     valid_to: Mapped[date | None]
     term_to: Mapped[date | None]
     ended_at: Mapped[datetime | None] = mapped_column(Instant)
+    ending: Mapped[Ending | None] = mapped_column(choice_type(Ending))
+    relieves_id: Mapped[int | None]
     document: Mapped[str] = mapped_column(default="")
     awaits: Mapped[Awaits | None] = mapped_column(choice_type(Awaits))
     recorded_at: Mapped[datetime] = mapped_column(Instant)
 
     user: Mapped[User] = relationship(viewonly=True)
+
+    @property
+    def target_id(self) -> int | None:
+        return self.member_id or self.seat_id or self.department_id
 
 
 class SignInSession(Model):

@@ -1,20 +1,21 @@
-"""To-do items about people: an appointment to accept or confirm, and a change of name."""
+"""To-do items about people: an appointment to accept or confirm, how one ended, and a change of name."""
 
 from collections.abc import Iterator
 from datetime import date
 from typing import Any
 
-from sqlalchemy import Select, and_, bindparam, or_, select
+from sqlalchemy import Select, and_, bindparam, exists, or_, select
 
 from govern.database.statements import build_once, fetch_rows
-from govern.kernel.actor import Actor
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.pending import PendingItem, PendingKind, RareItems
 from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.terms import ENDED_UNACCEPTED, list_ended_unaccepted
 from govern.people.accounts.queries.validity import stands_on
-from govern.people.accounts.rules.appointments import CONFIRMS, Awaits
+from govern.people.accounts.rules.appointments import CONFIRMS, Awaits, Ending
 
 APPOINTMENT = PendingKind(
     name="appointment",
@@ -30,6 +31,15 @@ UNINVITED = PendingKind(
     icon="users",
     action=_("Invite"),
     headline_for_many=lambda _num: _("Invite the office holders"),
+)
+UNKNOWN_ENDING = PendingKind(
+    name="ending",
+    menu_entry="people",
+    icon="users",
+    action=_("Answer"),
+    headline_for_many=lambda num: ngettext(
+        "%(num)s ended invitation to check", "%(num)s ended invitations to check", num
+    ),
 )
 NEW_NAME = PendingKind(
     name="name",
@@ -84,3 +94,16 @@ def _select_new_names() -> Select[*tuple[Any, ...]]:
 
 
 NEW_NAMES = RareItems(lambda actor: actor.is_staff, _select_new_names().exists(), _new_names)
+
+# Only these are on the lists of meetings, or among the former office holders.
+_HAS_PUBLIC_PAST = or_(Appointment.kind.in_([Capacity.SEAT, Capacity.OFFICE]), Appointment.role == Role.DELEGATE)
+_TO_BE_ASKED = and_(Appointment.ending == Ending.UNKNOWN, ENDED_UNACCEPTED, _HAS_PUBLIC_PAST)
+
+
+def _unknown_endings(_actor: Actor, _today: date) -> Iterator[PendingItem]:
+    for appointment, user, label in list_ended_unaccepted(_TO_BE_ASKED):
+        headline = _("Did %(name)s hold this position?", name=user.name)
+        yield PendingItem(UNKNOWN_ENDING, headline, link_to("people.ending", appointment_id=appointment.id), label)
+
+
+UNKNOWN_ENDINGS = RareItems(lambda actor: actor.is_staff, exists().where(_TO_BE_ASKED), _unknown_endings)

@@ -1,6 +1,6 @@
 """What packages above this one hear of it, and answer for it."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from datetime import date
 
 from sqlalchemy import Select
@@ -9,7 +9,7 @@ from govern.hooks import Signal, Slot
 from govern.kernel.actor import Actor
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.rules.appointments import Days
-from govern.people.accounts.rules.leaving import Duty
+from govern.people.accounts.rules.leaving import Belonging, Duty
 from govern.services.notifications.rules.shape import Part
 
 waiting_ballots: Slot[Callable[[User, Appointment], list[Part]]] = Slot()
@@ -18,6 +18,12 @@ seat_term: Slot[Callable[[int, int, date], Days]] = Slot()
 """Checks that a person may take a seat (both by key) on a day, and returns when the term ends."""
 duties: Signal[[int], Sequence[Duty]] = Signal()
 """Asks what a person (by key) would leave undone."""
+belongings: Signal[[Actor, User], Iterable[Belonging]] = Signal()
+"""Asks what else names a person who leaves, as far as the actor may see it and pass it on."""
+past_corrected: Signal[[Appointment], None] = Signal()
+"""An appointment has gained or lost days that have passed."""
+succeeded: Signal[[Appointment], str] = Signal()
+"""With this appointment somebody takes over from a person who leaves. The answer is a warning, or empty."""
 roles_changed: Signal[[int], None] = Signal()
 """An appointment of a person (by key) was made, agreed to or ended."""
 became_reachable: Signal[[User, Sequence[Appointment]], None] = Signal()

@@ -6,9 +6,10 @@ from govern.holdings import member_holdings
 from govern.pending import pending_items, rare_items
 from govern.people.accounts.actions.appointment_days import AFTER_JOB, FIRST_DAY_JOB, tell_after_deputy, tell_first_day
 from govern.people.accounts.actions.invited import REMIND_JOB, mail_reminders
+from govern.people.accounts.actions.leaving import FINISH_JOB, finish_leaving
 from govern.people.accounts.actions.login import LINK_JOB, forget_expired, mail_sign_in_link
 from govern.people.accounts.holdings import list_holdings
-from govern.people.accounts.pending import NEW_NAMES, list_pending_items
+from govern.people.accounts.pending import NEW_NAMES, UNKNOWN_ENDINGS, list_pending_items
 from govern.people.accounts.queries.mailboxes import name_in_shared_mailbox
 from govern.people.accounts.queries.posts import list_liaison_posts
 from govern.people.accounts.routes.blueprint import bp, people_bp
@@ -24,11 +25,11 @@ def register(app: Flask) -> None:
     app.register_blueprint(bp)
     app.register_blueprint(people_bp)
     jobs.fill(app, {LINK_JOB: mail_sign_in_link, FIRST_DAY_JOB: tell_first_day, AFTER_JOB: tell_after_deputy})
-    jobs.fill(app, {REMIND_JOB: mail_reminders})
+    jobs.fill(app, {REMIND_JOB: mail_reminders, FINISH_JOB: finish_leaving})
     daily_jobs.fill(app, {"accounts.forget_expired": forget_expired})
     liaison_posts.fill(app, list_liaison_posts)
     reader_name.fill(app, name_in_shared_mailbox)
-    rare_items.fill(app, {"name": NEW_NAMES})
+    rare_items.fill(app, {"name": NEW_NAMES, "ending": UNKNOWN_ENDINGS})
     pending_items.connect(app, list_pending_items)
     member_holdings.connect(app, list_holdings)
     add_request_kinds(app, ERASURE, RESCUE, TERM_DATES)

@@ -4,11 +4,12 @@ from collections.abc import Sequence
 
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
-from wtforms import BooleanField, IntegerField, SelectField, StringField
+from wtforms import BooleanField, HiddenField, IntegerField, RadioField, SelectField, StringField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
-from govern.people.bodies.rules import BodyKind
+from govern.people.bodies.rules import SEAT_KINDS, BodyKind
+from govern.web.dates import DateField
 from govern.web.forms import EditForm, Required
 
 LONGEST = 200
@@ -21,6 +22,7 @@ KINDS = {
     BodyKind.PANEL: _l("Panel"),
     BodyKind.APPEAL: _l("Appeal body"),
 }
+SEAT_KIND_CHOICES = [SelectChoice(kind.value, name) for kind, name in SEAT_KINDS.items()]
 
 
 class BodyForm(FlaskForm):
@@ -69,4 +71,18 @@ class SeatForm(EditForm):
 class NewSeatForm(SeatForm):
     position = IntegerField(_l("Number"), validators=[Required(), NumberRange(1, MOST_SEATS)])
     votes = BooleanField(_l("This seat has a vote"), default=True)
-    is_chair = BooleanField(_l("This is the chair"))
+    kind = RadioField(_l("Kind of seat"), [Optional()], choices=SEAT_KIND_CHOICES)
+    proposed_for = HiddenField()
+    """The name for which a kind and a vote have been proposed already."""
+    is_chair = BooleanField()
+    """What earlier releases sent in place of ``kind``."""
+
+
+class AbolishForm(FlaskForm):
+    first_day = DateField(_l("First day"), validators=[Required()])
+    reason = StringField(_l("Reason"), validators=[Required(), Length(max=500)])
+
+
+class SeatFactsForm(AbolishForm, EditForm):
+    kind = RadioField(_l("Kind of seat"), [Required()], choices=SEAT_KIND_CHOICES)
+    votes = BooleanField(_l("This seat has a vote"))

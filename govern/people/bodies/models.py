@@ -1,11 +1,16 @@
 """Organs of the cluster and their seats. Who holds a seat is an appointment (accounts)."""
 
-from sqlalchemy import ForeignKey, UniqueConstraint, true
+from datetime import date, datetime
+
+from sqlalchemy import ForeignKey, UniqueConstraint, false, true
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
-from govern.database import choice_type
+from govern.database import Instant, choice_type
 from govern.extensions import Model
-from govern.people.bodies.rules import BodyKind
+from govern.kernel.actor import Role
+from govern.kernel.canonical import digest
+from govern.people.accounts.rules.names import seat_in_body
+from govern.people.bodies.rules import BodyKind, SeatFacts, SeatKind
 from govern.services.audit.models import certified
 
 
@@ -34,7 +39,11 @@ class Body(Model):
 
 @certified()
 class Seat(Model):
-    """A seat of a body. ``member_id``: the member whose person sits there, empty for an independent."""
+    """A seat of a body. ``member_id``: the member whose person sits there, empty for an independent.
+
+    Its columns say what it is now; ``queries.list_seats_on`` says what it is on another day.
+    ``unchecked``: nobody has said yet what kind of seat it is, because it comes from an earlier release.
+    """
 
     __tablename__ = "seat"
     __table_args__ = (UniqueConstraint("body_id", "position"),)
@@ -47,5 +56,72 @@ class Seat(Model):
     college_id: Mapped[int | None] = mapped_column(ForeignKey("college.id"))
     votes: Mapped[bool] = mapped_column(default=True)
     is_chair: Mapped[bool] = mapped_column(default=False)
+    is_office: Mapped[bool] = mapped_column(default=False, server_default=false())
+    abolished: Mapped[bool] = mapped_column(default=False, server_default=false())
+    unchecked: Mapped[bool] = mapped_column(default=False, server_default=false())
 
     body: Mapped[Body] = relationship(viewonly=True)
+
+    @property
+    def kind(self) -> SeatKind:
+        if self.is_chair:
+            return SeatKind.CHAIR
+        return SeatKind.OFFICE if self.is_office else SeatKind.ORDINARY
+
+    @property
+    def facts(self) -> SeatFacts:
+        return SeatFacts(self.kind, self.votes, self.abolished)
+
+    @property
+    def role(self) -> Role:
+        """The role of whoever holds the seat."""
+        return Role.CHAIR if self.is_chair else Role.SEAT
+
+    @property
+    def full_name(self) -> str:
+        return seat_in_body(self.label, self.body.name)
+
+
+class StatedFacts:
+    """What a seat is to be, and why."""
+
+    kind: Mapped[SeatKind] = mapped_column(choice_type(SeatKind))
+    votes: Mapped[bool]
+    abolished: Mapped[bool]
+    reason: Mapped[str]
+
+    @property
+    def facts(self) -> SeatFacts:
+        return SeatFacts(self.kind, self.votes, self.abolished)
+
+
+@certified()
+class SeatVersion(StatedFacts, Model):
+    """What a seat is from an instant on, in the order of the ids. A seat that was never corrected has none.
+
+    The first has no ``begins_at``: it is what the seat was before its first correction.
+    """
+
+    __tablename__ = "seat_version"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    seat_id: Mapped[int] = mapped_column(ForeignKey("seat.id"), index=True)
+    begins_at: Mapped[datetime | None] = mapped_column(Instant)
+
+
+@certified()
+class SeatRequest(StatedFacts, Model):
+    """The correction of a seat, while it waits for a second person."""
+
+    __tablename__ = "seat_request"
+
+    seat_id: Mapped[int] = mapped_column(ForeignKey("seat.id"), primary_key=True, autoincrement=False)
+    first_day: Mapped[date]
+    asked_by_id: Mapped[int] = mapped_column(ForeignKey("user.id"))
+
+    seat: Mapped[Seat] = relationship(viewonly=True)
+
+    @property
+    def fingerprint(self) -> str:
+        """Goes out with the page and comes back with the answer, so that nobody agrees to what they did not read."""
+        return digest([self.first_day.isoformat(), *self.facts, self.reason])

@@ -1,4 +1,4 @@
-"""To-do items about bodies: a vacant seat, and a term of office that ends."""
+"""To-do items about bodies: a vacant seat, a term of office that ends, and a seat that may be stored wrongly."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -11,11 +11,11 @@ from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.pending import PendingItem, PendingKind
+from govern.pending import PendingItem, PendingKind, RareItems
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.validity import agreed_on, has_left, in_office_on, stands_on
 from govern.people.bodies.models import Body, Seat
-from govern.people.bodies.queries import LAST_DAY_OF_TERM, term_is_ending
+from govern.people.bodies.queries import LAST_DAY_OF_TERM, list_doubts, term_is_ending
 
 VACANCY = PendingKind(
     name="vacancy",
@@ -23,6 +23,13 @@ VACANCY = PendingKind(
     icon="landmark",
     action=_("Fill it"),
     headline_for_many=lambda num: ngettext("%(num)s seat is vacant", "%(num)s seats are vacant", num),
+)
+UNCHECKED_SEAT = PendingKind(
+    name="unchecked_seat",
+    menu_entry="bodies",
+    icon="landmark",
+    action=_("Answer"),
+    headline_for_many=lambda num: ngettext("%(num)s seat to check", "%(num)s seats to check", num),
 )
 TERM_ENDS = PendingKind(
     name="term",
@@ -95,6 +102,15 @@ def _select_vacancies(today: date) -> Select[*tuple[Any, ...]]:
     return (
         select(Seat.id, Seat.label, Body.name.label("body_name"))
         .join(Seat.body)
-        .where(~is_taken, ~has_successor, must_be_filled)
+        .where(~Seat.abolished, ~is_taken, ~has_successor, must_be_filled)
         .order_by(Seat.id)
     )
+
+
+def _unchecked_seats(_actor: Actor, today: date) -> Iterator[PendingItem]:
+    for seat, doubts in list_doubts(today).items():
+        headline = _("Check the seat: %(seat)s", seat=seat.full_name)
+        yield PendingItem(UNCHECKED_SEAT, headline, link_to("bodies.edit_seat", seat_id=seat.id), detail=doubts[0])
+
+
+UNCHECKED_SEATS = RareItems(lambda actor: actor.is_staff, exists().where(Seat.unchecked), _unchecked_seats)

@@ -1,22 +1,26 @@
 """Reads of bodies and seats."""
 
+from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, datetime
 
-from sqlalchemy import ColumnElement, Row, and_, exists, func, select
-from sqlalchemy.orm import aliased
+from sqlalchemy import ColumnElement, Row, and_, exists, func, or_, select
+from sqlalchemy.orm import aliased, joinedload
 
 from govern.database import fetch
 from govern.extensions import db
+from govern.kernel.actor import Role
+from govern.kernel.messages import gettext as _
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.people import list_seat_holders
 from govern.people.accounts.queries.posts import sitting
-from govern.people.accounts.queries.validity import in_office_on, stands_on
+from govern.people.accounts.queries.validity import in_office_on, last_instant_of, stands_on
 from govern.people.accounts.rules.names import seat_label
-from govern.people.bodies.models import Body, Seat
-from govern.people.bodies.rules import SOON, BodyKind
+from govern.people.bodies.models import Body, Seat, SeatRequest, SeatVersion
+from govern.people.bodies.rules import ABOLISHED_SEAT, SOON, BodyKind, SeatFacts, SeatKind, propose_facts
 from govern.people.members.models import Member
+from govern.services.cluster.queries import today_here
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,6 +31,7 @@ class SeatLine:
     """
 
     seat: Seat
+    facts: SeatFacts
     people: tuple[User, ...]
     label: str
     member_id: int | None
@@ -47,41 +52,79 @@ def list_bodies() -> Sequence[Body]:
 def count_seats() -> dict[int, tuple[int, int]]:
     """Return (seats, voting seats) by the id of each body that has any."""
     voting = func.count().filter(Seat.votes.is_(True))
-    rows = db.session.execute(select(Seat.body_id, func.count(), voting).group_by(Seat.body_id)).all()
+    statement = select(Seat.body_id, func.count(), voting).where(~Seat.abolished)
+    rows = db.session.execute(statement.group_by(Seat.body_id)).all()
     return {body_id: (seats, votes) for body_id, seats, votes in rows}
 
 
 def list_seats(body_id: int) -> Sequence[Seat]:
+    """Return the seats of a body by position, abolished ones too."""
     return db.session.scalars(select(Seat).where(Seat.body_id == body_id).order_by(Seat.position)).all()
 
 
 def list_all_seats() -> Sequence[Seat]:
-    return db.session.scalars(select(Seat).order_by(Seat.body_id, Seat.position)).all()
+    return db.session.scalars(select(Seat).where(~Seat.abolished).order_by(Seat.body_id, Seat.position)).all()
 
 
-def list_chair_seats() -> frozenset[int]:
-    """Return the ids of the seats whose holders preside over a board, and so over the assembly."""
-    statement = select(Seat.id).join(Body).where(Body.kind == BodyKind.BOARD, Seat.is_chair.is_(True))
-    return frozenset(db.session.scalars(statement))
+def list_seats_on(which: ColumnElement[bool], day: date, at: datetime | None = None) -> dict[Seat, SeatFacts]:
+    """Return, by position, those of these seats that exist at the end of ``day`` or ``at`` an instant of it."""
+    moment = at or last_instant_of(day)
+    has_begun = or_(SeatVersion.begins_at.is_(None), SeatVersion.begins_at <= moment)
+    statement = (
+        select(Seat, SeatVersion)
+        .outerjoin(SeatVersion, and_(SeatVersion.seat_id == Seat.id, has_begun))
+        .where(which)
+        .order_by(Seat.position, SeatVersion.id)
+    )
+    # The latest version of a seat comes last, and so replaces the others.
+    latest = {seat: (version or seat).facts for seat, version in db.session.execute(statement)}
+    return {seat: facts for seat, facts in latest.items() if not facts.abolished}
+
+
+def facts_on(seat: Seat, day: date) -> SeatFacts:
+    return list_seats_on(Seat.id == seat.id, day).get(seat, ABOLISHED_SEAT)
+
+
+def list_versions(seat_id: int) -> Sequence[SeatVersion]:
+    return db.session.scalars(select(SeatVersion).filter_by(seat_id=seat_id).order_by(SeatVersion.id)).all()
+
+
+def find_seat_request(seat_id: int) -> SeatRequest | None:
+    return db.session.get(SeatRequest, seat_id)
+
+
+def has_chair_from(body_id: int, day: date, *, besides: Seat | None = None) -> bool:
+    """Tell whether a seat of the body is the chair's on ``day``, or becomes that later."""
+    others = and_(Seat.body_id == body_id, Seat.id != (besides.id if besides else 0))
+    if any(facts.is_chair for facts in list_seats_on(others, day).values()):
+        return True
+    later = select(SeatVersion).join(Seat).where(others, SeatVersion.begins_at > last_instant_of(day))
+    return any(version.facts.is_chair for version in db.session.scalars(later))
+
+
+def list_chair_seats(day: date | None = None, at: datetime | None = None) -> frozenset[int]:
+    """Return the ids of the seats whose holders preside over a board, and so over the assembly; by default today."""
+    seats = list_seats_on(Seat.body.has(kind=BodyKind.BOARD), day or today_here(), at)
+    return frozenset(seat.id for seat, facts in seats.items() if facts.is_chair)
 
 
 def get_seat(seat_id: int) -> Seat:
     return fetch(Seat, seat_id)
 
 
-def list_seat_lines(body_id: int, day: date) -> list[SeatLine]:
-    """Return the seats of a body by position, with those who hold them on ``day``."""
-    seats = list_seats(body_id)
+def list_seat_lines(body_id: int, day: date, at: datetime | None = None) -> list[SeatLine]:
+    """Return the seats of a body by position, with those who hold them on ``day``. ``at``: as for ``in_office_on``."""
+    seats = list_seats_on(Seat.body_id == body_id, day, at)
     # By user id, so that somebody with two appointments to one seat, such as a chair, is listed once.
     holders_by_seat: dict[int | None, dict[int, User]] = {}
-    for appointment, user in list_seat_holders([seat.id for seat in seats], day):
+    for appointment, user in list_seat_holders([seat.id for seat in seats], day, at=at):
         holders_by_seat.setdefault(appointment.seat_id, {})[user.id] = user
-    organisations = _organisations(body_id, day)
+    organisations = _organisations(body_id, day, at)
     lines = []
-    for seat in seats:
+    for seat, facts in seats.items():
         label, member_id = organisations[seat.id]
         people = tuple(holders_by_seat.get(seat.id, {}).values())
-        lines.append(SeatLine(seat=seat, people=people, label=label, member_id=member_id))
+        lines.append(SeatLine(seat=seat, facts=facts, people=people, label=label, member_id=member_id))
     return lines
 
 
@@ -98,12 +141,12 @@ def list_seats_of(member_id: int, body_id: int, day: date, *, besides: int | Non
     sits = sitting(day).subquery("sits")
     theirs = select(sits.c.seat_id).where(sits.c.member_id == member_id)
     statement = select(Seat.label).where(Seat.body_id == body_id, Seat.id.in_(theirs), Seat.id != (besides or 0))
-    return db.session.scalars(statement.order_by(Seat.position)).all()
+    return db.session.scalars(statement.where(~Seat.abolished).order_by(Seat.position)).all()
 
 
-def _organisations(body_id: int, day: date) -> dict[int, tuple[str, int | None]]:
+def _organisations(body_id: int, day: date, at: datetime | None) -> dict[int, tuple[str, int | None]]:
     """Return, by the id of each seat, its label and the member for which it counts on ``day``."""
-    sits = sitting(day).subquery("sits")
+    sits = sitting(day, at).subquery("sits")
     statement = (
         select(Seat, sits.c.member_id, _HOLDERS_MEMBER.name, _SEATS_MEMBER.name.label("belongs"))
         .join(sits, sits.c.seat_id == Seat.id)
@@ -142,3 +185,44 @@ def list_ending(body_id: int, day: date) -> Sequence[Row[Appointment, User, date
         .where(Seat.body_id == body_id, term_is_ending(day))
     )
     return db.session.execute(statement.order_by(Seat.position, Appointment.id)).all()
+
+
+def list_doubts(day: date) -> dict[Seat, list[str]]:
+    """Say, for each unchecked seat, where it disagrees with its name or with the roles of its holders."""
+    seats = db.session.scalars(
+        select(Seat).where(~Seat.abolished).options(joinedload(Seat.body)).order_by(Seat.id)
+    ).all()
+    chaired = {seat.body_id for seat in seats if seat.is_chair}
+    unchecked = [seat for seat in seats if seat.unchecked]
+    held: dict[int | None, list[Appointment]] = defaultdict(list)
+    holders = list_seat_holders([seat.id for seat in unchecked], day, coming=True)
+    for appointment, _user in holders:
+        held[appointment.seat_id].append(appointment)
+
+    doubts = {}
+    for seat in unchecked:
+        sentences = _doubt_holders(seat, held[seat.id], day)
+        proposed = propose_facts(seat.label, has_chair=seat.body_id in chaired)
+        has_other_kind = proposed.kind not in {seat.kind, SeatKind.ORDINARY}
+        has_unlikely_vote = seat.votes and not proposed.votes
+        if not seat.is_chair and (has_other_kind or has_unlikely_vote):
+            sentences.append(_("Its name suggests: %(facts)s.", facts=proposed.words))
+        if sentences:
+            doubts[seat] = sentences
+    return doubts
+
+
+def _doubt_holders(seat: Seat, appointments: Sequence[Appointment], day: date) -> list[str]:
+    sentences: list[str] = []
+    chairs = {appointment.user for appointment in appointments if appointment.role is Role.CHAIR}
+    for user in dict.fromkeys(appointment.user for appointment in appointments):
+        if seat.is_chair and user not in chairs:
+            sentences.append(
+                _("%(name)s holds the chair's seat, but does not have the chair's rights.", name=user.name)
+            )
+        elif user in chairs and not seat.is_chair:
+            sentences.append(_("%(name)s has the chair's rights, but this is not the chair's seat.", name=user.name))
+    names = {each.user_id: each.user.name for each in appointments if each.valid_from <= day}
+    if len(names) > 1:
+        sentences.append(_("%(names)s hold this seat at the same time.", names=list(names.values())))
+    return sentences

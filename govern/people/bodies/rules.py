@@ -1,15 +1,16 @@
 """Kinds of organs, and who may change them. Pure."""
 
-import re
 from collections.abc import Collection, Sequence
 from datetime import timedelta
 from enum import StrEnum
 from itertools import count
+from typing import NamedTuple
 
-from govern.kernel.actor import Actor, Capacity
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
+from govern.tables.headings import key_of, words_of
 
 
 class BodyKind(StrEnum):
@@ -26,14 +27,52 @@ SOON = timedelta(weeks=8)
 """How long before a term of office ends its holder and the secretariat are reminded."""
 
 
-_OFFICE = re.compile(
-    r"\b(chair(man|woman|person)?|president[ea]?|vice|treasurer|tesoureir[oa]|secretary|secretári[oa])\b", re.IGNORECASE
-)
+class SeatKind(StrEnum):
+    """What a seat is. Only an election that names it fills the chair's seat or another office."""
+
+    CHAIR = "chair"
+    OFFICE = "office"
+    ORDINARY = "ordinary"
 
 
-def is_office(label: str, *, is_chair: bool) -> bool:
-    """Return whether a seat is an office by its name, so that only an election which names it fills it."""
-    return is_chair or _OFFICE.search(label) is not None
+SEAT_KINDS = {SeatKind.CHAIR: _("Chair"), SeatKind.OFFICE: _("Other office"), SeatKind.ORDINARY: _("Ordinary seat")}
+
+
+class SeatFacts(NamedTuple):
+    """What a seat is at one time."""
+
+    kind: SeatKind
+    votes: bool
+    abolished: bool = False
+
+    @property
+    def is_chair(self) -> bool:
+        return self.kind is SeatKind.CHAIR and not self.abolished
+
+    @property
+    def words(self) -> str:
+        if self.abolished:
+            return _("Abolished")
+        if self.votes:
+            return _("%(kind)s, with a vote", kind=SEAT_KINDS[self.kind])
+        return _("%(kind)s, without a vote", kind=SEAT_KINDS[self.kind])
+
+
+ABOLISHED_SEAT = SeatFacts(SeatKind.ORDINARY, votes=False, abolished=True)
+ORDINARY_SEAT = SeatFacts(SeatKind.ORDINARY, votes=True)
+
+
+def propose_facts(label: str, *, has_chair: bool) -> SeatFacts:
+    """Return what a seat's name suggests, for a person to decide. ``has_chair``: another seat is the chair's."""
+    words = set(key_of(label).split())
+    known = words_of("seat_names") | words_of("officers")
+    meanings = {meaning for meaning, names in known.items() if words & names}
+    votes = meanings.isdisjoint({"substitute", "observer"})
+    if meanings == {"chair"} and not has_chair:
+        return SeatFacts(SeatKind.CHAIR, votes=True)
+    if meanings & {"chair", "office", "treasurer"}:
+        return SeatFacts(SeatKind.OFFICE, votes)
+    return SeatFacts(SeatKind.ORDINARY, votes)
 
 
 def free_number(taken: Collection[int]) -> int:
@@ -47,7 +86,9 @@ def check_seat(kind: BodyKind, *, votes: bool, is_chair: bool, has_chair: bool) 
             _("The assembly has no seats, because every member votes directly. Add the seat to a board.")
         )
     if is_chair and has_chair:
-        raise RuleBrokenError(_("This body already has a chair. Add the seat without marking it as the chair."))
+        raise RuleBrokenError(
+            _("This body already has a chair. Choose another kind, or correct the chair's seat first.")
+        )
     if is_chair and not votes:
         raise RuleBrokenError(
             _("The chair's seat must have a vote. Mark the seat as voting, or do not mark it as the chair.")
@@ -81,3 +122,8 @@ def may_read_bodies(actor: Actor, *_objects: object) -> bool:
 def may_change_bodies(actor: Actor, *_objects: object) -> bool:
     """The secretariat may add and change bodies and seats."""
     return actor.is_staff
+
+
+def may_answer_seat_request(actor: Actor, *_objects: object) -> bool:
+    """The secretariat and chairs may agree to the correction of somebody else's seat, or refuse it."""
+    return actor.is_staff or actor.has(Role.CHAIR)

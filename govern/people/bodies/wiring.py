@@ -3,12 +3,16 @@
 from flask import Flask
 
 from govern.holdings import member_holdings
-from govern.pending import pending_items
+from govern.pending import pending_items, rare_items
 from govern.people.accounts.signals import seat_term
-from govern.people.bodies.actions import check_sitter
+from govern.people.bodies.actions.corrections import APPLY_JOB, apply_version
+from govern.people.bodies.actions.seats import check_sitter
 from govern.people.bodies.holdings import list_holdings
-from govern.people.bodies.pending import list_pending_items
-from govern.people.bodies.routes import bp
+from govern.people.bodies.pending import UNCHECKED_SEATS, list_pending_items
+from govern.people.bodies.routes.blueprint import bp
+from govern.people.bodies.second_person import SEAT_FACTS
+from govern.second_person import add_request_kinds
+from govern.services.jobs.signals import jobs
 
 
 def register(app: Flask) -> None:
@@ -16,3 +20,6 @@ def register(app: Flask) -> None:
     seat_term.fill(app, check_sitter)
     pending_items.connect(app, list_pending_items)
     member_holdings.connect(app, list_holdings)
+    rare_items.fill(app, {"unchecked_seat": UNCHECKED_SEATS})
+    jobs.fill(app, {APPLY_JOB: apply_version})
+    add_request_kinds(app, SEAT_FACTS)

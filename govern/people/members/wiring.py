@@ -4,9 +4,12 @@ from flask import Flask
 from sqlalchemy import exists
 
 from govern.pending import pending_items
+from govern.people.accounts.signals import belongings, succeeded
 from govern.people.members.actions.contacts import forget_contacts
 from govern.people.members.actions.importing import JOB, apply_in_worker
+from govern.people.members.actions.leavers import list_addresses
 from govern.people.members.actions.licence_warnings import warn_of_licences
+from govern.people.members.actions.representatives import follow_succession
 from govern.people.members.actions.staff_votes import tell_of_staff_votes
 from govern.people.members.actions.status import apply_due_changes
 from govern.people.members.models import College
@@ -31,3 +34,5 @@ def register(app: Flask) -> None:
     )
     extra_data.fill(app, {Extra.COLLEGES: exists(College.id)})
     pending_items.connect(app, list_pending_items)
+    belongings.connect(app, list_addresses)
+    succeeded.connect(app, follow_succession)

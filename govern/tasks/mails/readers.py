@@ -8,7 +8,13 @@ from sqlalchemy import ColumnElement, and_, false
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.invited import list_invited_to_act
-from govern.people.accounts.queries.people import get_user, list_acting_holders, list_holders, list_representatives
+from govern.people.accounts.queries.people import (
+    get_user,
+    list_acting_holders,
+    list_holders,
+    list_representatives,
+    list_staff,
+)
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.rules.appointments import capacity_key
 from govern.people.bodies.queries import list_seats
@@ -44,12 +50,14 @@ def giver_as_reader(task: Task) -> Readers:
     """Return who gave a task. For a task of a chair that is whoever chairs the body today."""
     if task.chair_body_id is not None:
         holders = list_acting_holders([seat.id for seat in list_seats(task.chair_body_id)], today_here())
-        chairs = [(post, user) for post, user in holders if post.role is Role.CHAIR]
+        chairs = [(appointment, user) for appointment, user in holders if appointment.role is Role.CHAIR]
         return {
-            user.id: Reader(user, capacity_key(Capacity.SEAT, post.seat_id), is_giver=True) for post, user in chairs
+            user.id: Reader(user, capacity_key(Capacity.SEAT, appointment.seat_id), is_giver=True)
+            for appointment, user in chairs
         }
-    if task.given_by is None or not (user := get_user(task.given_by)).active:
+    if task.given_by is None or task.given_by not in list_staff():
         return {}
+    user = get_user(task.given_by)
     return {user.id: Reader(user, capacity_key(Capacity.STAFF, None), is_giver=True)}
 
 
@@ -115,13 +123,13 @@ def _list_acting(owner: Owner) -> Readers:
     readers = {}
     if owner.member_id is not None:
         role = capacity_key(Capacity.MEMBER, owner.member_id)
-        for post, user in list_representatives(owner.member_id, today):
-            if post.role in ANSWERING_ROLES and user.active:
+        for appointment, user in list_representatives(owner.member_id, today):
+            if appointment.role in ANSWERING_ROLES and user.active:
                 readers[user.id] = Reader(user, role)
     elif owner.body_id is not None:
         seat_ids = [seat.id for seat in list_seats(owner.body_id)]
-        for post, user in list_acting_holders(seat_ids, today):
-            readers[user.id] = Reader(user, capacity_key(Capacity.SEAT, post.seat_id))
+        for appointment, user in list_acting_holders(seat_ids, today):
+            readers[user.id] = Reader(user, capacity_key(Capacity.SEAT, appointment.seat_id))
     elif owner.department_id is not None:
         role = capacity_key(Capacity.LIAISON, owner.department_id)
         for user in list_holders({Role.LIAISON}, today, department_id=owner.department_id):
@@ -138,7 +146,7 @@ def _list_invited(task: Task) -> Readers:
 def _list_invited_for(owner: Owner) -> Readers:
     invitations = list_invited_to_act(_answers_for(owner), today_here())
     # Of two invitations to one person the first counts, which is that as delegate.
-    return {user.id: Reader(user, capacity_of(post), post) for post, user in reversed(invitations)}
+    return {user.id: Reader(user, capacity_of(appointment), appointment) for appointment, user in reversed(invitations)}
 
 
 def _answers_for(owner: Owner) -> ColumnElement[bool]:

@@ -159,20 +159,22 @@ def check_seats(vote: Vote, planned: Opening) -> None:
 
 
 def _check_office(detail: ContestDetail, office: Seat) -> None:
+    if office.abolished:
+        raise RuleBrokenError(_("This seat has been abolished. Choose another one."))
     if name := find_waiting_for(office.id):
         raise RuleBrokenError(
             _("%(name)s was elected to this office. Assign the seat, or record that it has been declined.", name=name)
         )
     bench = get_bench(office.body_id, today_here())
     if bench.is_promised(office):
-        post = bench.tenures_in(office)[-1].post
+        appointment = bench.tenures_in(office)[-1].appointment
         raise RuleBrokenError(
             _(
                 "%(name)s is due to take the seat %(seat)s on %(day)s. If that is wrong, end that "
                 "appointment under People first.",
-                name=post.user.name,
+                name=appointment.user.name,
                 seat=office.label,
-                day=post.valid_from,
+                day=appointment.valid_from,
             )
         )
     for option in detail.standing:

@@ -68,6 +68,7 @@ TABLE = {
     "people.remind": ("may_invite_people", INVITERS),
     "people.new": ("may_invite_people", INVITERS),
     "people.correct_term": ("may_correct_term", {"secretariat"}, {"appointment_id": "@term"}),
+    "people.ending": ("may_correct_term", {"secretariat"}, {"appointment_id": "@term"}),
     "people.term_request": ("may_answer_term_request", {"secretariat", "chair"}, {"appointment_id": "@term"}),
     "people.agree_to_dates": ("may_answer_term_request", {"secretariat", "chair"}, {"appointment_id": "@term"}),
     "people.keep_dates": ("may_answer_term_request", {"secretariat", "chair"}, {"appointment_id": "@term"}),

@@ -24,5 +24,11 @@ TABLE = {
     "bodies.edit": ("may_change_bodies", STAFF),
     "bodies.delete": ("may_change_bodies", STAFF),
     "bodies.delete_seat": ("may_change_bodies", STAFF),
+    "bodies.correct_seat": ("may_change_bodies", STAFF),
+    "bodies.abolish_seat": ("may_change_bodies", STAFF),
+    "bodies.confirm_seat": ("may_change_bodies", STAFF),
+    "bodies.seat_request": ("may_answer_seat_request", {"secretariat", "chair"}),
+    "bodies.agree_to_correction": ("may_answer_seat_request", {"secretariat", "chair"}),
+    "bodies.refuse_correction": ("may_answer_seat_request", {"secretariat", "chair"}),
     "bodies.edit_seat": ("may_change_bodies", STAFF),
 }

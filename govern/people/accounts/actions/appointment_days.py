@@ -10,7 +10,7 @@ from govern.config import address
 from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.kernel.messages import shown
-from govern.people.accounts.actions.mails import list_ballots, post_text, written_for
+from govern.people.accounts.actions.mails import appointment_text, list_ballots, written_for
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.people import get_appointment, get_appointment_label, list_representatives
 from govern.people.accounts.rules.deputies import is_deputy
@@ -49,46 +49,46 @@ def plan_days(appointment: Appointment) -> None:
 
 def tell_first_day(arguments: Mapping[str, Any]) -> None:
     """Tell the person that it acts from today on, with the ballots that wait; or the delegate that nobody does."""
-    post = get_appointment(arguments["appointment"])
-    if post.ended_at is not None:
+    appointment = get_appointment(arguments["appointment"])
+    if appointment.ended_at is not None:
         return
     # A corrected first day has a job of its own. Jobs that earlier releases queued do not name their day.
-    if arguments.get("day", today_here().isoformat()) != post.valid_from.isoformat():
+    if arguments.get("day", today_here().isoformat()) != appointment.valid_from.isoformat():
         return
-    user = post.user
-    label = get_appointment_label(post)
-    if post.awaits is None:
+    user = appointment.user
+    label = get_appointment_label(appointment)
+    if appointment.awaits is None:
         with written_for(user):
-            subject = _("From today you act for %(label)s", label=post_text(post))
+            subject = _("From today you act for %(label)s", label=appointment_text(appointment))
             said = ""
-            if post.valid_to:
-                said = _("The last day is %(day)s.", day=shown(post.valid_to))
-            _write(f"begins:{post.id}", user, subject, said, *list_ballots(user, post))
-    elif is_deputy(post):
-        for delegate, _held in _delegates(post):
+            if appointment.valid_to:
+                said = _("The last day is %(day)s.", day=shown(appointment.valid_to))
+            _write(f"begins:{appointment.id}", user, subject, said, *list_ballots(user, appointment))
+    elif is_deputy(appointment):
+        for delegate, _held in _delegates(appointment):
             with written_for(delegate):
                 subject = _("%(name)s has not yet agreed to vote on behalf of %(label)s", name=user.name, label=label)
                 said = _("Until then nobody will vote in your place. You can name somebody else, or vote yourself.")
-                _write(f"unanswered:{post.id}", delegate, subject, said)
+                _write(f"unanswered:{appointment.id}", delegate, subject, said)
 
 
 def tell_after_deputy(arguments: Mapping[str, Any]) -> None:
     """Tell the delegate which open votes still wait, now that nobody else votes in its place."""
-    post = get_appointment(arguments["appointment"])
-    if post.ended_at is not None:
+    appointment = get_appointment(arguments["appointment"])
+    if appointment.ended_at is not None:
         return
-    for delegate, held in _delegates(post):
+    for delegate, held in _delegates(appointment):
         with written_for(delegate):
             ballots = list_ballots(delegate, held)
             if ballots:
-                label = get_appointment_label(post)
+                label = get_appointment_label(appointment)
                 subject = _("You are once again the only person voting on behalf of %(label)s", label=label)
-                said = _("%(name)s no longer stands in for you.", name=post.user.name)
-                _write(f"back:{post.id}", delegate, subject, said, *ballots)
+                said = _("%(name)s no longer stands in for you.", name=appointment.user.name)
+                _write(f"back:{appointment.id}", delegate, subject, said, *ballots)
 
 
-def _delegates(post: Appointment) -> list[tuple[User, Appointment]]:
-    held = list_representatives(post.member_id or 0, today_here())
+def _delegates(appointment: Appointment) -> list[tuple[User, Appointment]]:
+    held = list_representatives(appointment.member_id or 0, today_here())
     return [(user, other) for other, user in held if other.role is Role.DELEGATE and user.active]
 
 

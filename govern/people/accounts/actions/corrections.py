@@ -71,8 +71,8 @@ def correct_address(actor: Actor, user: User, email: str) -> User:
         return user
     # Before the check, because this waits for anybody who is following one of the links just now.
     end_links(user.id)
-    posts = [post for post, _label in list_held(user.id, today_here())]
-    _check_correction(actor, user, email, posts)
+    appointments = [appointment for appointment, _label in list_held(user.id, today_here())]
+    _check_correction(actor, user, email, appointments)
 
     record(actor, "user.address_corrected", "user", user.id, before={"email": old_email}, after={"email": email})
     drop_unsent(user.id)
@@ -80,49 +80,51 @@ def correct_address(actor: Actor, user: User, email: str) -> User:
     if was_invited and was_written_to(old_email):
         mails.address_withdrawn(user, old_email)
     if same_person := find_person(email, user.name):
-        _hand_over(actor, user, same_person, posts)
+        _hand_over(actor, user, same_person, appointments)
         user = same_person
     else:
         user.email = email
         choose_mails(user.id, list(MailKind))  # a stranger may have switched some off
     # Otherwise nobody has heard of the address, and nothing has gone to it.
     if was_invited:
-        _ask_again(actor, user, posts)
-        tell_corrected_address(actor, user, old_email, posts)
-        _send_again(actor, user, posts)
+        _ask_again(actor, user, appointments)
+        tell_corrected_address(actor, user, old_email, appointments)
+        _send_again(actor, user, appointments)
         signals.address_corrected.send(actor, user, old_email)
+    elif seats := [appointment for appointment in appointments if appointment.seat_id]:
+        tell_corrected_address(actor, user, old_email, seats)
     return user
 
 
-def _hand_over(actor: Actor, duplicate: User, person: User, posts: Sequence[Appointment]) -> None:
+def _hand_over(actor: Actor, duplicate: User, person: User, appointments: Sequence[Appointment]) -> None:
     """Move the appointments of a second entry to the person, each checked like a new one, and close that entry."""
     today = today_here()
-    held = {(capacity_of(post), post.role) for post, _label in list_held(person.id, today)}
-    for post in posts:
-        if (capacity_of(post), post.role) in held:
+    held = {(capacity_of(appointment), appointment.role) for appointment, _label in list_held(person.id, today)}
+    for appointment in appointments:
+        if (capacity_of(appointment), appointment.role) in held:
             raise RuleBrokenError(
                 _("%(name)s already has this role at the right address. End it here.", name=person.name)
             )
-        check_other(post.role, actor, person.id)
-        if post.member_id is not None and post.role in CASTS_VOTES:
+        check_other(appointment.role, actor, person.id)
+        if appointment.member_id is not None and appointment.role in CASTS_VOTES:
             # As a deputy, because this very appointment would count as the member's delegate.
-            check_mandate(person, Role.ALTERNATE, post.member_id, (post.valid_from, post.valid_to))
-        if post.seat_id is not None:
-            check_seat_owner(person, post.seat_id, max(today, post.valid_from))
-            signals.seat_term.get()(person.id, post.seat_id, max(today, post.valid_from))
-        post.user_id = person.id
-        post.recorded_at = clock.now()  # waiting times start again
+            check_mandate(person, Role.ALTERNATE, appointment.member_id, (appointment.valid_from, appointment.valid_to))
+        if appointment.seat_id is not None:
+            check_seat_owner(person, appointment.seat_id, max(today, appointment.valid_from))
+            signals.seat_term.get()(person.id, appointment.seat_id, max(today, appointment.valid_from))
+        appointment.user_id = person.id
+        appointment.recorded_at = clock.now()  # waiting times start again
         db.session.flush()
-        db.session.expire(post, ["user"])
+        db.session.expire(appointment, ["user"])
         record(
             actor,
             "appointment.corrected",
             "appointment",
-            post.id,
+            appointment.id,
             before={"user": duplicate.id},
             after={"user": person.id},
         )
-    if duplicate.active and not person.active and posts:
+    if duplicate.active and not person.active and appointments:
         person.active = True
         record(actor, "account.opened", "user", person.id)
     duplicate.active = False
@@ -130,34 +132,34 @@ def _hand_over(actor: Actor, duplicate: User, person: User, posts: Sequence[Appo
     note_change()
 
 
-def _send_again(actor: Actor, user: User, posts: Sequence[Appointment]) -> None:
-    invitations = [post for post in list_invitations_of(user.id) if post in posts]
+def _send_again(actor: Actor, user: User, appointments: Sequence[Appointment]) -> None:
+    invitations = [appointment for appointment in list_invitations_of(user.id) if appointment in appointments]
     if not invitations:
         return
     if has_signed_in(user):
-        for post in invitations:
-            ask_or_tell(actor, user, post)
+        for appointment in invitations:
+            ask_or_tell(actor, user, appointment)
     else:
         tell_apart(actor, user)
         send_invitation(actor, user, invitations[0], again=True)
     signals.became_reachable.send(user, invitations)
 
 
-def _check_correction(actor: Actor, user: User, email: str, posts: Sequence[Appointment]) -> None:
+def _check_correction(actor: Actor, user: User, email: str, appointments: Sequence[Appointment]) -> None:
     _check_not_erased(user)
     if has_used_address(user):
         raise RuleBrokenError(explain_fixed_address(user))
-    if any(post.role not in roles_to_give(actor) for post in posts):
+    if any(appointment.role not in roles_to_give(actor) for appointment in appointments):
         raise RuleBrokenError(_("Only a system administrator can correct the address of another one."))
     is_staff_mailbox = not list_staff().isdisjoint(other.id for other in list_people_at(email))
-    if is_staff_mailbox and any(post.kind is not Capacity.STAFF for post in posts):
+    if is_staff_mailbox and any(appointment.kind is not Capacity.STAFF for appointment in appointments):
         raise RuleBrokenError(_("This address belongs to the secretariat. Enter the person's own address."))
 
 
 def explain_fixed_address(user: User) -> str:
     return _(
-        "%(name)s has used this address, so only they can change it, under “My account”. If they have lost it, end"
-        " their appointments and appoint them again with the new address.",
+        "%(name)s has used this address, so only they can change it, under “My account”. If they have lost it,"
+        " choose “Replace or end” on their page, and enter them as the successor with the new address.",
         name=user.name,
     )
 
@@ -179,14 +181,17 @@ def _check_no_namesake(user: User, email: str, name: str) -> None:
         )
 
 
-def _ask_again(actor: Actor, user: User, posts: Sequence[Appointment]) -> None:
+def _ask_again(actor: Actor, user: User, appointments: Sequence[Appointment]) -> None:
     """Let appointments that never had to be accepted wait like new ones, as nobody has confirmed the new address."""
-    agreed = [post for post in posts if post.awaits is None]
-    waits_for = {post: awaited(actor, user, post.role, post.member_id or 0) or Awaits.PERSON for post in agreed}
-    for post, awaits in waits_for.items():
-        post.awaits = awaits
+    agreed = [appointment for appointment in appointments if appointment.awaits is None]
+    waits_for = {
+        appointment: awaited(actor, user, appointment.role, appointment.member_id or 0) or Awaits.PERSON
+        for appointment in agreed
+    }
+    for appointment, awaits in waits_for.items():
+        appointment.awaits = awaits
         if awaits is Awaits.MEMBER:
-            ask_member(actor, post)
+            ask_member(actor, appointment)
     db.session.flush()
     signals.roles_changed.send(user.id)
     note_change()

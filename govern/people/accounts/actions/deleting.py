@@ -5,10 +5,11 @@ from sqlalchemy import exists, or_, select
 from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.actions.announcements import tell_others
-from govern.people.accounts.actions.people import end_appointment
+from govern.people.accounts.actions.appointments import resume_relieved
+from govern.people.accounts.actions.ending import end_appointment
 from govern.people.accounts.models import Appointment, SignInSession, User
 from govern.people.accounts.queries.leaving import get_person
-from govern.people.accounts.rules.appointments import Awaits
+from govern.people.accounts.rules.appointments import Awaits, Ending
 from govern.services.audit.actions import record
 from govern.services.audit.models import AuditEntry
 from govern.services.deletions.actions import check_unused, delete_unused
@@ -38,10 +39,11 @@ def delete_person(actor: Actor, user: User) -> None:
     """Delete the person with their appointments, links and emails. Whoever heard of an appointment hears of its end."""
     deletion = deletion_of_person(user)
     check_unused(deletion)
-    standing = get_person(user.id).posts
+    standing = get_person(user.id).appointments
     for appointment in standing:
         if appointment.ended_at is None:  # a deputy has gone with the delegate
-            end_appointment(actor, appointment)
+            end_appointment(actor, appointment, ending=Ending.MISTAKE)
+            resume_relieved(actor, appointment)
     if announced := [appointment for appointment in standing if appointment.awaits is not Awaits.INVITATION]:
         tell_others(actor, ended=announced)
     delete_unused(deletion)

@@ -10,13 +10,15 @@ from govern.kernel.messages import gettext as _
 from govern.kernel.texts import plain_words
 from govern.people.accounts import signals
 from govern.people.accounts.actions import mails
+from govern.people.accounts.actions.announcements import tell_corrected_address
 from govern.people.accounts.actions.login import end_links
 from govern.people.accounts.actions.mailboxes import tell_apart
 from govern.people.accounts.keys import token_hash
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.mailboxes import find_person
-from govern.people.accounts.queries.people import get_user
+from govern.people.accounts.queries.people import get_user, list_held
 from govern.services.audit.actions import record
+from govern.services.cluster.queries import today_here
 from govern.services.notifications.actions.queue import queue_mail
 
 DAYS = 7
@@ -96,6 +98,9 @@ def confirm_address(token: str) -> bool:
     me = Actor(user_id=user.id, name=user.name)
     record(me, "user.changed", "user", user.id, before={"email": before}, after={"email": new})
     tell_apart(me, user)
+    seats = [appointment for appointment, _label in list_held(user.id, today_here()) if appointment.seat_id]
+    if seats:
+        tell_corrected_address(me, user, before, seats)
     return True
 
 

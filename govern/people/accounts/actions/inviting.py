@@ -1,10 +1,13 @@
 """The invitation that opens an account. A person has one, and it covers all their appointments."""
 
+from collections.abc import Sequence
+
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.people.accounts import signals
 from govern.people.accounts.actions import mails
 from govern.people.accounts.actions.appointment_days import note_change, plan_days
+from govern.people.accounts.actions.appointments import relieve
 from govern.people.accounts.actions.login import end_invitations, make_link
 from govern.people.accounts.actions.mailboxes import tell_apart
 from govern.people.accounts.models import Appointment, SignInLink, User
@@ -12,16 +15,19 @@ from govern.people.accounts.queries.invited import find_open_invitation, list_in
 from govern.people.accounts.rules.appointments import Awaits
 from govern.people.accounts.rules.sign_in import INVITATION
 from govern.services.audit.actions import record
+from govern.services.notifications.rules.shape import Part
 
 
-def send_invitation(actor: Actor, user: User, held: Appointment, *, again: bool = False) -> None:
+def send_invitation(
+    actor: Actor, user: User, held: Appointment, *, again: bool = False, more: Sequence[Part] = ()
+) -> None:
     """Invite somebody who has never signed in, unless they have an invitation already. ``again`` replaces that."""
     if find_open_invitation(user.id) is not None and not again:
         mails.open_votes(user, held)
         return
     end_open_invitations(user.id)
     _link, token = renew_invitation(user, held.id)
-    mails.invitation(actor, user, held, token)
+    mails.invitation(actor, user, held, token, more)
     record(actor, "invitation.sent", "user", user.id, after={"appointment": held.id})
 
 
@@ -36,8 +42,8 @@ def renew_invitation(user: User, appointment_id: int | None = None) -> tuple[Sig
 
 def end_open_invitations(user_id: int) -> None:
     """Make way for a new invitation. The links to ballots and tasks in earlier emails go on working."""
-    for post in list_invitations_of(user_id):
-        end_invitations(user_id, post.id, purposes=[INVITATION])
+    for appointment in list_invitations_of(user_id):
+        end_invitations(user_id, appointment.id, purposes=[INVITATION])
 
 
 def pass_on_invitation(ended: Appointment) -> None:
@@ -57,6 +63,7 @@ def release_office(actor: Actor, user: User, held: Appointment) -> None:
         record(actor, "account.opened", "user", user.id)
         tell_apart(actor, user)
     db.session.flush()
+    relieve(actor, held)
     plan_days(held)
     note_change()
     signals.became_reachable.send(user, [held])

@@ -10,7 +10,8 @@ from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.actions.people import add_user, appoint, ask_or_tell, dismiss, end_appointment
+from govern.people.accounts.actions.ending import dismiss, end_appointment
+from govern.people.accounts.actions.people import add_user, appoint, ask_or_tell
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.liaisons import list_department_posts
 from govern.people.accounts.queries.mailboxes import find_person
@@ -31,13 +32,13 @@ def name_deputy(  # noqa: PLR0913 - the fields of the form
     # The lock keeps a form that is sent twice from naming the person twice.
     department = db.session.get_one(Department, actor.department_id, with_for_update=True)
     user = find_person(email, name) or add_user(actor, email=email, name=name.strip())
-    for post in list_department_posts(department.id, today):
-        overlaps = post.valid_from <= (last or date.max) and first <= (post.valid_to or date.max)
-        if post.user_id == user.id and overlaps:
+    for appointment in list_department_posts(department.id, today):
+        overlaps = appointment.valid_from <= (last or date.max) and first <= (appointment.valid_to or date.max)
+        if appointment.user_id == user.id and overlaps:
             raise RuleBrokenError(
                 _("%(name)s has already been named for your department on these dates.", name=user.name)
             )
-    post = appoint(
+    appointment = appoint(
         actor,
         user,
         Capacity.LIAISON,
@@ -49,16 +50,16 @@ def name_deputy(  # noqa: PLR0913 - the fields of the form
         document=document,
         awaits=Awaits.SECRETARIAT,
     )
-    ask_or_tell(actor, user, post)
-    return post
+    ask_or_tell(actor, user, appointment)
+    return appointment
 
 
-def end_deputy(actor: Actor, post: Appointment) -> None:
+def end_deputy(actor: Actor, appointment: Appointment) -> None:
     """Withdraw a deputy, confirmed or not; answers that it gave stay. RuleBrokenError when it has ended already."""
     document = in_cluster_language(_("Withdrawn by %(name)s", name=actor.name))
-    db.session.refresh(post, with_for_update=True)
-    if post.awaits is Awaits.SECRETARIAT:
+    db.session.refresh(appointment, with_for_update=True)
+    if appointment.awaits is Awaits.SECRETARIAT:
         # The person has not heard of it yet.
-        end_appointment(actor, post, document=document)
+        end_appointment(actor, appointment, document=document)
     else:
-        dismiss(actor, post, document=document)
+        dismiss(actor, appointment, document=document)

@@ -22,7 +22,7 @@ from govern.people.bodies.models import Seat
 from govern.services.cluster.models import Cluster
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.services.notifications.actions.queue import queue_mail
-from govern.services.notifications.rules.shape import Fact, Facts, Part
+from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Part
 
 ROLE_NAMES = {
     Role.DELEGATE: lazy("delegate"),
@@ -53,22 +53,13 @@ WORK = {
 PASSWORD_NEEDED = messages.gettext("Choose a password, because other people also use this mailbox.")
 
 
-def post_text(held: Appointment) -> str:
+def appointment_text(held: Appointment) -> str:
     """Say for whom and in which role somebody acts: "Sorriso Dental Centre (delegate)"."""
-    label = full_label(held)
+    label = get_appointment_label(held)
     if held.seat_id and held.role is Role.CHAIR:
         # The seat is often just called "Chair", which does not say of what.
         label = db.session.get_one(Seat, held.seat_id).body.name
     return f"{label} ({ROLE_NAMES[held.role]})"
-
-
-def full_label(held: Appointment) -> str:
-    """Say for whom somebody acts, and for a seat in which body: "Vice Chair, Governing Board"."""
-    label = get_appointment_label(held)
-    if held.seat_id is None:
-        return label
-    body_name = db.session.get_one(Seat, held.seat_id).body.name
-    return label if body_name in label else f"{label}, {body_name}"
 
 
 def span(held: Appointment) -> str:
@@ -91,7 +82,7 @@ def link_accepts(held: Appointment) -> str:
         _(
             "You have been invited to act for %(post)s and have not accepted yet. You can accept "
             "using a link in this email.",
-            post=post_text(held),
+            post=appointment_text(held),
         )
     )
 
@@ -121,9 +112,9 @@ def sign_in_link(people: Sequence[User], link: SignInLink, address: str) -> None
         )
 
 
-def invitation(actor: Actor, user: User, held: Appointment, token: str) -> None:
+def invitation(actor: Actor, user: User, held: Appointment, token: str, more: Sequence[Part] = ()) -> None:
     """Mail the link that accepts an invitation to somebody who never signed in."""
-    label = full_label(held)
+    label = get_appointment_label(held)
     with written_for(user) as cluster:
         queue_mail(
             key=f"invitation:{token_hash(token)}",
@@ -137,7 +128,7 @@ def invitation(actor: Actor, user: User, held: Appointment, token: str) -> None:
                 target=", ".join(filter(None, [label, span(held)])),
             ),
             button=(_("Accept the invitation"), config.address(f"/invitations/{token}")),
-            more=[str(WORK.get(held.role, "")), *list_ballots(user, held), *_list_also_covered(user, held)],
+            more=[str(WORK.get(held.role, "")), *list_ballots(user, held), *_list_also_covered(user, held), *more],
             small=_(
                 "The link works once and expires after 14 days. If this is not meant for you, you do not need"
                 " to do anything."
@@ -153,7 +144,7 @@ def _list_also_covered(user: User, held: Appointment) -> list[Part]:
     parts: list[Part] = []
     for other in list_invitations_of(user.id):
         if other.id != held.id:
-            target = ", ".join(filter(None, [full_label(other), span(other)]))
+            target = ", ".join(filter(None, [get_appointment_label(other), span(other)]))
             parts.append(
                 _("You are also invited as %(role)s (%(target)s).", role=ROLE_NAMES[other.role], target=target)
             )
@@ -168,7 +159,7 @@ def open_votes(user: User, held: Appointment) -> None:
             queue_mail(
                 key=f"accept:{held.id}:{user.id}",
                 to=user.email,
-                subject=_("Open votes for %(label)s", label=full_label(held)),
+                subject=_("Open votes for %(label)s", label=get_appointment_label(held)),
                 text=[link_accepts(held), *ballots],
                 user_id=user.id,
                 secret=True,
@@ -190,6 +181,33 @@ def new_capacity(actor: Actor, user: User, held: Appointment, label: str) -> Non
             ),
             button=(_("Accept or decline"), config.address(f"/appointments/{held.id}")),
             more=ballots,
+            user_id=user.id,
+            secret=bool(ballots),
+        )
+
+
+def takes_over(actor: Actor, predecessor: User, began: Sequence[Appointment], more: Sequence[Part]) -> None:
+    """Tell a successor who can sign in of all that they take over, with a link for each role that they must accept."""
+    user = began[0].user
+    with written_for(user):
+        items = []
+        ballots = []
+        for appointment in began:
+            question = config.address(f"/appointments/{appointment.id}") if appointment.awaits else ""
+            items.append(Item(appointment_text(appointment), note=span(appointment), link=question))
+            ballots += list_ballots(user, appointment)
+        text: list[Part] = [
+            _("%(actor)s has appointed you to take over from %(name)s:", actor=actor.name, name=predecessor.name),
+            Listing(items),
+        ]
+        if any(appointment.awaits for appointment in began):
+            text.append(_("Use the link under a role to accept or decline it."))
+        queue_mail(
+            key=f"takes-over:{began[0].id}",
+            to=user.email,
+            subject=_("You are taking over from %(name)s", name=predecessor.name),
+            text=text,
+            more=[*more, *ballots],
             user_id=user.id,
             secret=bool(ballots),
         )

@@ -3,21 +3,23 @@
 from collections.abc import Collection
 from datetime import date
 
-from sqlalchemy import or_, select
+from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
-from govern.kernel.errors import NotAllowedError, RuleBrokenError
+from govern.kernel.errors import NotAllowedError, RuleBrokenError, StepMissingError
+from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.people.accounts import signals
 from govern.people.accounts.actions import mails
-from govern.people.accounts.actions.announcements import tell_ended, tell_others
+from govern.people.accounts.actions.announcements import tell_others
 from govern.people.accounts.actions.appointment_days import note_change, plan_days
-from govern.people.accounts.actions.appointments import relieve
+from govern.people.accounts.actions.appointments import check_sole_holder, relieve
 from govern.people.accounts.actions.consent import ask_member, ask_secretariat, awaited, awaited_then, tell_refused
+from govern.people.accounts.actions.ending import dismiss, end_appointment, relieve_last_one
 from govern.people.accounts.actions.identity import rename
-from govern.people.accounts.actions.inviting import pass_on_invitation, release_office, send_invitation
+from govern.people.accounts.actions.inviting import release_office, send_invitation
 from govern.people.accounts.actions.liaison_mails import (
     ask_to_confirm_deputy,
     tell_deputy_confirmed,
@@ -28,14 +30,15 @@ from govern.people.accounts.actions.mailboxes import tell_apart
 from govern.people.accounts.models import Appointment, SignInSession, User
 from govern.people.accounts.queries.invited import list_invitations_of
 from govern.people.accounts.queries.mailboxes import find_person
-from govern.people.accounts.queries.people import get_appointment, list_held, list_holders, list_mandates
-from govern.people.accounts.queries.posts import list_deputies, list_members_of
+from govern.people.accounts.queries.people import get_appointment, get_appointment_label, list_held, list_mandates
+from govern.people.accounts.queries.posts import list_members_of
 from govern.people.accounts.queries.sessions import find_link
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.queries.validity import stands_on
 from govern.people.accounts.rules import appointments
-from govern.people.accounts.rules.appointments import AGREED_FIRST, CASTS_VOTES, KIND_OF, Awaits
+from govern.people.accounts.rules.appointments import AGREED_FIRST, CASTS_VOTES, KIND_OF, Awaits, Ending
 from govern.people.accounts.rules.sign_in import INVITATION
+from govern.people.accounts.rules.term_dates import TermDates
 from govern.people.bodies.models import Seat
 from govern.people.members.models import Member
 from govern.services.audit.actions import record
@@ -74,10 +77,12 @@ def appoint(  # noqa: PLR0913 - the fields of an appointment
     """Let ``user`` act as ``role`` from ``valid_from`` (day of the cluster) on, by ``document``.
 
     ``awaits``: who has to agree before it gives any right. Without ``valid_to`` a seat is held for the term of its
-    body. RuleBrokenError where a body does not let the person sit.
+    body, and the seat says which role it gives. RuleBrokenError where a body does not let the person sit.
     """
     term_to = None
     if seat_id is not None:
+        # Locked, so that the seat is not given twice, or corrected meanwhile.
+        role = db.session.get_one(Seat, seat_id, with_for_update=True).role
         ends = signals.seat_term.get()(user.id, seat_id, valid_from)
         if not valid_to:
             valid_to, term_to = ends
@@ -107,47 +112,11 @@ def appoint(  # noqa: PLR0913 - the fields of an appointment
     if awaits:
         after["awaits"] = awaits
     record(actor, "appointment.made", "appointment", appointment.id, after=after)
-    if awaits is None:
-        relieve(actor, appointment)
+    relieve(actor, appointment)
     plan_days(appointment)
     signals.roles_changed.send(user.id)
     note_change()
     return appointment
-
-
-def end_appointment(actor: Actor, appointment: Appointment, *, document: str = "") -> None:
-    """End it at this instant: the person loses its rights at once; votes already cast stay valid.
-
-    Whoever stood in for a delegate goes with it.
-
-    RuleBrokenError when it has ended already (the instant it ended at is part of the record), and for the last one in a
-    role that the cluster cannot do without.
-    """
-    db.session.refresh(appointment, with_for_update=True)
-    if appointment.ended_at is not None:
-        raise RuleBrokenError(_("This appointment has already ended."))
-    if refusal := appointments.LAST_ONES.get(appointment.role):
-        holders = list_holders({appointment.role}, today_here())
-        if [user.id for user in holders] == [appointment.user_id]:
-            raise RuleBrokenError(refusal)
-    appointment.ended_at = clock.now()
-    db.session.flush()
-    pass_on_invitation(appointment)
-    note_change()
-    record(actor, "appointment.ended", "appointment", appointment.id, after={"document": document})
-    signals.roles_changed.send(appointment.user_id)
-    if appointment.role is Role.DELEGATE and appointment.member_id is not None:
-        for deputy in list_deputies(appointment.member_id, today_here()):
-            dismiss(actor, deputy, document=document)
-
-
-def dismiss(actor: Actor, appointment: Appointment, *, document: str = "") -> None:
-    """End an appointment, and tell the person, the member's people and the secretariat."""
-    end_appointment(actor, appointment, document=document)
-    if appointment.awaits is Awaits.INVITATION:  # nobody has heard of it
-        return
-    tell_ended(actor, [appointment])
-    tell_others(actor, ended=[appointment])
 
 
 def invite(  # noqa: PLR0913 - what an invitation says
@@ -176,6 +145,8 @@ def invite(  # noqa: PLR0913 - what an invitation says
     """
     kind = KIND_OF[role]
     check_invitation(actor, role, kind, target, document)
+    if role is Role.CHAIR:
+        check_is_chairs_seat(db.session.get_one(Seat, target))
     if last_day is not None and last_day < day:
         raise RuleBrokenError(_("The last day has passed. Choose a later one."))
     if since is not None and (kind is not Capacity.SEAT or since > day):
@@ -218,10 +189,26 @@ def invite(  # noqa: PLR0913 - what an invitation says
             document=document,
             awaits=awaited(actor, user, role, target or 0),
         )
+        if seat_id is not None:
+            check_sole_holder(held, TermDates(held.valid_from, held.valid_to))
+        if since is not None:
+            signals.past_corrected.send(held)
         if alone and held.awaits not in AGREED_FIRST:
             tell_others(actor, began=[held])
     ask_or_tell(actor, user, held, again=is_repeated)
     return held
+
+
+def check_is_chairs_seat(seat: Seat) -> None:
+    if not seat.is_chair:
+        raise StepMissingError(
+            _(
+                "%(seat)s is not the chair's seat. Choose the role of seat holder, or correct the seat first.",
+                seat=seat.label,
+            ),
+            link=link_to("bodies.correct_seat", seat_id=seat.id),
+            label=_("Correct the seat"),
+        )
 
 
 def ask_or_tell(actor: Actor, user: User, held: Appointment, *, again: bool = False) -> None:
@@ -231,7 +218,7 @@ def ask_or_tell(actor: Actor, user: User, held: Appointment, *, again: bool = Fa
     """
     if held.awaits is Awaits.INVITATION:
         release_office(actor, user, held)
-    label = mails.full_label(held)
+    label = get_appointment_label(held)
     if held.awaits is Awaits.MEMBER:
         ask_member(actor, held)
     elif held.awaits is Awaits.SECRETARIAT and held.department_id:
@@ -264,7 +251,7 @@ def _release_other_offices(actor: Actor, user: User) -> None:
 
 def check_imported_office(actor: Actor, user: User, appointment: Appointment) -> None:
     """Refuse a running office from a list wherever an invitation to it would be refused."""
-    check_invitation(actor, appointment.role, appointment.kind, appointment.seat_id, appointment.document)
+    check_invitation(actor, appointment.role, appointment.kind, appointment.target_id, appointment.document)
     appointments.check_other(appointment.role, actor, user.id)
     if appointment.seat_id is not None:
         day = max(today_here(), appointment.valid_from)
@@ -300,11 +287,9 @@ def _find_same_appointment(
         Capacity.LIAISON: Appointment.department_id,
     }.get(kind)
     first_day, last_day = days
-    statement = select(Appointment).where(
-        Appointment.user_id == user.id,
-        Appointment.role == role,
-        stands_on(first_day),
-    )
+    statement = select(Appointment).where(Appointment.user_id == user.id, stands_on(first_day))
+    if kind is not Capacity.SEAT:  # a seat has one role
+        statement = statement.where(Appointment.role == role)
     if last_day or kind is not Capacity.SEAT:  # without a last day a seat is held for the term of its body
         statement = statement.where(Appointment.valid_to.is_not_distinct_from(last_day))
     if column is not None:
@@ -336,17 +321,9 @@ def check_mandate(user: User, role: Role, member_id: int, days: tuple[date, date
 
 
 def _check_running_term(user: User, seat_id: int, *, since: date, day: date, last_day: date | None) -> None:
-    """Refuse a first day in the past where the seat had another holder since, or the term is over by ``day``."""
+    """Refuse a first day in the past where the term is over by ``day``."""
     # The limit of seats for one organisation must hold today, and not only on the first day.
     signals.seat_term.get()(user.id, seat_id, day)
-    held_since = select(Appointment.id).where(
-        Appointment.seat_id == seat_id,
-        Appointment.user_id != user.id,
-        or_(Appointment.awaits.is_(None), Appointment.ended_at.is_(None)),
-        or_(Appointment.valid_to.is_(None), Appointment.valid_to >= since),
-    )
-    if db.session.scalar(held_since.limit(1)) is not None:
-        raise RuleBrokenError(_("Somebody else has held this seat since then. Choose a later date, or leave it empty."))
     term_ends_on, _stays_after = signals.seat_term.get()(user.id, seat_id, since)
     if last_day is None and term_ends_on is not None and term_ends_on < day:
         raise RuleBrokenError(
@@ -395,7 +372,9 @@ def agree(actor: Actor, appointment: Appointment) -> None:
         appointment.awaits = None
     db.session.flush()
     if appointment.awaits is None:
+        # Earlier releases let the predecessor stay until now.
         relieve(actor, appointment)
+        relieve_last_one(actor, appointment)
     signals.roles_changed.send(user.id)
     note_change()
     if by_others:
@@ -419,11 +398,14 @@ def refuse(actor: Actor, appointment: Appointment, reason: str = "") -> None:
         if not reason.strip():
             raise RuleBrokenError(_("Give a reason. The member will see it."))
         end_appointment(
-            actor, appointment, document=in_cluster_language(_("Refused: %(reason)s", reason=reason.strip()))
+            actor,
+            appointment,
+            document=in_cluster_language(_("Refused: %(reason)s", reason=reason.strip())),
+            ending=Ending.DECLINED,
         )
         tell_refused(appointment, reason.strip())
     else:
-        dismiss(actor, appointment, document=in_cluster_language(_("Refused")))
+        dismiss(actor, appointment, document=in_cluster_language(_("Refused")), ending=Ending.DECLINED)
     if appointment.department_id and appointment.rank:
         secretariats_reason = ""
         if appointment.awaits is Awaits.SECRETARIAT:

@@ -9,22 +9,25 @@ from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts import signals
+from govern.people.accounts.actions.announcements import list_readers
 from govern.people.accounts.actions.appointment_days import note_change, plan_days
-from govern.people.accounts.actions.mails import ROLE_NAMES
-from govern.people.accounts.actions.people import check_seat_owner
+from govern.people.accounts.actions.appointments import check_sole_holder, take_role_of_seat
+from govern.people.accounts.actions.ending import check_not_last_one
+from govern.people.accounts.actions.mails import ROLE_NAMES, appointment_text
+from govern.people.accounts.actions.people import check_mandate, check_seat_owner
 from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_refusal
 from govern.people.accounts.models import Appointment, TermRequest
-from govern.people.accounts.queries.people import list_holders
+from govern.people.accounts.queries.people import get_appointment_label, list_staff
 from govern.people.accounts.queries.term_dates import (
     dates_of_term,
     find_term_request,
     is_elected_term,
-    list_posts_of_term,
+    list_appointments_of_term,
     stays_until_followed,
 )
 from govern.people.accounts.queries.terms import list_terms
 from govern.people.accounts.queries.validity import lost_by
-from govern.people.accounts.rules.appointments import Awaits
+from govern.people.accounts.rules.appointments import AGREED_FIRST, KINDS_WITH_TARGET, Awaits, Ending, must_confirm
 from govern.people.accounts.rules.term_dates import TermDates, check_new_dates, list_added_days
 from govern.people.accounts.second_person import describe_term_request
 from govern.people.bodies.models import Seat
@@ -35,18 +38,18 @@ from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Fact, Facts, Quote
 
 
-def correct_term(actor: Actor, post: Appointment, new: TermDates, *, reason: str) -> None:
+def correct_term(actor: Actor, appointment: Appointment, new: TermDates, *, reason: str) -> None:
     """Give a term other dates or, if its holder was elected, ask a second person to agree to them."""
-    _lock(post)
-    if find_term_request(post) is not None:
+    _lock(appointment)
+    if find_term_request(appointment) is not None:
         raise RuleBrokenError(_("This has already been requested."))
-    _check(actor, post, new)
-    if not is_elected_term(post):
-        _apply(actor, post, new, reason)
+    _check(actor, appointment, new)
+    if not is_elected_term(appointment):
+        _apply(actor, appointment, new, reason)
         return
-    old = dates_of_term(post)
+    old = dates_of_term(appointment)
     request = TermRequest(
-        appointment_id=post.id,
+        appointment_id=appointment.id,
         term_was=old.mark,
         first_day=new.first,
         last_day=new.last,
@@ -56,42 +59,42 @@ def correct_term(actor: Actor, post: Appointment, new: TermDates, *, reason: str
     db.session.add(request)
     db.session.flush()
     after = _logged(new) | {"reason": reason}
-    record(actor, "appointment.correction_asked", "appointment", post.id, before=_logged(old), after=after)
-    ask_second_person(describe_term_request(request), _compare(post, old, new))
+    record(actor, "appointment.correction_asked", "appointment", appointment.id, before=_logged(old), after=after)
+    ask_second_person(describe_term_request(request), _compare(appointment, old, new))
 
 
-def agree_to_dates(actor: Actor, post: Appointment, *, seen: str) -> None:
+def agree_to_dates(actor: Actor, appointment: Appointment, *, seen: str) -> None:
     """Correct an elected term as the second person. ``seen``: the ``mark`` of the new dates that the page showed."""
-    request = _get_waiting(post, seen)
+    request = _get_waiting(appointment, seen)
     check_second_person(actor.user_id, request.asked_by_id)
-    if actor.user_id == post.user_id:
+    if actor.user_id == appointment.user_id:
         raise RuleBrokenError(_("This is your own term. Somebody else must do this."))
-    if request.term_was != dates_of_term(post).mark:
+    if request.term_was != dates_of_term(appointment).mark:
         raise RuleBrokenError(_("The term has changed since this was requested. Refuse the request."))
     # Again, because somebody else may have been given the seat since.
-    _check(actor, post, request.dates)
-    _apply(actor, post, request.dates, request.reason)
+    _check(actor, appointment, request.dates)
+    _apply(actor, appointment, request.dates, request.reason)
     db.session.delete(request)
 
 
-def keep_dates(actor: Actor, post: Appointment, *, seen: str) -> None:
+def keep_dates(actor: Actor, appointment: Appointment, *, seen: str) -> None:
     """Refuse or withdraw the request."""
-    request = _get_waiting(post, seen)
-    record(actor, "appointment.dates_kept", "appointment", post.id)
+    request = _get_waiting(appointment, seen)
+    record(actor, "appointment.dates_kept", "appointment", appointment.id)
     tell_asker_of_refusal(actor, describe_term_request(request))
     db.session.delete(request)
 
 
-def _lock(post: Appointment) -> None:
-    if post.seat_id is not None:
+def _lock(appointment: Appointment) -> None:
+    if appointment.seat_id is not None:
         # Two terms of one seat must not both grow into the same gap.
-        db.session.get_one(Seat, post.seat_id, with_for_update=True)
-    db.session.refresh(post, with_for_update=True)
+        db.session.get_one(Seat, appointment.seat_id, with_for_update=True)
+    db.session.refresh(appointment, with_for_update=True)
 
 
-def _get_waiting(post: Appointment, seen: str) -> TermRequest:
-    _lock(post)
-    request = find_term_request(post)
+def _get_waiting(appointment: Appointment, seen: str) -> TermRequest:
+    _lock(appointment)
+    request = find_term_request(appointment)
     if request is None:
         raise RuleBrokenError(NOTHING_WAITS)
     if request.dates.mark != seen:
@@ -99,29 +102,51 @@ def _get_waiting(post: Appointment, seen: str) -> TermRequest:
     return request
 
 
-def _check(actor: Actor, post: Appointment, new: TermDates) -> None:
-    if post.ended_at is not None and post.awaits is not None:
+def _check(actor: Actor, appointment: Appointment, new: TermDates) -> None:
+    if appointment.ended_at is not None and (
+        appointment.ending not in {None, Ending.SERVED} or appointment.awaits in AGREED_FIRST
+    ):
         raise RuleBrokenError(_("This appointment ended before it was accepted. Invite the person again instead."))
-    old = dates_of_term(post)
+    old = dates_of_term(appointment)
     check_new_dates(old, new)
-    _check_member_stayed(post, new)
+    _check_member_stayed(appointment, new)
     today = today_here()
-    if old.end < today or post.ended_at is not None:
+    if new.end < old.end or new.first > today:
+        check_not_last_one(appointment)
+    if old.end < today or appointment.ended_at is not None:
         # A closed account, or an imported holder of long ago, has no address that anybody has proved.
         is_revived = new.end > old.end and new.end >= today
-        if is_revived and not post.user.active and post.awaits is None:
-            raise RuleBrokenError(_("%(name)s has no account. Invite them under People instead.", name=post.user.name))
+        if is_revived and not appointment.user.active and appointment.awaits is None:
+            raise RuleBrokenError(
+                _("%(name)s has no account. Invite them under People instead.", name=appointment.user.name)
+            )
     for added in list_added_days(old, new):
-        if actor.user_id == post.user_id:
+        if actor.user_id == appointment.user_id:
             raise RuleBrokenError(_("This is your own term. Somebody else must do this."))
-        if post.seat_id is not None:
-            _check_seat(post, db.session.get_one(Seat, post.seat_id), added)
+        if appointment.seat_id is not None:
+            _check_seat(appointment, db.session.get_one(Seat, appointment.seat_id), added)
+        else:
+            _check_role(actor, appointment, added)
 
 
-def _check_member_stayed(post: Appointment, dates: TermDates) -> None:
+def _check_role(actor: Actor, appointment: Appointment, added: TermDates) -> None:
+    """Refuse added days which the actor could not give alone by an invitation."""
+    role = appointment.role
+    if role is Role.ADMIN and not actor.has(Role.ADMIN):
+        raise RuleBrokenError(_("You cannot invite somebody to this role."))
+    if must_confirm(role, actor, appointment.user_id, list_staff()):
+        raise RuleBrokenError(_("The member must confirm this person's vote. Appoint them again instead."))
+    check_sole_holder(appointment, added)
+    if appointment.member_id is not None:
+        check_mandate(appointment.user, role, appointment.member_id, added)
+
+
+def _check_member_stayed(appointment: Appointment, dates: TermDates) -> None:
     """Refuse days on which the seat would give nothing, because it fell vacant when a member left."""
     day = min(dates.end, max(today_here(), dates.first))
-    if db.session.scalar(select(Appointment.id).where(Appointment.id == post.id, lost_by(day))) is not None:
+    if db.session.scalar(select(Appointment.id).where(Appointment.id == appointment.id, lost_by(day))) is not None:
+        if appointment.member_id is not None:
+            raise RuleBrokenError(_("This role ended when the member left. It cannot run past that day."))
         raise RuleBrokenError(
             _(
                 "This seat fell vacant when a member left. A term cannot run past that day. "
@@ -130,14 +155,14 @@ def _check_member_stayed(post: Appointment, dates: TermDates) -> None:
         )
 
 
-def _check_seat(post: Appointment, seat: Seat, added: TermDates) -> None:
+def _check_seat(appointment: Appointment, seat: Seat, added: TermDates) -> None:
     """Check days that are added to a term as an appointment for those days would be checked."""
-    own = list_posts_of_term(post)
+    own = list_appointments_of_term(appointment)
     days = {added.first, today_here()}
     for term in list_terms(body_id=seat.body_id, awaited=True):
         days.add(term.first)
-        is_own_other_role = term.user.id == post.user_id and term.post.role is not post.role
-        if term.post.seat_id != seat.id or term.post in own or is_own_other_role:
+        is_own_other_role = term.user.id == appointment.user_id and term.appointment.role is not appointment.role
+        if term.appointment.seat_id != seat.id or term.appointment in own or is_own_other_role:
             continue
         held = TermDates(term.first, term.ends)
         if held.overlaps(added):
@@ -147,70 +172,78 @@ def _check_seat(post: Appointment, seat: Seat, added: TermDates) -> None:
     # An organisation can pass its limit of seats on any day on which another term begins.
     for day in sorted(days):
         if added.first <= day <= added.end:
-            check_seat_owner(post.user, seat.id, day)
-            signals.seat_term.get()(post.user_id, seat.id, day)
+            check_seat_owner(appointment.user, seat.id, day)
+            signals.seat_term.get()(appointment.user_id, seat.id, day)
 
 
-def _apply(actor: Actor, post: Appointment, new: TermDates, reason: str) -> None:
-    old = dates_of_term(post)
-    for each in list_posts_of_term(post):
+def _apply(actor: Actor, appointment: Appointment, new: TermDates, reason: str) -> None:
+    old = dates_of_term(appointment)
+    for each in list_appointments_of_term(appointment):
         _set_dates(each, old, new)
+        if new.end >= today_here():
+            take_role_of_seat(actor, each)
         after = _logged(new) | {"reason": reason}
         record(actor, "appointment.corrected", "appointment", each.id, before=_logged(old), after=after)
     db.session.flush()
     # An earlier first day can reach back before the day on which a member left.
-    _check_member_stayed(post, new)
-    plan_days(post)
-    signals.roles_changed.send(post.user_id)
+    _check_member_stayed(appointment, new)
+    plan_days(appointment)
+    signals.roles_changed.send(appointment.user_id)
+    signals.past_corrected.send(appointment)
     note_change()
-    _announce(actor, post, old, new, reason)
+    _announce(actor, appointment, old, new, reason)
 
 
-def _set_dates(post: Appointment, old: TermDates, new: TermDates) -> None:
-    post.valid_from = new.first
+def _set_dates(appointment: Appointment, old: TermDates, new: TermDates) -> None:
+    appointment.valid_from = new.first
     if new.last == old.last:
         return
-    if stays_until_followed(post):
-        post.term_to = new.last
+    if stays_until_followed(appointment):
+        appointment.term_to = new.last
         return
-    post.valid_to = new.last
-    post.term_to = None
-    if new.end > old.end:
-        post.ended_at = None
+    appointment.valid_to = new.last
+    appointment.term_to = None
+    if new.end > old.end and appointment.ended_at is not None:
+        appointment.ended_at = None
+        appointment.ending = None
+        if appointment.awaits is Awaits.PERSON:
+            # Its invitation has stopped working, so Home asks for a new one.
+            appointment.awaits = Awaits.INVITATION
 
 
 def _logged(dates: TermDates) -> dict[str, object]:
     return {"from": dates.first, "last_day": dates.last}
 
 
-def _compare(post: Appointment, old: TermDates, new: TermDates) -> Facts:
-    return Facts([Fact(_("Role"), name_office(post)), Fact(_("Old dates"), old.words), Fact(_("New dates"), new.words)])
+def _compare(appointment: Appointment, old: TermDates, new: TermDates) -> Facts:
+    return Facts(
+        [Fact(_("Role"), name_office(appointment)), Fact(_("Old dates"), old.words), Fact(_("New dates"), new.words)]
+    )
 
 
-def _announce(actor: Actor, post: Appointment, old: TermDates, new: TermDates, reason: str) -> None:
-    """Tell those who hear of an appointment: the secretariat, and the holder unless nobody has invited them yet."""
-    readers = list(list_holders({Role.SECRETARIAT}, today_here()))
-    if post.user.active and post.awaits is not Awaits.INVITATION:
-        readers.append(post.user)
+def _announce(actor: Actor, appointment: Appointment, old: TermDates, new: TermDates, reason: str) -> None:
+    """Tell those who hear of an appointment, and the holder unless nobody has invited them yet."""
+    readers = list(list_readers([appointment]))
+    if appointment.user.active and appointment.awaits is not Awaits.INVITATION:
+        readers.append(appointment.user)
     occasion = token_hex(8)
     for reader in readers:
         if reader.id == actor.user_id:
             continue
         with translated_for(reader):
-            opening = _("%(actor)s has corrected the term of %(name)s.", actor=actor.name, name=post.user.name)
+            opening = _("%(actor)s has corrected the term of %(name)s.", actor=actor.name, name=appointment.user.name)
             queue_mail(
                 key=f"term-corrected:{occasion}:{reader.id}",
                 to=reader.email,
-                subject=_("Term of office corrected: %(name)s", name=post.user.name),
-                text=[opening, _compare(post, old, new), Quote(reason, _("Reason"))],
+                subject=_("Term of office corrected: %(name)s", name=appointment.user.name),
+                text=[opening, _compare(appointment, old, new), Quote(reason, _("Reason"))],
                 user_id=reader.id,
             )
 
 
-def name_office(post: Appointment) -> str:
-    if post.seat_id is None:
-        return post.title or ROLE_NAMES[post.role]
-    seat = db.session.get_one(Seat, post.seat_id)
-    if seat.body.name in seat.label:
-        return seat.label
-    return f"{seat.label}, {seat.body.name}"
+def name_office(appointment: Appointment) -> str:
+    if appointment.seat_id is not None:
+        return get_appointment_label(appointment)
+    if appointment.kind in KINDS_WITH_TARGET:
+        return appointment_text(appointment)
+    return appointment.title or ROLE_NAMES[appointment.role]

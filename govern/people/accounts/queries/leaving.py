@@ -1,8 +1,9 @@
 """What ends when a person, or the member they act for, leaves."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
+from operator import attrgetter
 
 from sqlalchemy import Row, and_, exists, func, or_, select
 
@@ -13,9 +14,10 @@ from govern.kernel.actor import Actor
 from govern.people.accounts import signals
 from govern.people.accounts.models import Appointment, SignInSession, User
 from govern.people.accounts.queries.people import get_user, list_held
-from govern.people.accounts.queries.validity import agreed_on, has_left, lost_by, stands_on
-from govern.people.accounts.rules.access import may_end_appointment, may_sign_out_person
-from govern.people.accounts.rules.leaving import Duty
+from govern.people.accounts.queries.validity import agreed_on, has_left, lost_by, stands_on, valid_on
+from govern.people.accounts.rules.access import may_end_appointment
+from govern.people.accounts.rules.appointments import LAST_ONES
+from govern.people.accounts.rules.leaving import Belonging, Duty
 from govern.people.bodies.models import Seat
 from govern.people.members.models import Member
 from govern.services.cluster.queries import get_cluster, today_here
@@ -52,6 +54,32 @@ def list_duties(user_id: int) -> list[Duty]:
     return duties
 
 
+def list_belongings(actor: Actor, user: User) -> list[Belonging]:
+    belongings: list[Belonging] = []
+    for belongings_in_package in signals.belongings.send(actor, user):
+        belongings += belongings_in_package
+    return belongings
+
+
+def is_last_one(appointment: Appointment) -> bool:
+    """Tell whether the cluster would lack a secretariat or an administrator without this, now or when the others go."""
+    if appointment.role not in LAST_ONES:
+        return False
+    statement = select(Appointment).join(Appointment.user).where(Appointment.role == appointment.role, User.active)
+    holders = db.session.scalars(statement.where(valid_on(today_here()))).all()
+    ends = [other.valid_to or date.max for other in holders if other.user_id != appointment.user_id]
+    return appointment in holders and max(ends, default=date.min) < (appointment.valid_to or date.max)
+
+
+def group_by_office(appointments: Iterable[Appointment]) -> list[list[Appointment]]:
+    """Put together, the earliest first, one person's appointments to the same seat, such as a term and its renewal."""
+    groups: dict[tuple[str, int], list[Appointment]] = {}
+    for appointment in appointments:
+        key = ("seat", appointment.seat_id) if appointment.seat_id else ("appointment", appointment.id)
+        groups.setdefault(key, []).append(appointment)
+    return [sorted(group, key=attrgetter("valid_from")) for group in groups.values()]
+
+
 @dataclass(frozen=True, slots=True)
 class Person:
     """Somebody with every appointment that stands, and for whom or what each is."""
@@ -64,23 +92,20 @@ class Person:
         return self.user.id
 
     @property
-    def posts(self) -> list[Appointment]:
-        return [post for post, _label in self.held]
+    def appointments(self) -> list[Appointment]:
+        return [appointment for appointment, _label in self.held]
 
     def ended_by(self, actor: Actor) -> list[tuple[Appointment, str]]:
         """Return the appointments that end when ``actor`` sees the person off: those that the actor may end."""
         own = actor.user_id == self.user.id
-        return [(post, label) for post, label in self.held if own or may_end_appointment(actor, post)]
-
-    def is_closed_by(self, actor: Actor) -> bool:
-        """Tell whether the account closes too: nothing else is held, and ``actor`` may end its sessions."""
-        free = not any(duty.binds for duty in list_duties(self.id))
-        return free and len(self.ended_by(actor)) == len(self.held) and may_sign_out_person(actor, self)
+        return [
+            (appointment, label) for appointment, label in self.held if own or may_end_appointment(actor, appointment)
+        ]
 
 
 def get_person(user_id: int) -> Person:
     rows = list_held(user_id, today_here())
-    return Person(get_user(user_id), [(post, label or get_cluster().name) for post, label in rows])
+    return Person(get_user(user_id), [(appointment, label or get_cluster().name) for appointment, label in rows])
 
 
 def count_devices(user_id: int) -> int:

@@ -1,10 +1,10 @@
 """People: their appointments, their ways to sign in, and what waits for somebody's agreement."""
 
 from collections.abc import Collection, Sequence
-from datetime import date
+from datetime import date, datetime
 from typing import Any
 
-from sqlalchemy import ColumnElement, Row, Select, and_, func, literal, or_, select
+from sqlalchemy import ColumnElement, Row, Select, and_, case, func, literal, or_, select
 
 from govern.database import fetch, holds_text
 from govern.extensions import db
@@ -13,7 +13,7 @@ from govern.kernel.texts import fold
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.validity import has_left, in_office_on, stands_on, valid_on
 from govern.people.accounts.rules.appointments import Awaits
-from govern.people.bodies.models import Seat
+from govern.people.bodies.models import Body, Seat
 from govern.people.members.models import Member
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, today_here
@@ -50,17 +50,19 @@ def list_delegate_names(day: date, *, awaited: bool = False) -> dict[int | None,
 
 
 def list_seat_holders(
-    seat_ids: Collection[int], day: date, *, coming: bool = False
+    seat_ids: Collection[int], day: date, *, coming: bool = False, at: datetime | None = None
 ) -> Sequence[Row[Appointment, User]]:
     """Appointments to these seats that hold on ``day`` with their people, by seat and then by who came first.
 
     Some may not have accepted yet: ask ``awaits`` before writing to them. ``coming``: also those that begin later.
     """
-    later = and_(Appointment.valid_from > day, Appointment.ended_at.is_(None))
+    holds = in_office_on(day, at=at)
+    if coming:
+        holds = or_(holds, and_(Appointment.valid_from > day, Appointment.ended_at.is_(None)))
     statement = (
         select(Appointment, User)
         .join(Appointment.user)
-        .where(Appointment.seat_id.in_(seat_ids), or_(in_office_on(day), later) if coming else in_office_on(day))
+        .where(Appointment.seat_id.in_(seat_ids), holds)
         .order_by(Appointment.seat_id, Appointment.id)
     )
     return db.session.execute(statement).all()
@@ -68,7 +70,17 @@ def list_seat_holders(
 
 def list_acting_holders(seat_ids: Collection[int], day: date) -> list[tuple[Appointment, User]]:
     """Return those holders of these seats who have accepted, and so may read and act."""
-    return [(post, user) for post, user in list_seat_holders(seat_ids, day) if post.awaits is None and user.active]
+    return [
+        (appointment, user)
+        for appointment, user in list_seat_holders(seat_ids, day)
+        if appointment.awaits is None and user.active
+    ]
+
+
+def list_chairs(body_id: int) -> Sequence[User]:
+    """Return who can act as the body's chair now."""
+    chairs = select(Appointment.user_id).join(Seat).where(Seat.body_id == body_id, Appointment.role == Role.CHAIR)
+    return db.session.scalars(select(User).where(User.id.in_(chairs.where(valid_on(today_here()))), User.active)).all()
 
 
 def list_holders(roles: Collection[Role], day: date, *, department_id: int | None = None) -> Sequence[User]:
@@ -106,8 +118,15 @@ def get_appointment(appointment_id: int) -> Appointment:
     return fetch(Appointment, appointment_id)
 
 
+def _seat_in_body() -> ColumnElement[str]:
+    """Return as a column what ``rules.names.seat_in_body`` returns."""
+    names_its_body = func.replace(Seat.label, Body.name, "") != Seat.label
+    name = case((names_its_body, Seat.label), else_=Seat.label + ", " + Body.name)
+    return select(name).where(Body.id == Seat.body_id).correlate(Seat).scalar_subquery()
+
+
 def target_label() -> ColumnElement[str]:
-    return func.coalesce(Member.name, Seat.label, Department.name, Appointment.title)
+    return func.coalesce(Member.name, _seat_in_body(), Department.name, Appointment.title)
 
 
 def join_targets(statement: Select[*tuple[Any, ...]]) -> Select[*tuple[Any, ...]]:
@@ -162,7 +181,7 @@ def list_targets(actor: Actor) -> Sequence[tuple[Capacity, int, str]]:
     if not actor.is_staff:
         found = db.session.execute(members.where(Member.id == actor.member_id))
     else:
-        seats = select(literal(Capacity.SEAT.value), Seat.id, Seat.label, literal(2))
+        seats = select(literal(Capacity.SEAT.value), Seat.id, _seat_in_body(), literal(2)).where(~Seat.abolished)
         departments = select(literal(Capacity.LIAISON.value), Department.id, Department.name, literal(3)).where(
             Department.ended_on.is_(None), Department.reviews
         )
@@ -178,7 +197,7 @@ def list_invited(member_ids: Collection[int], day: date) -> set[int | None]:
 
 
 def acts_for(user_id: int, member_id: int) -> bool:
-    return any(user.id == user_id for _post, user in list_representatives(member_id, today_here()))
+    return any(user.id == user_id for _appointment, user in list_representatives(member_id, today_here()))
 
 
 def list_staff() -> set[int]:

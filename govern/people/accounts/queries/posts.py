@@ -1,7 +1,7 @@
 """Who votes, sits and answers for whom on a day."""
 
 from collections.abc import Collection, Sequence
-from datetime import date
+from datetime import date, datetime
 
 from sqlalchemy import Row, Select, and_, func, or_, select
 from sqlalchemy.orm import aliased, contains_eager, joinedload
@@ -36,7 +36,7 @@ def list_deputies(member_id: int, day: date) -> list[Appointment]:
         .where(Appointment.member_id == member_id, Appointment.role == Role.ALTERNATE, stands_on(day))
         .order_by(Appointment.valid_from, Appointment.id)
     )
-    return [post for post in db.session.scalars(statement) if is_deputy(post)]
+    return [appointment for appointment in db.session.scalars(statement) if is_deputy(appointment)]
 
 
 def list_members_of(people: Collection[int], day: date) -> Sequence[Row[int, int | None]]:
@@ -49,18 +49,28 @@ def list_members_of(people: Collection[int], day: date) -> Sequence[Row[int, int
     return db.session.execute(statement).all()
 
 
-def sitting(day: date) -> Select[int, int | None]:
+_FOR_MEMBER = aliased(Appointment)
+
+
+def sitting(day: date, at: datetime | None = None) -> Select[int, int | None]:
     """Select (seat_id, member_id) of every seat: the members for which its holders on ``day`` act elsewhere.
 
     Who acts for no member sits for the one the seat belongs to; a vacant seat stands for that one too. Somebody who
     acts for several members gives a row for each.
     """
-    post = aliased(Appointment)
+    appointment = _FOR_MEMBER
     statement = (
-        select(Seat.id.label("seat_id"), func.coalesce(post.member_id, Seat.member_id).label("member_id"))
+        select(Seat.id.label("seat_id"), func.coalesce(appointment.member_id, Seat.member_id).label("member_id"))
         .select_from(Seat)
-        .outerjoin(Appointment, and_(Appointment.seat_id == Seat.id, in_office_on(day)))
-        .outerjoin(post, and_(post.user_id == Appointment.user_id, ties_to_member(post), in_office_on(day, post)))
+        .outerjoin(Appointment, and_(Appointment.seat_id == Seat.id, in_office_on(day, at=at)))
+        .outerjoin(
+            appointment,
+            and_(
+                appointment.user_id == Appointment.user_id,
+                ties_to_member(appointment),
+                in_office_on(day, appointment, at=at),
+            ),
+        )
     )
     return statement.distinct()
 

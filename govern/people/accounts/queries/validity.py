@@ -1,17 +1,20 @@
 """When an appointment counts and when it gives its rights, as SQL conditions. Both end when its member leaves."""
 
-from datetime import date
+from datetime import date, datetime, timedelta
 from functools import lru_cache
 from typing import Any
 
 from sqlalchemy import ColumnElement, Select, String, and_, case, exists, func, literal_column, or_, select
 from sqlalchemy.orm import aliased
 
+from govern.database import start_of_day_here
+from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.people.accounts.models import Appointment
-from govern.people.accounts.rules.appointments import Awaits
+from govern.people.accounts.rules.appointments import Awaits, Ending
 from govern.people.bodies.models import Seat
 from govern.people.members.models import Member, StatusChange
+from govern.services.cluster.queries import get_cluster, today_here
 
 GONE = (
     literal_column("'resigned'", String),
@@ -56,78 +59,186 @@ def _first_value(statement: Select[Any], own: Any) -> ColumnElement[Any]:
     return statement.limit(1).correlate_except(own).scalar_subquery()
 
 
-def stands_on(day: Any, post: Any = Appointment) -> ColumnElement[bool]:
+def stands_on(day: Any, appointment: Any = Appointment) -> ColumnElement[bool]:
     """Return the condition that an appointment has not ended by ``day``. It may not have begun or been agreed to
     yet.
     """
-    return and_(or_(post.valid_to.is_(None), post.valid_to >= day), post.ended_at.is_(None))
+    return and_(or_(appointment.valid_to.is_(None), appointment.valid_to >= day), appointment.ended_at.is_(None))
 
 
-def agreed_on(day: Any, post: Any = Appointment) -> ColumnElement[bool]:
+def agreed_on(day: Any, appointment: Any = Appointment) -> ColumnElement[bool]:
     """Return the condition that an appointment has begun, was agreed to, and has not ended by ``day``.
 
     Unlike ``valid_on`` it holds for the people of a member that has left, who still answer for its dues.
     """
-    return and_(stands_on(day, post), post.valid_from <= day, post.awaits.is_(None))
+    return and_(stands_on(day, appointment), appointment.valid_from <= day, appointment.awaits.is_(None))
 
 
 @lru_cache(maxsize=32)  # composing it takes longer than the database does with it
-def lost_by(day: date, post: Any = Appointment) -> ColumnElement[bool]:
+def lost_by(day: date, appointment: Any = Appointment) -> ColumnElement[bool]:
     """Condition: the appointment gives nothing on ``day`` because a member has left, though nobody ended it."""
-    return or_(has_left(post.member_id, day), and_(post.seat_id.is_not(None), seat_fell_vacant(day, post)))
+    return or_(
+        has_left(appointment.member_id, day), and_(appointment.seat_id.is_not(None), seat_fell_vacant(day, appointment))
+    )
 
 
-def valid_on(day: date, post: Any = Appointment) -> ColumnElement[bool]:
+def valid_on(day: date, appointment: Any = Appointment) -> ColumnElement[bool]:
     """Condition: the appointment gives its rights on ``day``. Those of a member, and its seats, end when it leaves."""
-    return and_(agreed_on(day, post), ~lost_by(day, post))
+    return and_(agreed_on(day, appointment), ~lost_by(day, appointment))
 
 
-def is_registered(post: Any = Appointment) -> ColumnElement[bool]:
+def is_registered(appointment: Any = Appointment) -> ColumnElement[bool]:
     """Condition: the appointment waits for nobody, or only for its holder."""
-    return or_(post.awaits.is_(None), post.awaits == Awaits.PERSON, post.awaits == Awaits.INVITATION)
+    return or_(
+        appointment.awaits.is_(None), appointment.awaits == Awaits.PERSON, appointment.awaits == Awaits.INVITATION
+    )
 
 
-def in_office_on(day: date, post: Any = Appointment) -> ColumnElement[bool]:
-    """Condition: the office counts on ``day``, accepted or not. Reading and acting go by ``valid_on`` instead."""
-    return and_(stands_on(day, post), post.valid_from <= day, is_registered(post), ~lost_by(day, post))
+def is_term(appointment: Any = Appointment) -> ColumnElement[bool]:
+    """Condition: the appointment is or was a term of office. One that was declined, or made by mistake, never was."""
+    return and_(is_registered(appointment), or_(appointment.ending.is_(None), appointment.ending == Ending.SERVED))
 
 
-def ties_to_member(post: Any = Appointment) -> ColumnElement[bool]:
+def in_office_on(day: date, appointment: Any = Appointment, *, at: datetime | None = None) -> ColumnElement[bool]:
+    """Condition: the office is held at the end of ``day``, accepted or not, whatever has become of it since.
+
+    This is the one answer for pages, attendance lists and rolls. Access and recipients go by ``valid_on``.
+    ``at``: an instant of that day that has passed, such as the start of a meeting after which somebody resigned.
+    """
+    if at is None and day >= today_here():
+        # Nothing has happened since, which makes the question much cheaper.
+        return and_(
+            stands_on(day, appointment),
+            appointment.valid_from <= day,
+            is_registered(appointment),
+            ~lost_by(day, appointment),
+        )
+    day_ends = last_instant_of(day)
+    return _was_in_office(day, appointment, at or day_ends, day_ends)
+
+
+def last_instant_of(day: date) -> datetime:
+    """Return the last microsecond of a day in the cluster."""
+    # The calendar has no day after its last one.
+    day = min(day, date.max - timedelta(days=2))
+    return clock.end_of_day(day, get_cluster().zone) - timedelta(microseconds=1)
+
+
+@lru_cache(maxsize=32)  # composing it takes longer than the database does with it
+def _was_in_office(day: date, appointment: Any, moment: datetime, day_ends: datetime) -> ColumnElement[bool]:
+    other = aliased(Appointment)
+    are_delegates = and_(
+        appointment.role == Role.DELEGATE, other.role == Role.DELEGATE, other.member_id == appointment.member_id
+    )
+    has_same_office = or_(other.seat_id == appointment.seat_id, are_delegates)
+    # On the day of a handover, the office is the predecessor's until it is taken from them.
+    has_yet_to_leave = and_(appointment.valid_from == day, other.id < appointment.id, other.ended_at <= day_ends)
+    # Where no instant is known, as in imported terms, the successor has the whole day.
+    gives_way = and_(appointment.ended_at.is_(None), or_(appointment.valid_to == day, appointment.term_to.is_not(None)))
+    has_taken_over = and_(gives_way, other.valid_from > appointment.valid_from)
+    is_anothers = exists().where(has_same_office, _runs_at(day, other, moment), or_(has_yet_to_leave, has_taken_over))
+    return and_(
+        _runs_at(day, appointment, moment),
+        ~is_anothers.correlate_except(other),
+        ~has_left(appointment.member_id, day),
+        func.coalesce(lapsed_on(appointment), date.max) > day,
+    )
+
+
+def _runs_at(day: date, appointment: Any, moment: datetime) -> ColumnElement[bool]:
+    lasts = or_(appointment.valid_to.is_(None), appointment.valid_to >= day)
+    is_not_ended = or_(appointment.ended_at.is_(None), appointment.ended_at > moment)
+    return and_(is_term(appointment), appointment.valid_from <= day, lasts, is_not_ended)
+
+
+def ran_on(appointment: Any, day: Any) -> ColumnElement[bool]:
+    """Condition: the appointment was in force for some of a day that may have passed, whatever became of it since."""
+    lasted = or_(appointment.valid_to.is_(None), appointment.valid_to >= day)
+    return and_(
+        is_term(appointment),
+        appointment.valid_from <= day,
+        lasted,
+        or_(appointment.ended_at.is_(None), appointment.ended_at >= start_of_day_here(day)),
+    )
+
+
+@lru_cache(maxsize=8)
+def lapsed_on(appointment: Any = Appointment) -> ColumnElement[date]:
+    """Return, as a column, the day on which an appointment lapsed because a member left the cluster.
+
+    That is the appointment's own member or, for a seat, the one it belongs to or its holder acted for. A holder who
+    also acts for another member keeps the seat.
+    """
+    gone = aliased(StatusChange)
+    acted = aliased(Appointment)
+    other = aliased(Appointment)
+    day = gone.valid_from
+    seat_of = select(Seat.id).where(Seat.id == appointment.seat_id, Seat.member_id == gone.member_id)
+    sat_for = select(acted.id).where(
+        acted.user_id == appointment.user_id,
+        acted.member_id == gone.member_id,
+        ties_to_member(acted),
+        acted.valid_from < day,
+        ran_on(acted, day),
+    )
+    acts_for_another = select(other.id).where(
+        other.user_id == appointment.user_id,
+        other.member_id.is_not(None),
+        other.awaits.is_(None),
+        other.valid_from < day,
+        ran_on(other, day),
+        ~has_left(other.member_id, day),
+    )
+    vacated = and_(
+        appointment.seat_id.is_not(None),
+        or_(seat_of.correlate(appointment, gone).exists(), sat_for.correlate(appointment, gone).exists()),
+        ~acts_for_another.correlate(appointment, gone).exists(),
+    )
+    return (
+        select(func.min(day))
+        .where(gone.status.in_(GONE), day > appointment.valid_from, has_left(gone.member_id, day))
+        .where(or_(gone.member_id == appointment.member_id, vacated))
+        .correlate(appointment)
+        .scalar_subquery()
+    )
+
+
+def ties_to_member(appointment: Any = Appointment) -> ColumnElement[bool]:
     """Condition: the appointment makes its holder one of the member's people, for seats and conflicts of interest.
 
     Before it is accepted only a delegate's does. A member gives the other roles by itself, and could otherwise pass its
     conflicts to anybody on the board by inviting them.
     """
-    is_invited_delegate = and_(post.role == Role.DELEGATE, post.awaits == Awaits.PERSON)
-    return and_(post.member_id.is_not(None), or_(post.awaits.is_(None), is_invited_delegate))
+    is_invited_delegate = and_(appointment.role == Role.DELEGATE, appointment.awaits == Awaits.PERSON)
+    return and_(appointment.member_id.is_not(None), or_(appointment.awaits.is_(None), is_invited_delegate))
 
 
 _VACATING = Member.__table__.alias(), aliased(Appointment), aliased(Appointment), Member.__table__.alias()
 
 
-def seat_fell_vacant(day: Any, post: Any) -> ColumnElement[bool]:
+def seat_fell_vacant(day: Any, appointment: Any) -> ColumnElement[bool]:
     """Condition: since this seat was taken, a member left that it belongs to or that its holder acted for.
 
     Whoever acted for another member too keeps the seat; whoever comes to one later gets nothing back.
     """
     gone, acted, other, stayed = _VACATING
-    of_seat = exists().where(Seat.id == post.seat_id, Seat.member_id == gone.c.id).correlate_except(Seat)
+    of_seat = exists().where(Seat.id == appointment.seat_id, Seat.member_id == gone.c.id).correlate_except(Seat)
     of_holder = exists().where(
-        acted.user_id == post.user_id,
+        acted.user_id == appointment.user_id,
         acted.member_id == gone.c.id,
         acted.valid_from < gone.c.left_on,
         ties_to_member(acted),
         stands_on(gone.c.left_on, acted),
     )
     acts_still = exists().where(
-        other.user_id == post.user_id,
+        other.user_id == appointment.user_id,
         other.valid_from < gone.c.left_on,
         agreed_on(day, other),
         stayed.c.id == other.member_id,
         or_(stayed.c.left_on.is_(None), stayed.c.left_on > day),
     )
     vacated = exists().where(
-        gone.c.left_on > post.valid_from,
+        gone.c.left_on > appointment.valid_from,
         gone.c.left_on <= day,
         or_(of_seat, of_holder.correlate_except(acted)),
         ~acts_still.correlate_except(other, stayed),

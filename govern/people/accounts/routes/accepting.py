@@ -9,7 +9,7 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import shown
 from govern.people.accounts import keys
 from govern.people.accounts.actions.login import switch_capacity
-from govern.people.accounts.actions.mails import ROLE_NAMES, post_text
+from govern.people.accounts.actions.mails import ROLE_NAMES, appointment_text
 from govern.people.accounts.actions.people import accept_invitation, agree, refuse
 from govern.people.accounts.forms import AcceptForm, RefusalForm, secret
 from govern.people.accounts.models import Appointment, SignInLink
@@ -36,9 +36,9 @@ def _invitation_page(token: str, form: AcceptForm | None) -> Response:
     found = find_link(token, INVITATION)
     if found is None:
         return page("accounts/invitation.html", status=410, token=token, person=None)
-    post = ""
+    appointment = ""
     if found.appointment_id:
-        post = post_text(get_appointment(found.appointment_id))
+        appointment = appointment_text(get_appointment(found.appointment_id))
     others = _name_other_appointments(found)
     form = form or AcceptForm(formdata=None, obj=found.user, also=list(others))
     form.also.offer(others)
@@ -47,7 +47,7 @@ def _invitation_page(token: str, form: AcceptForm | None) -> Response:
         form=form,
         token=token,
         person=found.user,
-        post=post,
+        post=appointment,
         shortest=SHORTEST_PASSWORD,
         shared=shares_mailbox(found.user),
     )
@@ -58,7 +58,9 @@ def _name_other_appointments(link: SignInLink) -> dict[str, str]:
     if link.appointment_id is None:
         return {}
     return {
-        str(post.id): post_text(post) for post in list_invitations_of(link.user_id) if post.id != link.appointment_id
+        str(appointment.id): appointment_text(appointment)
+        for appointment in list_invitations_of(link.user_id)
+        if appointment.id != link.appointment_id
     }
 
 
@@ -125,17 +127,17 @@ def question(appointment: Question) -> Response:
     return redirect(home(), code=303)
 
 
-def _is_coming(post: Appointment) -> bool:
-    return bool(post.valid_from > today_here())
+def _is_coming(appointment: Appointment) -> bool:
+    return bool(appointment.valid_from > today_here())
 
 
 def _agreed(answered: Question) -> str:
-    post = answered.appointment
+    appointment = answered.appointment
     names = {"name": answered.person.name, "label": answered.label}
-    if post.awaits is Awaits.PERSON:
+    if appointment.awaits is Awaits.PERSON:
         return str(_("Thank you. %(name)s will get an email and can act for %(label)s after accepting.", **names))
-    if post.seat_id:
-        return str(_("%(name)s holds the seat “%(label)s” from %(day)s.", day=shown(post.valid_from), **names))
-    if _is_coming(post):
-        return str(_("%(name)s will act for %(label)s from %(day)s.", day=shown(post.valid_from), **names))
+    if appointment.seat_id:
+        return str(_("%(name)s holds the seat “%(label)s” from %(day)s.", day=shown(appointment.valid_from), **names))
+    if _is_coming(appointment):
+        return str(_("%(name)s will act for %(label)s from %(day)s.", day=shown(appointment.valid_from), **names))
     return str(_("%(name)s now acts for %(label)s.", **names))

@@ -1,84 +1,206 @@
 """A person leaves, or has lost a device."""
 
-from functools import partial
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+from datetime import date
 from typing import Any
 
-from flask import redirect, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.kernel.actor import Capacity, Role
+from govern.extensions import db
+from govern.kernel.actor import Role
+from govern.kernel.messages import shown
 from govern.people.accounts.actions import closing
+from govern.people.accounts.actions.consent import describe_outcome
+from govern.people.accounts.actions.leaving import Handover, see_off
 from govern.people.accounts.actions.mails import ROLE_NAMES
-from govern.people.accounts.forms import EndForm
-from govern.people.accounts.models import Appointment
-from govern.people.accounts.queries.leaving import Person, count_devices, get_person, list_duties
-from govern.people.accounts.queries.people import list_representatives
+from govern.people.accounts.forms import LeavingForm, knows_whose
+from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.leaving import (
+    Person,
+    count_devices,
+    get_person,
+    group_by_office,
+    is_last_one,
+    list_belongings,
+    list_duties,
+)
+from govern.people.accounts.queries.people import get_appointment, get_appointment_label, list_representatives
 from govern.people.accounts.routes.blueprint import people_bp
-from govern.people.accounts.rules.access import may_end_all_appointments, may_sign_out_person
+from govern.people.accounts.rules.access import may_end_all_appointments, may_end_appointment, may_sign_out_person
+from govern.people.accounts.rules.appointments import Awaits, roles_to_give
+from govern.people.bodies.models import Seat
 from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, flash_message, text_value
+from govern.web.forms import attempt, date_value, flash_message, prefilled
 from govern.web.pages import page
-
-
-def _closing_page(person: Person, form: EndForm) -> Response:
-    devices = 0
-    if may_sign_out_person(actor(), person):
-        devices = count_devices(person.id)
-    return page(
-        "accounts/leaving.html",
-        form=form,
-        person=person.user,
-        own=person.id == actor().user_id,
-        ended=[(post, label, ROLE_NAMES[post.role], _answer(post)) for post, label in person.ended_by(actor())],
-        duties=list_duties(person.id),
-        stays=not person.is_closed_by(actor()),
-        devices=devices,
-    )
-
-
-def _answer(post: Appointment) -> Any:
-    """Return what it means for the member or the body if this appointment ends, or "" if nothing needs saying."""
-    if post.kind is Capacity.SEAT:
-        return _("The seat will be vacant until somebody else is invited to fill it.")
-    if post.role is not Role.DELEGATE:
-        return ""
-    today = today_here()
-    others = [
-        user.name
-        for other, user in list_representatives(post.member_id or 0, today)
-        if other.role is Role.ALTERNATE and other.valid_to is None and user.id != post.user_id
-    ]
-    if others:
-        return _("%(names)s can vote until there is a new delegate.", names=", ".join(others))
-    return _("Nobody can vote on this member's behalf until there is a new delegate. Appoint one first.")
 
 
 @people_bp.route("/people/<int:user_id>/leaving", methods=["GET", "POST"])
 @allow(may_end_all_appointments, user=get_person)
 def leaving(user: Person) -> Response:
-    form = EndForm()
-    key = user.id
-    own = user.id == actor().user_id
-    act = partial(closing.see_off, actor(), user, document=text_value(form.document))
-    closed = None
-    if form.validate_on_submit():
-        closed = attempt(form, act)
-    if closed is None:
-        if form.errors:  # a refusal has rolled back what was loaded
-            user = get_person(key)
-        return _closing_page(user, form)
-    if own and closed:
-        return redirect(url_for("accounts.sign_in"), code=303)
-    if closed:
-        flash_message(
-            _("All appointments have ended, and the account has been closed. Votes already cast remain valid.")
+    """End what a person holds, or pass it to a successor. ``?appointment=`` says where the reader came from."""
+    if request.method == "POST" and "last_day" not in request.form:
+        # The form of earlier releases ends everything, today.
+        return leave(user, released_form(**_first_ticks(user)))
+    return leave(user, prefilled(LeavingForm, last_day=today_here(), **_first_ticks(user)))
+
+
+@people_bp.route("/appointments/<int:appointment_id>/end", methods=["GET", "POST"])
+@allow(may_end_appointment, appointment=get_appointment)
+def end(appointment: Appointment) -> Response:
+    """End one appointment now, at the address of earlier releases."""
+    if request.method != "POST":
+        return to_leaving(appointment)
+    form = released_form(ends=[appointment.id], passes=list_billing_keys(appointment))
+    return leave(get_person(appointment.user_id), form, after=url_for("people.index"))
+
+
+def to_leaving(appointment: Appointment) -> Response:
+    return redirect(url_for("people.leaving", user_id=appointment.user_id, appointment=appointment.id), code=303)
+
+
+def released_form(
+    *, ends: Sequence[int], passes: Sequence[str], closes: bool = False, last_day: date | None = None
+) -> LeavingForm:
+    """Return today's form, filled with what an older one has sent and with what that one took for granted."""
+    sent = request.form.copy()
+    sent.setlist("ends", [str(key) for key in ends])
+    sent.setlist("passes", passes)
+    sent["closes"] = "y" if closes else ""
+    sent["last_day"] = (last_day or today_here()).isoformat()
+    return LeavingForm(formdata=sent)
+
+
+def list_billing_keys(appointment: Appointment) -> list[str]:
+    """Return the addresses through which a delegate who leaves would go on getting the member's invoices."""
+    if appointment.role is not Role.DELEGATE:
+        return []
+    belongings = list_belongings(actor(), appointment.user)
+    return [belonging.key for belonging in belongings if belonging.bills_member_id == appointment.member_id]
+
+
+def _first_ticks(person: Person) -> dict[str, Any]:
+    """Tick everything, except for a reader who came from a seat or a side role, which people often give up alone."""
+    offices = group_by_office(appointment for appointment, _label in person.ended_by(actor()))
+    came_from = request.args.get("appointment", type=int)
+    for first, *renewals in offices:
+        is_meant = came_from in {first.id, *(renewal.id for renewal in renewals)}
+        if is_meant and first.role not in {Role.DELEGATE, Role.SECRETARIAT, Role.LIAISON}:
+            return {"ends": [first.id], "passes": [], "closes": False}
+    # A link to an appointment that has ended since must not tick all the others.
+    if came_from is not None and came_from not in {office[0].id for office in offices}:
+        return {"ends": [], "passes": [], "closes": False}
+    keys = [belonging.key for belonging in list_belongings(actor(), person.user)]
+    return {"ends": [office[0].id for office in offices], "passes": keys, "closes": True}
+
+
+def leave(person: Person, form: LeavingForm, *, left_vacant: Collection[int] = (), after: str = "") -> Response:
+    """Carry out the form if it was sent and is right, and otherwise show it."""
+    user_id = person.id
+
+    def act() -> Handover:
+        return see_off(actor(), person, replace(form.departure, left_vacant=left_vacant))
+
+    is_ready = form.validate_on_submit() and knows_whose(form, actor(), actor().member_id or 0)
+    if is_ready and (handover := attempt(form, act)):
+        _say_what_was_done(person.user, handover, date_value(form.last_day))
+        return redirect(after or _next_page(person.user, handover), code=303)
+    if form.errors:  # a refusal has rolled back what was loaded
+        person = get_person(user_id)
+    return _leaving_page(person, form)
+
+
+def _say_what_was_done(user: User, handover: Handover, last_day: date) -> None:
+    sentences = [_("The change has been recorded. Votes already cast stay valid.")]
+    if last_day > today_here():
+        sentences.append(_("The last day is %(day)s.", day=shown(last_day)))
+    if handover.is_closed:
+        sentences.append(_("The account of %(name)s has been closed.", name=user.name))
+    for appointment in handover.began:
+        if appointment.awaits is Awaits.PERSON:
+            sentences.append(_("%(name)s will get an email and can act after accepting.", name=appointment.user.name))
+        elif appointment.awaits is not None:
+            sentences.append(describe_outcome(appointment, ""))
+    flash_message(" ".join(dict.fromkeys(sentences)))
+    warn_of_what_is_left(handover)
+
+
+def warn_of_what_is_left(handover: Handover) -> None:
+    warnings = []
+    for appointment in handover.kept:
+        if appointment.ended_at is None:
+            warnings.append(_("%(name)s stays until the successor has accepted.", name=appointment.user.name))
+    for appointment in handover.given_up:
+        label = get_appointment_label(appointment)
+        warnings.append(_("%(name)s gives up the seat %(seat)s.", name=appointment.user.name, seat=label))
+    if handover.asks_second_person:
+        warnings.append(_("The elected term has ended today. A second person must agree to the earlier last day."))
+    warnings += handover.warnings
+    for warning in dict.fromkeys(warnings):
+        flash_message(warning, kind="warn")
+
+
+def _next_page(user: User, handover: Handover) -> str:
+    """Return the page that shows the result, if the actor can still open it."""
+    if user.id == actor().user_id:
+        return url_for("accounts.sign_in" if handover.is_closed else "accounts.account")
+    first = next(iter(handover.ended), None)
+    if first is None or not actor().is_staff:
+        return url_for("people.index")
+    if first.member_id is not None:
+        return url_for("members.show", member_id=first.member_id, _anchor="people")
+    if first.seat_id is not None:
+        return url_for("bodies.show", body_id=db.session.get_one(Seat, first.seat_id).body_id)
+    return url_for("people.index")
+
+
+def _leaving_page(person: Person, form: LeavingForm) -> Response:
+    labels = dict(person.ended_by(actor()))
+    offices = group_by_office(labels)
+    belongings = list_belongings(actor(), person.user)
+    form.ends.choices = [(first.id, f"{labels[first]} ({ROLE_NAMES[first.role]})") for first, *_renewals in offices]
+    form.passes.offer({belonging.key: belonging.label for belonging in belongings})
+    may_sign_out = may_sign_out_person(actor(), person)
+    return page(
+        "accounts/leaving.html",
+        form=form,
+        person=person.user,
+        own=person.id == actor().user_id,
+        consequences={office[0].id: _describe_consequence(office[-1]) for office in offices},
+        details={belonging.key: belonging.detail for belonging in belongings},
+        duties=list_duties(person.id),
+        may_close=may_sign_out and person.user.active,
+        may_name_successor=bool(offices and roles_to_give(actor())),
+        has_invitation=any(appointment.awaits for appointment in labels),
+        has_seat=any(appointment.seat_id for appointment in labels),
+        devices=count_devices(person.id) if may_sign_out else 0,
+    )
+
+
+def _describe_consequence(appointment: Appointment) -> Any:
+    """Return what it means for the member or the body if this appointment ends, or "" if nothing needs saying."""
+    if appointment.seat_id and (term_ends_on := appointment.valid_to or appointment.term_to):
+        return _("The current term ends on %(day)s.", day=shown(term_ends_on))
+    if is_last_one(appointment):
+        return _("%(name)s stays until the successor has accepted.", name=appointment.user.name)
+    if appointment.department_id and not appointment.rank:
+        return _(
+            "The department's deputies will stay in post, so that somebody can respond. End their appointments"
+            " separately if they are leaving too."
         )
-    else:
-        flash_message(_("The appointments listed have ended. The account remains open."))
-    endpoint = "accounts.account" if own else "people.index"
-    return redirect(url_for(endpoint), code=303)
+    if appointment.role is not Role.DELEGATE:
+        return ""
+    others = [
+        user.name
+        for other, user in list_representatives(appointment.member_id or 0, today_here())
+        if other.role is Role.ALTERNATE and other.valid_to is None and user.id != appointment.user_id
+    ]
+    if others:
+        return _("%(names)s can vote until there is a new delegate.", names=", ".join(others))
+    return _("Without a successor, nobody can vote on this member's behalf.")
 
 
 @people_bp.post("/people/<int:user_id>/sign-out")

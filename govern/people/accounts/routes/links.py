@@ -8,7 +8,7 @@ from werkzeug.wrappers import Response
 from govern.kernel.actor import under
 from govern.people.accounts.actions.invited import accept_by_link
 from govern.people.accounts.actions.login import BALLOT, SIGN_IN, use_link
-from govern.people.accounts.actions.mails import post_text
+from govern.people.accounts.actions.mails import appointment_text
 from govern.people.accounts.actions.proofs import Candidate, check_own
 from govern.people.accounts.forms import OwnForm, ProofForm, secret
 from govern.people.accounts.models import User
@@ -86,7 +86,7 @@ def _ballot_link_page(token: str, form: OwnForm) -> Response:
     if found.appointment_id:
         appointment = get_appointment(found.appointment_id)
         if appointment.awaits:
-            accepts = post_text(appointment)
+            accepts = appointment_text(appointment)
     return page(
         "accounts/ballot_link.html",
         token=token,

@@ -1,6 +1,7 @@
-"""The people of the cluster or of one member: listing, inviting, and ending appointments."""
+"""The people of the cluster or of one member: listing and inviting them."""
 
 from collections.abc import Sequence
+from datetime import timedelta
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
@@ -10,22 +11,27 @@ from govern.extensions import db
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts.actions.consent import AWAITED, describe_outcome
+from govern.people.accounts.actions.leaving import see_off
 from govern.people.accounts.actions.mails import ROLE_NAMES
-from govern.people.accounts.actions.people import dismiss, invite
-from govern.people.accounts.forms import EndForm, InvitationForm, knows_whose
+from govern.people.accounts.actions.people import check_is_chairs_seat, invite
+from govern.people.accounts.forms import InvitationForm, knows_whose
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.invited import list_invited_by
-from govern.people.accounts.queries.leaving import list_idle
-from govern.people.accounts.queries.people import get_appointment, get_appointment_label, list_targets, people_statement
+from govern.people.accounts.queries.leaving import get_person, list_idle
+from govern.people.accounts.queries.mailboxes import find_person
+from govern.people.accounts.queries.people import list_seat_holders, list_targets, people_statement
 from govern.people.accounts.routes.blueprint import people_bp
+from govern.people.accounts.routes.leaving import warn_of_what_is_left
 from govern.people.accounts.rules import appointments
 from govern.people.accounts.rules.access import may_end_appointment, may_invite_people
+from govern.people.accounts.rules.leaving import Departure, Successor
+from govern.people.bodies.models import Seat
 from govern.services.cluster.queries import today_here, uses
 from govern.services.cluster.rules.settings import Extra
 from govern.services.files.routes import send_table
 from govern.services.notifications.queries import list_undelivered
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, flash_message, submitted, text_value
+from govern.web.forms import attempt, date_value, flash_message, text_value
 from govern.web.pages import page
 from govern.web.paging import cut, keyset
 from govern.web.sheets import Cell
@@ -52,7 +58,7 @@ def index() -> Response:
         role_names=ROLE_NAMES,
         awaited=AWAITED,
         may_end=may_end,
-        invited=len({user.id for _post, user in list_invited_by(actor())}),
+        invited=len({user.id for _appointment, user in list_invited_by(actor())}),
         manages=actor().is_staff,
         idle=idle,
         unreachable=unreachable,
@@ -85,13 +91,67 @@ def new() -> Response:
         for field, name in ((form.role, "role"), (form.target, "target")):
             if (chosen := request.args.get(name, "")) in (field.choices or ()):
                 field.data = chosen
-    asked = form.validate_on_submit() and knows_whose(form, actor(), _member_of(form))
-    if asked and (made := attempt(form, lambda: _invite(form))):
+    is_valid = form.validate_on_submit()
+    holder = _find_holder(form)
+    is_answered = _knows_last_day(form, holder)
+    is_ready = is_valid and is_answered and knows_whose(form, actor(), _member_of(form))
+    if is_ready and (made := attempt(form, lambda: _replace(form, holder) if holder else _invite(form))):
         flash_message(
             describe_outcome(made, _("%(name)s has been appointed and will get an email.", name=text_value(form.name)))
         )
         return redirect(url_for("people.index"), code=303)
-    return page("accounts/new.html", form=form)
+    return page("accounts/new.html", form=form, holder=holder)
+
+
+def _find_holder(form: InvitationForm) -> Appointment | None:
+    """Return the appointment of whoever holds the chosen seat, unless that is the person being invited."""
+    target = text_value(form.target)
+    kind, _colon, key = target.partition(":")
+    if (
+        kind != Capacity.SEAT
+        or target not in (form.target.choices or ())
+        or form.role.data not in {Role.SEAT, Role.CHAIR}
+    ):
+        return None
+    invited = find_person(text_value(form.email), text_value(form.name))
+    holders = list_seat_holders([int(key)], today_here())
+    if not holders or invited in [user for _appointment, user in holders]:
+        return None
+    holder, _user = holders[0]
+    # With the form of earlier releases, somebody who stays only until followed gives way unasked, as they did then.
+    if form.is_submitted() and "holder" not in request.form and holder.term_to is not None:
+        return None
+    return holder
+
+
+def _knows_last_day(form: InvitationForm, holder: Appointment | None) -> bool:
+    """Return False, with the question on the form, until it says when the seat's holder leaves."""
+    if holder is None or (form.holder.data == str(holder.id) and form.holder_last_day.data):
+        return True
+    form.holder.data = str(holder.id)
+    since = form.since.data
+    form.holder_last_day.raw_data = None
+    form.holder_last_day.data = since - timedelta(days=1) if since and not form.since.errors else today_here()
+    if form.is_submitted():
+        form.holder_last_day.errors = [
+            _("%(name)s holds this seat. Check their last day, then continue.", name=holder.user.name)
+        ]
+    return False
+
+
+def _replace(form: InvitationForm, holder: Appointment) -> Appointment:
+    if form.role.data == Role.CHAIR:
+        check_is_chairs_seat(db.session.get_one(Seat, holder.seat_id))
+    departure = Departure(
+        appointment_ids=[holder.id],
+        last_day=date_value(form.holder_last_day),
+        document=text_value(form.document),
+        successor=Successor(text_value(form.email), text_value(form.name)),
+        term_ends_on=form.last_day.data,
+    )
+    handover = see_off(actor(), get_person(holder.user_id), departure)
+    warn_of_what_is_left(handover)
+    return handover.began[0]
 
 
 def _member_of(form: InvitationForm) -> int:
@@ -122,27 +182,6 @@ def _invite(form: InvitationForm) -> Appointment:
         document=text_value(form.document),
         last_day=form.last_day.data,
         since=form.since.data,
-    )
-
-
-@people_bp.route("/appointments/<int:appointment_id>/end", methods=["GET", "POST"])
-@allow(may_end_appointment, appointment=get_appointment)
-def end(appointment: Appointment) -> Response:
-    """End an appointment now: the rights go at once."""
-    form = EndForm()
-    if submitted(
-        form,
-        lambda: dismiss(actor(), appointment, document=text_value(form.document)),
-        _("The appointment has ended. Votes already cast remain valid."),
-    ):
-        return redirect(url_for("people.index"), code=303)
-    return page(
-        "accounts/end.html",
-        form=form,
-        appointment=appointment,
-        person=appointment.user,
-        label=get_appointment_label(appointment),
-        role_name=ROLE_NAMES[appointment.role],
     )
 
 

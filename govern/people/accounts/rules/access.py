@@ -40,7 +40,7 @@ def may_end_all_appointments(actor: Actor, person: object) -> bool:
     (administrators only those for their own member)."""
     if actor.is_staff or actor.user_id == getattr(person, "id", None):
         return True
-    return any(may_end_appointment(actor, post) for post in getattr(person, "posts", ()))
+    return any(may_end_appointment(actor, appointment) for appointment in getattr(person, "appointments", ()))
 
 
 def may_sign_out_person(actor: Actor, person: object) -> bool:
@@ -49,8 +49,8 @@ def may_sign_out_person(actor: Actor, person: object) -> bool:
     if actor.is_staff or actor.user_id == getattr(person, "id", None):
         return True
     # An invitation that was not accepted does not count, or inviting a stranger would give power over their sessions.
-    agreed = [post for post in getattr(person, "posts", ()) if post.awaits is None]
-    return bool(agreed) and all(may_end_appointment(actor, post) for post in agreed)
+    agreed = [appointment for appointment in getattr(person, "appointments", ()) if appointment.awaits is None]
+    return bool(agreed) and all(may_end_appointment(actor, appointment) for appointment in agreed)
 
 
 class AwaitedAppointment(Protocol):

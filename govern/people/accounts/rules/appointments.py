@@ -20,6 +20,21 @@ class Awaits(StrEnum):
     """An imported office of which its holder has not been told. The invitation makes it wait for the person."""
 
 
+class Ending(StrEnum):
+    """How an appointment was ended. Only one that was served has a past."""
+
+    SERVED = "served"
+    DECLINED = "declined"
+    MISTAKE = "mistake"
+    UNKNOWN = "unknown"
+    """An earlier release ended it before it was accepted, and did not store why."""
+
+
+ENDINGS = {
+    Ending.SERVED: _("They held it until it was ended"),
+    Ending.DECLINED: _("They declined, and never held it"),
+    Ending.MISTAKE: _("The invitation was a mistake"),
+}
 AGREED_FIRST = frozenset({Awaits.MEMBER, Awaits.SECRETARIAT})
 """Whoever else is concerned is told once these have agreed."""
 UNACCEPTED = (Awaits.PERSON, Awaits.INVITATION)
@@ -130,10 +145,10 @@ def capacity_key(kind: Capacity, target: int | None) -> str:
     return f"{kind.value}:{target}" if target else kind.value
 
 
-def holds_appointment(actor: Actor, post: Any) -> bool:
+def holds_appointment(actor: Actor, appointment: Any) -> bool:
     """Tell whether the actor holds this very appointment now, in the chosen role. An ended one is not held."""
-    key = capacity_key(post.kind, post.member_id or post.seat_id or post.department_id)
-    return actor.user_id == post.user_id and actor.capacity_key == key and post.role in actor.roles
+    key = capacity_key(appointment.kind, appointment.member_id or appointment.seat_id or appointment.department_id)
+    return actor.user_id == appointment.user_id and actor.capacity_key == key and appointment.role in actor.roles
 
 
 Days = tuple[date | None, date | None]

@@ -50,3 +50,10 @@ def seat_label(label: str, *, belongs: str, sits: str) -> str:
 def _whole(name: str) -> re.Pattern[str]:
     """Finds a name, and not its letters within another: Sol is not Solaris."""
     return re.compile(rf"(?<!\w){re.escape(name)}(?!\w)")
+
+
+def seat_in_body(label: str, body_name: str) -> str:
+    """Name a seat so that it cannot be taken for one of another body: "Member, Ethics committee"."""
+    if body_name in label:
+        return label
+    return f"{label}, {body_name}"

@@ -3,11 +3,10 @@
 from datetime import date, timedelta
 from typing import NamedTuple
 
-from govern.kernel.actor import Actor, Capacity, Role
+from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 
-HAS_TERM = frozenset({Capacity.SEAT, Capacity.OFFICE})
 ONE_DAY = timedelta(days=1)
 YEARS = range(1900, 2200)
 

@@ -8,9 +8,10 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.actions.people import dismiss
+from govern.people.accounts.actions.ending import dismiss
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.validity import stands_on
+from govern.people.accounts.rules.appointments import Ending
 from govern.people.members import signals
 from govern.people.members.actions.composition import review_composition
 from govern.people.members.models import Category, College, ImportChange, Licence, Member, MembershipClass, StatusChange
@@ -50,7 +51,7 @@ def dismiss_people(actor: Actor, member: Member) -> None:
     standing = select(Appointment).where(Appointment.member_id == member.id, stands_on(today_here()))
     for appointment in db.session.scalars(standing.order_by(Appointment.id)).all():
         if appointment.ended_at is None:  # a deputy has gone with the delegate
-            dismiss(actor, appointment)
+            dismiss(actor, appointment, ending=Ending.MISTAKE)
 
 
 def _forget_imported(kind: str, keys: Collection[int]) -> None:

@@ -5,7 +5,7 @@ from datetime import date
 from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.actions.people import dismiss
+from govern.people.accounts.actions.ending import dismiss
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.posts import list_deputies
 from govern.people.accounts.rules.deputies import check_absence

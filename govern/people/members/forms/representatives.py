@@ -1,4 +1,4 @@
-"""Forms that appoint, invite, replace and dismiss the people who act for a member."""
+"""Forms that appoint and invite the people who act for a member."""
 
 from collections.abc import Mapping
 
@@ -13,7 +13,7 @@ from govern.kernel.actor import Role
 from govern.people.accounts.forms import WhoseForm
 from govern.people.members.forms.fields import LONG, an_email
 from govern.web.dates import DateField
-from govern.web.forms import CheckboxList, Required, text_value
+from govern.web.forms import Required, text_value
 
 ROLE_NAMES = {
     Role.DELEGATE: _l("Delegate"),
@@ -67,17 +67,3 @@ class DeputyForm(WhoseForm):
     def validate_name(self, field: Field) -> None:
         if self.deputy.data == 0 and not text_value(field):
             raise ValidationError(_l("Enter the person's full name."))
-
-
-class ReplaceForm(WhoseForm):
-    """The successor of a representative, and the other roles that the old one loses at the same time."""
-
-    email = StringField(_l("Email address"), [Required(), an_email])
-    name = StringField(_l("Full name"), [Length(max=LONG)])
-    valid_from = DateField(_l("First day"), [Required()])
-    document = StringField(_l("Document"), [InputRequired(_l("Name the document that appoints this person."))])
-    ends = CheckboxList(_l("Also ends"), coerce=int, choices=[])
-
-
-class EndForm(FlaskForm):
-    document = StringField(_l("Document"), [InputRequired(_l("Name the document that ends the appointment."))])

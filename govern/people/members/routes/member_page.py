@@ -12,7 +12,6 @@ from govern.people.accounts.actions.consent import AWAITED
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.mailboxes import has_used_address
 from govern.people.accounts.queries.people import list_representatives
-from govern.people.accounts.queries.terms import list_terms
 from govern.people.accounts.routes.terms import describe_terms
 from govern.people.accounts.rules.appointments import MEMBER_ROLES
 from govern.people.accounts.rules.deputies import may_name_deputy
@@ -58,7 +57,7 @@ def history(member: Card) -> Response:
     restrictions: Sequence[Restriction] = []
     if sees_reasons or may_see_standing(reader):
         restrictions = membership.list_restrictions(member_id)
-    terms = describe_terms(list_terms(member_id=member_id)) | {"role_names": ROLE_NAMES}
+    terms = describe_terms(member_id=member_id) | {"role_names": ROLE_NAMES}
     return page(
         "members/history.html",
         card=member,

@@ -1,42 +1,34 @@
 """Appoint, replace and dismiss the people who act for a member."""
 
+from collections.abc import Collection
 from datetime import date
 
 from flask import request
 from flask_babel import gettext as _
-from flask_babel import ngettext
 from werkzeug.wrappers import Response
 
 from govern.kernel.actor import Role
-from govern.kernel.errors import InputError
+from govern.kernel.errors import InputError, NotFoundError
 from govern.people.accounts.actions.consent import describe_outcome
-from govern.people.accounts.actions.mails import ROLE_NAMES as POSTS
 from govern.people.accounts.actions.people import add_user
-from govern.people.accounts.forms import knows_whose
+from govern.people.accounts.forms import LeavingForm, knows_whose
 from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.leaving import get_person
 from govern.people.accounts.queries.mailboxes import find_person
-from govern.people.accounts.queries.people import get_appointment, list_held
-from govern.people.members.actions import representatives as actions
+from govern.people.accounts.queries.people import get_appointment
+from govern.people.accounts.routes.leaving import leave, list_billing_keys, released_form, to_leaving
+from govern.people.accounts.rules.term_dates import ONE_DAY
 from govern.people.members.actions.representatives import appoint_representative
-from govern.people.members.forms.representatives import (
-    ROLE_MEANINGS,
-    ROLE_NAMES,
-    EndForm,
-    ReplaceForm,
-    RepresentativeForm,
-)
+from govern.people.members.forms.representatives import ROLE_MEANINGS, RepresentativeForm
 from govern.people.members.models import Member
 from govern.people.members.queries.contacts import list_contacts
-from govern.people.members.queries.membership import get_by_laws
 from govern.people.members.queries.register import get_member
 from govern.people.members.routes.blueprint import bp
 from govern.people.members.routes.member_page import to_member
 from govern.people.members.rules.access import may_manage_members
-from govern.people.members.rules.by_laws import late_notice
 from govern.services.cluster.queries import today_here
-from govern.web import formats
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, date_value, flash_message, prefilled, submitted, text_value
+from govern.web.forms import Required, attempt, date_value, flash_message, prefilled, text_value
 from govern.web.pages import page
 
 
@@ -101,73 +93,33 @@ def _rank(form: RepresentativeForm) -> int:
 @bp.route("/<int:member_id>/representatives/<int:appointment_id>/replace", methods=["GET", "POST"])
 @allow(may_manage_members, member=get_member, appointment=get_appointment)
 def replace_representative(member: Member, appointment: Appointment) -> Response:
-    """End the old appointment and begin the new one in one act, and offer to end the old person's other roles too."""
-    others = []
-    places = {}
-    for other, place in list_held(appointment.user_id, today_here()):
-        if other is not appointment:
-            others.append(other)
-            places[other.id] = place
-    # Other roles for the same member are ticked beforehand; seats and roles elsewhere are not.
-    for_this_member = [other.id for other in others if other.member_id == member.id]
-    form = prefilled(ReplaceForm, valid_from=today_here(), ends=for_this_member)
-    form.ends.choices = [(other.id, formats.current().capitalize(POSTS[other.role])) for other in others]
-
-    def act() -> Appointment:
-        return actions.replace_representative(
-            actor(),
-            member,
-            appointment,
-            person_of(text_value(form.email), text_value(form.name)),
-            document=text_value(form.document),
-            valid_from=date_value(form.valid_from),
-            also_end=form.ends.data or (),
-        )
-
-    is_ready = form.validate_on_submit() and knows_whose(form, actor(), member.id)
-    if is_ready and (new_appointment := attempt(form, act)):
-        flash_message(
-            describe_outcome(new_appointment, _("The change has been recorded. Votes already cast stay valid."))
-        )
-        _warn_when_late(date_value(form.valid_from))
-        return to_member(member.id, "people")
-    return page(
-        "members/replace_representative.html",
-        places=places,
-        form=form,
-        member=member,
-        appointment=appointment,
-        person=appointment.user,
-        role_name=ROLE_NAMES.get(appointment.role, appointment.role),
-    )
-
-
-def _warn_when_late(changed_on: date) -> None:
-    """Warn if a change of representative is recorded later than the by-laws require. It is valid all the same."""
-    allowed = get_by_laws().change_days
-    late = late_notice(changed_on, today_here(), allowed)
-    if late:
-        text = ngettext("Reported %(num)s day late: ", "Reported %(num)s days late: ", late)
-        flash_message(
-            text + _("the rules require notice within %(days)s days of the change.", days=allowed), kind="warn"
-        )
+    """Take the form of earlier releases, whose ``ends`` are further roles that nobody takes over."""
+    if request.method != "POST":
+        return to_leaving(appointment)
+    also_ended = [key for key in request.form.getlist("ends", type=int) if key != appointment.id]
+    first_day = request.form.get("valid_from", type=date.fromisoformat)
+    last_day = today_here()
+    if first_day is not None and first_day < last_day:
+        last_day = max(first_day, appointment.valid_from + ONE_DAY) - ONE_DAY
+    form = released_form(ends=[appointment.id, *also_ended], passes=list_billing_keys(appointment), last_day=last_day)
+    form.email.validators = [Required()]
+    if first_day is None or first_day > today_here():
+        # That form refused these, so today's asks for the day.
+        form.last_day.raw_data = []
+    return _leave(member, appointment, form, left_vacant=also_ended)
 
 
 @bp.route("/<int:member_id>/representatives/<int:appointment_id>/end", methods=["GET", "POST"])
 @allow(may_manage_members, member=get_member, appointment=get_appointment)
 def end_representative(member: Member, appointment: Appointment) -> Response:
-    form = EndForm()
+    """Take the form of earlier releases."""
+    if request.method != "POST":
+        return to_leaving(appointment)
+    return _leave(member, appointment, released_form(ends=[appointment.id], passes=list_billing_keys(appointment)))
 
-    def act() -> None:
-        actions.end_representative(actor(), member, appointment, document=text_value(form.document))
 
-    if submitted(form, act, _("The appointment has ended. Votes already cast remain valid.")):
-        return to_member(member.id, "people")
-    return page(
-        "members/end_representative.html",
-        form=form,
-        member=member,
-        appointment=appointment,
-        person=appointment.user,
-        role_name=ROLE_NAMES.get(appointment.role, appointment.role),
-    )
+def _leave(member: Member, appointment: Appointment, form: LeavingForm, left_vacant: Collection[int] = ()) -> Response:
+    if appointment.member_id != member.id:
+        raise NotFoundError
+    form.document.validators = [Required()]
+    return leave(get_person(appointment.user_id), form, left_vacant=left_vacant)

@@ -1,7 +1,7 @@
 """Who would be on the roll of a body on a day, and a by-law tried on that roll."""
 
 from dataclasses import replace
-from datetime import date
+from datetime import date, datetime
 from fractions import Fraction
 from typing import Any
 
@@ -24,12 +24,12 @@ from govern.voting.bylaws.rules.simulation import Simulation, category_shares, s
 from govern.voting.bylaws.rules.terms import Terms
 
 
-def draw_up_roll(body: Body, counting: str, terms: Terms, day: date) -> list[RollLine]:
+def draw_up_roll(body: Body, counting: str, terms: Terms, day: date, at: datetime | None = None) -> list[RollLine]:
     """Members with standing and votes by code, or the seats of the body by position, as ``terms`` let them vote."""
     if body.kind is BodyKind.ASSEMBLY:
         roll = members_on(day, by_weight=counting == BY_WEIGHT)
     else:
-        roll = seats_on(body.id, day)
+        roll = seats_on(body.id, day, at)
     classes = {}
     if terms.electorate.startswith("class:"):
         classes = {member.code: member.rights.name for member in list_roll(day)}
@@ -50,8 +50,8 @@ def members_on(day: date, *, by_weight: bool) -> list[RollLine]:
     return lines
 
 
-def seats_on(body_id: int, day: date) -> list[RollLine]:
-    """The seats of a body by position, with who holds them on ``day``."""
+def seats_on(body_id: int, day: date, at: datetime | None = None) -> list[RollLine]:
+    """The seats of a body by position, with who holds them on ``day``, or ``at`` an instant of it."""
     colleges = {college.id: college.code for college in list_colleges()}
     return [
         seat_line(
@@ -59,11 +59,11 @@ def seats_on(body_id: int, day: date) -> list[RollLine]:
             line.label,
             college=colleges.get(line.seat.college_id or 0),
             member_id=line.member_id,
-            votes=line.seat.votes,
+            votes=line.facts.votes,
             held=bool(line.holders),
-            is_chair=line.seat.is_chair,
+            is_chair=line.facts.is_chair,
         )
-        for line in list_seat_lines(body_id, day)
+        for line in list_seat_lines(body_id, day, at)
     ]
 
 

@@ -14,9 +14,10 @@ from govern.kernel.canonical import canonical_text
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.actions.appointments import end_before, resume
-from govern.people.accounts.actions.people import appoint, ask_or_tell, check_seat_owner, end_appointment
+from govern.people.accounts.actions.ending import end_appointment
+from govern.people.accounts.actions.people import appoint, ask_or_tell, check_seat_owner
 from govern.people.accounts.models import Appointment, User
-from govern.people.bodies.actions import check_sitter
+from govern.people.bodies.actions.seats import check_sitter
 from govern.people.bodies.models import Seat
 from govern.services.cluster.queries import today_here
 from govern.voting.elections.models import ContestOption, Seating
@@ -39,7 +40,7 @@ class Earlier(NamedTuple):
 
 def check_owner(bench: Bench, person: User, seat: Seat) -> None:
     """Refuse a seat that belongs to another member, unless the person holds it already."""
-    if all(tenure.post.user_id != person.id for tenure in bench.tenures_in(seat)):
+    if all(tenure.appointment.user_id != person.id for tenure in bench.tenures_in(seat)):
         check_seat_owner(person, seat.id, bench.day)
 
 
@@ -52,26 +53,32 @@ def make_way(actor: Actor, bench: Bench, option: ContestOption, seat: Seat, begi
     staying_on = [tenure for tenure in list_in_the_way(bench, option, seat) if tenure.ends_before(begins)]
     tenures = [*bench.tenures_in(seat), *bench.tenures_of(option.user_id), *staying_on]
     changed = []
-    for post in dict.fromkeys(tenure.post for tenure in tenures):
-        if post.valid_to is not None and post.valid_to < begins:
+    for appointment in dict.fromkeys(tenure.appointment for tenure in tenures):
+        if appointment.valid_to is not None and appointment.valid_to < begins:
             continue
-        has_not_run = post.valid_from >= begins
+        has_not_run = appointment.valid_from >= begins
         changed.append(
-            Earlier(post.id, post.valid_to, post.term_to, ended=has_not_run, elected=_rests_on_election(post))
+            Earlier(
+                appointment.id,
+                appointment.valid_to,
+                appointment.term_to,
+                ended=has_not_run,
+                elected=_rests_on_election(appointment),
+            )
         )
         if has_not_run:
-            end_appointment(actor, post)
-        elif post.seat_id != seat.id or post.awaits is not None:
-            end_before(actor, post, begins)
-        elif post.term_to is None:
-            # The holder stays until the successor follows, who may have to accept an invitation first.
-            post.term_to = begins - ONE_DAY
+            end_appointment(actor, appointment)
+        elif appointment.seat_id != seat.id or appointment.awaits is not None:
+            end_before(actor, appointment, begins)
+        elif appointment.term_to is None:
+            # Appointing the successor then ends the term, and tells its holder.
+            appointment.term_to = begins - ONE_DAY
     db.session.flush()
     return changed
 
 
-def _rests_on_election(post: Appointment) -> bool:
-    statement = select(Seating.option_id).where(Seating.appointment_id == post.id, Seating.gave_way != "")
+def _rests_on_election(appointment: Appointment) -> bool:
+    statement = select(Seating.option_id).where(Seating.appointment_id == appointment.id, Seating.gave_way != "")
     return db.session.scalar(statement.limit(1)) is not None
 
 
@@ -85,14 +92,14 @@ def restore_terms(actor: Actor, body_id: int, gave_way: str) -> list[str]:
     sentences: list[str] = []
     for noted in loads(gave_way or "[]"):
         earlier = Earlier(**noted | {"valid_to": _day(noted["valid_to"]), "term_to": _day(noted["term_to"])})
-        post = db.session.get_one(Appointment, earlier.appointment_id)
+        appointment = db.session.get_one(Appointment, earlier.appointment_id)
         bench = get_bench(body_id, today_here())
-        if not _can_go_on(bench, post, earlier):
+        if not _can_go_on(bench, appointment, earlier):
             continue
         with suppress(RuleBrokenError), db.session.begin_nested():
-            _restore(actor, post, earlier)
-            seat = bench.seat(post.seat_id)
-            sentences.append(_("%(name)s keeps the seat %(seat)s.", name=post.user.name, seat=seat.label))
+            _restore(actor, appointment, earlier)
+            seat = bench.seat(appointment.seat_id)
+            sentences.append(_("%(name)s keeps the seat %(seat)s.", name=appointment.user.name, seat=seat.label))
     # A chair may hold the seat by two appointments.
     return list(dict.fromkeys(sentences))
 
@@ -101,35 +108,42 @@ def _day(text: str | None) -> date | None:
     return date.fromisoformat(text) if text else None
 
 
-def _can_go_on(bench: Bench, post: Appointment, earlier: Earlier) -> bool:
+def _can_go_on(bench: Bench, appointment: Appointment, earlier: Earlier) -> bool:
     """Return whether the term would still run, and neither the seat nor its holder has moved on since."""
-    was_ended_by_others = post.ended_at is not None and not earlier.ended
+    was_ended_by_others = appointment.ended_at is not None and not earlier.ended
     has_run_out = earlier.valid_to is not None and earlier.valid_to < bench.day
     # That election may have been annulled since, or its seat declined.
-    has_lost_ground = earlier.elected and not _rests_on_election(post)
-    if was_ended_by_others or has_run_out or has_lost_ground or not post.user.active:
+    has_lost_ground = earlier.elected and not _rests_on_election(appointment)
+    if was_ended_by_others or has_run_out or has_lost_ground or not appointment.user.active:
         return False
     for tenure in bench.tenures:
-        other = tenure.post
-        shares_one = (other.seat_id == post.seat_id) != (other.user_id == post.user_id)
-        ends_before = other.valid_to is not None and other.valid_to < post.valid_from
+        other = tenure.appointment
+        shares_one = (other.seat_id == appointment.seat_id) != (other.user_id == appointment.user_id)
+        ends_before = other.valid_to is not None and other.valid_to < appointment.valid_from
         if shares_one and not ends_before:
             return False
     return True
 
 
-def _restore(actor: Actor, post: Appointment, earlier: Earlier) -> None:
+def _restore(actor: Actor, appointment: Appointment, earlier: Earlier) -> None:
     """Give a term its last days back. If its holder has been out for a day or more, the record keeps that gap."""
     today = today_here()
-    first_day = max(today, post.valid_from)
-    if post.valid_to is None or post.valid_to >= today - ONE_DAY:
-        check_sitter(post.user_id, post.seat_id or 0, first_day)
-        resume(actor, post, valid_to=earlier.valid_to, term_to=earlier.term_to)
+    first_day = max(today, appointment.valid_from)
+    if appointment.valid_to is None or appointment.valid_to >= today - ONE_DAY:
+        check_sitter(appointment.user_id, appointment.seat_id or 0, first_day)
+        resume(actor, appointment, valid_to=earlier.valid_to, term_to=earlier.term_to)
         return
     again = appoint(
-        actor, post.user, post.kind, post.role, valid_from=first_day, seat_id=post.seat_id, document=post.document
+        actor,
+        appointment.user,
+        appointment.kind,
+        appointment.role,
+        valid_from=first_day,
+        seat_id=appointment.seat_id,
+        document=appointment.document,
+        awaits=appointment.awaits,
     )
     again.valid_to = earlier.valid_to
     again.term_to = earlier.term_to
     db.session.flush()
-    ask_or_tell(actor, post.user, again)
+    ask_or_tell(actor, appointment.user, again)

@@ -6,15 +6,16 @@ from datetime import date
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Actor, Capacity, Role
+from govern.kernel.actor import Actor, Capacity
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.actions.announcements import tell_ended
-from govern.people.accounts.actions.people import add_user, appoint, ask_or_tell, end_appointment
+from govern.people.accounts.actions.announcements import tell_chairs, tell_ended
+from govern.people.accounts.actions.ending import end_appointment
+from govern.people.accounts.actions.people import add_user, appoint, ask_or_tell
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.mailboxes import find_person
 from govern.people.accounts.queries.questions import has_accepted_nothing
-from govern.people.accounts.rules.appointments import Awaits
+from govern.people.accounts.rules.appointments import Awaits, Ending
 from govern.people.accounts.rules.names import looks_like_email
 from govern.people.bodies.models import Seat
 from govern.people.bodies.queries import get_body_by_id
@@ -91,7 +92,7 @@ def seat_one(actor: Actor, decision: Decision, label: str, *, seat_id: int | Non
 
 
 def _is_to_begin(place: Place, today: date) -> bool:
-    return place.post is not None and place.post.ended_at is None and place.begins > today
+    return place.appointment is not None and place.appointment.ended_at is None and place.begins > today
 
 
 def decline_seat(actor: Actor, decision: Decision, label: str, *, move_up: bool) -> str:
@@ -108,7 +109,7 @@ def decline_seat(actor: Actor, decision: Decision, label: str, *, move_up: bool)
         if place := list_given(decision, detail).get(option.id):
             if not may_decline_seat(decision.declared_at, clock.now(), has_begun=place.begins <= today_here()):
                 raise RuleBrokenError(_("%(name)s has taken the seat. End the appointment under People.", name=label))
-            _unseat(actor, decision, place, document=_("Declined"))
+            _unseat(actor, decision, place, document=_("Declined"), ending=Ending.DECLINED)
         _drop_seating(option)
         option.declined_at = clock.now()
     if move_up:
@@ -173,11 +174,11 @@ def _seat(actor: Actor, decision: Decision, place: Place) -> None:
         raise RuleBrokenError(
             _("There is no vacant seat for %(name)s. End an appointment, or add a seat.", name=place.label)
         )
-    post = place.post
-    if post is None:
-        post, seating.gave_way = _appoint(actor, decision, place, place.seat)
+    appointment = place.appointment
+    if appointment is None:
+        appointment, seating.gave_way = _appoint(actor, decision, place, place.seat)
     seating.seat_id = place.seat.id
-    seating.appointment_id = post.id
+    seating.appointment_id = appointment.id
     db.session.flush()
     given = {"name": place.label, "seat": place.seat.id, "again": place.sits_already}
     record(actor, "elected.seated", "decision", decision.id, after={"from": place.begins, "seats": [given]})
@@ -196,18 +197,19 @@ def _appoint(actor: Actor, decision: Decision, place: Place, seat: Seat) -> tupl
     bench = get_bench(seat.body_id, today_here())
     check_owner(bench, person, seat)
     gave_way = note_terms(make_way(actor, bench, place.option, seat, place.begins))
-    post = appoint(
+    appointment = appoint(
         actor,
         person,
         Capacity.SEAT,
-        Role.CHAIR if seat.is_chair else Role.SEAT,
+        seat.role,
         valid_from=place.begins,
         seat_id=seat.id,
         document=in_cluster_language(_("Decision %(number)s", number=decision.number)),
         awaits=awaits,
     )
-    ask_or_tell(actor, person, post)
-    return post, gave_way
+    ask_or_tell(actor, person, appointment)
+    tell_chairs(actor, began=[appointment])
+    return appointment, gave_way
 
 
 def _open_account(actor: Actor, option: ContestOption) -> User:
@@ -222,24 +224,37 @@ def _open_account(actor: Actor, option: ContestOption) -> User:
     return person
 
 
-def _unseat(actor: Actor, decision: Decision, place: Place, *, document: str) -> list[str]:
+def _unseat(
+    actor: Actor, decision: Decision, place: Place, *, document: str, ending: Ending = Ending.SERVED
+) -> list[str]:
     """End the term that the election gave, let those who gave way to it go on, and return a sentence for each."""
-    post, seat = place.post, place.seat
+    appointment, seat = place.appointment, place.seat
     seating = db.session.get(Seating, place.option.id)
     gave_way = seating.gave_way if seating else ""
     # Where an earlier appointment simply went on, the election gave nothing.
-    is_own = bool(gave_way) or (post is not None and post.document.endswith(f" {decision.number}"))
+    is_own = bool(gave_way) or (appointment is not None and appointment.document.endswith(f" {decision.number}"))
     _drop_seating(place.option)
-    if post is None or seat is None or not is_own:
+    if appointment is None or seat is None or not is_own:
         return []
     today = today_here()
     sentences: list[str] = []
-    is_over = post.ended_at is not None or (post.valid_to is not None and post.valid_to < today)
+    is_over = appointment.ended_at is not None or (appointment.valid_to is not None and appointment.valid_to < today)
     if not is_over:
-        end_appointment(actor, post, document=in_cluster_language(document))
-        tell_ended(actor, [post])
-        if post.valid_from <= today:
-            sentences.append(_("%(name)s no longer holds the seat %(seat)s.", name=post.user.name, seat=seat.label))
+        # Somebody who could act in the seat has held it, even if they decline later.
+        end_appointment(
+            actor,
+            appointment,
+            document=in_cluster_language(document),
+            ending=ending if appointment.awaits else Ending.SERVED,
+        )
+        tell_ended(actor, [appointment])
+        tell_chairs(actor, ended=[appointment])
+        if appointment.valid_from <= today:
+            sentences.append(
+                _("%(name)s no longer holds the seat %(seat)s.", name=appointment.user.name, seat=seat.label)
+            )
         else:
-            sentences.append(_("%(name)s will not take the seat %(seat)s.", name=post.user.name, seat=seat.label))
+            sentences.append(
+                _("%(name)s will not take the seat %(seat)s.", name=appointment.user.name, seat=seat.label)
+            )
     return sentences + restore_terms(actor, seat.body_id, gave_way)

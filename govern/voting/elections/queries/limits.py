@@ -50,10 +50,10 @@ def _list_sitting(bench: Bench, office_id: int | None, seats: int) -> dict[int, 
     counts_from = max(begins, bench.day + SOON + ONE_DAY)
     sitting = _list_waiting(bench)
     for tenure in bench.tenures:
-        is_replaced = tenure.post.seat_id == office_id
-        if is_replaced or tenure.ends_before(counts_from) or tenure.post.valid_from > ends:
+        is_replaced = tenure.appointment.seat_id == office_id
+        if is_replaced or tenure.ends_before(counts_from) or tenure.appointment.valid_from > ends:
             continue
-        sitting.setdefault(tenure.post.user_id, set()).update(tenure.members)
+        sitting.setdefault(tenure.appointment.user_id, set()).update(tenure.members)
     return sitting
 
 

@@ -33,7 +33,7 @@ class Place:
     seat: Seat | None
     begins: date
     sits_already: bool = False
-    post: Appointment | None = None
+    appointment: Appointment | None = None
     barred_seats: tuple[Seat, ...] = ()
 
     @property
@@ -61,7 +61,7 @@ def find_account(option: ContestOption) -> User | None:
     return user
 
 
-def _list_posts_by(decision: Decision, body_id: int) -> Sequence[Row[Appointment, Seat]]:
+def _list_appointments_by(decision: Decision, body_id: int) -> Sequence[Row[Appointment, Seat]]:
     """Return the appointments to seats of the body that name this decision as their document, ended ones too."""
     statement = (
         select(Appointment, Seat)
@@ -85,11 +85,13 @@ def list_given(decision: Decision, detail: ContestDetail) -> dict[int, Place]:
     given = {}
     # Elections of earlier versions have only the document, and so has a winner who was appointed under People.
     by_person = {option.user_id: option for option in detail.options}
-    for post, seat in _list_posts_by(decision, detail.contest.body_id or 0):
-        if option := by_person.get(post.user_id):
-            given[option.id] = Place(option, seat, post.valid_from, sits_already=True, post=post)
-    for option_id, post, seat in db.session.execute(statement):
-        given[option_id] = Place(options[option_id], seat, post.valid_from, sits_already=True, post=post)
+    for appointment, seat in _list_appointments_by(decision, detail.contest.body_id or 0):
+        if option := by_person.get(appointment.user_id):
+            given[option.id] = Place(option, seat, appointment.valid_from, sits_already=True, appointment=appointment)
+    for option_id, appointment, seat in db.session.execute(statement):
+        given[option_id] = Place(
+            options[option_id], seat, appointment.valid_from, sits_already=True, appointment=appointment
+        )
     return given
 
 
@@ -151,8 +153,8 @@ def plan_seats(decision: Decision, detail: ContestDetail, on: date) -> list[Plac
 def plan_place(bench: Bench, option: ContestOption, seat: Seat) -> Place:
     """Return from when a person takes this seat: after its running term, and once its organisation has room."""
     latest = bench.latest(seat)
-    if latest and latest.post.user_id == option.user_id and (latest.last_day is None or bench.is_promised(seat)):
-        return Place(option, seat, latest.post.valid_from, sits_already=True, post=latest.post)
+    if latest and latest.appointment.user_id == option.user_id and (latest.last_day is None or bench.is_promised(seat)):
+        return Place(option, seat, latest.appointment.valid_from, sits_already=True, appointment=latest.appointment)
     days = [bench.free_from(seat)]
     for colleague in list_in_the_way(bench, option, seat):
         if colleague.last_day is not None:
@@ -168,9 +170,9 @@ def list_in_the_way(bench: Bench, option: ContestOption, seat: Seat | None) -> l
     for member_id in sorted(list_organisations([option.user_id], bench.day).get(option.user_id, ())):
         colleagues: dict[int, list[Tenure]] = {}
         for tenure in bench.tenures:
-            is_replaced = seat is not None and tenure.post.seat_id == seat.id
-            if member_id in tenure.members and tenure.post.user_id != option.user_id and not is_replaced:
-                colleagues.setdefault(tenure.post.user_id, []).append(tenure)
+            is_replaced = seat is not None and tenure.appointment.seat_id == seat.id
+            if member_id in tenure.members and tenure.appointment.user_id != option.user_id and not is_replaced:
+                colleagues.setdefault(tenure.appointment.user_id, []).append(tenure)
         first_to_leave = sorted(colleagues.values(), key=lambda tenures: tenures[-1].last_day or date.max)
         too_many = max(len(colleagues) + 1 - bench.body.most_seats, 0)
         for tenures in first_to_leave[:too_many]:
@@ -191,7 +193,7 @@ def _plan_ordinary(bench: Bench, elected: Sequence[ContestOption]) -> dict[int, 
                 continue
             offered = [seat for seat in free if seat not in seats.values()]
             if follows_colleague:
-                of_colleagues = {tenure.post.seat_id for tenure in list_in_the_way(bench, option, None)}
+                of_colleagues = {tenure.appointment.seat_id for tenure in list_in_the_way(bench, option, None)}
                 offered = [seat for seat in offered if seat.id in of_colleagues]
             members = acts_for.get(option.user_id or 0, set())
             seats[option.id] = _choose_seat(bench, offered, option.college, colleges, members)
@@ -222,7 +224,7 @@ def _after_own_office(bench: Bench, place: Place) -> Place:
 def _find_own_seat(bench: Bench, option: ContestOption) -> Seat | None:
     for seat in bench.ordinary:
         latest = bench.latest(seat)
-        if latest and latest.post.user_id == option.user_id:
+        if latest and latest.appointment.user_id == option.user_id:
             return seat
     return None
 

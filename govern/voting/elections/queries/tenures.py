@@ -13,7 +13,7 @@ from govern.people.accounts.queries.posts import list_members_of
 from govern.people.accounts.queries.validity import lost_by, stands_on
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.queries import get_body_by_id, list_seats
-from govern.people.bodies.rules import is_office
+from govern.people.bodies.rules import ORDINARY_SEAT
 from govern.voting.elections.models import Seating
 
 ONE_DAY = timedelta(days=1)
@@ -23,13 +23,13 @@ ONE_DAY = timedelta(days=1)
 class Tenure:
     """An appointment to a seat that runs or is still to begin. ``members``: the organisations that it counts for."""
 
-    post: Appointment
+    appointment: Appointment
     members: frozenset[int]
 
     @property
     def last_day(self) -> date | None:
         """The last day of the term, whether or not its holder then stays; None for a term without an end."""
-        return self.post.valid_to or self.post.term_to
+        return self.appointment.valid_to or self.appointment.term_to
 
     def ends_before(self, day: date) -> bool:
         return self.last_day is not None and self.last_day < day
@@ -48,10 +48,10 @@ class Bench:
         return next(seat for seat in self.seats if seat.id == seat_id)
 
     def tenures_in(self, seat: Seat) -> list[Tenure]:
-        return [tenure for tenure in self.tenures if tenure.post.seat_id == seat.id]
+        return [tenure for tenure in self.tenures if tenure.appointment.seat_id == seat.id]
 
     def tenures_of(self, user_id: int | None) -> list[Tenure]:
-        return [tenure for tenure in self.tenures if tenure.post.user_id == user_id]
+        return [tenure for tenure in self.tenures if tenure.appointment.user_id == user_id]
 
     def latest(self, seat: Seat) -> Tenure | None:
         """Return the tenure that a new term in this seat would follow, or None if the seat is vacant."""
@@ -61,7 +61,7 @@ class Bench:
     def is_promised(self, seat: Seat) -> bool:
         """Return whether the seat's next term has been given to somebody already."""
         latest = self.latest(seat)
-        return latest is not None and latest.post.valid_from > self.day
+        return latest is not None and latest.appointment.valid_from > self.day
 
     def free_from(self, seat: Seat) -> date:
         """Return the first day of the next term in a seat. A holder whose term has no end gives way at once."""
@@ -69,13 +69,13 @@ class Bench:
         if latest is None:
             return self.day
         if latest.last_day is None:
-            return max(self.day, latest.post.valid_from)
+            return max(self.day, latest.appointment.valid_from)
         return max(self.day, latest.last_day + ONE_DAY)
 
     @property
     def ordinary(self) -> list[Seat]:
         """The seats with a vote that are no office."""
-        return [seat for seat in self.seats if seat.votes and not is_office(seat.label, is_chair=seat.is_chair)]
+        return [seat for seat in self.seats if seat.facts == ORDINARY_SEAT]
 
     @property
     def coming_free(self) -> list[Seat]:
@@ -98,15 +98,15 @@ def get_bench(body_id: int, day: date) -> Bench:
         .where(Appointment.seat_id.in_(owners), stands_on(day), ~lost_by(day))
         .order_by(Appointment.valid_from, Appointment.id)
     )
-    posts = db.session.scalars(statement).all()
-    acts_for = list_organisations({post.user_id for post in posts}, day)
+    appointments = db.session.scalars(statement).all()
+    acts_for = list_organisations({appointment.user_id for appointment in appointments}, day)
     tenures = []
-    for post in posts:
-        members = acts_for.get(post.user_id, set())
+    for appointment in appointments:
+        members = acts_for.get(appointment.user_id, set())
         # Who acts for no member sits for the one that the seat belongs to.
-        if not members and (owner := owners[post.seat_id or 0]):
+        if not members and (owner := owners[appointment.seat_id or 0]):
             members = {owner}
-        tenures.append(Tenure(post, frozenset(members)))
+        tenures.append(Tenure(appointment, frozenset(members)))
     return Bench(get_body_by_id(body_id), seats, tenures, day)
 
 

@@ -103,10 +103,12 @@ def seats(vote: VoteDetail) -> Response:
         "elections/seats.html",
         vote=vote,
         places=places,
-        seat_warnings=warn_of_former_members([place.post.id for place in places if place.post], today),
+        seat_warnings=warn_of_former_members([place.appointment.id for place in places if place.appointment], today),
         today=today,
         bench=get_bench(detail.contest.body_id, today) if detail.contest.body_id else None,
-        without_account=[place.label for place in places if not place.post and find_account(place.option) is None],
+        without_account=[
+            place.label for place in places if not place.appointment and find_account(place.option) is None
+        ],
         names_office=detail.office_id is not None,
         may_choose=may_manage_votes(actor()),
         declined=detail.declined,

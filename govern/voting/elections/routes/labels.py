@@ -147,14 +147,14 @@ def handover_words(detail: ContestDetail) -> list[str]:
     holder = bench.latest(office)
     begins = bench.free_from(office)
     if holder and begins > bench.day:
-        name = holder.post.user.name
+        name = holder.appointment.user.name
         sentences.append(_("The new term begins on %(day)s, after %(name)s's term ends.", day=shown(begins), name=name))
     elif holder:
-        sentences.append(_("%(name)s holds this seat until the result is declared.", name=holder.post.user.name))
+        sentences.append(_("%(name)s holds this seat until the result is declared.", name=holder.appointment.user.name))
     for option in detail.standing:
         for tenure in bench.tenures_of(option.user_id):
-            if tenure.post.seat_id != office.id and not tenure.ends_before(begins):
-                seat = bench.seat(tenure.post.seat_id).label
+            if tenure.appointment.seat_id != office.id and not tenure.ends_before(begins):
+                seat = bench.seat(tenure.appointment.seat_id).label
                 sentences.append(
                     _("If elected, %(name)s will give up the seat %(seat)s.", name=option.label, seat=seat)
                 )
@@ -164,6 +164,8 @@ def handover_words(detail: ContestDetail) -> list[str]:
 def _ordinary_words(bench: Bench, detail: ContestDetail) -> list[str]:
     free = bench.coming_free[: detail.contest.seats]
     sentences = []
+    if free:
+        sentences.append(_("Seats to be filled: %(seats)s.", seats=", ".join(seat.label for seat in free)))
     if len(free) < detail.contest.seats:
         sentences.append(
             _("Too few ordinary seats are becoming vacant. A winner without a seat will wait until one is free.")

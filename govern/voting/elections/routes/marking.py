@@ -347,11 +347,13 @@ def _show_result(vote: VoteDetail, own: OwnElector, detail: ContestDetail) -> Re
         places = plan_seats(vote.decision, detail, today_here())
         if not particulars_of(detail.frozen):
             # Earlier versions kept no record of who waits, so only the seats that were given are certain.
-            places = [place for place in places if place.post]
+            places = [place for place in places if place.appointment]
     return page(
         "elections/result.html",
         places=places,
-        seat_warnings=warn_of_former_members([place.post.id for place in places if place.post], today_here()),
+        seat_warnings=warn_of_former_members(
+            [place.appointment.id for place in places if place.appointment], today_here()
+        ),
         today=today_here(),
         me=actor().user_id,
         own=own,

@@ -253,7 +253,7 @@ def _list_possible_electors(detail: VoteDetail, day: date) -> list[RollLine]:
     return [
         RollLine(f"S{line.seat.id}", line.label, ElectorKind.SEAT, member_id=line.member_id, seat_id=line.seat.id)
         for line in list_seat_lines(detail.body_id, day)
-        if line.seat.votes
+        if line.facts.votes
     ]
 
 

@@ -1,125 +1,29 @@
-"""Adding bodies and seats, as the statutes say."""
+"""Add, rename and delete seats, and check who may take one."""
 
 from collections.abc import Collection
-from datetime import date, timedelta
+from datetime import date
 
-from sqlalchemy import exists, select
+from sqlalchemy import select
 
 from govern.database import find_referred
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.actions.mails import appointed as tell_appointed
-from govern.people.accounts.actions.people import appoint
 from govern.people.accounts.queries.people import get_user, list_seat_holders
 from govern.people.accounts.queries.posts import list_members_of
 from govern.people.accounts.rules.appointments import Days
-from govern.people.bodies import queries, rules, signals
+from govern.people.bodies import mails, queries, rules
 from govern.people.bodies.models import Body, Seat
-from govern.people.bodies.rules import BodyKind
-from govern.people.members.actions.editing import change_and_record
 from govern.people.members.models import College, Member
 from govern.people.members.queries.register import get_member
 from govern.people.members.rules.periods import last_day
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
 from govern.services.deletions.actions import delete_unused
-from govern.services.deletions.queries import Deletion, table_named
+from govern.services.deletions.queries import Deletion
 
-
-def add_body(actor: Actor, *, code: str, name: str, kind: BodyKind) -> Body:
-    """Add an organ of the cluster; InputError when its code is taken."""
-    code = code.strip().upper()
-    if any(body.code == code for body in queries.list_bodies()):
-        raise InputError(_("The code %(code)s is already in use. Choose another one.", code=code))
-    body = Body(code=code, name=name.strip(), kind=kind)
-    db.session.add(body)
-    db.session.flush()
-    record(actor, "body.added", "body", body.id, after={"code": body.code, "name": body.name, "kind": kind})
-    signals.body_added.send(actor, body)
-    return body
-
-
-def rename_body(actor: Actor, body: Body, *, name: str) -> None:
-    old_name = body.name
-    change_and_record(actor, "body.changed", body, {"name": name})
-    signals.body_renamed.send(body, old_name)
-
-
-def deletion_of_body(body: Body) -> Deletion:
-    uses = []
-    if body.kind is BodyKind.ASSEMBLY:
-        has_another = exists().where(Body.kind == BodyKind.ASSEMBLY, Body.id != body.id)
-        uses.append((_("The members, who need an assembly in which to vote"), ~has_another))
-    return Deletion(body, body.name, ("seat", "rule_profile"), uses)
-
-
-def delete_body(actor: Actor, body: Body) -> None:
-    rule = table_named("rule_profile").c
-    rule_ids = list(db.session.scalars(select(rule.id).where(rule.body_id == body.id)))
-    delete_unused(deletion_of_body(body))
-    before = {"code": body.code, "name": body.name}
-    record(actor, "body.deleted", "body", body.id, before=before, after={"rules": rule_ids})
-
-
-def change_rules(actor: Actor, body: Body, *, most_seats: int, term_months: int, stays: bool) -> None:
-    """Set how many seats one organisation may have, how long a term lasts, and whether its holder then stays on.
-
-    Nobody loses a seat through this change.
-    """
-    before = {"most_seats": body.most_seats, "term_months": body.term_months, "stays": body.stays}
-    body.most_seats = most_seats
-    body.term_months = term_months
-    body.stays = stays
-    seat_ids = [seat.id for seat in queries.list_seats(body.id)]
-    for appointment, _user in list_seat_holders(seat_ids, today_here()):
-        # A holder without a last day stays until somebody follows. The new term only says when that is due.
-        if appointment.valid_to is None:
-            appointment.term_to = last_day(appointment.valid_from, term_months)
-    db.session.flush()
-    after = {"most_seats": most_seats, "term_months": term_months, "stays": stays}
-    record(actor, "body.changed", "body", body.id, before=before, after=after)
-
-
-def change_calling(actor: Actor, body: Body, *, notice_days: int, demand_percent: int) -> None:
-    """Set the days of notice for meetings, and the share of members that can demand an assembly.
-
-    A notice that has gone out is still judged by the days that applied then.
-    """
-    before = {"notice_days": body.notice_days, "demand_percent": body.demand_percent}
-    body.notice_days = notice_days
-    body.demand_percent = demand_percent
-    db.session.flush()
-    after = {"notice_days": notice_days, "demand_percent": demand_percent}
-    record(actor, "body.changed", "body", body.id, before=before, after=after)
-
-
-def renew_terms(actor: Actor, body: Body, *, document: str) -> list[str]:
-    """Give another term to everybody whose term ends soon and who has no successor, and return their names."""
-    ending = queries.list_ending(body.id, today_here())
-    if not ending:
-        raise RuleBrokenError(_("No terms of office are ending soon."))
-    if not document.strip():
-        raise RuleBrokenError(_("Name the decision that gives them another term."))
-    names = []
-    for old, user, last_day_of_term in ending:
-        first_day = last_day_of_term + timedelta(days=1)
-        renewed = appoint(
-            actor,
-            user,
-            old.kind,
-            old.role,
-            valid_from=first_day,
-            seat_id=old.seat_id,
-            document=document.strip(),
-            awaits=old.awaits,  # another term is no way round accepting
-        )
-        if renewed.awaits is None:
-            tell_appointed(user, renewed, queries.get_seat(old.seat_id or 0).label)
-        if user.name not in names:
-            names.append(user.name)
-    return names
+SEAT_PARTS = ("seat_version", "seat_request")
 
 
 def check_sitter(user_id: int, seat_id: int, day: date) -> Days:
@@ -128,6 +32,9 @@ def check_sitter(user_id: int, seat_id: int, day: date) -> Days:
     The package of accounts calls this before every appointment to a seat. It returns (valid_to, term_to) for it.
     """
     seat = queries.get_seat(seat_id)
+    versions = queries.list_versions(seat_id)
+    if versions and versions[-1].abolished:
+        raise RuleBrokenError(_("This seat has been abolished. Choose another one."))
     # The seat counts for every member that the person acts for or, failing any, for the member it belongs to.
     member_ids: set[int | None] = {member_id for _user, member_id in list_members_of([user_id], day)}
     end_of_term = last_day(day, seat.body.term_months)
@@ -144,7 +51,13 @@ def _list_first_days(body: Body, *, after: date, until: date | None) -> list[dat
     if not body.most_seats:
         return []
     holders = list_seat_holders([seat.id for seat in queries.list_seats(body.id)], after, coming=True)
-    return sorted({post.valid_from for post, _user in holders if after < post.valid_from <= (until or date.max)})
+    return sorted(
+        {
+            appointment.valid_from
+            for appointment, _user in holders
+            if after < appointment.valid_from <= (until or date.max)
+        }
+    )
 
 
 def _check_share(
@@ -168,10 +81,11 @@ def add_seat(  # noqa: PLR0913 - the fields of a seat
     college: College | None = None,
     votes: bool = True,
     is_chair: bool = False,
+    is_office: bool = False,
 ) -> Seat:
     """Add a seat to ``body``; RuleBrokenError for the assembly or a second chair, InputError for a taken position."""
     seats = queries.list_seats(body.id)
-    has_chair = any(seat.is_chair for seat in seats)
+    has_chair = queries.has_chair_from(body.id, today_here())
     rules.check_seat(body.kind, votes=votes, is_chair=is_chair, has_chair=has_chair)
     taken = {seat.position for seat in seats}
     if position in taken:
@@ -193,6 +107,7 @@ def add_seat(  # noqa: PLR0913 - the fields of a seat
         college_id=college_id,
         votes=votes,
         is_chair=is_chair,
+        is_office=is_office,
     )
     db.session.add(seat)
     db.session.flush()
@@ -204,8 +119,10 @@ def add_seat(  # noqa: PLR0913 - the fields of a seat
         "votes": votes,
         "college": college_id,
         "chair": is_chair,
+        "kind": seat.kind,
     }
     record(actor, "seat.added", "seat", seat.id, after=after)
+    mails.tell_chair(actor, seat, _("Seat added"))
     return seat
 
 
@@ -220,10 +137,17 @@ def change_seat(actor: Actor, seat: Seat, *, label: str, member: Member | None, 
     db.session.flush()
     after = {"label": seat.label, "member": seat.member_id, "college": seat.college_id}
     record(actor, "seat.changed", "seat", seat.id, before=before, after=after)
+    if after != before:
+        mails.tell_chair(actor, seat, _("Seat changed"))
+
+
+def deletion_of_seat(seat: Seat) -> Deletion:
+    return Deletion(seat, seat.label, SEAT_PARTS)
 
 
 def delete_seat(actor: Actor, seat: Seat) -> None:
-    delete_unused(Deletion(seat, seat.label))
+    mails.tell_chair(actor, seat, _("Seat deleted"))
+    delete_unused(deletion_of_seat(seat))
     record(actor, "seat.removed", "seat", seat.id, before={"label": seat.label})
 
 

@@ -3,38 +3,28 @@
 from collections.abc import Sequence
 from typing import Any
 
-from flask import Blueprint, redirect, url_for
+from flask import redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.people.accounts.actions.consent import AWAITED
 from govern.people.accounts.queries.former_members import warn_of_former_members
 from govern.people.accounts.queries.terms import list_terms
-from govern.people.accounts.routes.terms import day_asked, kinds_to_correct
+from govern.people.accounts.routes.terms import day_asked
 from govern.people.accounts.rules.access import may_read_person
-from govern.people.bodies import actions, queries, rules
-from govern.people.bodies.forms import (
-    KINDS,
-    BodyForm,
-    CallingForm,
-    NameForm,
-    NewSeatForm,
-    RenewalForm,
-    RulesForm,
-    SeatForm,
-)
+from govern.people.accounts.rules.term_dates import may_correct_term
+from govern.people.bodies import queries, rules
+from govern.people.bodies.actions import bodies as actions
+from govern.people.bodies.forms import KINDS, BodyForm, CallingForm, NameForm, RenewalForm, RulesForm
 from govern.people.bodies.models import Body, Seat
+from govern.people.bodies.routes.blueprint import bp
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.queries.categories import list_colleges
-from govern.people.members.queries.register import get_member, list_roll
 from govern.services.cluster.queries import today_here
-from govern.services.deletions.queries import Deletion
 from govern.services.deletions.routes import deletion_page
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, editing, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
-
-bp = Blueprint("bodies", __name__, url_prefix="/bodies")
 
 
 @bp.get("/")
@@ -158,13 +148,14 @@ def _show(body: Body, form: RulesForm | RenewalForm) -> Response:
         renewal_form = form
     chosen_day = day_asked()
     today = today_here()
-    terms = list_terms(body_id=body.id)
+    day = chosen_day or today
+    terms = list_terms(body_id=body.id, day=day)
     # The assembly has no seats, and so no terms or limits to change.
     may_change = rules.may_change_bodies(actor()) and body.kind is not BodyKind.ASSEMBLY
     ending: Sequence[Any] = ()
     seat_warnings = []
     if may_change and chosen_day is None:
-        seat_warnings = warn_of_former_members([term.post.id for term in terms], today)
+        seat_warnings = warn_of_former_members([term.appointment.id for term in terms], today)
         ending = queries.list_ending(body.id, today)
     return page(
         "bodies/show.html",
@@ -175,81 +166,16 @@ def _show(body: Body, form: RulesForm | RenewalForm) -> Response:
         seat_warnings=seat_warnings,
         body=body,
         on=chosen_day,
-        seats=queries.list_seats(body.id),
-        held=[term for term in terms if term.holds_on(chosen_day or today)],
-        terms=[term for term in terms if term.first <= today and not term.holds_on(today)],
-        to_come=[term for term in terms if term.first > today and term.holds_on(term.first)],
+        seats=queries.list_seats_on(Seat.body_id == body.id, day),
+        abolished=[seat for seat in queries.list_seats(body.id) if seat.abolished],
+        held=[term for term in terms if term.is_held],
+        terms=[term for term in terms if term.first <= day and not term.is_held],
+        to_come=[term for term in terms if term.first > today],
         may_change_notice=rules.may_change_bodies(actor()),
         awaited=AWAITED,
-        corrected_kinds=kinds_to_correct(),
+        corrects_terms=may_correct_term(actor()),
         links=may_read_person(actor()),
         colleges={college.id: college for college in list_colleges()},
         kinds=KINDS,
         may_change=may_change,
     )
-
-
-@bp.route("/<int:body_id>/seats/new", methods=["GET", "POST"])
-@allow(rules.may_change_bodies, body=queries.get_body_by_id)
-def new_seat(body: Body) -> Response:
-    taken = {seat.position for seat in queries.list_seats(body.id)}
-    form = prefilled(NewSeatForm, position=rules.free_number(taken), votes=True)
-    _offer_owners(form)
-
-    def act() -> None:
-        actions.add_seat(
-            actor(),
-            body,
-            position=form.position.data or 0,
-            label=form.label.data or "",
-            **_owners(form),
-            votes=form.votes.data,
-            is_chair=form.is_chair.data,
-        )
-
-    if submitted(form, act, _("The seat has been added. Now invite somebody to fill it.")):
-        return redirect(url_for(".show", body_id=body.id), code=303)
-    return page("bodies/new_seat.html", form=form, body=body)
-
-
-@bp.route("/seats/<int:seat_id>", methods=["GET", "POST"])
-@allow(rules.may_change_bodies, seat=queries.get_seat)
-def edit_seat(seat: Seat) -> Response:
-    form = editing(SeatForm, label=seat.label, member=seat.member_id or 0, college=seat.college_id or 0)
-    _offer_owners(form, seat)
-
-    def act() -> None:
-        actions.change_seat(actor(), seat, label=form.label.data or "", **_owners(form))
-
-    if submitted(form, act, _("The seat has been changed. Votes that are already open are not affected.")):
-        return redirect(url_for(".show", body_id=seat.body_id), code=303)
-    return page("bodies/edit_seat.html", form=form, seat=seat, body=seat.body)
-
-
-@bp.route("/seats/<int:seat_id>/delete", methods=["GET", "POST"])
-@allow(rules.may_change_bodies, seat=queries.get_seat)
-def delete_seat(seat: Seat) -> Response:
-    return deletion_page(
-        Deletion(seat, seat.label),
-        lambda: actions.delete_seat(actor(), seat),
-        back=url_for(".show", body_id=seat.body_id),
-        ways_on=[(_("Edit"), url_for(".edit_seat", seat_id=seat.id)), (_("People"), url_for("people.index"))],
-    )
-
-
-def _owners(form: SeatForm) -> dict[str, Any]:
-    """Return the chosen ``member`` and ``college`` of a seat, each None where the choice is "none"."""
-    member = get_member(form.member.data) if form.member.data else None
-    colleges = {college.id: college for college in list_colleges()}
-    return {"member": member, "college": colleges.get(form.college.data)}
-
-
-def _offer_owners(form: SeatForm, seat: Seat | None = None) -> None:
-    """Fill the form's lists with today's members and the colleges."""
-    members = {member.id: f"{member.code} {member.name}" for member in list_roll(today_here())}
-    # A member that has left is still offered for its own seat, or saving the form would take the seat from it.
-    if seat is not None and seat.member_id and seat.member_id not in members:
-        former = get_member(seat.member_id)
-        members[former.id] = f"{former.code} {former.name}"
-    colleges = [(college.id, f"{college.code} {college.name}") for college in list_colleges()]
-    form.offer(list(members.items()), colleges)

@@ -1,0 +1,1 @@
+"""Changes to bodies and their seats."""

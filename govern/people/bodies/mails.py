@@ -1,0 +1,66 @@
+"""Tell a body, or its chair, of a change to one of its seats."""
+
+from collections.abc import Sequence
+from datetime import date
+from secrets import token_hex
+
+from govern.kernel.actor import Actor, Role
+from govern.kernel.messages import gettext as _
+from govern.people.accounts.models import User
+from govern.people.accounts.queries.people import list_chairs, list_holders, list_seat_holders
+from govern.people.accounts.rules.appointments import Awaits
+from govern.people.bodies.models import Seat
+from govern.people.bodies.queries import list_seats
+from govern.people.bodies.rules import SeatFacts
+from govern.people.members.queries.register import get_member
+from govern.services.cluster.queries import today_here, translated_for
+from govern.services.notifications.actions.formats import link
+from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.rules.shape import Fact, Facts
+
+
+def tell_chair(actor: Actor, seat: Seat, what: str) -> None:
+    """Email the body's chair that a seat was added, changed or deleted, with what it is now."""
+    facts = [Fact(_("Kind"), seat.facts.words, wraps=True)]
+    if seat.member_id is not None:
+        facts.append(Fact(_("Belongs to"), get_member(seat.member_id).name, wraps=True))
+    _send(actor, list_chairs(seat.body_id), seat, what, facts)
+
+
+def _list_readers(seat: Seat) -> list[User]:
+    """Return who hears of a correction: the secretariat, and everybody in the body who has been invited."""
+    today = today_here()
+    holders = list_seat_holders([other.id for other in list_seats(seat.body_id)], today)
+    invited = [user for appointment, user in holders if user.active and appointment.awaits is not Awaits.INVITATION]
+    return [*invited, *list_holders({Role.SECRETARIAT}, today)]
+
+
+def compare_facts(old: SeatFacts, new: SeatFacts, first_day: date) -> list[Fact]:
+    return [
+        Fact(_("Before"), old.words, wraps=True),
+        Fact(_("After"), new.words, wraps=True),
+        Fact(_("First day"), first_day),
+    ]
+
+
+def tell_body(actor: Actor, seat: Seat, facts: Sequence[Fact], reason: str) -> None:
+    _send(actor, _list_readers(seat), seat, _("Seat corrected"), [*facts, Fact(_("Reason"), reason, wraps=True)])
+
+
+def _send(actor: Actor, readers: Sequence[User], seat: Seat, what: str, facts: Sequence[Fact]) -> None:
+    occasion = token_hex(8)
+    for reader in readers:
+        if reader.id == actor.user_id:
+            continue
+        with translated_for(reader):
+            queue_mail(
+                key=f"seat-changed:{occasion}:{reader.id}",
+                to=reader.email,
+                subject=f"{what}: {seat.full_name}",
+                text=[
+                    _("%(actor)s has recorded:", actor=actor.signature),
+                    Facts([Fact(what, seat.full_name, wraps=True), *facts]),
+                ],
+                button=(_("See the seats"), link(f"/bodies/{seat.body_id}", "")),
+                user_id=reader.id,
+            )
