@@ -45,6 +45,7 @@ from govern.meetings.rules.document import MINUTES_FILE
 from govern.meetings.rules.old_minutes import OLD_MINUTES
 from govern.people.accounts.models import Appointment, User
 from govern.people.bodies.models import Seat
+from govern.people.bodies.queries import list_seat_doubts
 from govern.people.members.models import Member
 from govern.people.members.queries.mergers import list_heirs
 from govern.services.attachments.queries import papers_of
@@ -62,6 +63,7 @@ from tests.support.commands import invoke
 from tests.support.dues import billed
 from tests.support.moving_in import stored
 from tests.support.ownership import same_owner
+from tests.support.seats import can_chair, correct_seat, holders_shown, leave
 
 SAMPLES = Path(__file__).parents[1] / "samples"
 SAMPLE = SAMPLES / "376f59b"
@@ -378,6 +380,41 @@ def test_its_seats_keep_their_votes_and_holders_whatever_their_names_suggest(lab
     terms = terms_on(seat.id)
     assert [(term.user.name, term.role) for term in terms] == holders
     assert {(term.valid_to, term.ended_at) for term in terms} == {(None, None)}
+
+
+def test_its_chairs_keep_their_rights_until_the_secretary_has_answered(sierra):
+    def chairs():
+        people = ("irene.mora", "nora.campos", "carmen.luna")
+        return [name for name in people if can_chair(sierra.test_client().as_user(f"{name}@example.org"))]
+
+    secretary = sierra.test_client().as_user("petra.lund@example.org")
+    assert [seat.label for seat in list_seat_doubts(TODAY)] == [
+        "President",
+        "Tesorero",
+        "Convener",
+        "Suplente",
+        "Substitute",
+    ]
+    assert "5 seats to check" in secretary.get("/").text
+    secretary.post("/bodies/seats/1/confirm")
+    assert chairs() == ["irene.mora", "carmen.luna"], "the seat has two holders, so confirming it is refused"
+
+    leave(secretary, 6, 7)
+    secretary.post("/bodies/seats/1/confirm")
+    correct_seat(secretary, 8, kind="chair")
+    assert chairs() == ["nora.campos", "carmen.luna"]
+    assert [seat.label for seat in list_seat_doubts(TODAY)] == ["Tesorero", "Suplente", "Substitute"]
+
+
+def test_its_ended_invitations_have_a_past_once_the_secretary_says_so(sierra):
+    secretary = sierra.test_client().as_user("petra.lund@example.org")
+    secretary.post("/people/terms/14/ending", data={"ending": "declined"})
+    secretary.post("/people/terms/15/ending", data={"ending": "mistake"})
+    assert "/people/terms/11/ending" in secretary.get("/").text
+    before = holders_shown(secretary, 2, "2026-03-05")
+    secretary.post("/people/terms/11/ending", data={"ending": "served"})
+    assert holders_shown(secretary, 2, "2026-03-05").items() - before.items() == {("Vocal 3", "Luis Prado")}
+    assert "/ending" not in secretary.get("/").text
 
 
 def test_its_uploaded_minutes_keep_their_states_and_files(sierra):

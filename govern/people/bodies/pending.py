@@ -15,7 +15,7 @@ from govern.pending import PendingItem, PendingKind, RareItems
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.validity import agreed_on, has_left, in_office_on, stands_on
 from govern.people.bodies.models import Body, Seat
-from govern.people.bodies.queries import LAST_DAY_OF_TERM, list_doubts, term_is_ending
+from govern.people.bodies.queries import LAST_DAY_OF_TERM, list_seat_doubts, term_is_ending
 
 VACANCY = PendingKind(
     name="vacancy",
@@ -108,7 +108,7 @@ def _select_vacancies(today: date) -> Select[*tuple[Any, ...]]:
 
 
 def _unchecked_seats(_actor: Actor, today: date) -> Iterator[PendingItem]:
-    for seat, doubts in list_doubts(today).items():
+    for seat, doubts in list_seat_doubts(today).items():
         headline = _("Check the seat: %(seat)s", seat=seat.full_name)
         yield PendingItem(UNCHECKED_SEAT, headline, link_to("bodies.edit_seat", seat_id=seat.id), detail=doubts[0])
 

@@ -187,7 +187,7 @@ def list_ending(body_id: int, day: date) -> Sequence[Row[Appointment, User, date
     return db.session.execute(statement.order_by(Seat.position, Appointment.id)).all()
 
 
-def list_doubts(day: date) -> dict[Seat, list[str]]:
+def list_seat_doubts(day: date) -> dict[Seat, list[str]]:
     """Say, for each unchecked seat, where it disagrees with its name or with the roles of its holders."""
     seats = db.session.scalars(
         select(Seat).where(~Seat.abolished).options(joinedload(Seat.body)).order_by(Seat.id)

@@ -93,7 +93,7 @@ def edit_seat(seat: Seat) -> Response:
         body=seat.body,
         holders=[term for term in list_terms(seat_id=seat.id, day=today) if term.is_held],
         corrections=[version for version in queries.list_versions(seat.id) if version.begins_at],
-        doubts=queries.list_doubts(today).get(seat) if seat.unchecked else None,
+        doubts=queries.list_seat_doubts(today).get(seat) if seat.unchecked else None,
         has_request=queries.find_seat_request(seat.id) is not None,
     )
 
