@@ -18,7 +18,7 @@ from govern.people.members.models import (
     StatusChange,
 )
 from govern.people.members.rules.by_laws import ByLaws
-from govern.people.members.rules.status import MemberStatus
+from govern.people.members.rules.status import GONE, MemberStatus
 
 is_real: ColumnElement[bool] = Member.status != MemberStatus.MISTAKEN
 """Condition: the member was not entered by mistake."""
@@ -74,6 +74,19 @@ def list_changes(member_id: int) -> Sequence[StatusChange]:
         .where(StatusChange.member_id == member_id)
         .order_by(StatusChange.valid_from.desc(), StatusChange.id.desc())
     ).all()
+
+
+def list_lasting_changes(member_id: int) -> Sequence[StatusChange]:
+    """Return ``list_changes`` without the departures that were taken back by a return on the same day."""
+    lasting: list[StatusChange] = []
+    for change in reversed(list_changes(member_id)):
+        if lasting and lasting[-1].status in GONE and lasting[-1].valid_from == change.valid_from:
+            departure = lasting.pop()
+            # A suspended member returns as an active one, which is a change that stays.
+            if change.status is departure.before:
+                continue
+        lasting.append(change)
+    return lasting[::-1]
 
 
 def list_due_changes(day: date) -> Sequence[Row[Member, MemberStatus]]:

@@ -61,7 +61,7 @@ def history(member: Card) -> Response:
     return page(
         "members/history.html",
         card=member,
-        changes=membership.list_changes(member_id),
+        changes=membership.list_changes(member_id) if sees_reasons else membership.list_lasting_changes(member_id),
         classes=membership.list_assignments(member_id),
         restrictions=restrictions,
         successions=list_successions(member_id),
