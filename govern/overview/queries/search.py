@@ -45,6 +45,7 @@ from govern.people.accounts.queries.validity import valid_on
 from govern.people.accounts.rules.access import may_read_person
 from govern.people.bodies.models import Body
 from govern.people.bodies.queries import list_bodies
+from govern.people.members.queries.former_names import list_formerly_named
 from govern.people.members.queries.register import member_card
 from govern.services.attachments.models import Attachment
 from govern.services.cluster.queries import get_cluster, today_here
@@ -279,7 +280,8 @@ def _numbers(words: str, barred: Barred) -> Select[*tuple[Any, ...]]:
 
 def _members(words: str) -> Select[*tuple[Any, ...]]:
     card = member_card.c
-    named = holds_text(words, card.name, card.code)
+    was_named = card.id.in_(list_formerly_named(words))
+    named = or_(holds_text(words, card.name, card.code), was_named)
     return _hit(literal("member"), card.id, card.name, card.category_name).where(named, card.is_real)
 
 

@@ -13,6 +13,7 @@ from govern.extensions import db
 from govern.people.members.models import Category, College, Member, Succession
 from govern.people.members.queries.categories import has_colleges
 from govern.people.members.queries.contacts import has_invitees
+from govern.people.members.queries.former_names import list_formerly_named
 from govern.people.members.queries.membership import is_real, status_on
 from govern.people.members.rules.status import GONE, JOINING, ON_THE_ROLL, MemberStatus
 
@@ -89,7 +90,8 @@ def list_merged_ids() -> set[int]:
 def _search_conditions(chosen: MemberFilter) -> list[ColumnElement[bool]]:
     conditions = []
     if chosen.text:
-        conditions.append(holds_text(chosen.text, Member.name, Member.code))
+        was_named = Member.id.in_(list_formerly_named(chosen.text))
+        conditions.append(or_(holds_text(chosen.text, Member.name, Member.code), was_named))
     if chosen.category:
         conditions.append(Category.code == chosen.category)
     if chosen.college == NO_COLLEGE:
