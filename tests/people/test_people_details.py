@@ -29,7 +29,7 @@ from govern.services.notifications.rules.mail import MailKind
 from govern.system.queries.keys import check_may_make_key
 from govern.tasks.actions.tasks import assign_task
 from tests.support import dues, factories, meetings
-from tests.support.edits import opened, save
+from tests.support.edits import guarded, opened, save
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import faults_of_check, stored
 from tests.support.pages import flashed, has, leads_to, refusal
@@ -57,8 +57,8 @@ def house(lite_app, at_d):
 
 def invite_mira(house):
     """Return the address of the form that edits her."""
-    [post], _refusals = invite_people(house["staff"], {stored(Contact)[0].id: ""}, document="List")
-    return f"/members/people/{post.user_id}/edit"
+    [appointment], _refusals = invite_people(house["staff"], {stored(Contact)[0].id: ""}, document="List")
+    return f"/members/people/{appointment.user_id}/edit"
 
 
 def edit(house, address, **typed):
@@ -155,7 +155,9 @@ def test_offices_wait_for_the_new_address_and_signed_links_end(house):
     with clock.frozen_at(clock.now() + timedelta(minutes=1)):
         correct_address(house["staff"], hana, RIGHT)
         assert read_token(reply_token(1, hana.id)) == (1, hana.id)
-    assert [post.awaits for post in stored(Appointment) if post.user_id == hana.id] == [Awaits.PERSON] * 2
+    assert [appointment.awaits for appointment in stored(Appointment) if appointment.user_id == hana.id] == [
+        Awaits.PERSON
+    ] * 2
     with pytest.raises(NotFoundError):
         read_token(reply)
     with pytest.raises(NotFoundError):
@@ -212,8 +214,8 @@ def test_somebody_who_is_also_registered_at_the_right_address_becomes_one_person
     assign_task(house["staff"], title="Count the beds", due_on=today_here(), member_id=house.member_id)
     Mailbox().take()
     assert edit(house, form, email=RIGHT).location == f"/people/{house.people['irene']}"
-    post = stored(Appointment)[-1]
-    assert (post.user_id, post.awaits) == (house.people["irene"], Awaits.PERSON)
+    appointment = stored(Appointment)[-1]
+    assert (appointment.user_id, appointment.awaits) == (house.people["irene"], Awaits.PERSON)
     assert stored(Member)[-1].email == RIGHT
     assert not stored(User)[-1].active
     box = Mailbox()
@@ -227,3 +229,31 @@ def test_a_correction_gives_nobody_the_votes_of_two_members(house):
     answer = edit(house, form, name="Grace", email=get_user(house.people["grace"]).email)
     assert "two members" in refusal(answer)
     assert addresses() == (WRONG, WRONG)
+
+
+@pytest.mark.parametrize("edited", ["contact", "person", "member"])
+def test_the_address_of_somebody_else_is_saved_only_as_a_shared_mailbox(house, edited):
+    hana, grace = (get_user(house.people[key]).email for key in ("hana", "grace"))
+    form = f"/members/contacts/{stored(Contact)[0].id}/edit"
+    if edited != "contact":
+        form = invite_mira(house)
+    if edited == "member":
+        form = f"/members/{house.member_id}/edit"
+    before = addresses()
+    asked = edit(house, form, email=hana.upper())
+    name = get_user(house.people["hana"]).name
+    assert f"This is the address of {name}. Do they share a mailbox?" in refusal(asked)
+    assert save(house.secretary, guarded(asked)).status_code == 422
+    asked_again = save(house.secretary, guarded(asked), email=grace, shares_mailbox=True)
+    assert (asked_again.status_code, addresses()) == (422, before)
+    assert Mailbox().take(to=hana) == []
+    assert save(house.secretary, guarded(asked_again), shares_mailbox=True).status_code == 303
+    assert addresses() == (grace, None if edited == "contact" else grace)
+
+
+def test_a_released_form_is_not_asked_about_the_mailbox(house):
+    hana = get_user(house.people["hana"]).email
+    form = invite_mira(house)
+    db.session.commit()
+    assert house.secretary.post(form, data={"name": "Mira Holt", "email": hana}).status_code == 303
+    assert addresses() == (WRONG, hana)

@@ -11,6 +11,7 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from wtforms.validators import InputRequired, Length, Optional
 
 from govern.people.members.forms.fields import LONG, SHORT, a_reason, category_choices, only_emails, texts_of
+from govern.people.members.forms.people_details import SharedMailboxForm
 from govern.people.members.queries.duplicates import find_likeness
 from govern.web.dates import DateField
 from govern.web.forms import EditForm, Required, countries
@@ -105,7 +106,7 @@ class SiteForm(EditForm):
         return texts_of(self, "name", "address", "jurisdiction") | {"inside_territory": self.inside_territory.data}
 
 
-class EditMemberForm(MemberForm):
+class EditMemberForm(SharedMailboxForm, MemberForm):
     """``with_people``: a new address also goes to those of its people who had the old one."""
 
     with_people = BooleanField()

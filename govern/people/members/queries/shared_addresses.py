@@ -6,7 +6,9 @@ from sqlalchemy import func, select
 
 from govern.extensions import db
 from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.mailboxes import list_people_at
 from govern.people.accounts.queries.people import list_representatives
+from govern.people.accounts.rules.names import same_name
 from govern.people.members.models import Contact, Member
 from govern.people.members.queries.contacts import list_contacts
 from govern.services.cluster.queries import today_here
@@ -26,6 +28,19 @@ def list_people_sharing(member: Member, email: str) -> list[User | Contact]:
     """Return the member's people, invited or not, who have this address."""
     if not email:
         return []
-    appointed = [user for _post, user in list_representatives(member.id, today_here(), awaited=True)]
+    appointed = [user for _appointment, user in list_representatives(member.id, today_here(), awaited=True)]
     people: list[User | Contact] = [*dict.fromkeys(appointed), *list_contacts(member.id)]
     return [person for person in people if person.email.lower() == email.lower()]
+
+
+def list_other_names_at(email: str, names: Sequence[str]) -> list[str]:
+    """Name everybody, invited or not, who has this address and none of these ``names``."""
+    if not email or not names:
+        return []
+    contacts = db.session.scalars(select(Contact).where(func.lower(Contact.email) == email.lower(), Contact.name != ""))
+    people: list[User | Contact] = [*contacts, *list_people_at(email)]
+    others = set()
+    for person in people:
+        if not any(same_name(person.name, name) for name in names):
+            others.add(person.name)
+    return sorted(others)

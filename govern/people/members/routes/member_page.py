@@ -26,7 +26,7 @@ from govern.people.members.queries import membership
 from govern.people.members.queries.categories import get_category, list_categories
 from govern.people.members.queries.mergers import list_successions
 from govern.people.members.queries.register import Card, get_card, next_code
-from govern.people.members.queries.shared_addresses import list_people_sharing
+from govern.people.members.queries.shared_addresses import list_other_names_at, list_people_sharing
 from govern.people.members.routes.blueprint import bp
 from govern.people.members.rules.access import (
     may_manage_members,
@@ -180,6 +180,9 @@ def edit(member: Card) -> Response:
         if form.with_people.data and member.member.email:
             for person in correctable:
                 change_address(actor(), person, member.member.email)
+            if member.member.email.lower() != old_email.lower():
+                others = list_other_names_at(member.member.email, [person.name for person in correctable])
+                form.check_mailbox(member.member.email, others)
 
     if submitted(form, act, _("Saved.")):
         if names := ", ".join(person.name for person in unchanged()):

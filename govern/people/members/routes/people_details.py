@@ -14,7 +14,7 @@ from govern.people.members.actions.people_details import change_address, change_
 from govern.people.members.forms.people_details import PersonDetailsForm
 from govern.people.members.models import Contact
 from govern.people.members.queries.contacts import get_contact
-from govern.people.members.queries.shared_addresses import list_members_sharing
+from govern.people.members.queries.shared_addresses import list_members_sharing, list_other_names_at
 from govern.people.members.routes.blueprint import bp
 from govern.web.access import actor, allow
 from govern.web.forms import editing, flash_message, submitted, text_value
@@ -44,6 +44,8 @@ def _edit(person: User | Contact, *, back: str, why_fixed: str = "", is_invited:
         change_details(actor(), person, name=text_value(form.name), phone=text_value(form.phone))
         if has_new_address:
             change_address(actor(), person, email, with_members=form.with_members.data)
+            # Last, so that nobody is asked about an address that is refused anyway. Asking rolls the change back.
+            form.check_mailbox(email, list_other_names_at(email, [person.name]))
 
     done = _("Saved.")
     if has_new_address and is_invited:
