@@ -222,6 +222,19 @@ def test_it_inherits_conflicts_and_closure(house, people):
     assert faults_of_check() == []
 
 
+@pytest.mark.parametrize("closure", [{}, {"confidential": "y"}])
+def test_the_confirmation_does_not_count_the_recused_among_the_readers(house, people, closure):
+    meeting, item = held(house)
+    vote = vote_on(house, recusals={f"S{house.seats['hana_seat']}": "landlord"})
+    attach_vote(house["staff"], get_item(item), vote.id)
+    write(people.petra, item, **closure)
+    write(people.petra, item + 1, **closure)
+    page = people.irene.get(f"/meetings/{meeting}/decisions")
+    exception = "who have no conflict of interest" if closure else "unless they have a conflict of interest"
+    assert exception in text_in(page, "decided-1")
+    assert exception not in text_in(page, "decided-2")
+
+
 def test_an_item_can_be_closed_after_its_decision_is_confirmed(house, people):
     meeting, item = held(house)
     write(people.petra, item, title="Dismissal")
