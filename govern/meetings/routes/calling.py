@@ -104,7 +104,7 @@ def _faults(meeting: Meeting, items: Sequence[AgendaItem], notice: Notice) -> It
 def delete(meeting: Meeting) -> Response:
     way_on = (_("Cancel the meeting"), url_for(".cancel", meeting_id=meeting.id))
     if meeting.recorded:
-        way_on = (_("Minutes"), url_for(".minutes", meeting_id=meeting.id))
+        way_on = (_("Read the minutes"), url_for(".minutes", meeting_id=meeting.id))
     note = _("Its agenda and any draft minutes will be deleted too. Votes and proposed items will be kept.")
     if meeting.was_approved_before:
         note = _(
