@@ -16,8 +16,9 @@ from govern.meetings.models import AgendaItem, Attendance, ItemVote, Meeting
 from govern.meetings.queries.access import is_attended_by, may_read_meeting_sql, may_read_minutes_sql
 from govern.meetings.queries.hidden_items import hidden_items
 from govern.meetings.rules.lifecycle import MinutesState
+from govern.people.accounts.queries.validity import has_left
 from govern.people.bodies.models import Body
-from govern.services.cluster.queries import get_cluster
+from govern.services.cluster.queries import get_cluster, today_here
 from govern.voting.votes.queries.access import Barred, barred_for
 
 PAGE_SIZE = 50
@@ -169,6 +170,8 @@ def list_coming_meetings() -> Sequence[Meeting]:
 
 def list_own_meetings(user_id: int) -> Sequence[Meeting]:
     """Return the meetings to which this person is invited and that are not over, cancelled ones included."""
-    invited = select(Attendance.meeting_id).where(Attendance.user_id == user_id)
+    # The list follows a departure only by a job, and keeps stand-ins. A seat can outlast its holder's member.
+    for_former_member = and_(Attendance.seat_id.is_(None), has_left(Attendance.member_id, today_here()))
+    invited = select(Attendance.meeting_id).where(Attendance.user_id == user_id, ~for_former_member)
     coming = Meeting.id.in_(invited), Meeting.called_at.is_not(None), Meeting.ends_at > clock.now()
     return db.session.scalars(select(Meeting).where(*coming).order_by(Meeting.starts_at, Meeting.id)).all()
