@@ -19,7 +19,7 @@ from govern.voting.votes.models import Vote
 from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import cases, dues, meetings, tasks, votes
 from tests.support.moving_in import faults_of_check, found_cluster, mails_after_work, stored
-from tests.support.pages import leads_to, refusal, text_in
+from tests.support.pages import has, leads_to, refusal, text_in
 
 pytestmark = pytest.mark.usefixtures("at_d")
 REASON = {"reason": "Entered twice"}
@@ -36,7 +36,7 @@ def test_a_member_goes_with_its_appointments_and_its_delegate_is_told(app):
     secretary = found_cluster(app)
     assert secretary.post("/members/3/delete").status_code == 303
     assert [member.code for member in stored(Member)] == ["V01", "V02"]
-    assert {post.member_id for post in stored(Appointment)} == {1, 2, None}
+    assert {appointment.member_id for appointment in stored(Appointment)} == {1, 2, None}
     mails_after_work()
     assert any(mail.user_id == 3 and "Hotel Seerose" in mail.text for mail in stored(Mail))
     assert faults_of_check() == []
@@ -139,7 +139,9 @@ def test_a_case_keeps_its_parties_without_being_named(app):
     secretary = dues.browse(app, cluster.people["office"])
     for way in ("delete", "mistake"):
         refused = secretary.post(f"/members/{cluster.members['clinic']}/{way}", data=REASON)
-        assert text_in(refused, "uses") == "Other records"
+        assert refused.status_code == 422
+        assert has(refused, "ways-on")
+        assert not has(refused, "uses")
 
 
 def test_an_invited_person_goes_with_their_links_and_emails(app):

@@ -9,7 +9,7 @@ from sqlalchemy import Column, ColumnElement, Table, exists, func, select
 from govern.database import columns_referring_to
 from govern.extensions import Model, db
 from govern.services.deletions.models import DeletedKey
-from govern.services.deletions.rules import DOCUMENTS, OTHER, USES, VOTES, uses_to_tell
+from govern.services.deletions.rules import DOCUMENTS, UNNAMED, USES, VOTES, uses_to_tell
 
 Use = tuple[str, ColumnElement[bool]]
 """The name of a use, and the condition under which there is one."""
@@ -77,7 +77,7 @@ def list_uses(deletion: Deletion) -> list[str]:
 
 def uses_in(table: Table, picked: ColumnElement[bool]) -> list[Use]:
     """Return the uses that these rows make. Votes are named only as far as they are not confidential."""
-    uses: list[Use] = [(USES.get(table.name, OTHER), exists().where(picked))]
+    uses: list[Use] = [(USES.get(table.name, UNNAMED), exists().where(picked))]
     vote = table_named("vote")
     if table is vote:
         uses.append((VOTES, exists().where(picked, ~vote.c.confidential)))

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from govern.kernel.messages import gettext as _
 
-OTHER = _("Other records")
+UNNAMED = ""
 """Stands for every use without a name. Cases, closed votes and patient figures must never get one."""
 VOTES = _("Votes")
 MEETINGS = _("Meetings")
@@ -56,7 +56,7 @@ LASTING_KEYS = frozenset(
 
 
 def uses_to_tell(uses: Iterable[str]) -> list[str]:
-    """Return each use once. ``OTHER`` is left out beside a named one, where it could only hint at a closed matter."""
+    """Return each use once. ``UNNAMED`` stays only where it alone prevents the deletion; no page lists it."""
     distinct = list(dict.fromkeys(uses))
-    named = [use for use in distinct if use != OTHER]
+    named = [use for use in distinct if use != UNNAMED]
     return named or distinct
