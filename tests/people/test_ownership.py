@@ -20,6 +20,7 @@ from govern.voting.votes.queries.recusals import get_recusals
 from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import pages
 from tests.support import votes as story
+from tests.support.edits import opened, save
 from tests.support.motions import attached, sign_in, tie
 from tests.support.ownership import declare_owner, same_owner
 from tests.support.todo import waiting_for
@@ -207,3 +208,29 @@ def test_one_press_recuses_the_sisters_of_a_member_that_is_recused_by_hand(app, 
     assert not pages.has(check, "sisters")
     assert pages.text_in(check, "more").count("same owner as Member M01, which has a conflict") == 2
     assert "sells & lets" in pages.text_in(check, "more")
+
+
+def test_the_first_day_can_be_corrected_but_not_so_that_the_group_falls_apart(app, house):
+    same_owner(*ids(house, "M01"), owner="Vita", since=date(2027, 1, 1))
+    same_owner(*ids(house, "M02"), owner="Vita")
+    same_owner(*ids(house, "M03"), owner="Vita", until=NEW_YEAR)
+    assert groups(house) == []
+    staff = sign_in(app, house, "staff")
+    assert pages.leads_to(staff.get("/interests/"), "/interests/1/correct")
+    for entry, day, status in (
+        (1, "2026-01-01", 303),
+        (1, "2026-11-20", 303),
+        (1, "2026-11-21", 422),
+        (3, "2026-01-02", 422),
+        (3, "2026-01-01", 303),
+    ):
+        assert save(staff, opened(staff, f"/interests/{entry}/correct"), since=day).status_code == status
+        assert groups(house) == ["M01 M02"]
+    assert db.session.get(Interest, 1).since == TODAY
+
+
+def test_nobody_corrects_the_first_day_of_their_own_group(house):
+    entry, _sister = same_owner(*ids(house, "M01", "M02"))
+    insider = replace(house.staff, members=frozenset(ids(house, "M02")))
+    with pytest.raises(RuleBrokenError, match="You act for a member of this group"):
+        actions.correct_first_day(insider, entry, TODAY)

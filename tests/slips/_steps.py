@@ -24,7 +24,7 @@ STEPS = {
     "files": "cancel",
     "full_export": "delete everything finances",
     "insights": "ask assign count talked",
-    "interests": "accept confirmation end withdraw yearly",
+    "interests": "accept confirmation correct end withdraw yearly",
     "invoices": "billing order",
     "ledger": """ask_reopen_create close_account close_fund correct delete_fund delete_promise deliver edit_account
         edit_fund edit_promise refuse_reopening reopen reverse scan undo_delivery""",

@@ -132,6 +132,26 @@ def accept_ownership(actor: Actor, interest: Interest, owner: str) -> None:
     signals.interest_declared.send()
 
 
+def correct_first_day(actor: Actor, interest: Interest, since: date) -> None:
+    """Correct the day on which accepted common ownership began. Votes that have opened keep their recusals."""
+    db.session.refresh(interest, with_for_update=True)
+    if interest.accepted_at is None:
+        raise RuleBrokenError(_("Only accepted common ownership can be corrected."))
+    if since == interest.since:
+        return
+    _check_outside_group(actor, interest)
+    rules.check_first_day(since, old=interest.since, until=interest.until, today=today_here())
+    before = {"since": interest.since}
+    interest.since = since
+    if interest.ended_at is None:
+        _check_new_owner(interest)
+    db.session.flush()
+    after = {"member": interest.member_id, "with": interest.name, "since": since}
+    record(actor, "interest.corrected", "interest", interest.id, before=before, after=after)
+    # An entry that lay ahead may hold now, and then takes a sister off a panel.
+    signals.interest_declared.send()
+
+
 def withdraw_ownership(actor: Actor, interest: Interest) -> None:
     """Say that accepted common ownership was never true. Unlike an ended entry, it counts for no earlier day either."""
     db.session.refresh(interest, with_for_update=True)

@@ -57,6 +57,10 @@ class EndForm(FlaskForm):
     sold_on = DateField(_l("Last day with this owner"), validators=[Optional()])
 
 
+class FirstDayForm(EditForm):
+    since = DateField(_l("First day"), validators=[Required()])
+
+
 class InterestForm(SameOwnerForm):
     """One interest. ``offer`` fills its lists."""
 

@@ -100,11 +100,12 @@ def find_member_named(name: str) -> int | None:
 
 
 def is_recorded(entry: Interest) -> bool:
-    """Tell whether an accepted entry already gives this member this owner, on all of these days."""
+    """Tell whether another accepted entry already gives this member this owner, on all of these days."""
     lasts: ColumnElement[bool] = Interest.until.is_(None)
     if entry.until is not None:
         lasts = or_(lasts, Interest.until >= entry.until)
     same = select(Interest.id).where(
+        Interest.id != entry.id,
         Interest.member_id == entry.member_id,
         Folded(Interest.name) == fold(entry.name),
         Interest.accepted_at.is_not(None),

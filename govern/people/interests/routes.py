@@ -19,6 +19,7 @@ from govern.people.interests.forms import (
     ConfirmForm,
     DutyForm,
     EndForm,
+    FirstDayForm,
     InterestForm,
     SameOwnerForm,
     register_filter,
@@ -28,7 +29,7 @@ from govern.people.interests.rules import InterestKind
 from govern.people.members.queries.register import list_roll
 from govern.services.cluster.queries import list_departments, today_here
 from govern.web.access import actor, allow, public
-from govern.web.forms import editing, flash_message, prefilled, submitted
+from govern.web.forms import date_value, editing, flash_message, prefilled, submitted
 from govern.web.pages import page
 from govern.web.paging import cut, keyset
 
@@ -135,6 +136,15 @@ def accept(interest: Interest) -> Response:
     if submitted(form, act, _("Common ownership accepted")):
         return redirect(url_for(".index"), code=303)
     return page("interests/accept.html", form=form, interest=interest)
+
+
+@bp.route("/<int:interest_id>/correct", methods=["GET", "POST"])
+@allow(rules.may_settle_ownership, interest=queries.get_interest)
+def correct(interest: Interest) -> Response:
+    form = editing(FirstDayForm, since=interest.since)
+    if submitted(form, lambda: actions.correct_first_day(actor(), interest, date_value(form.since)), _("Saved.")):
+        return redirect(url_for(".index", past="yes" if interest.ended_at else None), code=303)
+    return page("interests/correct.html", form=form, interest=interest, kinds=KINDS)
 
 
 @bp.post("/<int:interest_id>/withdraw")

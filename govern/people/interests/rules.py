@@ -107,6 +107,15 @@ def check_sale(sold_on: date, since: date, today: date) -> None:
         raise InputError(_("This entry starts on %(day)s. Enter that day or a later one, or withdraw it.", day=since))
 
 
+def check_first_day(new: date, *, old: date, until: date | None, today: date) -> None:
+    """Refuse a corrected first day of common ownership that is after its last, or would take it out of force."""
+    if until is not None and new > until:
+        raise InputError(_("This entry ends on %(day)s. Enter that day or an earlier one.", day=until))
+    # Until that day the members could judge each other's cases, while the register still showed their owner.
+    if old <= today < new:
+        raise InputError(_("This entry has already started. Enter today or an earlier day, or withdraw it."))
+
+
 def is_unaccepted(declaration: Declared) -> bool:
     """Tell whether it is common ownership that makes no group: it waits for the secretariat, or was withdrawn."""
     return declaration.kind is InterestKind.OWNERSHIP and declaration.accepted_at is None
@@ -160,7 +169,7 @@ def may_manage_interests(actor: Actor) -> bool:
 
 
 def may_settle_ownership(actor: Actor, _declaration: Declared) -> bool:
-    """The secretariat may accept or withdraw an entry of common ownership."""
+    """The secretariat may accept, correct or withdraw an entry of common ownership."""
     return actor.is_staff
 
 

@@ -19,6 +19,7 @@ TABLE = {
     "interests.new": ("may_declare_interests", EVERYBODY),
     "interests.end": ("may_end_interest", STAFF),
     "interests.accept": ("may_settle_ownership", STAFF),
+    "interests.correct": ("may_settle_ownership", STAFF),
     "interests.withdraw": ("may_settle_ownership", STAFF),
     "interests.yearly": ("may_manage_interests", STAFF),
     "interests.offices": ("public: Anybody may read who holds which office elsewhere", None),

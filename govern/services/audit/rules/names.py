@@ -226,6 +226,7 @@ ACTIONS = {
     "import.uploaded": _("Import file uploaded"),
     "instrument.added": _("Source of a standard added"),
     "interest.accepted": _("Common ownership accepted"),
+    "interest.corrected": _("Common ownership corrected"),
     "interest.declared": _("Interest declared"),
     "interest.ended": _("Interest ended"),
     "interest.withdrawn": _("Common ownership withdrawn"),
