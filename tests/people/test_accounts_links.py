@@ -281,10 +281,10 @@ def test_somebody_known_accepts_one_more_capacity_and_gets_no_link(app, house):
     assert invite(app, staff, **given).status_code == 303
     client, question = app.test_client(), mailed_path(app)
     sign_in(client, delegate.email)
-    assert "auditor" not in client.get("/account").text
+    assert "Auditor" not in client.get("/account").text
     assert leads_to(client.get(question), question, "main")
     assert post(client, question, {"answer": "yes"}, page=question).status_code == 303
-    assert "auditor" in client.get("/account").text
+    assert "Auditor" in client.get("/account").text
 
 
 @pytest.mark.parametrize(

@@ -11,6 +11,8 @@ from govern.database.compiled import Compiled
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
+from govern.kernel.catalogues import catalogue
+from govern.kernel.messages import gettext as _
 from govern.people.accounts.keys import token_hash
 from govern.people.accounts.models import Appointment, SignInSession, User
 from govern.people.accounts.queries.validity import has_left, seat_fell_vacant
@@ -20,10 +22,19 @@ from govern.people.members.models import Member
 from govern.services.cluster.models import Cluster, Department
 from govern.services.cluster.queries import CLUSTER_COLUMNS, ClusterProfile, cluster_of, today_here
 
+USUAL_TITLES = {
+    Role.SECRETARIAT: _("Secretariat"),
+    Role.ADMIN: _("Administrator"),
+    Role.TREASURER: _("Treasurer"),
+    Role.AUDITOR: _("Auditor"),
+    Role.OBSERVER: _("Observer"),
+}
+"""How somebody signs whose office was given no title."""
+
 
 @dataclass(frozen=True, slots=True)
 class HeldCapacity:
-    """One thing a person may act as: all roles held for the same member, seat, department or post.
+    """One thing a person may act as: all roles held for the same member, seat, department or office.
 
     ``left_id``: as in Actor; such a capacity has no role.
     """
@@ -85,15 +96,15 @@ def load_signed_in(token: str, wanted: str = "") -> SignedIn | None:
     first = found[0]
     cluster = cluster_of(first)
     today = clock.today(cluster.zone)
-    posts = [row for row in found if row.kind is not None and _holds(row, today)]
-    capacities = _capacities(posts, wanted, first.hat_key)
+    appointments = [row for row in found if row.kind is not None and _holds(row, today)]
+    capacities = _capacities(appointments, wanted, first.hat_key)
     current = next((capacity for capacity in capacities if capacity.current), None)
     actor = Actor(user_id=first.user_id, name=first.user_name)
     if current is not None:
-        actor = _actor_in(current, posts)
+        actor = _actor_in(current, appointments)
     chosen = actor.capacity_key
     if wanted:  # it applies to this request only, and does not change what the session has chosen
-        chosen = _current_key(_capacities(posts, first.hat_key))
+        chosen = _current_key(_capacities(appointments, first.hat_key))
     others = [replace(actor, **_actor_fields(other), heeds_conflicts=True) for other in capacities if not other.current]
     return SignedIn(
         token=token,
@@ -114,21 +125,21 @@ def load_signed_in(token: str, wanted: str = "") -> SignedIn | None:
 def find_actor(user_id: int, key: str) -> Actor | None:
     """Return a person in the capacity with this key, for work done on their behalf; None if they have lost it."""
     today = today_here()
-    rows = db.session.execute(_select_posts(User.__table__).where(User.id == user_id), {"day": today})
-    posts = [row for row in rows if row.kind is not None and _holds(row, today)]
-    for capacity in _capacities(posts):
+    rows = db.session.execute(_select_appointments(User.__table__).where(User.id == user_id), {"day": today})
+    appointments = [row for row in rows if row.kind is not None and _holds(row, today)]
+    for capacity in _capacities(appointments):
         if capacity.key == key:
-            return _actor_in(capacity, posts)
+            return _actor_in(capacity, appointments)
     return None
 
 
-def _actor_in(capacity: HeldCapacity, posts: Sequence[Row[*tuple[Any, ...]]]) -> Actor:
+def _actor_in(capacity: HeldCapacity, appointments: Sequence[Row[*tuple[Any, ...]]]) -> Actor:
     return Actor(
-        user_id=posts[0].user_id,
-        name=posts[0].user_name,
+        user_id=appointments[0].user_id,
+        name=appointments[0].user_name,
         **_actor_fields(capacity),
-        members=members_of(posts),
-        seats=frozenset(row.seat_id for row in posts if row.seat_id),
+        members=members_of(appointments),
+        seats=frozenset(row.seat_id for row in appointments if row.seat_id),
     )
 
 
@@ -151,7 +162,7 @@ def _read(token: str) -> Sequence[Row[*tuple[Any, ...]]]:
 def _statement() -> Select[*tuple[Any, ...]]:
     session = SignInSession.__table__.c
     return (
-        _select_posts(SignInSession.__table__.join(User.__table__))
+        _select_appointments(SignInSession.__table__.join(User.__table__))
         .add_columns(session.id.label("session_id"), session.hat_key, session.created_at, session.method)
         .where(
             session.token_hash == bindparam("token_hash"),
@@ -161,12 +172,12 @@ def _statement() -> Select[*tuple[Any, ...]]:
     )
 
 
-def _select_posts(users: FromClause) -> Select[*tuple[Any, ...]]:
+def _select_appointments(users: FromClause) -> Select[*tuple[Any, ...]]:
     """Select the open accounts among ``users``, with a row for each of its appointments."""
     day = bindparam("day", type_=Date)
     # Tables instead of classes: every request pays for this read, and rows cost less than objects.
     user = User.__table__.c
-    post = Appointment.__table__.c
+    appointment = Appointment.__table__.c
     return (
         select(
             user.id.label("user_id"),
@@ -174,44 +185,47 @@ def _select_posts(users: FromClause) -> Select[*tuple[Any, ...]]:
             user.locale.label("user_locale"),
             user.theme,
             user.totp_secret.is_not(None).label("has_second_step"),
-            post.kind,
-            post.role,
-            post.title,
-            post.member_id,
-            post.seat_id,
-            post.department_id,
-            post.rank,
-            post.valid_from,
-            post.valid_to,
+            appointment.kind,
+            appointment.role,
+            appointment.title,
+            appointment.member_id,
+            appointment.seat_id,
+            appointment.department_id,
+            appointment.rank,
+            appointment.valid_from,
+            appointment.valid_to,
             Member.name.label("member_name"),
             Seat.label.label("seat_label"),
             Seat.body_id,
             Seat.member_id.label("seat_member_id"),
-            has_left(post.member_id, day).label("member_left"),
-            and_(post.seat_id.is_not(None), seat_fell_vacant(day, post)).label("vacated"),
+            has_left(appointment.member_id, day).label("member_left"),
+            and_(appointment.seat_id.is_not(None), seat_fell_vacant(day, appointment)).label("vacated"),
             Department.name.label("department_name"),
             *CLUSTER_COLUMNS,
         )
         .select_from(users)
         .join(Cluster, Cluster.id == 1)
-        .outerjoin(Appointment.__table__, and_(post.user_id == user.id, post.ended_at.is_(None), post.awaits.is_(None)))
-        .outerjoin(Member, Member.id == post.member_id)
-        .outerjoin(Seat, Seat.id == post.seat_id)
-        .outerjoin(Department, Department.id == post.department_id)
+        .outerjoin(
+            Appointment.__table__,
+            and_(appointment.user_id == user.id, appointment.ended_at.is_(None), appointment.awaits.is_(None)),
+        )
+        .outerjoin(Member, Member.id == appointment.member_id)
+        .outerjoin(Seat, Seat.id == appointment.seat_id)
+        .outerjoin(Department, Department.id == appointment.department_id)
         .where(user.active.is_(True))
-        .order_by(post.kind, post.id)
+        .order_by(appointment.kind, appointment.id)
     )
 
 
 _SIGNED_IN = Compiled(_statement())
 
 
-def members_of(posts: Sequence[Row[*tuple[Any, ...]]]) -> frozenset[int]:
+def members_of(appointments: Sequence[Row[*tuple[Any, ...]]]) -> frozenset[int]:
     """Return the members that the person acts for. Somebody who acts for none counts for those their seats belong
     to.
     """
-    acts_for = frozenset(row.member_id for row in posts if row.member_id and not row.member_left)
-    return acts_for or frozenset(row.seat_member_id for row in posts if row.seat_member_id)
+    acts_for = frozenset(row.member_id for row in appointments if row.member_id and not row.member_left)
+    return acts_for or frozenset(row.seat_member_id for row in appointments if row.seat_member_id)
 
 
 def _holds(row: Row[*tuple[Any, ...]], day: date) -> bool:
@@ -271,4 +285,9 @@ def _current_key(capacities: Sequence[HeldCapacity]) -> str:
 
 
 def _label(row: Row[*tuple[Any, ...]]) -> str:
-    return str(row.member_name or row.seat_label or row.department_name or row.title or row.role)
+    if name := row.member_name or row.seat_label or row.department_name or row.title:
+        return str(name)
+    if row.role not in USUAL_TITLES:
+        return str(row.role)
+    # In the cluster's language, like a typed title: it goes on record, and into emails to others.
+    return catalogue(row.cluster_locale).gettext(USUAL_TITLES[row.role].one)
