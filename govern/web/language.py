@@ -6,7 +6,7 @@ from werkzeug.wrappers import Request
 from govern.kernel.catalogues import SOURCE, languages
 
 
-def language_asked_for(request: Request) -> str:
+def language_asked_for(request: Request, default: str = SOURCE) -> str:
     """Return the language that the address names, or else the best of those that the browser asks for."""
     if request.args.get("lang") in languages():
         return request.args["lang"]
@@ -19,4 +19,4 @@ def language_asked_for(request: Request) -> str:
         accepted = LanguageAccept([(wish, quality), (main_language, quality)])
         if found := accepted.best_match(languages()):
             return found
-    return SOURCE
+    return default

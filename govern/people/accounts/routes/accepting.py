@@ -20,7 +20,7 @@ from govern.people.accounts.queries.questions import Question, get_question
 from govern.people.accounts.queries.sessions import find_link
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.routes.blueprint import bp, people_bp
-from govern.people.accounts.routes.session import candidate_of, first_step_done, home
+from govern.people.accounts.routes.session import candidate_of, first_step_done, home, keep_first_language
 from govern.people.accounts.rules.access import may_answer_appointment
 from govern.people.accounts.rules.appointments import Awaits
 from govern.people.accounts.rules.sign_in import INVITATION, SHORTEST_PASSWORD, check_password
@@ -36,9 +36,9 @@ def _invitation_page(token: str, form: AcceptForm | None) -> Response:
     found = find_link(token, INVITATION)
     if found is None:
         return page("accounts/invitation.html", status=410, token=token, person=None)
-    appointment = ""
+    acts_for = ""
     if found.appointment_id:
-        appointment = appointment_text(get_appointment(found.appointment_id))
+        acts_for = appointment_text(get_appointment(found.appointment_id))
     others = _name_other_appointments(found)
     form = form or AcceptForm(formdata=None, obj=found.user, also=list(others))
     form.also.offer(others)
@@ -47,7 +47,7 @@ def _invitation_page(token: str, form: AcceptForm | None) -> Response:
         form=form,
         token=token,
         person=found.user,
-        post=appointment,
+        post=acts_for,
         shortest=SHORTEST_PASSWORD,
         shared=shares_mailbox(found.user),
     )
@@ -77,6 +77,8 @@ def invitation(token: str) -> Response:
         hashed = _chosen_hash(form, token)
     if form.errors:
         return _invitation_page(token, form)
+    if found := find_link(token, INVITATION):
+        keep_first_language(found.user)
     used = accept_invitation(token, name=text_value(form.name), hashed=hashed, also=form.also.data or ())
     if used is None:
         return _invitation_page(token, None)
@@ -107,23 +109,23 @@ def question(appointment: Question) -> Response:
     """Show who shall act as what; agree, or end what has not begun."""
     given = request.form.get("answer")
     form = RefusalForm()
-    post = appointment.appointment
-    asked = post.awaits
+    offered = appointment.appointment
+    asked = offered.awaits
     if not form.is_submitted() or (given == "no" and asked is Awaits.SECRETARIAT and not form.validate()):
-        return page("accounts/question.html", question=appointment, form=form, role_name=ROLE_NAMES[post.role])
+        return page("accounts/question.html", question=appointment, form=form, role_name=ROLE_NAMES[offered.role])
     if given == "yes":
-        agree(actor(), post)
-        if asked is Awaits.PERSON and not _is_coming(post):
-            capacity = capacity_of(post)
+        agree(actor(), offered)
+        if asked is Awaits.PERSON and not _is_coming(offered):
+            capacity = capacity_of(offered)
             switch_capacity(actor(), current_user.session_id, capacity, frozenset({capacity}))
             acting.stop_naming_in_links()
         flash_message(_agreed(appointment))
     elif given == "no":
-        refuse(actor(), post, text_value(form.reason))
+        refuse(actor(), offered, text_value(form.reason))
         names = {"name": appointment.person.name, "label": appointment.label}
         flash_message(_("%(name)s will not act for %(label)s. Everybody concerned will get an email.", **names))
     else:
-        return redirect(url_for("people.question", appointment_id=post.id), code=303)
+        return redirect(url_for("people.question", appointment_id=offered.id), code=303)
     return redirect(home(), code=303)
 
 

@@ -18,7 +18,13 @@ from govern.people.accounts.queries.people import get_appointment
 from govern.people.accounts.queries.sessions import find_link
 from govern.people.accounts.routes.blueprint import bp
 from govern.people.accounts.routes.devices import visitor
-from govern.people.accounts.routes.session import candidate_of, find_present, first_step_done, reach_also
+from govern.people.accounts.routes.session import (
+    candidate_of,
+    find_present,
+    first_step_done,
+    keep_first_language,
+    reach_also,
+)
 from govern.web.access import public
 from govern.web.pages import page
 from govern.web.transaction import release
@@ -54,6 +60,8 @@ def link(token: str) -> Response:
             proven = prove(form, form.person.data, people[0].email)
         if proven is None:
             return _link_page(token, form)
+    elif people:
+        keep_first_language(people[0])
     used = use_link(token, SIGN_IN)
     if used is None:
         return _link_page("", None)
@@ -129,6 +137,7 @@ def ballot_link(token: str) -> Response:
             proven = prove(form, found.user.id, found.user.email)
         if proven is None:
             return _ballot_link_page(token, form)
+    keep_first_language(found.user)
     used = use_link(token, BALLOT)
     if used is None:
         return _ballot_link_page("", form)

@@ -13,12 +13,15 @@ from govern.people.accounts.actions.login import end_session, open_session
 from govern.people.accounts.actions.proofs import Candidate
 from govern.people.accounts.actions.rescue import rescue
 from govern.people.accounts.models import User
+from govern.people.accounts.queries.mailboxes import has_used_address
 from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.queries.sessions import get_session
 from govern.people.accounts.queries.signed_in import SignedIn, load_signed_in
 from govern.people.accounts.routes.devices import remember, remote_address
 from govern.people.accounts.rules.browsers import browser_name, local_path
 from govern.people.accounts.rules.sign_in import SECOND_STEP_LIFETIME
+from govern.services.cluster.queries import get_cluster
+from govern.web.language import language_asked_for
 
 HALF_WAY = "half_way"
 ONLY = "only"
@@ -45,6 +48,18 @@ def find_present() -> SignedIn | None:
 def _end_present_session() -> None:
     if here := find_present():
         end_session(here.actor, get_session(here.actor, here.session_id))
+
+
+def keep_first_language(user: User) -> None:
+    """Let somebody who follows their first link go on in the browser's language. Call it before the link is used."""
+    if user.locale:
+        return
+    usual = get_cluster().locale
+    asked = language_asked_for(request, default=usual)
+    # Within one language the cluster's region stays, because it decides how amounts are read.
+    is_same_language = asked.partition("_")[0] == usual.partition("_")[0]
+    if not is_same_language and not has_used_address(user):
+        user.locale = asked
 
 
 def let_in(
