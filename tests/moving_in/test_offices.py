@@ -34,7 +34,7 @@ MINUTES = "Minutes of 20 May 2025"
 
 
 def invite_and_accept(app, secretary):
-    waiting = [post.id for post in stored(Appointment) if post.awaits]
+    waiting = [appointment.id for appointment in stored(Appointment) if appointment.awaits]
     assert secretary.post("/people/uninvited", data={"offices": waiting}).status_code == 303
     assert list_holders({Role.CHAIR}, TODAY) == []
     mailbox = Mailbox()
@@ -49,7 +49,7 @@ def test_nobody_is_told_and_nobody_has_rights_until_invited(secretary):
     assert list_holders({Role.CHAIR, Role.SEAT, Role.AUDITOR}, TODAY) == []
     assert "Otto Alt President Tue 12 Apr 2016" in pages.text_in(secretary.get("/bodies/2"), "earlier")
     assert "/people/uninvited" in pages.to_do(secretary.get("/"))
-    waiting = next(post.id for post in stored(Appointment) if post.awaits)
+    waiting = next(appointment.id for appointment in stored(Appointment) if appointment.awaits)
     assert secretary.post(f"/appointments/{waiting}", data={"answer": "yes"}).status_code == 403
     assert secretary.post("/people/remind").status_code == 303
     assert secretary.post(f"/appointments/{waiting}/end").status_code == 303
@@ -149,9 +149,9 @@ Nora Quist,Diretora Presidente,Ethics committee,2025-05-20,,nora@example.org
     assert "Diretora Presidente" in [seat.label for seat in stored(Seat) if seat.is_chair]
 
 
-def test_a_title_that_may_be_the_chairs_is_asked_about(secretary):
+def test_a_title_that_may_be_the_chairs_is_proposed_unless_a_cell_says_no(secretary):
     row = "Nora Quist,Executive Chair,Ethics committee,2025-05-20,,nora@example.org"
     address = upload(secretary, "offices", HEAD + row)
-    assert "Does the holder of this office chair the body?" in secretary.get(address).text
-    bring_in(secretary, "offices", f"{HEAD.strip()},Chairs the body\n{row},yes", document=MINUTES)
-    assert "Executive Chair" in [seat.label for seat in stored(Seat) if seat.is_chair]
+    assert '<option value="chair" selected>' in secretary.get(address).text
+    bring_in(secretary, "offices", f"{HEAD.strip()},Chairs the body\n{row},no", document=MINUTES)
+    assert [seat.kind for seat in stored(Seat) if seat.label == "Executive Chair"] == ["office"]

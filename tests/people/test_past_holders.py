@@ -5,13 +5,18 @@ from datetime import date, timedelta
 import pytest
 
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM
+from govern.kernel.actor import SYSTEM, Role
+from govern.meetings.queries.attendance import list_alternates
+from govern.meetings.queries.meetings import get_meeting
+from govern.meetings.queries.presence import get_electorate
 from govern.people.accounts.queries.invited import list_uninvited
 from govern.people.accounts.queries.people import get_appointment
 from govern.people.accounts.rules.appointments import Ending
 from govern.people.members.actions.status import move_member
 from govern.people.members.queries.register import get_member
 from govern.people.members.rules.status import MemberStatus
+from govern.voting.votes.models import Proxy
+from tests.support import factories
 from tests.support.mailbox import Mailbox
 from tests.support.pages import refusal
 from tests.support.seats import count_voters, holders_shown, leave, listed, press, write_up
@@ -42,6 +47,21 @@ def test_an_earlier_assembly_has_the_delegate_and_the_chair_of_that_day(small):
     for day, hour in ((LAST_WEEK, 18), (TODAY, 1)):
         names = listed(write_up(small.assembly_id, day, hour).id)
         assert names == [person.name for person in (small.chair, *small.delegates)]
+
+
+def test_an_earlier_assembly_keeps_the_proxies_and_deputies_of_people_who_have_left(small):
+    giver, holder = small.delegates[1:3]
+    deputy_id = factories.delegate(get_member(holder.member_id), role=Role.ALTERNATE).id
+    meeting = write_up(small.assembly_id, LAST_WEEK)
+    meeting_id = meeting.id
+    times = {"granted_at": meeting.starts_at, "accepted_at": meeting.starts_at}
+    people = {"member_id": giver.member_id, "holder_id": holder.id, "holder_name": holder.name}
+    factories.add(Proxy(meeting_id=meeting_id, **people, **times))
+    for user_id in (holder.id, deputy_id):
+        leave(small.secretary.client(), user_id)
+    meeting = get_meeting(meeting_id)
+    assert [proxy.holder_id for proxy in get_electorate(meeting).proxies] == [holder.id]
+    assert [person.user_id for person in list_alternates(meeting)] == [deputy_id]
 
 
 def test_on_the_day_of_a_handover_a_meeting_has_one_of_the_two(small, at_d):

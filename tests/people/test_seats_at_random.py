@@ -1,7 +1,7 @@
 """Three years of a board, compared with a plain list of terms."""
 
 from dataclasses import dataclass
-from datetime import date, time
+from datetime import date, time, timedelta
 from random import Random
 
 import pytest
@@ -106,6 +106,7 @@ class Years:
         for row in (
             self.board.body,
             self.board.rule,
+            house.staff_user,
             self.board.people["Abe"],
             *house.members.values(),
             *house.delegates.values(),
@@ -182,9 +183,12 @@ class Years:
         move = self.random.choice(moves)
         move(seat, holder)
         give_task(self.board.staff, title="Read the report", due_on=END + 90 * DAY, body_id=self.body_id)
-        written_to = {mail.to for mail in self.mailbox.take()}
+        # An election is declared an hour after it opens.
+        with clock.frozen_at(clock.now() + timedelta(hours=2)):
+            mails = self.mailbox.take()
+        written_to = {mail.to for mail in mails}
         assert written_to >= {email_of(term.name) for term in self.holders(self.today).values()}
-        assert written_to.isdisjoint(email_of(term.name) for term in gone)
+        assert [mail for mail in mails if mail.to in {email_of(term.name) for term in gone}] == []
         self.check_chair()
         return move.__name__
 

@@ -6,7 +6,8 @@ STEPS = {
     "attachments": "edit take_away",
     "banking": """aside close_account columns confirm delete_account directions discard discard_past
         edit_account past_columns record_past return_payment split_account take_back undo undo_past""",
-    "bodies": "delete delete_seat edit edit_seat limit notice",
+    "bodies": """abolish_seat agree_to_correction confirm_seat correct_seat delete delete_seat edit edit_seat limit
+        notice refuse_correction""",
     "budgets": "assign_cost check_income draft_sums end_order held remove_limit",
     "bylaws": "check preview retire",
     "cluster": "delete_department edit edit_department end_department extras logo remove_holiday",
@@ -50,7 +51,7 @@ STEPS = {
         vote_title""",
     "paper_votes": "ask_to_undo ask_to_undo_row confirm keep refuse undo",
     "patients": "edit_round show_round undo_strike withdraw_note withdraw_round",
-    "people": """agree_to_dates confirm_erasure confirm_name confirm_rescue correct_term delete end fetch_data
+    "people": """agree_to_dates confirm_erasure confirm_name confirm_rescue correct_term delete end ending fetch_data
         keep_dates leaving privacy refuse_erasure refuse_name refuse_rescue remind second_step
         send_password_link sign_out_everywhere uninvited""",
     "providers": "disconnect",

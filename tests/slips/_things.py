@@ -411,7 +411,7 @@ OFFERED = {
         "/bank/lines/2/correct",
     ),
     "banking.past_imports": ("/bank/past-payments/{recorded_past}", "/bank/past-payments/{recorded_past}/undo"),
-    "bodies.renew elections.seats members.replace_representative": ("/people/50", "/people/terms/110/dates"),
+    "bodies.renew elections.seats members.replace_representative": ("/people/50", "/people/terms/109/dates"),
     "circulars.new": ("/messages/{circular}", "/messages/new?corrects={circular}"),
     "cluster.import_holidays": ("/settings/holidays", "/settings/holidays/1/remove"),
     "cluster.stage": ("/settings/stage", "/settings/stage"),

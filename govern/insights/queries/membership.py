@@ -13,7 +13,7 @@ from govern.insights.rules.figures import Item
 from govern.kernel.actor import STAFF_ROLES
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.validity import in_office_on, valid_on
+from govern.people.accounts.queries.validity import could_act_on, in_office_on
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Category, Member
@@ -34,7 +34,7 @@ def list_members_inside(day: date) -> Sequence[Item]:
 
 def list_members_reached(day: date) -> Sequence[Item]:
     """Return the members. Those with somebody who acts for them count."""
-    return _members(day, exists().where(Appointment.member_id == Member.id, valid_on(day)))
+    return _members(day, exists().where(Appointment.member_id == Member.id, could_act_on(day)))
 
 
 def list_members_staying(day: date) -> Sequence[Item]:
@@ -85,18 +85,18 @@ def list_board_seats(day: date) -> Sequence[Item]:
 
 
 def list_staff(day: date) -> Sequence[Item]:
-    return _staff(day, valid_on(day))
+    return _staff(day, could_act_on(day))
 
 
 def list_staff_staying(day: date) -> Sequence[Item]:
     """Return the secretariat of a year ago. Those who are still there count."""
-    return _staff(day - YEAR, valid_on(day))
+    return _staff(day - YEAR, could_act_on(day))
 
 
 def _staff(day: date, counts: ColumnElement[bool]) -> Sequence[Item]:
     """Return the people of the secretariat on a day. Those count who have an appointment that meets the condition."""
     here = select(Appointment.user_id).where(Appointment.role.in_(STAFF_ROLES), counts)
-    then = select(Appointment.user_id).where(Appointment.role.in_(STAFF_ROLES), valid_on(day))
+    then = select(Appointment.user_id).where(Appointment.role.in_(STAFF_ROLES), could_act_on(day))
     statement = select(User.name, User.id.in_(here)).where(User.id.in_(then)).order_by(Folded(User.name), User.id)
     return [Item(name, int(part)) for name, part in db.session.execute(statement)]
 

@@ -16,7 +16,7 @@ from govern.kernel.actor import Capacity
 from govern.kernel.errors import NotFoundError
 from govern.kernel.texts import fold
 from govern.meetings.models import Attendance, Meeting
-from govern.meetings.queries.meetings import day_of_meeting
+from govern.meetings.queries.meetings import day_of_meeting, roll_time
 from govern.meetings.rules.lifecycle import CAME, Participant, Presence
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.posts import list_voting_posts
@@ -44,8 +44,8 @@ def list_attending_voters(meeting: Meeting, day: date) -> list[Participant]:
     came = {(line.member_id, line.user_id): line for line in list_lines(meeting.id) if line.presence in CAME}
     members = {member_id for member_id, _user_id in came if member_id}
     voters = []
-    for post, user in list_voting_posts(members, (), day):
-        if line := came.get((post.member_id, user.id)):
+    for appointment, user in list_voting_posts(members, (), day):
+        if line := came.get((appointment.member_id, user.id)):
             voters.append(participant_of(line, user))
     return voters
 
@@ -79,7 +79,7 @@ def lines_of(meeting_id: int, user_id: int) -> Sequence[Attendance]:
     return db.session.scalars(statement.order_by(Attendance.id)).all()
 
 
-def list_stand_ins(lines: Collection[Attendance], day: date) -> dict[int, dict[int, User]]:
+def list_stand_ins(lines: Collection[Attendance], day: date, at: datetime | None = None) -> dict[int, dict[int, User]]:
     """Return, by line, the other people (by key) who may vote for its member on ``day``.
 
     A seat has no stand-ins: it is held in person, and its agenda is only for whoever was appointed to it.
@@ -87,8 +87,8 @@ def list_stand_ins(lines: Collection[Attendance], day: date) -> dict[int, dict[i
     members = {line.member_id for line in lines if line.seat_id is None and line.member_id is not None}
     voters_of: dict[int | None, dict[int, User]] = {}
     if members:
-        for post, user in list_voting_posts(members, (), day):
-            voters_of.setdefault(post.member_id, {})[user.id] = user
+        for appointment, user in list_voting_posts(members, (), day, at):
+            voters_of.setdefault(appointment.member_id, {})[user.id] = user
 
     stand_ins: dict[int, dict[int, User]] = {}
     for line in lines:
@@ -101,7 +101,7 @@ def list_alternates(meeting: Meeting) -> list[Participant]:
     """Return the people who are not on the list and may come instead of somebody, sorted by organisation."""
     lines = [line for line in list_attendance(meeting.id) if vote_of(meeting.body_kind, line) is not None]
     listed = {line.user_id for line in lines}
-    stand_ins = list_stand_ins(lines, day_of_meeting(meeting))
+    stand_ins = list_stand_ins(lines, day_of_meeting(meeting), roll_time(meeting))
     alternates = {}
     for line in lines:
         for user in stand_ins[line.id].values():

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
-from datetime import date
+from datetime import date, datetime
 from typing import Any
 
 from sqlalchemy import ColumnElement, and_, exists, func, or_, select, true
@@ -153,6 +153,11 @@ def _counting_day(meeting: Meeting) -> date:
     return day_of_meeting(meeting)
 
 
+def _counting_time(meeting: Meeting) -> datetime | None:
+    """Return the start of a meeting that is over. While it runs, the count must agree with a vote that opens now."""
+    return None if is_running(meeting, clock.now()) else roll_time(meeting)
+
+
 def quorum_of_vote(vote: Vote, room: RoomCount) -> list[Quorum]:
     """Return the quorums of an open vote, by the rule and roll that were frozen when it opened."""
     return count_quorums(read_rule(vote.rule), room.groups)
@@ -188,7 +193,7 @@ def list_proxies(meeting: Meeting, day: date) -> list[MeetingProxy]:
             holder=proxy.holder_name,
             accepted=proxy.accepted_at is not None,
         )
-        for proxy, member_name in feature.given(meeting.id, day)
+        for proxy, member_name in feature.given(meeting.id, day, _counting_time(meeting))
     ]
 
 
@@ -228,9 +233,7 @@ def _draw_up(meeting: Meeting, profiles: Sequence[RuleProfile], day: date) -> tu
         if meeting.second_call_at and is_second_call(terms, clock.now() - meeting.starts_at):
             # On second call the rule has its lower quorum.
             rule = rule_of_call(rule, terms, call=2)
-    # While it runs, the count must agree with the roll of a vote that would open now.
-    at = None if is_running(meeting, clock.now()) else roll_time(meeting)
-    roll = draw_up_roll(meeting.body, counting, terms, day, at)
+    roll = draw_up_roll(meeting.body, counting, terms, day, _counting_time(meeting))
     return Electorate(rule, list_voters(roll), list_proxies(meeting, day), terms.proxies), roll
 
 

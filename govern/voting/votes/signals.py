@@ -124,7 +124,7 @@ class MeetingProxies(NamedTuple):
     ``holders`` returns (user id, person, member) of whoever may carry a member's proxy. ``grant`` gives one.
     """
 
-    given: Callable[[int, date], Sequence[Row[Proxy, str]]]
+    given: Callable[[int, date, datetime | None], Sequence[Row[Proxy, str]]]
     holders: Callable[[int | None], Sequence[Row[int, str, str]]]
     grant: Callable[..., Proxy]
 

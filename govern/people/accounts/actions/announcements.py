@@ -53,7 +53,7 @@ def _word_ending(actor: Actor, ended: Appointment, successor: str) -> tuple[str,
     label = appointment_text(ended)
     if ended.ending is Ending.MISTAKE:
         subject = _("Your invitation has been withdrawn: %(label)s", label=label)
-        return subject, _("It was sent by mistake. You do not need to do anything.")
+        return subject, f"{subject}. " + _("It was sent by mistake. You do not need to do anything.")
     if last_day := _last_day_to_come(ended):
         subject = _("You will act for %(label)s until %(day)s", label=label, day=shown(last_day))
         if successor:

@@ -10,19 +10,24 @@ from govern.database import Folded
 from govern.extensions import db
 from govern.kernel.actor import VOTING_ROLES, Capacity, Role
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.validity import in_office_on, stands_on, ties_to_member, valid_on
+from govern.people.accounts.queries.validity import could_act_on, in_office_on, stands_on, ties_to_member, valid_on
 from govern.people.accounts.rules.deputies import is_deputy
 from govern.people.bodies.models import Seat
 
 
-def list_voting_posts(members: Collection[int], seats: Collection[int], day: date) -> Sequence[Row[Appointment, User]]:
-    """Appointments that vote for one of these members or seats on ``day``: delegates first, deputies by rank."""
+def list_voting_posts(
+    members: Collection[int], seats: Collection[int], day: date, at: datetime | None = None
+) -> Sequence[Row[Appointment, User]]:
+    """Appointments that vote for one of these members or seats on ``day``: delegates first, deputies by rank.
+
+    ``at``: the start of a meeting that has begun. Those who have left since are then included, so write to none.
+    """
+    can_vote = could_act_on(day, at) if at else and_(valid_on(day), User.active.is_(True))
     of_member = and_(Appointment.kind == Capacity.MEMBER, Appointment.member_id.in_(members))
     statement = (
         select(Appointment, User)
         .join(Appointment.user)
-        .where(Appointment.role.in_(VOTING_ROLES), or_(of_member, Appointment.seat_id.in_(seats)), valid_on(day))
-        .where(User.active.is_(True))
+        .where(Appointment.role.in_(VOTING_ROLES), or_(of_member, Appointment.seat_id.in_(seats)), can_vote)
         .order_by((Appointment.role != Role.DELEGATE), Appointment.rank, Appointment.id)
     )
     return db.session.execute(statement).all()

@@ -117,6 +117,11 @@ def in_office_on(day: date, appointment: Any = Appointment, *, at: datetime | No
     return _was_in_office(day, appointment, at or day_ends, day_ends)
 
 
+def could_act_on(day: date, at: datetime | None = None) -> ColumnElement[bool]:
+    """Condition: the appointment was accepted and in office then. It says nothing about the holder's rights now."""
+    return and_(in_office_on(day, at=at), Appointment.awaits.is_(None))
+
+
 def last_instant_of(day: date) -> datetime:
     """Return the last microsecond of a day in the cluster."""
     # The calendar has no day after its last one.

@@ -1,7 +1,7 @@
 """Who gave a proxy, who may hold one, and which votes it covers."""
 
 from collections.abc import Sequence
-from datetime import date
+from datetime import date, datetime
 from typing import Any, NamedTuple
 
 from sqlalchemy import ColumnElement, Row, and_, exists, func, or_, select
@@ -12,7 +12,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Role
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.validity import has_left, valid_on
+from govern.people.accounts.queries.validity import could_act_on, has_left, valid_on
 from govern.people.members.models import Member
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.rules.roll import ElectorKind
@@ -45,7 +45,7 @@ def find_meeting(proxy: Proxy) -> rules.MeetingHead | None:
     return db.session.get(meeting_schedule.get().model, proxy.meeting_id)
 
 
-def is_in_force(day: date | None = None) -> ColumnElement[bool]:
+def is_in_force(day: date | None = None, at: datetime | None = None) -> ColumnElement[bool]:
     """Return the SQL condition that a proxy has not ended by ``day`` (default: today). It need not be accepted yet.
 
     A proxy ends when it is declined or revoked, when the member that gave it leaves, and when its holder is no longer
@@ -56,7 +56,7 @@ def is_in_force(day: date | None = None) -> ColumnElement[bool]:
         Appointment.user_id == Proxy.holder_id,
         Appointment.role.in_((Role.DELEGATE, Role.ALTERNATE)),
         Appointment.member_id != Proxy.member_id,
-        valid_on(day),
+        could_act_on(day, at),
     )
     return and_(
         Proxy.declined_at.is_(None),
@@ -66,13 +66,13 @@ def is_in_force(day: date | None = None) -> ColumnElement[bool]:
     )
 
 
-def list_for_meeting(meeting_id: int, day: date) -> Sequence[Row[Proxy, str]]:
-    """Return the proxies in force for a meeting on ``day``, each with its member's name.
+def list_for_meeting(meeting_id: int, day: date, at: datetime | None = None) -> Sequence[Row[Proxy, str]]:
+    """Return the proxies in force for a meeting on ``day``, or ``at`` an instant of it, each with its member's name.
 
     They come in the order of acceptance, in which they use up a holder's limit. Unanswered ones come last.
     """
     statement = select(Proxy, Member.name).join(Member, Member.id == Proxy.member_id)
-    statement = statement.where(Proxy.meeting_id == meeting_id, is_in_force(day))
+    statement = statement.where(Proxy.meeting_id == meeting_id, is_in_force(day, at))
     return db.session.execute(statement.order_by(Proxy.accepted_at.nulls_last(), Proxy.id)).all()
 
 
