@@ -3,7 +3,6 @@
 import socket
 import tempfile
 import threading
-import time
 from contextlib import ExitStack
 from http.client import HTTPResponse
 
@@ -13,6 +12,7 @@ from govern.cli.first_start.uploads import LARGEST_BACKUP
 from govern.cli.http_server import LARGEST_BODY, MEGABYTE, HttpServer, Limits, serving_in_thread
 from govern.services.attachments.rules.uploads import MOST_AT_ONCE
 from govern.web.transaction import BESIDE_FILES
+from tests.support.waiting import comes_true
 from tests.support.wire import connect, head, read_answer
 
 DOCUMENT = 12 * MEGABYTE
@@ -53,15 +53,28 @@ class Served:
         client.sendall(data)
         return client
 
+    def stall_upload(self, start, length):
+        """Send the start of a body, and wait until the server has read it: its silence counts from then.
+
+        ``sendall`` returns once the kernel has the bytes, and the server reads all its connections by turns.
+        """
+        client = self.send(head("POST", "/", length) + start)
+        assert comes_true(lambda: self.body_bytes_read(client) == len(start))
+        return client
+
+    def body_bytes_read(self, client):
+        for connection in self.server.connections:
+            if connection.addr == client.getsockname() and connection.request is not None:
+                return connection.request.body_bytes_received
+        return 0
+
+    def addresses(self):
+        return {connection.addr for connection in self.server.connections}
+
     def keeps(self, *clients):
         """Whether it comes to have exactly these connections."""
         wanted = {client.getsockname() for client in clients}
-        end = time.monotonic() + 20
-        while time.monotonic() < end:
-            if {connection.addr for connection in self.server.connections} == wanted:
-                return True
-            time.sleep(0.01)
-        return False
+        return comes_true(lambda: self.addresses() == wanted)
 
     def download(self):
         client = self.send(head("GET", "/document"))
@@ -134,8 +147,8 @@ def test_stalled_connections_make_room_for_a_new_one(serve):
 @pytest.mark.parametrize(("limit", "size"), [("memory", MEGABYTE // 2), ("disk", 2 * MEGABYTE)])
 def test_beyond_a_limit_the_upload_goes_that_is_silent_for_longest_and_never_a_ballot(serve, limit, size):
     served = serve(**{limit: size * 5 // 2})
-    ballot = served.send(head("POST", "/", 10) + b"choice=")
-    uploads = [served.send(head("POST", "/", size + 1) + bytes(size)) for _phone in range(3)]
+    ballot = served.stall_upload(b"choice=", length=10)
+    uploads = [served.stall_upload(bytes(size), length=size + 1) for _phone in range(3)]
     assert served.keeps(ballot, *uploads[1:])
     ballot.sendall(b"yes")
     assert read_answer(ballot) == (200, b"10")
