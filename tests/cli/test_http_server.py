@@ -157,9 +157,12 @@ def test_beyond_a_limit_the_upload_goes_that_is_silent_for_longest_and_never_a_b
 @pytest.mark.slow
 def test_downloads_count_towards_the_temporary_disk(serve):
     served = serve(disk=DOCUMENT * 7 // 2)
-    clients, answers = zip(*(served.download() for _phone in range(4)), strict=True)
-    assert served.keeps(*clients[1:])
-    assert len(answers[-1].read()) == DOCUMENT
+    downloads = [served.download() for _phone in range(4)]
+    # Any of them may be the one to go: a thread notes activity when it ends, which may be after the next has begun.
+    assert comes_true(lambda: len(served.addresses()) == 3)
+    kept = served.addresses()
+    sizes = [len(answer.read()) for client, answer in downloads if client.getsockname() in kept]
+    assert sizes == [DOCUMENT] * 3
 
 
 @pytest.mark.slow
