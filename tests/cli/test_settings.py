@@ -6,9 +6,8 @@ import socket
 import sqlite3
 import subprocess
 import sys
-import threading
-import time
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
@@ -88,13 +87,12 @@ def test_a_key_is_private_and_stays(tmp_path):
         config.private_file(path, "third")
 
 
-def test_a_key_another_process_is_still_writing_is_waited_for(tmp_path):
+def test_a_key_another_process_is_still_writing_is_waited_for(tmp_path, monkeypatch):
     path = tmp_path / "audit.key"
     path.touch(mode=0o600)
-    writer = threading.Thread(target=lambda: (time.sleep(0.1), path.write_text("theirs")))
-    writer.start()
+    written_during_pause = SimpleNamespace(sleep=lambda _seconds: path.write_text("theirs"))
+    monkeypatch.setattr(config, "time", written_during_pause)
     assert config.private_file(path, "mine") == "theirs"
-    writer.join()
 
 
 def test_an_empty_key_is_no_key(tmp_path, monkeypatch):
