@@ -56,7 +56,7 @@ def test_an_earlier_assembly_keeps_the_proxies_and_deputies_of_people_who_have_l
     meeting_id = meeting.id
     times = {"granted_at": meeting.starts_at, "accepted_at": meeting.starts_at}
     people = {"member_id": giver.member_id, "holder_id": holder.id, "holder_name": holder.name}
-    factories.add(Proxy(meeting_id=meeting_id, **people, **times))
+    factories.add(Proxy(meeting_id=meeting_id, document="Letter", granted_by=giver.name, **people, **times))
     for user_id in (holder.id, deputy_id):
         leave(small.secretary.client(), user_id)
     meeting = get_meeting(meeting_id)

@@ -129,9 +129,12 @@ def last_instant_of(day: date) -> datetime:
     return clock.end_of_day(day, get_cluster().zone) - timedelta(microseconds=1)
 
 
+_OTHER_HOLDER = aliased(Appointment)
+
+
 @lru_cache(maxsize=32)  # composing it takes longer than the database does with it
 def _was_in_office(day: date, appointment: Any, moment: datetime, day_ends: datetime) -> ColumnElement[bool]:
-    other = aliased(Appointment)
+    other = _OTHER_HOLDER
     are_delegates = and_(
         appointment.role == Role.DELEGATE, other.role == Role.DELEGATE, other.member_id == appointment.member_id
     )
