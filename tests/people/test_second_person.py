@@ -23,6 +23,7 @@ from govern.people.accounts.actions.ending import end_appointment
 from govern.people.accounts.keys import new_totp_secret
 from govern.people.accounts.models import Appointment, Erasure, Rescue, User
 from govern.people.accounts.signals import any_elected
+from govern.people.bodies.models import Seat
 from govern.people.bodies.rules import BodyKind
 from govern.second_person import request_kinds
 from govern.services.cluster.queries import today_here
@@ -35,6 +36,7 @@ from tests.support import cases, factories, paper
 from tests.support import votes as story
 from tests.support.mailbox import Mailbox
 from tests.support.pages import flashed, to_do
+from tests.support.seats import correct_seat
 
 pytestmark = pytest.mark.slow
 REASON = {"reason": "As the letter says."}
@@ -128,6 +130,12 @@ def ask_term_dates(office):
     )
 
 
+def ask_seat_facts(office):
+    key = factories.seat(factories.body("X", "Board", BodyKind.BOARD), 1, "Seat 1").id
+    assert correct_seat(office.asker, key, kind="office", first_day="2026-11-01").status_code == 303
+    return MadeRequest(f"/bodies/seats/{key}/request", "Correct the seat", lambda: db.session.get(Seat, key).is_office)
+
+
 def ask_case(office):
     case = office.cluster.complain().admit()
     office.box.take()
@@ -144,6 +152,7 @@ KINDS = {
     "paper_undo": ask_paper_undo,
     "findings": ask_findings,
     "term_dates": ask_term_dates,
+    "seat_facts": ask_seat_facts,
     "case": ask_case,
 }
 
@@ -180,15 +189,16 @@ def test_a_request_reaches_the_second_person_and_ends(app, at_d, kind, answer):
     office.asker.post(**agreement)
     assert not asked.is_done()
 
+    office.box.take()
     if answer == "refuse":
         assert office.second.post(**find_form(office.second, asked.page, "Refuse")).status_code == 303
-        assert kind == "case" or office.box.take(to=office.asker_email)
     elif answer == "withdraw":
         page = office.asker.post(**find_form(office.asker, asked.page, "Withdraw"), follow_redirects=True)
         assert flashed(page) == "Request withdrawn"
     # After the other two answers, this comes from a page that was left open.
     office.second.post(**agreement)
     assert bool(asked.is_done()) is (answer == "agree")
+    assert bool(office.box.take(to=office.asker_email)) is (answer != "withdraw")
     assert not is_on_home(office.second, asked.page)
 
 
@@ -201,7 +211,7 @@ def test_the_page_says_who_can_agree_or_whom_to_appoint(app, at_d, kind):
     assert re.search(r"Nobody can agree.*Appoint.*under People", office.asker.get(asked.page).text)
 
 
-@pytest.mark.reads_back("mail:second-person-asked", "mail:second-person-refused")
+@pytest.mark.reads_back("mail:second-person-asked", "mail:second-person-refused", "mail:second-person-agreed")
 def test_the_emails_name_the_request_and_a_refused_one_can_be_made_again(app, at_d):
     office = Office(app, "reopening")
     ask_reopening(office)
@@ -212,6 +222,8 @@ def test_the_emails_name_the_request_and_a_refused_one_can_be_made_again(app, at
     office.box.one("second-person-refused", to=office.asker_email).says("Olga Other", "Reopen the books for 2025")
     office.send("/ledger/closings/1/ask", reason="The auditor insists.")
     office.box.one("second-person-asked").says("The auditor insists.")
+    office.second.post(**find_form(office.second, "/ledger/closings", "Reopen the period"))
+    office.box.one("second-person-agreed", to=office.asker_email).says("Olga Other", "Reopen the books for 2025")
 
 
 def test_an_erasure_leaves_neither_name_nor_reason_in_its_email(app, at_d):

@@ -100,9 +100,7 @@ def plan_decisions(_actor: Actor, rows: Sequence[Row]) -> Plan[NewDecision]:
     if not has_results:
         plan.notes.append(_("The table gives no results, so every decision will be recorded as adopted."))
     plan.notes.append(_("Everybody who can sign in will be able to read the decisions, except those closed to others."))
-    plan.notes.append(
-        _("A chair or a colleague in the secretariat must confirm the whole table. Only they will get an email.")
-    )
+    plan.notes.append(_("A second person must confirm the whole table. The members will not get an email."))
     return plan
 
 

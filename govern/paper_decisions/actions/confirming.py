@@ -10,7 +10,7 @@ from govern.paper_decisions.actions.register import add_to_register
 from govern.paper_decisions.queries import find_keeping_body, get_draft_kind, list_closed_entries, list_entries
 from govern.paper_decisions.second_person import describe_paper_request
 from govern.paper_decisions.signals import taken_back
-from govern.people.accounts.actions.requests import tell_asker_of_refusal
+from govern.people.accounts.actions.requests import tell_asker_of_agreement, tell_asker_of_refusal
 from govern.reviews.actions.clocks import start_reviews
 from govern.services.attachments.actions import copy_papers
 from govern.services.attachments.queries import find_place, papers_of
@@ -30,6 +30,8 @@ def confirm(actor: Actor, paper_vote: PaperVote, *, seen: str = "") -> None:
     """Confirm all decisions of a paper vote, or none. ``seen``: the mark of the minutes that the actor compared."""
     lock_numbers()
     check_reads_all(actor, paper_vote)
+    # Once it is confirmed, this would describe a request to undo it.
+    request = describe_paper_request(paper_vote)
     paper_votes.confirm(actor, paper_vote, seen=seen, kept_by=find_keeping_body(paper_vote))
     entries = list_entries(paper_vote)
     # Again, because the numbering may have been set back since they were entered.
@@ -44,6 +46,7 @@ def confirm(actor: Actor, paper_vote: PaperVote, *, seen: str = "") -> None:
             decision = add_to_register(actor, entry, _choose_rule("ordinary", entry.body_id, rules).id)
         if len(entries) == 1:
             _gather_documents(actor, paper_vote, decision)
+    tell_asker_of_agreement(actor, request)
 
 
 def drop(actor: Actor, paper_vote: PaperVote) -> None:

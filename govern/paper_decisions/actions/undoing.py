@@ -14,7 +14,7 @@ from govern.paper_decisions.actions.register import remove_from_register
 from govern.paper_decisions.queries import find_keeping_body, find_relied_on, get_draft_kind, list_entries
 from govern.paper_decisions.second_person import describe_paper_request
 from govern.paper_decisions.signals import taken_back
-from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_refusal
+from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_agreement, tell_asker_of_refusal
 from govern.people.bodies.rules import BodyKind
 from govern.second_person import check_asked, check_second_person
 from govern.services.audit.actions import record
@@ -85,6 +85,7 @@ def undo(actor: Actor, paper_vote: PaperVote) -> None:
     db.session.flush()
     record(actor, "paper_vote.undone", "paper_vote", paper_vote.id, after={"title": paper_vote.title})
     taken_back.send(actor, paper_vote)
+    tell_asker_of_agreement(actor, describe_paper_request(paper_vote))
     # An annulment tells the body itself.
     only_body_knew = decided and (not decided.result.binds_members or decided.item.body_kind is BodyKind.ASSEMBLY)
     if not paper_vote.earlier and not only_body_knew:

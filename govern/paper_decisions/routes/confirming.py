@@ -83,7 +83,7 @@ def show(paper_vote: PaperVote) -> Response:
 @allow(may_confirm_paper_vote, paper_vote=get_paper_vote)
 def confirm(paper_vote: PaperVote) -> Response:
     if paper_vote.earlier:
-        done = _("This is now in the register. No emails were sent.")
+        done = _("This is now in the register. The members will not get an email.")
     elif body := find_keeping_body(paper_vote):
         done = _("This has been recorded. Only those who sit on %(body)s will get an email.", body=body.name)
     else:

@@ -29,7 +29,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_refusal
+from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_agreement, tell_asker_of_refusal
 from govern.people.members.actions.register import report_units
 from govern.people.members.models import Member
 from govern.people.members.queries.register import get_card, get_member
@@ -291,7 +291,8 @@ def approve_relief(actor: Actor, relief: Relief) -> Relief:
     """Approve a relief that another person has proposed, apply it to the member's account, and tell the member."""
     _lock_unanswered(relief)
     check_second_person(actor.user_id or 0, relief.proposed_by_id)
-    if actor.user_id in describe_relief(relief).conflicted_ids:
+    request = describe_relief(relief)
+    if actor.user_id in request.conflicted_ids:
         raise RuleBrokenError(_("You act for this member, so somebody else must approve writing off its debt."))
     today = today_here()
     # Asked before the change, so that the mail can say whether the member gets its vote back.
@@ -320,6 +321,7 @@ def approve_relief(actor: Actor, relief: Relief) -> Relief:
     store_open_items([relief.member_id])
     if relief.kind not in AT_ASSESSMENT:  # those change what will be billed, and the invoice says so
         tell_granted(relief, had_vote=had_vote)
+    tell_asker_of_agreement(actor, request)
     return relief
 
 

@@ -15,7 +15,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_refusal
+from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_agreement, tell_asker_of_refusal
 from govern.second_person import check_asked, check_second_person
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language
@@ -115,6 +115,7 @@ def reopen_period(actor: Actor, closing: Closing) -> None:
     db.session.flush()
     after = {"asked_by": closing.asked_by, "reason": closing.reason}
     record(actor, "period.reopened", "closing", closing.id, after=after)
+    tell_asker_of_agreement(actor, describe_reopening(closing))
 
 
 def _check_newest(closing: Closing) -> None:

@@ -12,7 +12,7 @@ from govern.kernel.messages import gettext as _
 from govern.people.accounts import signals
 from govern.people.accounts.actions import mails
 from govern.people.accounts.actions.forgetting import forget_name
-from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_refusal
+from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_agreement, tell_asker_of_refusal
 from govern.people.accounts.models import Appointment, Erasure, RecoveryCode, Rescue, SignInLink, SignInSession, User
 from govern.people.accounts.queries.leaving import list_duties
 from govern.people.accounts.queries.mailboxes import shares_mailbox
@@ -96,6 +96,7 @@ def confirm_erasure(actor: Actor, request: Erasure) -> None:
     request.reason = ""
     db.session.flush()
     record(actor, "person.erased", "user", user.id, after={"request": request.id, "asked_by": request.asked_by})
+    tell_asker_of_agreement(actor, describe_erasure(request))
 
 
 def _check_open(request: Erasure) -> None:

@@ -4,7 +4,7 @@ from secrets import token_hex
 
 from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.queries.answerers import list_possible_answerers
+from govern.people.accounts.queries.answerers import find_asker, list_possible_answerers
 from govern.second_person import OpenRequest
 from govern.services.cluster.queries import translated_for
 from govern.services.notifications.actions.formats import link
@@ -37,20 +37,23 @@ def ask_second_person(request: OpenRequest, *details: Part, urgent: bool = False
             )
 
 
+def tell_asker_of_agreement(actor: Actor, request: OpenRequest) -> None:
+    opening = _("%(name)s has agreed to your request.", name=actor.name)
+    _tell_asker(request, key=f"second-person-agreed:{token_hex(8)}", subject=_("Request confirmed"), opening=opening)
+
+
 def tell_asker_of_refusal(actor: Actor, request: OpenRequest) -> None:
-    """Email whoever asked, unless they withdrew the request themselves or have left their office since."""
+    """Email whoever asked, unless they withdrew the request themselves."""
     if actor.user_id == request.asked_by_id:
         return
-    for user, _role in list_possible_answerers(request.kind):
-        if user.id != request.asked_by_id:
-            continue
-        with translated_for(user):
-            opening = _("%(name)s has refused your request. Nothing has changed.", name=actor.name)
-            queue_mail(
-                key=f"second-person-refused:{token_hex(8)}",
-                to=user.email,
-                subject=_("Request refused"),
-                text=[opening, Facts([Fact(_("Request"), request.headline)])],
-                user_id=user.id,
-            )
+    opening = _("%(name)s has refused your request. Nothing has changed.", name=actor.name)
+    _tell_asker(request, key=f"second-person-refused:{token_hex(8)}", subject=_("Request refused"), opening=opening)
+
+
+def _tell_asker(request: OpenRequest, *, key: str, subject: str, opening: str) -> None:
+    asker = find_asker(request)
+    if asker is None:
         return
+    with translated_for(asker):
+        text: list[Part] = [opening, Facts([Fact(_("Request"), request.headline, wraps=True)])]
+        queue_mail(key=key, to=asker.email, subject=subject, text=text, user_id=asker.id)

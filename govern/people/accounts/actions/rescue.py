@@ -10,7 +10,7 @@ from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.actions import mails
 from govern.people.accounts.actions.auth_methods import stop_second_step
-from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_refusal
+from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_agreement, tell_asker_of_refusal
 from govern.people.accounts.models import Rescue, User
 from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.queries.rescues import find_rescue, get_rescue, list_rescuers
@@ -80,6 +80,7 @@ def confirm_rescue(actor: Actor, request: Rescue) -> None:
     db.session.flush()
     after = {"request": request.id, "asked_by": request.asked_by, "due": request.due_at}
     record(actor, "second_step.rescue_confirmed", "user", request.user_id, after=after)
+    tell_asker_of_agreement(actor, describe_rescue(request))
     user = get_user(request.user_id)
     with mails.written_for(user):
         said = _(

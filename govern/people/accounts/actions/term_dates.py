@@ -15,7 +15,7 @@ from govern.people.accounts.actions.appointments import check_sole_holder, take_
 from govern.people.accounts.actions.ending import check_not_last_one
 from govern.people.accounts.actions.mails import ROLE_NAMES, appointment_text
 from govern.people.accounts.actions.people import check_mandate, check_seat_owner
-from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_refusal
+from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_agreement, tell_asker_of_refusal
 from govern.people.accounts.models import Appointment, TermRequest
 from govern.people.accounts.queries.people import get_appointment_label, list_staff
 from govern.people.accounts.queries.term_dates import (
@@ -74,6 +74,7 @@ def agree_to_dates(actor: Actor, appointment: Appointment, *, seen: str) -> None
     # Again, because somebody else may have been given the seat since.
     _check(actor, appointment, request.dates)
     _apply(actor, appointment, request.dates, request.reason)
+    tell_asker_of_agreement(actor, describe_term_request(request))
     db.session.delete(request)
 
 

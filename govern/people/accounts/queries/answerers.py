@@ -10,7 +10,7 @@ from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.signed_in import capacity_of, members_of
 from govern.people.accounts.queries.validity import has_left, valid_on
 from govern.people.bodies.models import Seat
-from govern.second_person import RequestKind
+from govern.second_person import OpenRequest, RequestKind
 from govern.services.cluster.queries import today_here
 
 
@@ -49,3 +49,9 @@ def list_members_of_answerers(kind: RequestKind) -> dict[int, frozenset[int]]:
     for row in db.session.execute(statement):
         posts[row.user_id].append(row)
     return {user_id: members_of(rows) for user_id, rows in posts.items()}
+
+
+def find_asker(request: OpenRequest) -> User | None:
+    """Return whoever asked, unless they no longer have any role in the cluster."""
+    has_role = select(Appointment.id).where(Appointment.user_id == User.id, valid_on(today_here())).exists()
+    return db.session.scalar(select(User).where(User.id == request.asked_by_id, User.active, has_role))

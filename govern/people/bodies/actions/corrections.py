@@ -13,7 +13,7 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.actions.appointments import take_role_of_seat
 from govern.people.accounts.actions.mails import ROLE_NAMES
-from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_refusal
+from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_agreement, tell_asker_of_refusal
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.people import list_seat_holders
 from govern.people.accounts.queries.terms import list_terms
@@ -73,6 +73,7 @@ def agree_to_correction(actor: Actor, seat: Seat, *, seen: str) -> None:
     # Again, because the seat may have been filled since, or another one made the chair's.
     _check(seat, request.facts, request.first_day)
     _store(actor, seat, request.facts, request.first_day, request.reason)
+    tell_asker_of_agreement(actor, describe_seat_request(request))
     db.session.delete(request)
 
 
