@@ -2,6 +2,9 @@
 
 A kind keeps its own table, addresses and log entries, and describes what waits as an ``OpenRequest``. From that follow
 the to-do item, the emails (``accounts/actions/requests.py``) and the buttons (``ui.second_person``).
+
+Where nobody in the kind's roles could agree, the board's chair or an auditor may: a *stand-in*. ``Answerers``
+(``accounts/queries/answerers.py``) alone decides who that is.
 """
 
 from collections.abc import Callable, Iterable, Iterator
@@ -14,10 +17,12 @@ from sqlalchemy import ColumnElement
 from govern.hooks import KeyedSlot
 from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import RuleBrokenError
-from govern.kernel.links import Link
+from govern.kernel.links import Link, link_to
 from govern.kernel.messages import gettext as _
 from govern.pending import PendingItem, PendingKind, RareItems, rare_items
 
+STAND_IN_ROLES = frozenset({Role.CHAIR, Role.AUDITOR})
+REQUEST_CHANGED = _("The request has changed. Read it, then send this form again.")
 NOTHING_WAITS = _("No request is waiting. It may have been answered or withdrawn.")
 ANOTHER_IN_SECRETARIAT = _("Appoint another person to the secretariat under People.")
 SECRETARIAT_OR_TREASURER = _("Appoint a treasurer, or another person to the secretariat, under People.")
@@ -61,6 +66,13 @@ class OpenRequest:
     """Narrows the kind's roles, for example to those who may read the matter."""
     conflicted_ids: frozenset[int] = frozenset()
     """Those who would gain by it. They too may refuse but cannot agree."""
+    key: int | None = None
+    """The key of its row, by which a stand-in's page finds it. Without one, nobody stands in."""
+    about_member_id: int | None = None
+    holder_ids: frozenset[int] = frozenset()
+    """Those who hold the seat that it is about."""
+    bars_stand_in: Callable[[Actor], bool] = lambda _actor: False
+    """Finds a conflict of interest that the fields above cannot name."""
 
     def may_refuse(self, actor: Actor) -> bool:
         return self.kind.concerns(actor) and actor.user_id != self.asked_by_id and self.is_open_to(actor)
@@ -69,9 +81,19 @@ class OpenRequest:
         return self.may_refuse(actor) and actor.user_id not in {self.about_user_id, *self.conflicted_ids}
 
     @property
-    def path(self) -> str:
-        """The address of its page. Unlike ``url_for``, this also works in a command."""
-        return current_app.url_map.bind("").build(self.link.endpoint, self.link.values)
+    def stand_in_id(self) -> str:
+        return f"{self.kind.todo.name}-{self.key}"
+
+    def link_for(self, answerer: Actor) -> Link:
+        """Return the page on which this person answers. A stand-in has one that shows nothing else."""
+        if self.kind.concerns(answerer):
+            return self.link
+        return link_to("accounts.stand_in", asked_id=self.stand_in_id)
+
+    def path_for(self, answerer: Actor) -> str:
+        """Return the address of that page. Unlike ``url_for``, this also works in a command."""
+        link = self.link_for(answerer)
+        return current_app.url_map.bind("").build(link.endpoint, link.values)
 
 
 request_kinds: KeyedSlot[str, RequestKind] = KeyedSlot()

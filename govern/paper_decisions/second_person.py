@@ -1,5 +1,7 @@
 """Recording a vote on paper takes two people, and so does undoing the record."""
 
+from dataclasses import replace
+
 from sqlalchemy import ColumnElement, exists, select
 
 from govern.extensions import db
@@ -7,11 +9,13 @@ from govern.kernel.actor import STAFF_ROLES, Actor, Role
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.paper_decisions.queries import READY_TO_CONFIRM, list_closed_entries
+from govern.paper_decisions.queries import READY_TO_CONFIRM, list_closed_entries, list_entries
 from govern.pending import PendingKind
+from govern.people.accounts.queries.signed_in import find_actor
 from govern.second_person import SECRETARIAT_OR_CHAIR, OpenRequest, RequestKind
 from govern.voting.bylaws.models import PaperVote
-from govern.voting.votes.models import PaperDecision
+from govern.voting.votes.models import Decision, PaperDecision
+from govern.voting.votes.queries.access import barred_for
 
 _UNDO_WAITS = PaperVote.undone_at.is_(None) & PaperVote.undo_asked_by_id.is_not(None)
 
@@ -25,15 +29,44 @@ def describe_paper_request(paper_vote: PaperVote, *, open_to_all: bool = False) 
     def reads_all(actor: Actor) -> bool:
         return open_to_all or actor.is_staff or not list_closed_entries(actor, paper_vote)
 
-    link = link_to("paper_votes.show", paper_vote_id=paper_vote.id)
-    if paper_vote.confirmed:
-        headline = _("Agree to undo a record: %(title)s", title=paper_vote.title)
-        asked_by = paper_vote.undo_asked_by or ""
-        return OpenRequest(PAPER_UNDO, headline, link, paper_vote.undo_asked_by_id, asked_by, is_open_to=reads_all)
-    headline = _("Confirm a vote on paper: %(title)s", title=paper_vote.title)
-    return OpenRequest(
-        PAPER_VOTE, headline, link, paper_vote.entered_by_id, paper_vote.entered_by, is_open_to=reads_all
+    request = OpenRequest(
+        PAPER_VOTE,
+        headline=_("Confirm a vote on paper: %(title)s", title=paper_vote.title),
+        link=link_to("paper_votes.show", paper_vote_id=paper_vote.id),
+        asked_by_id=paper_vote.entered_by_id,
+        asked_by=paper_vote.entered_by,
+        is_open_to=reads_all,
+        key=paper_vote.id,
+        bars_stand_in=lambda actor: _has_conflict(actor, paper_vote),
     )
+    if not paper_vote.confirmed:
+        return request
+    return replace(
+        request,
+        kind=PAPER_UNDO,
+        headline=_("Agree to undo a record: %(title)s", title=paper_vote.title),
+        asked_by_id=paper_vote.undo_asked_by_id,
+        asked_by=paper_vote.undo_asked_by or "",
+    )
+
+
+def _has_conflict(stand_in: Actor, paper_vote: PaperVote) -> bool:
+    for entry in list_entries(paper_vote):
+        is_election = entry.outcome == "elected"
+        if is_election and stand_in.name.casefold() in entry.text.casefold():
+            return True
+        # An entry holds only words, and does not say which members gain a seat or money by it.
+        if stand_in.members and (is_election or entry.draft_kind == "budget"):
+            return True
+    return paper_vote.confirmed and _was_recused(stand_in, paper_vote)
+
+
+def _was_recused(stand_in: Actor, paper_vote: PaperVote) -> bool:
+    with_seats = find_actor(stand_in.user_id, stand_in.capacity_key) or stand_in
+    # An auditor reads everything, but does not decide on a matter in which they have an interest.
+    barred = barred_for(replace(with_seats, heeds_conflicts=True))
+    statement = select(Decision.vote_id).join(PaperDecision).where(PaperDecision.paper_vote_id == paper_vote.id)
+    return any(barred.hides(vote_id) for vote_id in db.session.scalars(statement))
 
 
 def _list_requests(waits: ColumnElement[bool]) -> list[OpenRequest]:

@@ -8,9 +8,11 @@ from govern.paper_decisions.handlers.voting_rules import VOTING_RULE
 from govern.paper_decisions.pending import DECISIONS_TO_CONFIRM, MINUTES_TO_ADD
 from govern.paper_decisions.routes.blueprint import bp, meetings_bp
 from govern.paper_decisions.routes.confirming import MINUTES
+from govern.paper_decisions.routes.questions import ask_about_record, ask_about_undo
 from govern.paper_decisions.second_person import PAPER_UNDO, PAPER_VOTE
 from govern.paper_decisions.signals import draft_kinds
 from govern.pending import rare_items
+from govern.people.accounts.routes.stand_in import allow_stand_ins
 from govern.second_person import add_request_kinds
 from govern.services.attachments.signals import holders
 from govern.voting.votes.signals import closed_to_others
@@ -23,4 +25,6 @@ def register(app: Flask) -> None:
     draft_kinds.fill(app, {"rule": VOTING_RULE, "tariff": TARIFF_DRAFT})
     rare_items.fill(app, {"paper_minutes": MINUTES_TO_ADD, "meeting_decisions": DECISIONS_TO_CONFIRM})
     add_request_kinds(app, PAPER_VOTE, PAPER_UNDO)
+    allow_stand_ins(app, PAPER_VOTE, ask_about_record)
+    allow_stand_ins(app, PAPER_UNDO, ask_about_undo)
     closed_to_others.connect(app, close_record)

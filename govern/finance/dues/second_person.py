@@ -13,7 +13,7 @@ from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.pending import PendingKind
-from govern.people.accounts.queries.answerers import list_members_of_answerers
+from govern.people.accounts.queries.answerers import Answerers, list_members_of_answerers
 from govern.second_person import SECRETARIAT_OR_TREASURER, OpenRequest, RequestKind
 
 _WAITS = Relief.approved_at.is_(None) & Relief.refused_at.is_(None)
@@ -24,22 +24,26 @@ def describe_relief(relief: Relief) -> OpenRequest:
 
 
 def describe_reliefs(reliefs: Iterable[Relief]) -> dict[int, OpenRequest]:
-    answerers: dict[int, frozenset[int]] = {}
+    answerers = Answerers()
+    members_by_user: dict[int, frozenset[int]] = {}
     requests = {}
     for relief in reliefs:
         conflicted: frozenset[int] = frozenset()
         if relief.kind is ReliefKind.WRITE_OFF:
-            answerers = answerers or list_members_of_answerers(RELIEF)
-            conflicted = _find_conflicted(relief, answerers)
+            members_by_user = members_by_user or list_members_of_answerers(RELIEF)
+            conflicted = _find_conflicted(relief, members_by_user, answerers)
         requests[relief.id] = _describe(relief, conflicted)
     return requests
 
 
-def _find_conflicted(relief: Relief, answerers: Mapping[int, frozenset[int]]) -> frozenset[int]:
-    """Return those who act for the member. Where nobody else could agree, they may, and the page only warns them."""
-    conflicted = frozenset(user_id for user_id, members in answerers.items() if relief.member_id in members)
-    others = answerers.keys() - conflicted - {relief.proposed_by_id}
-    return conflicted if others else frozenset()
+def _find_conflicted(
+    relief: Relief, members_by_user: Mapping[int, frozenset[int]], answerers: Answerers
+) -> frozenset[int]:
+    """Return those who act for the member. Where not even a stand-in could agree, they may, after a warning."""
+    conflicted = frozenset(user_id for user_id, members in members_by_user.items() if relief.member_id in members)
+    if conflicted and answerers.list_for(_describe(relief, conflicted)):
+        return conflicted
+    return frozenset()
 
 
 def _describe(relief: Relief, conflicted: frozenset[int]) -> OpenRequest:
@@ -51,6 +55,8 @@ def _describe(relief: Relief, conflicted: frozenset[int]) -> OpenRequest:
         asked_by=relief.proposed_by,
         reason=relief.reason,
         conflicted_ids=conflicted,
+        key=relief.id,
+        about_member_id=relief.member_id,
     )
 
 

@@ -15,9 +15,11 @@ from govern.finance.dues.queries.invariants import CHECKS
 from govern.finance.dues.queries.invoices import list_invoices_of, list_payments
 from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.routes.payments import proof_href
+from govern.finance.dues.routes.questions import ask_about_relief
 from govern.finance.dues.second_person import RELIEF
 from govern.finance.ledger.signals import entry_proof, income_years
 from govern.pending import pending_items, rare_items
+from govern.people.accounts.routes.stand_in import allow_stand_ins
 from govern.people.accounts.signals import address_corrected
 from govern.people.members.signals import DuesReader, dues_reader, merger_changed
 from govern.second_person import add_request_kinds
@@ -42,3 +44,4 @@ def register(app: Flask) -> None:
     pending_items.connect(app, list_pending_items)
     rare_items.fill(app, {"dues_request": MEMBERS_REQUESTS})
     add_request_kinds(app, RELIEF)
+    allow_stand_ins(app, RELIEF, ask_about_relief)

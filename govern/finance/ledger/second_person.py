@@ -19,6 +19,7 @@ def describe_reopening(closing: Closing) -> OpenRequest:
         asked_by_id=closing.asked_by_id,
         asked_by=closing.asked_by,
         reason=closing.reason,
+        key=closing.id,
     )
 
 

@@ -8,8 +8,10 @@ from govern.finance.ledger.actions.manual_entries import BY_HAND
 from govern.finance.ledger.models import Account, Closing, Entry, Leg, Promise
 from govern.finance.ledger.queries.invariants import CHECKS
 from govern.finance.ledger.routes.blueprint import bp
+from govern.finance.ledger.routes.questions import ask_about_reopening
 from govern.finance.ledger.rules.chart import BANK_CHARGES, WRITTEN_OFF, AccountKind
 from govern.finance.ledger.second_person import REOPENING
+from govern.people.accounts.routes.stand_in import allow_stand_ins
 from govern.second_person import add_request_kinds
 from govern.services.audit.signals import checks
 from govern.services.cluster.rules.settings import Extra
@@ -21,6 +23,7 @@ def register(app: Flask) -> None:
     checks.connect(app, *CHECKS)
     founded.connect(app, seed_chart)
     add_request_kinds(app, REOPENING)
+    allow_stand_ins(app, REOPENING, ask_about_reopening)
     extra_data.fill(app, {Extra.BOOKS: _holds_more_than_dues()})
 
 

@@ -11,6 +11,7 @@ from govern.paper_decisions.actions.entering import ask_with_minutes
 from govern.paper_decisions.queries import find_keeping_body, get_entry, list_closed_entries, list_entries, list_waiting
 from govern.paper_decisions.routes.blueprint import bp
 from govern.paper_decisions.second_person import describe_paper_request
+from govern.people.accounts.queries.answerers import Answerers
 from govern.second_person import describe_ending
 from govern.services.attachments.queries import papers_of
 from govern.services.attachments.rules.places import Holder
@@ -34,6 +35,8 @@ from govern.web.pages import page
 
 def _reads_minutes(reader: Actor, vote: PaperVote) -> bool:
     may_read = may_read_bylaws(reader) if vote.stands else may_confirm_paper_vote(reader)
+    if not may_read and vote.settled_at is None:
+        may_read = Answerers().stands_in(reader, describe_paper_request(vote))
     return may_read and not list_closed_entries(reader, vote)
 
 

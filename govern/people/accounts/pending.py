@@ -1,6 +1,7 @@
 """To-do items about people: an appointment to accept or confirm, how one ended, and a change of name."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -13,9 +14,11 @@ from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.pending import PendingItem, PendingKind, RareItems
 from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.answerers import Answerers
 from govern.people.accounts.queries.terms import ENDED_UNACCEPTED, list_ended_unaccepted
 from govern.people.accounts.queries.validity import stands_on
 from govern.people.accounts.rules.appointments import CONFIRMS, Awaits, Ending
+from govern.second_person import STAND_IN_ROLES, RequestKind
 
 APPOINTMENT = PendingKind(
     name="appointment",
@@ -107,3 +110,19 @@ def _unknown_endings(_actor: Actor, _today: date) -> Iterator[PendingItem]:
 
 
 UNKNOWN_ENDINGS = RareItems(lambda actor: actor.is_staff, exists().where(_TO_BE_ASKED), _unknown_endings)
+
+
+def stand_in_items(kind: RequestKind) -> RareItems:
+    """Return the source of a stand-in's to-do items for one kind of request."""
+    todo = replace(kind.todo, personal=True)
+
+    def concerns(actor: Actor) -> bool:
+        return actor.has(*STAND_IN_ROLES) and not kind.concerns(actor)
+
+    def list_items(actor: Actor, _today: date) -> Iterator[PendingItem]:
+        answerers = Answerers()
+        for request in kind.list_waiting():
+            if answerers.stands_in(actor, request):
+                yield PendingItem(todo, request.headline, request.link_for(actor), request.asked_by)
+
+    return RareItems(concerns, kind.any_waits, list_items)

@@ -9,6 +9,7 @@ from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.pending import PendingKind
 from govern.people.accounts.models import Appointment, Erasure, Rescue, TermRequest
+from govern.people.bodies.models import Seat
 from govern.second_person import ANOTHER_IN_SECRETARIAT, SECRETARIAT_OR_CHAIR, OpenRequest, RequestKind
 
 _ERASURE_WAITS = Erasure.done_at.is_(None) & Erasure.refused_at.is_(None)
@@ -24,6 +25,7 @@ def describe_erasure(erasure: Erasure) -> OpenRequest:
         asked_by_id=erasure.asked_by,
         asked_by=erasure.asker_name,
         about_user_id=erasure.user_id,
+        key=erasure.id,
     )
 
 
@@ -36,10 +38,14 @@ def describe_rescue(rescue: Rescue) -> OpenRequest:
         asked_by=rescue.asker_name,
         reason=rescue.reason,
         about_user_id=rescue.user_id,
+        key=rescue.id,
     )
 
 
 def describe_term_request(request: TermRequest) -> OpenRequest:
+    member_id = request.appointment.member_id
+    if request.appointment.seat_id is not None:
+        member_id = db.session.get_one(Seat, request.appointment.seat_id).member_id
     return OpenRequest(
         TERM_DATES,
         headline=_("Correct the term of %(name)s", name=request.appointment.user.name),
@@ -48,6 +54,8 @@ def describe_term_request(request: TermRequest) -> OpenRequest:
         asked_by=request.asker.name,
         reason=request.reason,
         about_user_id=request.appointment.user_id,
+        key=request.appointment_id,
+        about_member_id=member_id,
     )
 
 

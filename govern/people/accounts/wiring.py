@@ -13,7 +13,9 @@ from govern.people.accounts.pending import NEW_NAMES, UNKNOWN_ENDINGS, list_pend
 from govern.people.accounts.queries.mailboxes import name_in_shared_mailbox
 from govern.people.accounts.queries.posts import list_liaison_posts
 from govern.people.accounts.routes.blueprint import bp, people_bp
+from govern.people.accounts.routes.questions import ask_about_erasure, ask_about_rescue, ask_about_term
 from govern.people.accounts.routes.requests import view_request
+from govern.people.accounts.routes.stand_in import allow_stand_ins
 from govern.people.accounts.second_person import ERASURE, RESCUE, TERM_DATES
 from govern.second_person import add_request_kinds
 from govern.services.cluster.signals import liaison_posts
@@ -33,4 +35,7 @@ def register(app: Flask) -> None:
     pending_items.connect(app, list_pending_items)
     member_holdings.connect(app, list_holdings)
     add_request_kinds(app, ERASURE, RESCUE, TERM_DATES)
+    allow_stand_ins(app, ERASURE, ask_about_erasure)
+    allow_stand_ins(app, RESCUE, ask_about_rescue)
+    allow_stand_ins(app, TERM_DATES, ask_about_term)
     app.add_template_global(view_request)

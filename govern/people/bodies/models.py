@@ -37,6 +37,9 @@ class Body(Model):
     demand_percent: Mapped[int] = mapped_column(default=20, server_default="20")
 
 
+IS_BOARD = Body.kind == BodyKind.BOARD
+
+
 @certified()
 class Seat(Model):
     """A seat of a body. ``member_id``: the member whose person sits there, empty for an independent.

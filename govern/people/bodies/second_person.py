@@ -16,6 +16,7 @@ from govern.services.cluster.queries import today_here
 
 def describe_seat_request(request: SeatRequest) -> OpenRequest:
     holders = list_seat_holders([request.seat_id], today_here(), coming=True)
+    holder_ids = frozenset(user.id for _appointment, user in holders)
     return OpenRequest(
         SEAT_FACTS,
         headline=_("Correct the seat: %(seat)s", seat=request.seat.full_name),
@@ -23,7 +24,10 @@ def describe_seat_request(request: SeatRequest) -> OpenRequest:
         asked_by_id=request.asked_by_id,
         asked_by=get_user(request.asked_by_id).name,
         reason=request.reason,
-        conflicted_ids=frozenset(user.id for _appointment, user in holders),
+        conflicted_ids=holder_ids,
+        key=request.seat_id,
+        about_member_id=request.seat.member_id,
+        holder_ids=holder_ids,
     )
 
 

@@ -44,6 +44,8 @@ TABLE = {
     "accounts.own_data": ("is_signed_in", EVERYBODY),
     "accounts.address": ("is_signed_in", EVERYBODY),
     "accounts.confirm_address": ("public: Whoever holds the link from an email may do what it offers", None),
+    # The story needs no stand-in, so this request is gone. test_stand_in tries those that wait.
+    "accounts.stand_in": ("may_stand_in", {"chair", "auditor"}, {"asked_id": "erasure-0"}),
     "people.confirm_name": ("may_manage_personal_data", {"secretariat"}),
     "people.refuse_name": ("may_manage_personal_data", {"secretariat"}),
     "people.leaving": ("may_end_all_appointments", {"secretariat"}, {"user_id": "@idle_person"}),

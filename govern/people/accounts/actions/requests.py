@@ -4,7 +4,7 @@ from secrets import token_hex
 
 from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.queries.answerers import find_asker, list_possible_answerers
+from govern.people.accounts.queries.answerers import Answerers, find_asker
 from govern.second_person import OpenRequest
 from govern.services.cluster.queries import translated_for
 from govern.services.notifications.actions.formats import link
@@ -16,9 +16,7 @@ def ask_second_person(request: OpenRequest, *details: Part, urgent: bool = False
     """Email everybody who could agree. Somebody with two such roles gets one email."""
     # A request that was withdrawn can be made again on the same row.
     occasion = token_hex(8)
-    for user, role in list_possible_answerers(request.kind):
-        if not request.may_agree(role):
-            continue
+    for user, role, _oversees in Answerers().list_for(request):
         with translated_for(user):
             opening = _("%(name)s needs a second person to agree. Nothing changes until then.", name=request.asked_by)
             queue_mail(
@@ -31,7 +29,7 @@ def ask_second_person(request: OpenRequest, *details: Part, urgent: bool = False
                     *details,
                     Quote(request.reason, _("Reason")),
                 ],
-                button=(_("See the request"), link(request.path, role.capacity_key)),
+                button=(_("See the request"), link(request.path_for(role), role.capacity_key)),
                 user_id=user.id,
                 urgent=urgent,
             )

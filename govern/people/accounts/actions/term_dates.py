@@ -60,7 +60,7 @@ def correct_term(actor: Actor, appointment: Appointment, new: TermDates, *, reas
     db.session.flush()
     after = _logged(new) | {"reason": reason}
     record(actor, "appointment.correction_asked", "appointment", appointment.id, before=_logged(old), after=after)
-    ask_second_person(describe_term_request(request), _compare(appointment, old, new))
+    ask_second_person(describe_term_request(request), compare_dates(appointment, old, new))
 
 
 def agree_to_dates(actor: Actor, appointment: Appointment, *, seen: str) -> None:
@@ -216,7 +216,7 @@ def _logged(dates: TermDates) -> dict[str, object]:
     return {"from": dates.first, "last_day": dates.last}
 
 
-def _compare(appointment: Appointment, old: TermDates, new: TermDates) -> Facts:
+def compare_dates(appointment: Appointment, old: TermDates, new: TermDates) -> Facts:
     return Facts(
         [Fact(_("Role"), name_office(appointment)), Fact(_("Old dates"), old.words), Fact(_("New dates"), new.words)]
     )
@@ -237,7 +237,7 @@ def _announce(actor: Actor, appointment: Appointment, old: TermDates, new: TermD
                 key=f"term-corrected:{occasion}:{reader.id}",
                 to=reader.email,
                 subject=_("Term of office corrected: %(name)s", name=appointment.user.name),
-                text=[opening, _compare(appointment, old, new), Quote(reason, _("Reason"))],
+                text=[opening, compare_dates(appointment, old, new), Quote(reason, _("Reason"))],
                 user_id=reader.id,
             )
 

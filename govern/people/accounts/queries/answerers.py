@@ -1,33 +1,113 @@
 """Who could be the second person for a request."""
 
 from collections import defaultdict
+from collections.abc import Collection
+from dataclasses import replace
+from typing import NamedTuple
 
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.kernel.actor import Actor
+from govern.kernel.actor import Actor, Role
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.signed_in import capacity_of, members_of
-from govern.people.accounts.queries.validity import has_left, valid_on
-from govern.people.bodies.models import Seat
-from govern.second_person import OpenRequest, RequestKind
+from govern.people.accounts.queries.validity import has_left, stands_on, valid_on
+from govern.people.bodies.models import IS_BOARD, Body, Seat
+from govern.second_person import STAND_IN_ROLES, OpenRequest, RequestKind
 from govern.services.cluster.queries import today_here
 
 
-def list_possible_answerers(kind: RequestKind) -> list[tuple[User, Actor]]:
-    """Return everybody who can act today in a role that answers this kind, once for each such role."""
+class Answerer(NamedTuple):
+    """A person in one role. ``oversees``: that of an auditor, or of the chair of a board."""
+
+    user: User
+    role: Actor
+    oversees: bool
+
+
+class Answerers:
+    """Says who could agree to a request today. It keeps what it has read, because a page may list many requests."""
+
+    def __init__(self) -> None:
+        self._by_kind: dict[RequestKind, list[Answerer]] = {}
+        self._members_by_user: dict[int, frozenset[int]] = {}
+
+    def list_for(self, request: OpenRequest) -> list[Answerer]:
+        """Return those who could agree, once for each such role: the usual people or, failing them, the stand-ins."""
+        if request.kind not in self._by_kind:
+            self._by_kind[request.kind] = _list_in_roles(request.kind.roles | STAND_IN_ROLES)
+        candidates = self._by_kind[request.kind]
+        usual = [candidate for candidate in candidates if request.may_agree(candidate.role)]
+        if usual or request.key is None:
+            return usual
+        overseers = [candidate for candidate in candidates if candidate.oversees]
+        return self._list_impartial(request, overseers)
+
+    def stands_in(self, actor: Actor, request: OpenRequest) -> bool:
+        """Tell whether the actor, in their present role, may answer in place of the usual people."""
+        if not actor.has(*STAND_IN_ROLES) or request.kind.concerns(actor):
+            return False
+        roles = {(answerer.user.id, answerer.role.capacity_key) for answerer in self.list_for(request)}
+        return (actor.user_id, actor.capacity_key) in roles
+
+    def _list_impartial(self, request: OpenRequest, overseers: list[Answerer]) -> list[Answerer]:
+        if not overseers:
+            return []
+        subject_ids = set(request.holder_ids)
+        if request.about_user_id is not None:
+            subject_ids.add(request.about_user_id)
+        user_ids = subject_ids | {overseer.user.id for overseer in overseers}
+        if unread_ids := user_ids - self._members_by_user.keys():
+            self._members_by_user |= _list_members_by_user(unread_ids)
+
+        excluded_ids = {request.asked_by_id, *subject_ids, *request.conflicted_ids}
+        members_concerned = {request.about_member_id}
+        for user_id in subject_ids:
+            members_concerned.update(self._members_by_user[user_id])
+        impartial = []
+        for overseer in overseers:
+            role = replace(overseer.role, members=self._members_by_user[overseer.user.id])
+            if role.user_id in excluded_ids or role.members & members_concerned:
+                continue
+            if request.is_open_to(role) and not request.bars_stand_in(role):
+                impartial.append(overseer)
+        return impartial
+
+
+def _list_in_roles(roles: Collection[Role]) -> list[Answerer]:
     statement = (
-        select(User, Appointment, Seat.body_id)
+        select(User, Appointment, Seat.body_id, IS_BOARD)
         .join_from(Appointment, Appointment.user)
         .outerjoin(Seat, Seat.id == Appointment.seat_id)
-        .where(Appointment.role.in_(kind.roles), valid_on(today_here()), User.active)
+        .outerjoin(Body, Body.id == Seat.body_id)
+        .where(Appointment.role.in_(roles), valid_on(today_here()), User.active)
         .order_by(Appointment.id)
     )
     found = []
-    for user, post, body_id in db.session.execute(statement):
-        role = Actor(user.id, user.name, post.kind, capacity_of(post), roles=frozenset({post.role}), body_id=body_id)
-        found.append((user, role))
+    for user, appointment, body_id, is_board in db.session.execute(statement):
+        held = frozenset({appointment.role})
+        role = Actor(user.id, user.name, appointment.kind, capacity_of(appointment), roles=held, body_id=body_id)
+        chairs_board = role.has(Role.CHAIR) and bool(is_board)
+        found.append(Answerer(user, role, oversees=chairs_board or role.has(Role.AUDITOR)))
     return found
+
+
+def _list_members_by_user(user_ids: Collection[int]) -> dict[int, frozenset[int]]:
+    """Return the members that each person belongs to, by any role or seat.
+
+    Somebody with no role left, as before an erasure, still belongs to the members that they acted for.
+    """
+    statement = (
+        select(Appointment.user_id, Appointment.member_id, Seat.member_id, stands_on(today_here()))
+        .outerjoin(Seat, Seat.id == Appointment.seat_id)
+        .where(Appointment.user_id.in_(user_ids))
+    )
+    present: dict[int, set[int]] = defaultdict(set)
+    former: dict[int, set[int]] = defaultdict(set)
+    for user_id, member_id, seat_member_id, stands in db.session.execute(statement):
+        ties = present if stands else former
+        ties[user_id].update(key for key in (member_id, seat_member_id) if key is not None)
+    return {user_id: frozenset(present.get(user_id, former[user_id])) for user_id in user_ids}
 
 
 def list_members_of_answerers(kind: RequestKind) -> dict[int, frozenset[int]]:
@@ -45,10 +125,10 @@ def list_members_of_answerers(kind: RequestKind) -> dict[int, frozenset[int]]:
         .outerjoin(Seat, Seat.id == Appointment.seat_id)
         .where(Appointment.user_id.in_(answerers.correlate(None)), valid_on(today))
     )
-    posts = defaultdict(list)
+    appointments = defaultdict(list)
     for row in db.session.execute(statement):
-        posts[row.user_id].append(row)
-    return {user_id: members_of(rows) for user_id, rows in posts.items()}
+        appointments[row.user_id].append(row)
+    return {user_id: members_of(rows) for user_id, rows in appointments.items()}
 
 
 def find_asker(request: OpenRequest) -> User | None:

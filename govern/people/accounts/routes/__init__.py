@@ -13,6 +13,7 @@ from govern.people.accounts.routes import (
     privacy,
     rescue,
     second_step,
+    stand_in,
     term_dates,
     terms,
 )

@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 from flask import g
 
-from govern.people.accounts.queries.answerers import list_possible_answerers
+from govern.people.accounts.queries.answerers import Answerers
 from govern.second_person import OpenRequest
 from govern.web.access import actor
 
@@ -30,9 +30,6 @@ def view_request(request: OpenRequest) -> RequestView:
 
 
 def _name_answerers(request: OpenRequest) -> list[str]:
-    # A page may list many requests of one kind.
-    by_kind = g.setdefault("possible_answerers", {})
-    if request.kind not in by_kind:
-        by_kind[request.kind] = list_possible_answerers(request.kind)
-    names = {user.id: user.name for user, role in by_kind[request.kind] if request.may_agree(role)}
+    answerers: Answerers = g.setdefault("answerers", Answerers())
+    names = {answerer.user.id: answerer.user.name for answerer in answerers.list_for(request)}
     return list(names.values())

@@ -1,0 +1,57 @@
+"""What a stand-in reads and answers about an erasure, a lost phone or a term."""
+
+from flask_babel import gettext as _
+
+from govern.database import fetch
+from govern.people.accounts.actions.erasure import confirm_erasure, refuse_erasure
+from govern.people.accounts.actions.rescue import confirm_rescue, stop_rescue
+from govern.people.accounts.actions.term_dates import agree_to_dates, compare_dates, keep_dates
+from govern.people.accounts.models import Erasure, TermRequest
+from govern.people.accounts.queries.rescues import get_rescue
+from govern.people.accounts.queries.term_dates import dates_of_term
+from govern.people.accounts.routes.stand_in import Question
+from govern.services.notifications.rules.shape import Fact
+
+
+def ask_about_erasure(erasure_id: int) -> Question:
+    erasure = fetch(Erasure, erasure_id)
+    return Question(
+        _("Erase the data"),
+        agree=lambda actor: confirm_erasure(actor, erasure),
+        refuse=lambda actor: refuse_erasure(actor, erasure),
+        facts=[Fact(_("Email address"), erasure.user.email), Fact(_("Reason"), erasure.reason)],
+        notes=[
+            _(
+                "Name, address, sign-in data, devices and email will be erased. "
+                "Registers will show a number instead of the name."
+            ),
+            _(
+                "Votes cast, decisions, official acts, approved minutes, the audit log and text that people have typed "
+                "will stay as they are."
+            ),
+        ],
+        is_final=True,
+    )
+
+
+def ask_about_rescue(rescue_id: int) -> Question:
+    rescue = get_rescue(rescue_id)
+    return Question(
+        _("Confirm"),
+        agree=lambda actor: confirm_rescue(actor, rescue),
+        refuse=lambda actor: stop_rescue(actor, rescue),
+        facts=[Fact(_("Email address"), rescue.user.email)],
+        notes=[_("A day after you confirm, this person can sign in without a code. They will get a link to stop it.")],
+    )
+
+
+def ask_about_term(appointment_id: int) -> Question:
+    request = fetch(TermRequest, appointment_id)
+    appointment = request.appointment
+    seen = request.dates.mark
+    return Question(
+        _("Correct the dates"),
+        agree=lambda actor: agree_to_dates(actor, appointment, seen=seen),
+        refuse=lambda actor: keep_dates(actor, appointment, seen=seen),
+        facts=compare_dates(appointment, dates_of_term(appointment), request.dates).facts,
+    )
