@@ -22,6 +22,7 @@ from govern.services.audit.models import certified
         "password_hash",
         "totp_secret",
         "totp_last_step",
+        "loss_reported_at",
         "locale",
         "theme",
     )
@@ -31,6 +32,7 @@ class User(Model):
 
     Several may share a mailbox; address and name together are one person's. ``asked_name``: what it wants to be called
     instead, until the secretariat has confirmed that.
+    ``loss_reported_at``: when they reported phone and recovery codes as lost, while that waits for somebody to act.
     """
 
     __tablename__ = "user"
@@ -44,6 +46,7 @@ class User(Model):
     password_hash: Mapped[str | None]
     totp_secret: Mapped[str | None]
     totp_last_step: Mapped[int] = mapped_column(default=0)
+    loss_reported_at: Mapped[datetime | None] = mapped_column(Instant)
     locale: Mapped[str] = mapped_column(default="")
     theme: Mapped[str] = mapped_column(default="auto")
     active: Mapped[bool] = mapped_column(default=True)

@@ -1,4 +1,4 @@
-"""To-do items about people: an appointment to accept or confirm, how one ended, and a change of name."""
+"""To-do items about people: appointments, changes of name, lost phones, and requests to a stand-in."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -8,16 +8,18 @@ from typing import Any
 from sqlalchemy import Select, and_, bindparam, exists, or_, select
 
 from govern.database.statements import build_once, fetch_rows
-from govern.kernel.actor import Actor, Capacity, Role
+from govern.kernel.actor import STAFF_ROLES, Actor, Capacity, Role
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.pending import PendingItem, PendingKind, RareItems
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.answerers import Answerers
+from govern.people.accounts.queries.rescues import LOSS_WAITS, list_reporters_of_loss
 from govern.people.accounts.queries.terms import ENDED_UNACCEPTED, list_ended_unaccepted
 from govern.people.accounts.queries.validity import stands_on
 from govern.people.accounts.rules.appointments import CONFIRMS, Awaits, Ending
+from govern.people.accounts.second_person import describe_loss
 from govern.second_person import STAND_IN_ROLES, RequestKind
 
 APPOINTMENT = PendingKind(
@@ -43,6 +45,9 @@ UNKNOWN_ENDING = PendingKind(
     headline_for_many=lambda num: ngettext(
         "%(num)s ended invitation to check", "%(num)s ended invitations to check", num
     ),
+)
+LOST_PHONE = PendingKind(
+    name="lost_phone", menu_entry="people", icon="shield-check", action=_("Answer"), personal=True, urgent=True
 )
 NEW_NAME = PendingKind(
     name="name",
@@ -126,3 +131,16 @@ def stand_in_items(kind: RequestKind) -> RareItems:
                 yield PendingItem(todo, request.headline, request.link_for(actor), request.asked_by)
 
     return RareItems(concerns, kind.any_waits, list_items)
+
+
+def _lost_phones(actor: Actor, _today: date) -> Iterator[PendingItem]:
+    answerers = Answerers()
+    for user in list_reporters_of_loss():
+        loss = describe_loss(user)
+        if loss.may_agree(actor) or answerers.stands_in(actor, loss):
+            yield PendingItem(LOST_PHONE, loss.headline, loss.link)
+
+
+LOST_PHONES = RareItems(
+    lambda actor: actor.has(*STAFF_ROLES, *STAND_IN_ROLES), exists().where(LOSS_WAITS), _lost_phones
+)

@@ -1,5 +1,7 @@
 """What takes two people: erasing a person, removing two-step verification, and correcting an elected term."""
 
+from dataclasses import replace
+
 from sqlalchemy import exists, select
 from sqlalchemy.orm import joinedload
 
@@ -8,7 +10,8 @@ from govern.kernel.actor import STAFF_ROLES, Role
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.pending import PendingKind
-from govern.people.accounts.models import Appointment, Erasure, Rescue, TermRequest
+from govern.people.accounts.models import Appointment, Erasure, Rescue, TermRequest, User
+from govern.people.accounts.queries.answerers import Answerers
 from govern.people.bodies.models import Seat
 from govern.second_person import ANOTHER_IN_SECRETARIAT, SECRETARIAT_OR_CHAIR, OpenRequest, RequestKind
 
@@ -40,6 +43,27 @@ def describe_rescue(rescue: Rescue) -> OpenRequest:
         about_user_id=rescue.user_id,
         key=rescue.id,
     )
+
+
+def describe_loss(user: User) -> OpenRequest:
+    """Describe a rescue that nobody has asked for yet. Whoever could agree to it may be the one who asks."""
+    return OpenRequest(
+        RESCUE,
+        headline=_("%(name)s has lost their phone and recovery codes", name=user.name),
+        link=link_to("people.second_step", user_id=user.id),
+        asked_by_id=None,
+        asked_by="",
+        about_user_id=user.id,
+        key=0,  # it has no row yet, but is open to stand-ins
+    )
+
+
+def has_two_rescuers(user: User) -> bool:
+    """Tell whether somebody could ask to remove this person's second step, and somebody else could confirm."""
+    answerers = Answerers()
+    loss = describe_loss(user)
+    requests = [replace(loss, asked_by_id=asker.user.id) for asker in answerers.list_for(loss)]
+    return any(answerers.list_for(request) for request in requests)
 
 
 def describe_term_request(request: TermRequest) -> OpenRequest:

@@ -9,7 +9,7 @@ from govern.people.accounts.actions.invited import REMIND_JOB, mail_reminders
 from govern.people.accounts.actions.leaving import FINISH_JOB, finish_leaving
 from govern.people.accounts.actions.login import LINK_JOB, forget_expired, mail_sign_in_link
 from govern.people.accounts.holdings import list_holdings
-from govern.people.accounts.pending import NEW_NAMES, UNKNOWN_ENDINGS, list_pending_items
+from govern.people.accounts.pending import LOST_PHONES, NEW_NAMES, UNKNOWN_ENDINGS, list_pending_items
 from govern.people.accounts.queries.mailboxes import name_in_shared_mailbox
 from govern.people.accounts.queries.posts import list_liaison_posts
 from govern.people.accounts.routes.blueprint import bp, people_bp
@@ -31,7 +31,7 @@ def register(app: Flask) -> None:
     daily_jobs.fill(app, {"accounts.forget_expired": forget_expired})
     liaison_posts.fill(app, list_liaison_posts)
     reader_name.fill(app, name_in_shared_mailbox)
-    rare_items.fill(app, {"name": NEW_NAMES, "ending": UNKNOWN_ENDINGS})
+    rare_items.fill(app, {"name": NEW_NAMES, "ending": UNKNOWN_ENDINGS, "lost_phone": LOST_PHONES})
     pending_items.connect(app, list_pending_items)
     member_holdings.connect(app, list_holdings)
     add_request_kinds(app, ERASURE, RESCUE, TERM_DATES)

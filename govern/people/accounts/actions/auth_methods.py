@@ -51,6 +51,7 @@ def start_second_step(actor: Actor, user: User, *, secret: str, code: str) -> li
 def stop_second_step(actor: Actor, user: User, *, request: int | None = None) -> None:
     """Sign in without a code again. The caller has checked one last code, or the ``request`` that others agreed to."""
     user.totp_secret = None
+    user.loss_reported_at = None
     db.session.flush()
     db.session.execute(delete(RecoveryCode).where(RecoveryCode.user_id == user.id))
     # What was asked for the old authenticator must not touch a new one.

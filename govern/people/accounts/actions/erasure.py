@@ -89,6 +89,7 @@ def confirm_erasure(actor: Actor, request: Erasure) -> None:
     user.phone = ""
     user.password_hash = None
     user.totp_secret = None
+    user.loss_reported_at = None
     user.active = False
     user.locale = ""
     request.confirmed_by = actor.user_id

@@ -58,6 +58,9 @@ def open_session(user: User, *, capacity_key: str = "", method: str, address: st
         method=method,
     )
     db.session.add(opened)
+    if method.endswith("+code"):
+        # The phone or the codes have turned up, or somebody else made the report.
+        user.loss_reported_at = None
     db.session.flush()
     # Address and browser stay out of the log: it is never deleted, the list of sessions is.
     record(_as(user), "session.opened", "session", opened.id, after={"method": method})

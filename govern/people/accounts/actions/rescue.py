@@ -1,4 +1,4 @@
-"""Taking away a second step whose authenticator and codes are lost. It takes two people of the secretariat."""
+"""Taking away a second step whose authenticator and codes are lost. It takes two people."""
 
 from itsdangerous import BadSignature, URLSafeSerializer
 
@@ -12,10 +12,11 @@ from govern.people.accounts.actions import mails
 from govern.people.accounts.actions.auth_methods import stop_second_step
 from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_agreement, tell_asker_of_refusal
 from govern.people.accounts.models import Rescue, User
+from govern.people.accounts.queries.answerers import Answerers
 from govern.people.accounts.queries.people import get_user
-from govern.people.accounts.queries.rescues import find_rescue, get_rescue, list_rescuers
+from govern.people.accounts.queries.rescues import find_rescue, get_rescue
 from govern.people.accounts.rules.sign_in import RESCUE_WAIT, check_not_own
-from govern.people.accounts.second_person import describe_rescue
+from govern.people.accounts.second_person import describe_loss, describe_rescue, has_two_rescuers
 from govern.second_person import check_second_person
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
@@ -24,7 +25,9 @@ from govern.services.notifications.actions.queue import queue_mail
 
 
 def report_lost(user: User) -> None:
-    """Somebody who has proved the first step says that phone and codes are lost: secretariat and owner are told."""
+    """Tell the owner, and those who can help, that somebody who proved the first step has lost phone and codes."""
+    if find_rescue(user.id) is None:
+        user.loss_reported_at = clock.now()
     record(Actor(user_id=user.id, name=user.name), "second_step.reported_lost", "user", user.id)
     said = _(
         "%(name)s cannot sign in: they have lost both the phone with their authenticator and "
@@ -32,15 +35,21 @@ def report_lost(user: User) -> None:
         "use this page to ask for two-step verification to be removed.",
         name=user.name,
     )
-    for reader in list_rescuers(user.id):
-        _ask(reader, user, key=f"lost:{user.id}:{today_here()}", said=said)
+    if not has_two_rescuers(user):
+        said = _(
+            "%(name)s cannot sign in. Call them on a number you know to check that this is true. "
+            "Nobody could confirm your request, so whoever runs the server must help.",
+            name=user.name,
+        )
+    for reader in Answerers().list_for(describe_loss(user)):
+        _ask(reader.user, user, key=f"lost:{user.id}:{today_here()}", said=said)
     mails.account_changed(
         user, _("Somebody started to sign in as you, and reported your phone and recovery codes as lost.")
     )
 
 
 def ask_rescue(actor: Actor, user: User, *, reason: str) -> Rescue:
-    """Ask that the second step be taken away; nothing happens until a colleague confirms. The owner is told at once.
+    """Ask that the second step be taken away; a second person must confirm. The owner is told at once.
 
     RuleBrokenError for the own account, for one without a second step, without a reason, and when it was asked before.
     """
@@ -53,12 +62,13 @@ def ask_rescue(actor: Actor, user: User, *, reason: str) -> Rescue:
         raise RuleBrokenError(_("This has already been requested."))
     made = Rescue(user_id=user.id, reason=reason.strip(), asked_by=actor.user_id, asked_at=clock.now())
     db.session.add(made)
+    user.loss_reported_at = None
     db.session.flush()
     record(actor, "second_step.rescue_asked", "user", user.id, after={"request": made.id})
     ask_second_person(describe_rescue(made), urgent=True)
     told = _(
         "%(actor)s has been told that you have lost your authenticator and your recovery codes. "
-        "You will be able to sign in without them one day after a colleague confirms this.",
+        "You will be able to sign in without them one day after a second person confirms this.",
         actor=actor.signature,
     )
     _tell_owner(user, made, told)

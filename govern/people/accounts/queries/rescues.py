@@ -5,9 +5,8 @@ from sqlalchemy import select
 from govern.database import fetch
 from govern.extensions import db
 from govern.people.accounts.models import Rescue, User
-from govern.people.accounts.queries.people import list_staff
 
-PEOPLE_NEEDED = 2
+LOSS_WAITS = User.loss_reported_at.is_not(None) & User.totp_secret.is_not(None) & User.active
 
 
 def get_rescue(rescue_id: int) -> Rescue:
@@ -20,11 +19,5 @@ def find_rescue(user_id: int) -> Rescue | None:
     return db.session.scalar(statement)
 
 
-def list_rescuers(user_id: int) -> list[User]:
-    """Return everybody of the secretariat except this person."""
-    others = list_staff() - {user_id}
-    return list(db.session.scalars(select(User).where(User.id.in_(others)).order_by(User.id)))
-
-
-def has_two_rescuers(user_id: int) -> bool:
-    return len(list_staff() - {user_id}) >= PEOPLE_NEEDED
+def list_reporters_of_loss() -> list[User]:
+    return list(db.session.scalars(select(User).where(LOSS_WAITS).order_by(User.id)))

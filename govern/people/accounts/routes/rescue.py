@@ -1,4 +1,4 @@
-"""A lost phone or password: reporting it, the secretariat's agreement, and stopping that."""
+"""A lost phone or password: reporting it, the agreement of two people, and stopping that."""
 
 from collections.abc import Callable
 
@@ -11,12 +11,13 @@ from govern.people.accounts.actions import rescue as rescue_actions
 from govern.people.accounts.actions.mailboxes import send_password_link as password_link
 from govern.people.accounts.forms import RescueForm
 from govern.people.accounts.models import Rescue, User
+from govern.people.accounts.queries.answerers import Answerers
 from govern.people.accounts.queries.people import get_user
-from govern.people.accounts.queries.rescues import find_rescue, get_rescue, has_two_rescuers
+from govern.people.accounts.queries.rescues import find_rescue, get_rescue
 from govern.people.accounts.routes.blueprint import bp, people_bp
 from govern.people.accounts.routes.session import HALF_WAY, half_way
 from govern.people.accounts.rules.access import may_manage_personal_data
-from govern.people.accounts.second_person import describe_rescue
+from govern.people.accounts.second_person import describe_loss, describe_rescue, has_two_rescuers
 from govern.second_person import describe_ending
 from govern.web.access import actor, allow, public
 from govern.web.forms import PlainForm, flash_message, submitted, text_value
@@ -26,29 +27,55 @@ from govern.web.pages import page
 @bp.post("/sign-in/second-step/lost")
 @public("Anybody may sign in")
 def second_step_lost() -> Response:
-    """Tell the secretariat; whoever wants to say it again has to prove the first step again."""
+    """Report the loss; whoever wants to say it again has to prove the first step again."""
     state = half_way()
     if state is not None and PlainForm().validate_on_submit():
-        rescue_actions.report_lost(get_user(state["user"]))
+        user = get_user(state["user"])
+        rescue_actions.report_lost(user)
         session.pop(HALF_WAY)
-        flash_message(
-            _(
-                "The secretariat has been told and will call you. You will be able to sign in without a "
-                "code one day after two of its staff have agreed. You will get an email about each step."
-            )
-        )
+        _say_what_follows(user)
     return redirect(url_for("accounts.sign_in"), code=303)
 
 
+def _say_what_follows(user: User) -> None:
+    if has_two_rescuers(user):
+        message = _(
+            "Somebody will call you to check your report. You will be able to sign in without a "
+            "code one day after two people have agreed. You will get an email about each step."
+        )
+        flash_message(message)
+    else:
+        message = _(
+            "This requires two other people, but there are not enough. "
+            "Whoever runs the server can do it at once with this command:"
+        )
+        flash_message(f"{message} govern unlock {user.email}", kind="warn")
+
+
+def may_ask_rescue(reader: Actor, user: User) -> bool:
+    """The secretariat may ask to remove two-step verification. So may the board's chair and auditors, once the only
+    secretary has reported a lost phone.
+    """
+    if may_manage_personal_data(reader):
+        return True
+    is_under_way = user.loss_reported_at is not None or find_rescue(user.id) is not None
+    return is_under_way and Answerers().stands_in(reader, describe_loss(user))
+
+
+def may_stop_rescue(reader: Actor, rescue: Rescue) -> bool:
+    """Whoever may ask to remove somebody's two-step verification may also stop that."""
+    return may_ask_rescue(reader, rescue.user)
+
+
 @people_bp.route("/people/<int:user_id>/second-step", methods=["GET", "POST"])
-@allow(may_manage_personal_data, user=get_user)
+@allow(may_ask_rescue, user=get_user)
 def second_step(user: User) -> Response:
     """Ask that the second step be taken away; a second person confirms."""
     form = RescueForm()
     if submitted(
         form,
         lambda: rescue_actions.ask_rescue(actor(), user, reason=text_value(form.reason)),
-        _("Requested. A second person in the secretariat must confirm. Everybody concerned will get an email."),
+        _("Requested. A second person must confirm. Everybody concerned will get an email."),
     ):
         return redirect(url_for("people.second_step", user_id=user.id), code=303)
     return _rescue_page(user, form)
@@ -56,13 +83,18 @@ def second_step(user: User) -> Response:
 
 def _rescue_page(user: User, form: RescueForm) -> Response:
     request = find_rescue(user.id)
+    asked = describe_rescue(request) if request else None
+    is_unconfirmed = request is not None and request.due_at is None
+    if asked and is_unconfirmed and Answerers().stands_in(actor(), asked):
+        # Both were told of the loss, and the other one has asked first.
+        return redirect(asked.path_for(actor()), code=303)
     return page(
         "accounts/rescue.html",
         form=form,
         user=user,
         request=request,
-        asked=describe_rescue(request) if request else None,
-        enough=has_two_rescuers(user.id),
+        asked=asked,
+        enough=has_two_rescuers(user),
         me=actor().user_id,
     )
 
@@ -78,7 +110,7 @@ def confirm_rescue(rescue: Rescue) -> Response:
 
 
 @people_bp.post("/people/second-step/<int:rescue_id>/stop")
-@allow(may_manage_personal_data, rescue=get_rescue)
+@allow(may_stop_rescue, rescue=get_rescue)
 def refuse_rescue(rescue: Rescue) -> Response:
     return _decide(rescue, rescue_actions.stop_rescue, describe_ending(actor(), rescue.asked_by))
 
@@ -87,6 +119,9 @@ def _decide(rescue: Rescue, action: Callable[[Actor, Rescue], None], done: str) 
     plain = PlainForm()
     user_id = rescue.user_id
     if submitted(plain, lambda: action(actor(), rescue), done):
+        if not may_manage_personal_data(actor()):
+            # A stand-in has the page only while the request lasts.
+            return redirect("/", code=303)
         return redirect(url_for("people.second_step", user_id=user_id), code=303)
     form = RescueForm(formdata=None)
     form.form_errors = plain.form_errors
