@@ -67,6 +67,7 @@ def changing(case: Case, author: Author = CLOCK, *, is_new: bool = False) -> Ite
         db.session.expire(case)
         db.session.refresh(case, with_for_update=True)
         before = {"hash": fingerprint(case)}
+    asked_by = case.asked_by
     entries_before = len(case.entries)
     waited_before = frozenset(case.waits_for.split())
 
@@ -86,6 +87,9 @@ def changing(case: Case, author: Author = CLOCK, *, is_new: bool = False) -> Ite
     for entry in new_entries:
         for side in _concerned(case, entry, waited_for_now):
             news.setdefault(side, []).append(entry.step)
+        # Whoever asked a second person hears the answer, even if the case no longer waits for the secretariat.
+        if entry.step in {Step.APPROVE, Step.DECLINE} and author.user_id != asked_by:
+            news.setdefault(Side.OFFICE, []).append(entry.step)
     # A complainant gets the receipt of the complaint, but no mail about their own later steps.
     if author.side is Side.COMPLAINANT and not is_new:
         news.pop(Side.COMPLAINANT, None)

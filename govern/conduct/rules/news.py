@@ -29,6 +29,8 @@ _HEADLINES = (
     ({Step.REQUEST}, _("A second person has been asked to confirm")),
     ({Step.CLAUSES}, _("Clauses changed")),
     ({Step.EXTEND, Step.PAUSE, Step.RESUME}, _("The deadline has changed")),
+    ({Step.APPROVE}, _("Request confirmed")),
+    ({Step.DECLINE}, _("Request refused or withdrawn")),
 )
 """The most important first."""
 
