@@ -170,17 +170,17 @@ def make_link(
     return link, token
 
 
-def make_ballot_link(user: User, post: Appointment, *, next_url: str, expires_at: datetime) -> str:
-    """Return an address that signs ``user`` in once, in the role of ``post``, and leads to ``next_url``.
+def make_ballot_link(user: User, appointment: Appointment, *, next_url: str, expires_at: datetime) -> str:
+    """Return an address that signs ``user`` in once, in the role of ``appointment``, and leads to ``next_url``.
 
-    It holds until ``expires_at`` or for a week, whichever ends first. For somebody who has not accepted ``post`` yet it
+    It holds until ``expires_at`` or for a week, whichever ends first. For somebody who has not accepted the role yet it
     accepts that too, and holds until ``expires_at``: the invitation may be too old by then.
     """
     token = keys.new_token()
     now = clock.now()
     appointment_to_accept = None
-    if post.awaits is Awaits.PERSON:
-        appointment_to_accept = post.id
+    if appointment.awaits is Awaits.PERSON:
+        appointment_to_accept = appointment.id
     else:
         expires_at = min(expires_at, now + BALLOT_LINK_LIFETIME)
     link = SignInLink(
@@ -188,7 +188,7 @@ def make_ballot_link(user: User, post: Appointment, *, next_url: str, expires_at
         user_id=user.id,
         purpose=BALLOT,
         next_url=local_path(next_url),
-        hat_key=capacity_of(post),
+        hat_key=capacity_of(appointment),
         appointment_id=appointment_to_accept,
         created_at=now,
         expires_at=expires_at,

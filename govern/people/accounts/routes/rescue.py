@@ -121,7 +121,7 @@ def _decide(rescue: Rescue, action: Callable[[Actor, Rescue], None], done: str) 
     if submitted(plain, lambda: action(actor(), rescue), done):
         if not may_manage_personal_data(actor()):
             # A stand-in has the page only while the request lasts.
-            return redirect("/", code=303)
+            return redirect(url_for("overview.home"), code=303)
         return redirect(url_for("people.second_step", user_id=user_id), code=303)
     form = RescueForm(formdata=None)
     form.form_errors = plain.form_errors

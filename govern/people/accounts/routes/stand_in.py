@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
-from flask import Flask, redirect, request
+from flask import Flask, redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
@@ -57,7 +57,7 @@ def _find_waiting(stand_in_id: str) -> OpenRequest | None:
 
 
 def may_stand_in(reader: Actor, asked: OpenRequest | None) -> bool:
-    """The board's chair and auditors may answer a request for a second person that nobody else could, unless it is
+    """Chairs of boards and auditors may answer a request for a second person that nobody else could, unless it is
     about them or their own member.
     """
     if asked is None:
@@ -85,5 +85,5 @@ def stand_in(asked: OpenRequest | None) -> Response:
 
     form = PlainForm()
     if submitted(form, act, _("Request confirmed") if answer == "agree" else _("Request refused")):
-        return redirect("/", code=303)
+        return redirect(url_for("overview.home"), code=303)
     return page("accounts/stand_in.html", form=form, asked=asked, question=question, rows=rows, seen=fingerprint)
