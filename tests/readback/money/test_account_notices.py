@@ -46,8 +46,8 @@ def hotels(lite_app, go_to, monkeypatch):
 
 
 def the_notice(payer):
-    """The only mail that anybody got."""
-    (mail,) = Mailbox().take()
+    """The only mail that anybody got, apart from the answer to whoever asked a second person."""
+    (mail,) = [mail for mail in Mailbox().take() if mail.kind != "second-person-agreed"]
     assert (mail.kind, mail.to) == ("account-notice", payer.email)
     return mail
 

@@ -302,6 +302,7 @@ def approve_relief(actor: Actor, relief: Relief) -> Relief:
     relief.approved_at = clock.now()
     db.session.flush()
     record(actor, "relief.approved", "relief", relief.id, after={"proposed_by": relief.proposed_by})
+    tell_asker_of_agreement(actor, request)
 
     # A hold needs no branch: the account is reckoned from the approved relief itself.
     plan_of_one_invoice = db.session.get(InvoicePlan, relief.id)
@@ -321,7 +322,6 @@ def approve_relief(actor: Actor, relief: Relief) -> Relief:
     store_open_items([relief.member_id])
     if relief.kind not in AT_ASSESSMENT:  # those change what will be billed, and the invoice says so
         tell_granted(relief, had_vote=had_vote)
-    tell_asker_of_agreement(actor, request)
     return relief
 
 
