@@ -1,54 +1,44 @@
 """Every kind of request for a second person is emailed, is on Home, and can be agreed, refused or withdrawn."""
 
 import re
-from collections.abc import Callable
-from dataclasses import dataclass
 from datetime import date
 from urllib.parse import urlsplit
 
 import lxml.html
 import pytest
-from flask import current_app
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.dues.models import Relief
 from govern.finance.ledger.actions.periods import close_period
-from govern.finance.ledger.queries.periods import closed_through
-from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
-from govern.kernel.findings import Finding, RowFault
 from govern.people.accounts.actions.ending import end_appointment
-from govern.people.accounts.keys import new_totp_secret
-from govern.people.accounts.models import Appointment, Erasure, Rescue, User
-from govern.people.accounts.signals import any_elected
-from govern.people.bodies.models import Seat
+from govern.people.accounts.models import Appointment, User
 from govern.people.bodies.rules import BodyKind
 from govern.second_person import request_kinds
 from govern.services.cluster.queries import today_here
 from govern.services.notifications.models import Mail
-from govern.system.actions.findings import store_check
-from govern.system.models import LastCheck
-from govern.system.queries.findings import list_proposals
-from govern.voting.bylaws.models import PaperVote
 from tests.support import cases, factories, paper
 from tests.support import votes as story
 from tests.support.mailbox import Mailbox
-from tests.support.pages import flashed, to_do
-from tests.support.seats import correct_seat
+from tests.support.pages import flashed
+from tests.support.second_person import (
+    REASON,
+    ask_case,
+    ask_erasure,
+    ask_findings,
+    ask_paper_undo,
+    ask_paper_vote,
+    ask_relief,
+    ask_reopening,
+    ask_rescue,
+    ask_seat_facts,
+    ask_term_dates,
+    find_form,
+    is_on_home,
+)
 
 pytestmark = pytest.mark.slow
-REASON = {"reason": "As the letter says."}
-
-
-@dataclass
-class MadeRequest:
-    """A request that was made: its page, the button that agrees, and whether what it asks for has happened."""
-
-    page: str
-    agree: str
-    is_done: Callable[[], object]
 
 
 class Office:
@@ -75,74 +65,6 @@ class Office:
         assert self.asker.post(address, data=REASON | data).status_code == 303
 
 
-def ask_erasure(office):
-    page = f"/people/{factories.user('Marc Olin').id}/privacy"
-    office.send(page)
-    return MadeRequest(page, "Erase the data", lambda: db.session.scalar(select(Erasure.done_at)))
-
-
-def ask_rescue(office):
-    user = factories.user("Marc Olin")
-    user.totp_secret = new_totp_secret()
-    page = f"/people/{user.id}/second-step"
-    office.send(page)
-    return MadeRequest(page, "Confirm", lambda: db.session.scalar(select(Rescue.due_at)))
-
-
-def ask_reopening(office):
-    closing = close_period(SYSTEM, name="2025", last_on=date(2025, 12, 31), today=today_here())
-    office.send(f"/ledger/closings/{closing.id}/ask")
-    return MadeRequest("/ledger/closings", "Reopen the period", lambda: closed_through() is None)
-
-
-def ask_relief(office):
-    office.send("/dues/reliefs", member="M01", kind="hold", valid_from="2026-11-20", valid_to="2026-12-31")
-    return MadeRequest("/dues/reliefs", "Approve", lambda: db.session.scalar(select(Relief.approved_at)))
-
-
-def ask_paper_vote(office):
-    page = paper.enter(office.asker, decided_on="2026-11-20", minutes=b"It was adopted.").location
-    return MadeRequest(page, "Confirm", lambda: db.session.scalar(select(PaperVote.confirmed)))
-
-
-def ask_paper_undo(office):
-    page = paper.record(office.asker, office.second)
-    office.box.one("second-person-asked")
-    office.send(f"{page}/undo-request")
-    return MadeRequest(page, "Agree and undo", lambda: db.session.scalar(select(PaperVote.undone_at)))
-
-
-def ask_findings(office):
-    fault = RowFault("An invoice does not add up.", "1", None)
-    store_check([Finding("invoices", 1, [fault])], clock.now())
-    db.session.get_one(LastCheck, 1).log_holds = True
-    office.send("/settings/system/findings", findings=[fault.id])
-    return MadeRequest("/settings/system", "Accept these errors", lambda: list_proposals()[1])
-
-
-def ask_term_dates(office):
-    holder = factories.seat_holder(factories.seat(factories.body("X", "Board", BodyKind.BOARD), 1, "Seat 1"))
-    key = db.session.scalar(select(Appointment.id).filter_by(user_id=holder.id))
-    any_elected.connect(current_app, lambda _ids: True)
-    office.send(f"/people/terms/{key}/dates", first_day="2025-01-01", last_day="2027-12-31")
-    return MadeRequest(
-        f"/people/terms/{key}/request", "Correct the dates", lambda: db.session.get(Appointment, key).valid_to
-    )
-
-
-def ask_seat_facts(office):
-    key = factories.seat(factories.body("X", "Board", BodyKind.BOARD), 1, "Seat 1").id
-    assert correct_seat(office.asker, key, kind="office", first_day="2026-11-01").status_code == 303
-    return MadeRequest(f"/bodies/seats/{key}/request", "Correct the seat", lambda: db.session.get(Seat, key).is_office)
-
-
-def ask_case(office):
-    case = office.cluster.complain().admit()
-    office.box.take()
-    case.do("office", "new_link", text="She has lost it.")
-    return MadeRequest(f"/cases/{case.id}", "Confirm", lambda: case.row.token != case.token)
-
-
 KINDS = {
     "erasure": ask_erasure,
     "rescue": ask_rescue,
@@ -155,20 +77,6 @@ KINDS = {
     "seat_facts": ask_seat_facts,
     "case": ask_case,
 }
-
-
-def find_form(client, page, label):
-    """The address and fields behind a button, or None. In a case, a link leads to the button."""
-    tree = lxml.html.fromstring(client.get(page).text)
-    for href in tree.xpath("//main//a[normalize-space()=$label]/@href", label=f"{label} the request"):
-        return find_form(client, href, f"{label} the request")
-    for form in tree.xpath("//main//form[.//button[normalize-space()=$label]]", label=label):
-        return {"path": form.action, "data": dict(form.form_values())}
-    return None
-
-
-def is_on_home(client, page):
-    return page in {address.partition("?")[0] for address in to_do(client.get("/"))}
 
 
 def test_every_kind_is_tried(lite_app):
