@@ -5,7 +5,7 @@ import pytest
 from govern.people.accounts.models import Appointment
 from govern.voting.votes.models import Decision
 from tests.support.moving_in import faults_of_check, mails_after_work, stored, upload
-from tests.support.pages import has, leads_to, refusal, text_in
+from tests.support.pages import has, refusal, text_in
 from tests.support.paper import enter, press, undo
 
 TABLE = "name,office,body,first day,last day,email\nAna Reis,President,Board,2025-05-20,2028-05-19,ana@example.org\n"
@@ -18,7 +18,7 @@ def terms():
 @pytest.mark.slow
 def test_the_elected_hold_their_terms_once_two_people_have_recorded_it(clerk, second):
     preview = upload(clerk, "offices", TABLE)
-    assert leads_to(clerk.get(preview), "/votes/on-paper/new?kind=election&draft=1")
+    assert clerk.post(preview, data={"as_election": "y"}).location == "/votes/on-paper/new?kind=election&draft=1"
     election = {"kind": "election", "draft": 1, "number": "3"}
     assert "before the election" in refusal(enter(clerk, decided_on="2025-05-21", **election))
     page = enter(clerk, decided_on="2025-05-20", **election).location

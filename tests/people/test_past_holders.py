@@ -102,12 +102,13 @@ def test_an_accepted_term_cannot_be_erased_as_a_mistake(small):
     assert "has been accepted" in refusal(leave(small.secretary.client(), small.chair.id, mistake="y"))
 
 
-def test_ending_the_wrong_person_is_put_right_by_the_dates(small):
-    person = small.unaccepted_director
+@pytest.mark.parametrize("who", ["unaccepted_director", "treasurer"])
+def test_ending_the_wrong_person_is_put_right_by_the_dates(small, who):
+    person = getattr(small, who)
     secretary = small.secretary.client()
     leave(secretary, person.id)
     press(secretary, secretary.get(f"/people/terms/{person.appointment_id}/dates"), "dates", last_day="", reason="Slip")
-    assert holders_shown(secretary, small.board_id)["Segundo vocal"] == person.name
+    assert person.name in holders_shown(secretary, small.board_id).values()
     assert [user.id for _appointment, user, _label in list_uninvited()] == [person.id]
 
 

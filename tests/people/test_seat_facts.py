@@ -12,16 +12,7 @@ from tests.support import factories
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import mails_after_work, upload
 from tests.support.pages import has, refusal
-from tests.support.seats import (
-    agree_to_seat,
-    can_chair,
-    correct_seat,
-    count_voters,
-    holders_shown,
-    leave,
-    press,
-    write_up,
-)
+from tests.support.seats import can_chair, correct_seat, count_voters, holders_shown, leave, press, write_up
 
 TODAY = date(2026, 11, 20)
 LAST_WEEK = date(2026, 11, 13)
@@ -111,7 +102,8 @@ def test_backdating_waits_for_a_second_person(small):
     day_before = write_up(small.board_id, LAST_WEEK - timedelta(days=1)).id
     correct_seat(small.secretary.client(), small.treasurer.seat_id, votes=[], first_day=LAST_WEEK)
     assert count_voters(meeting_id) == 5
-    agree_to_seat(small.chair.client(), small.treasurer.seat_id)
+    chair = small.chair.client()
+    press(chair, chair.get(f"/requests/seat_facts-{small.treasurer.seat_id}"), "main")
     assert (count_voters(day_before), count_voters(meeting_id)) == (5, 4)
 
 

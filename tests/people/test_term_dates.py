@@ -11,6 +11,7 @@ from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.people.accounts.actions.ending import end_appointment
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.people import get_appointment, get_user, list_holders
+from govern.people.accounts.rules.names import NO_ADDRESS
 from govern.people.accounts.signals import any_elected
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
@@ -88,13 +89,13 @@ def test_rights_follow_the_last_day(board):
     assert board.has_chair()
 
 
-def test_only_a_later_last_day_revives_an_ended_term_and_not_for_a_closed_account(board):
+def test_only_a_later_last_day_revives_an_ended_term_and_not_without_an_address(board):
     end_appointment(SYSTEM, get_appointment(board.term))
     assert board.correct("2026-11-20", first="2025-02-01").status_code == 303
     assert not board.has_chair()
-    get_user(board.clara_id).active = False
+    get_user(board.clara_id).email = NO_ADDRESS
     assert "no account" in refusal(board.correct("2026-12-31"))
-    get_user(board.clara_id).active = True
+    get_user(board.clara_id).email = "clara@example.org"
     board.correct("2026-12-31")
     assert board.has_chair()
 

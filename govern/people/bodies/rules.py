@@ -6,7 +6,7 @@ from enum import StrEnum
 from itertools import count
 from typing import NamedTuple
 
-from govern.kernel.actor import Actor, Capacity, Role
+from govern.kernel.actor import Actor, Capacity
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
@@ -122,8 +122,3 @@ def may_read_bodies(actor: Actor, *_objects: object) -> bool:
 def may_change_bodies(actor: Actor, *_objects: object) -> bool:
     """The secretariat may add and change bodies and seats."""
     return actor.is_staff
-
-
-def may_answer_seat_request(actor: Actor, *_objects: object) -> bool:
-    """The secretariat and chairs may agree to the correction of somebody else's seat, or refuse it."""
-    return actor.is_staff or actor.has(Role.CHAIR)

@@ -27,8 +27,8 @@ TABLE = {
     "bodies.correct_seat": ("may_change_bodies", STAFF),
     "bodies.abolish_seat": ("may_change_bodies", STAFF),
     "bodies.confirm_seat": ("may_change_bodies", STAFF),
-    "bodies.seat_request": ("may_answer_seat_request", {"secretariat", "chair"}),
-    "bodies.agree_to_correction": ("may_answer_seat_request", {"secretariat", "chair"}),
-    "bodies.refuse_correction": ("may_answer_seat_request", {"secretariat", "chair"}),
+    "bodies.seat_request": ("may_change_bodies", STAFF),
+    "bodies.agree_to_correction": ("may_change_bodies", STAFF),
+    "bodies.refuse_correction": ("may_change_bodies", STAFF),
     "bodies.edit_seat": ("may_change_bodies", STAFF),
 }

@@ -114,13 +114,11 @@ def _check(actor: Actor, appointment: Appointment, new: TermDates) -> None:
     today = today_here()
     if new.end < old.end or new.first > today:
         check_not_last_one(appointment)
-    if old.end < today or appointment.ended_at is not None:
-        # A closed account, or an imported holder of long ago, has no address that anybody has proved.
-        is_revived = new.end > old.end and new.end >= today
-        if is_revived and not appointment.user.active and appointment.awaits is None:
-            raise RuleBrokenError(
-                _("%(name)s has no account. Invite them under People instead.", name=appointment.user.name)
-            )
+    # An imported holder of long ago, or somebody whose data was erased, has no address to invite.
+    if _is_revived(appointment, old, new) and appointment.user.email.endswith(".invalid"):
+        raise RuleBrokenError(
+            _("%(name)s has no account. Invite them under People instead.", name=appointment.user.name)
+        )
     for added in list_added_days(old, new):
         if actor.user_id == appointment.user_id:
             raise RuleBrokenError(_("This is your own term. Somebody else must do this."))
@@ -128,6 +126,12 @@ def _check(actor: Actor, appointment: Appointment, new: TermDates) -> None:
             _check_seat(appointment, db.session.get_one(Seat, appointment.seat_id), added)
         else:
             _check_role(actor, appointment, added)
+
+
+def _is_revived(appointment: Appointment, old: TermDates, new: TermDates) -> bool:
+    today = today_here()
+    was_over = old.end < today or appointment.ended_at is not None
+    return was_over and new.end > old.end and new.end >= today
 
 
 def _check_role(actor: Actor, appointment: Appointment, added: TermDates) -> None:
@@ -180,6 +184,9 @@ def _check_seat(appointment: Appointment, seat: Seat, added: TermDates) -> None:
 def _apply(actor: Actor, appointment: Appointment, new: TermDates, reason: str) -> None:
     old = dates_of_term(appointment)
     for each in list_appointments_of_term(appointment):
+        if _is_revived(each, old, new) and (each.awaits is Awaits.PERSON or not each.user.active):
+            # The invitation or the account has gone, so Home asks for a new invitation.
+            each.awaits = Awaits.INVITATION
         _set_dates(each, old, new)
         if new.end >= today_here():
             take_role_of_seat(actor, each)
@@ -207,9 +214,6 @@ def _set_dates(appointment: Appointment, old: TermDates, new: TermDates) -> None
     if new.end > old.end and appointment.ended_at is not None:
         appointment.ended_at = None
         appointment.ending = None
-        if appointment.awaits is Awaits.PERSON:
-            # Its invitation has stopped working, so Home asks for a new one.
-            appointment.awaits = Awaits.INVITATION
 
 
 def _logged(dates: TermDates) -> dict[str, object]:

@@ -69,7 +69,7 @@ def confirm_seat(seat: Seat) -> Response:
 
 
 @bp.get("/seats/<int:seat_id>/request")
-@allow(rules.may_answer_seat_request, seat=queries.get_seat)
+@allow(rules.may_change_bodies, seat=queries.get_seat)
 def seat_request(seat: Seat) -> Response:
     waiting = queries.find_seat_request(seat.id)
     if waiting is None:
@@ -79,7 +79,7 @@ def seat_request(seat: Seat) -> Response:
 
 
 @bp.post("/seats/<int:seat_id>/agree")
-@allow(rules.may_answer_seat_request, seat=queries.get_seat)
+@allow(rules.may_change_bodies, seat=queries.get_seat)
 def agree_to_correction(seat: Seat) -> Response:
     seen = request.form.get("request", "")
     run_and_flash(lambda: actions.agree_to_correction(actor(), seat, seen=seen), _("Seat corrected"))
@@ -87,7 +87,7 @@ def agree_to_correction(seat: Seat) -> Response:
 
 
 @bp.post("/seats/<int:seat_id>/refuse")
-@allow(rules.may_answer_seat_request, seat=queries.get_seat)
+@allow(rules.may_change_bodies, seat=queries.get_seat)
 def refuse_correction(seat: Seat) -> Response:
     seen = request.form.get("request", "")
     waiting = queries.find_seat_request(seat.id)
