@@ -5,12 +5,13 @@ from datetime import date, timedelta
 import pytest
 
 from govern.kernel import clock
+from govern.people.accounts.queries.terms import list_terms
 from govern.people.bodies.queries import find_seat_request, get_body_by_id, get_seat, list_seats
 from govern.people.bodies.rules import propose_facts
 from govern.voting.bylaws.queries.roll import seats_on
 from tests.support import factories
 from tests.support.mailbox import Mailbox
-from tests.support.moving_in import mails_after_work, upload
+from tests.support.moving_in import bring_in, mails_after_work, upload
 from tests.support.pages import has, refusal
 from tests.support.seats import can_chair, correct_seat, count_voters, holders_shown, leave, press, write_up
 
@@ -129,3 +130,13 @@ def test_only_a_vacant_seat_is_abolished_and_its_past_stays(small):
 
     correct_seat(secretary, seat_id, kind="office", votes="y")
     assert f'"seat:{seat_id}">Tesorero, Consejo Directivo' in secretary.get("/people/invite").text
+
+
+def test_a_first_list_without_a_body_is_the_boards_with_its_auditor(app, at_d):
+    factories.cluster()
+    offices = ["Presidente", "Tesorero", "Revisor de Cuentas 1°"]
+    rows = [f"Persona {n};{office};2025-04-15;p{n}@example.org" for n, office in enumerate(offices)]
+    secretary = app.test_client().as_user(factories.staff())
+    bring_in(secretary, "offices", "\n".join(["Nombre;Cargo;Desde;Correo", *rows]), document="Acta")
+    stored = [(term.body, term.appointment.role) for term in list_terms() if term.appointment.awaits]
+    assert sorted(stored) == [("", "auditor"), ("Board", "chair"), ("Board", "seat")]

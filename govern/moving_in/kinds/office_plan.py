@@ -24,6 +24,7 @@ from govern.moving_in.rules.seating import (
     read_answer,
     read_number,
 )
+from govern.people.accounts.actions.mails import ROLE_NAMES
 from govern.people.accounts.actions.people import check_seat_owner
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.mailboxes import choose_person
@@ -32,12 +33,12 @@ from govern.people.accounts.queries.validity import stands_on
 from govern.people.accounts.rules.appointments import check_other
 from govern.people.accounts.rules.names import NO_ADDRESS, looks_like_email
 from govern.people.bodies.models import Seat
-from govern.people.bodies.queries import list_bodies
-from govern.people.bodies.rules import check_share
+from govern.people.bodies.queries import list_bodies, list_seats
+from govern.people.bodies.rules import BodyKind, check_share
 from govern.people.members.queries.register import list_names
 from govern.people.members.rules.lookup import index_by_code_and_name
 from govern.people.members.rules.periods import last_day
-from govern.services.cluster.queries import today_here
+from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.tables.headings import key_of
 
 
@@ -62,8 +63,18 @@ def list_offices() -> list[Term]:
 
 
 def plan_offices(actor: Actor, rows: Sequence[Row]) -> Plan[Office]:
+    board_name = _find_unnamed_board(rows)
+    if board_name:
+        rows = [_put_on_board(row, board_name) for row in rows]
     planner = _Planner(actor, rows)
     plan = planner.plan
+    if board_name:
+        plan.notes.append(
+            _(
+                "The list names no body, so its seats go to %(body)s. For another one, add the column “Body”.",
+                body=board_name,
+            )
+        )
     # Today's holders come first, because they say which seats a new body has.
     for row in sorted(rows, key=planner.has_ended):
         with plan.checking(row):
@@ -80,6 +91,34 @@ def plan_offices(actor: Actor, rows: Sequence[Row]) -> Plan[Office]:
         _("Nobody will get an email or any rights yet. Next, you will choose when the invitations go out.")
     )
     return plan
+
+
+def _find_unnamed_board(rows: Sequence[Row]) -> str:
+    """Return the board that a list of seats without any body must mean, because it has yet to be entered; or ""."""
+    if any(row["body"] for row in rows) or all(_find_officer(row) for row in rows):
+        return ""
+    boards = [body for body in list_bodies() if body.kind is BodyKind.BOARD]
+    if not boards:
+        return in_cluster_language(_("Board"))
+    if len(boards) == 1 and not list_seats(boards[0].id):
+        return boards[0].name
+    return ""
+
+
+def _put_on_board(row: Row, name: str) -> Row:
+    # Published lists name the auditors below the board, on which they do not sit.
+    if _find_officer(row) == Role.AUDITOR:
+        return row
+    return Row(row.number, {**row.values, "body": name, "body_kind": BodyKind.BOARD.value})
+
+
+def _find_officer(row: Row) -> str | None:
+    """Return the role that a title names. Auditors often have longer ones, such as "Revisor de Cuentas 1"."""
+    first_word, *others = key_of(row["office"]).split() or [""]
+    is_substitute = any(find_meaning(word, "seat_names") == "substitute" for word in others)
+    if find_meaning(first_word, "officers") == Role.AUDITOR and not is_substitute:
+        return Role.AUDITOR
+    return find_meaning(row["office"], "officers")
 
 
 class _Planner:
@@ -190,7 +229,7 @@ class _Planner:
 
     def _plan_officer(self, office: Office) -> None:
         row = office.row
-        meaning = find_meaning(row["office"], "officers")
+        meaning = _find_officer(row)
         if meaning is None:
             raise CellError(
                 "body", _("Name the body. It is required for everybody except treasurers, auditors and observers.")
@@ -261,13 +300,15 @@ class _Planner:
             if office.body.stays and office.last and not office.stays and not self.has_ended(row):
                 remarks.append(_("leaves on the last day, unless “Stays until replaced” says yes"))
             has_second_row = key_of(row["name"]) in self.without_body
-            if find_meaning(row["office"], "officers") and not self.has_ended(row) and not has_second_row:
+            if _find_officer(row) and not self.has_ended(row) and not has_second_row:
                 remarks.append(
                     _(
                         "sits in the body only: to let them read the books, add a second row with the same office "
                         "and no body"
                     )
                 )
+        else:
+            remarks.append(ROLE_NAMES[office.role])
         self.plan.add(row, office, " · ".join(map(str, remarks)), **shown)
 
 

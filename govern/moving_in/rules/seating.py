@@ -91,11 +91,13 @@ def choose_body(row: Row, bodies: list[PlannedBody]) -> PlannedBody:
         return named[0]
     words = key_of(row["body_kind"] or row["body"]).split()
     kinds = {BodyKind(kind) for word in words if (kind := find_meaning(word, "body_kinds"))}
+    if whole := find_meaning(" ".join(words), "body_kinds"):
+        kinds = {BodyKind(whole)}
     # A second board is more likely another name for the first, and its chair would preside over the assembly.
     is_second_board = BodyKind.BOARD in kinds and any(body.kind is BodyKind.BOARD for body in bodies)
     if len(kinds) != 1 or (is_second_board and not row["body_kind"]):
         why = _("There is no body called %(name)s. Correct the name, or fill in “Kind of body”.", name=row["body"])
-        raise CellError("body", why)
+        raise CellError("body", f"{why} {_('Board, committee, panel or appeal.')}")
     return PlannedBody(row["body"], kinds.pop())
 
 
