@@ -69,7 +69,7 @@ def secretariat_as_readers() -> Readers:
 def readers_of(task: Task) -> Readers:
     """Return who gets the emails about a task: those who answer for its owner, and those who are invited to.
 
-    Where the task names a person who still answers for the owner, that person alone does.
+    Where the task names a person who still answers for the owner, or is invited to, that person alone does.
     """
     # The owners of a shared task hear of their parts.
     if task.circle:
@@ -87,7 +87,11 @@ def readers_of(task: Task) -> Readers:
                 del readers[user_id]
     if is_personal(task):
         return _only_named(task, _list_invited(task)) | readers
-    return _only_named(task, readers) or _list_invited(task) | readers
+    everybody = _list_invited(task) | readers
+    standing_in = {user_id: reader for user_id, reader in readers.items() if reader.stands_in}
+    if named := _only_named(task, everybody):
+        return named | standing_in
+    return everybody
 
 
 def _only_named(task: Task, readers: Readers) -> Readers:
