@@ -6,9 +6,11 @@ import pytest
 
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Role
-from govern.meetings.queries.attendance import list_alternates
+from govern.meetings.queries.attendance import list_alternates, list_attendance
 from govern.meetings.queries.meetings import get_meeting
+from govern.meetings.queries.participants import list_left_out
 from govern.meetings.queries.presence import get_electorate
+from govern.meetings.rules.lifecycle import Presence
 from govern.people.accounts.queries.invited import list_uninvited
 from govern.people.accounts.queries.people import get_appointment
 from govern.people.accounts.rules.appointments import Ending
@@ -131,3 +133,20 @@ def test_a_seat_lost_with_a_member_does_not_return_when_its_delegate_is_ended(sm
     assert person.name not in holders_shown(secretary, small.board_id).values()
     assert person.name not in holders_shown(secretary, small.board_id, LAST_WEEK).values()
     assert person.name in holders_shown(secretary, small.board_id, LAST_WEEK - timedelta(days=1)).values()
+
+
+def test_the_same_person_is_not_entered_twice_for_the_same_days(small):
+    person = small.treasurer
+    secretary = small.secretary.client()
+    leave(secretary, person.id)
+    page = secretary.get(f"/people/invite?role=seat&target=seat:{person.seat_id}")
+    answer = press(secretary, page, "invite", name=person.name, email=person.email, since=LAST_WEEK, document="1")
+    assert "correct that term first" in refusal(answer)
+
+
+def test_the_secretary_hears_who_came_and_gets_no_minutes(small):
+    leave(small.secretary.client(), small.treasurer.id)
+    meeting = write_up(small.board_id, LAST_WEEK)
+    for line in list_attendance(meeting.id):
+        line.presence = Presence.PRESENT
+    assert list_left_out(meeting, TODAY)[-1] == "Tomás Gil, Tesorero"

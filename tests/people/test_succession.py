@@ -13,13 +13,15 @@ from govern.kernel.actor import Role
 from govern.people.accounts.queries.mailboxes import find_person
 from govern.people.accounts.queries.people import get_appointment, get_user, list_held, list_staff
 from govern.people.accounts.rules.appointments import Awaits
+from govern.people.bodies.queries import get_seat
 from govern.people.members.queries.register import get_member
-from govern.services.cluster.queries import today_here
+from govern.services.cluster.queries import get_cluster, today_here
+from govern.tasks.mails.readers import readers_of
 from govern.tasks.models import Task
 from tests.support import factories
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import mails_after_work
-from tests.support.pages import refusal
+from tests.support.pages import flashed, refusal
 from tests.support.seats import can_chair, holders_shown, leave, press
 
 TODAY = date(2026, 11, 20)
@@ -123,7 +125,7 @@ def test_the_checks_of_an_invitation_hold_and_a_refusal_changes_nothing(small, a
 def test_the_vice_chair_moves_up_and_does_not_vote_twice(small):
     secretary = small.secretary.client()
     vice = small.vice_chair
-    leave(secretary, small.chair.id, small.chair.appointment_id, name=vice.name, email=vice.email)
+    leave(secretary, small.chair.id, small.chair.appointment_id, email=vice.email)
     assert roles_of(vice.id) == {Role.CHAIR: None}
     assert can_chair(vice.client())
     assert not can_chair(small.chair.client())
@@ -173,3 +175,27 @@ def test_the_chair_hears_of_a_holders_new_address(small):
         f"/members/people/{person.id}/edit", data={"name": person.name, "email": "x@example.org"}
     )
     assert Mailbox().one("address-corrected", to=small.chair.email).facts["New email address"] == "x@example.org"
+
+
+@pytest.mark.parametrize("belongs_to_member", [False, True])
+def test_a_new_delegate_is_offered_only_a_seat_that_belongs_to_the_member(small, andres, belongs_to_member):
+    if belongs_to_member:
+        get_seat(small.seated_delegate.seat_id).member_id = andres.member_id
+    secretary = small.secretary.client()
+    answer = leave(secretary, andres.id, andres.appointment_id, **NORA)
+    assert (Role.SEAT in roles_of(nora_id())) is belongs_to_member
+    assert billed(andres.member_id) == [NORA["email"]]
+    overlooked = "Ask the lawyer" if belongs_to_member else "Primer vocal"
+    assert overlooked in flashed(secretary.get(answer.location), "warn")
+
+
+def test_replies_go_to_the_new_secretary(small):
+    get_cluster().help_email = small.secretary.email
+    leave(small.secretary.client(), small.secretary.id, **NORA)
+    assert NORA["email"] in Mailbox().one("invitation").message["Reply-To"]
+
+
+def test_a_task_that_names_an_invited_holder_goes_to_them_alone(small, andres):
+    task = db.session.get_one(Task, 2)
+    task.person_id = small.unaccepted_director.id
+    assert list(readers_of(task)) == [small.unaccepted_director.id]

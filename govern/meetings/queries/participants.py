@@ -10,7 +10,9 @@ from govern.database import Folded
 from govern.extensions import db
 from govern.finance.invoices.queries.payers import addresses_in, contacts_of
 from govern.kernel.actor import Capacity, Role
-from govern.meetings.rules.lifecycle import Participant
+from govern.meetings.models import Attendance, Meeting
+from govern.meetings.queries.attendance import list_attendance
+from govern.meetings.rules.lifecycle import CAME, Participant
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.invited import find_unaccepted_seats
 from govern.people.accounts.queries.people import join_targets
@@ -156,14 +158,17 @@ def list_without_delegate(body: Body, day: date, invited: Collection[int | None]
     return addressees
 
 
-def list_left_out(body: Body, day: date) -> list[str]:
-    """Name those who get no minutes: members without a delegate, and seats whose holder has not accepted yet."""
-    if body.kind is BodyKind.ASSEMBLY:
-        reached = {person.member_id for person in list_participants(body, day)}
+def list_left_out(meeting: Meeting, day: date) -> list[str]:
+    """Name those who get no minutes: members without a delegate, and holders who have not accepted or have left."""
+    people = list_participants(meeting.body, day)
+    if meeting.body_kind is BodyKind.ASSEMBLY:
+        reached = {person.member_id for person in people}
         return [member.name for member in list_roll(day) if member.id not in reached]
-    holders = list_participants(body, day)
-    accepted = split_audience(holders).accepted
-    return [f"{holder.name}, {holder.organisation}" for holder in holders if holder not in accepted]
+    accepted = split_audience(people).accepted
+    names = [f"{holder.name}, {holder.organisation}" for holder in people if holder not in accepted]
+    has_left = Attendance.user_id.not_in([holder.user_id for holder in people])
+    former = list_attendance(meeting.id, Attendance.seat_id.is_not(None), Attendance.presence.in_(CAME), has_left)
+    return names + [f"{line.name}, {line.organisation}" for line in former]
 
 
 def _awaits_acceptance(day: date) -> ColumnElement[bool]:

@@ -40,11 +40,12 @@ def compare_facts(old: SeatFacts, new: SeatFacts, first_day: date) -> list[Fact]
         Fact(_("Before"), old.words, wraps=True),
         Fact(_("After"), new.words, wraps=True),
         Fact(_("First day"), first_day),
+        Fact(_("Note"), _("Votes that have already opened, and confirmed decisions, keep their voters."), wraps=True),
     ]
 
 
 def tell_body(actor: Actor, seat: Seat, facts: Sequence[Fact], reason: str) -> None:
-    _send(actor, _list_readers(seat), seat, _("Seat corrected"), [*facts, Fact(_("Reason"), reason, wraps=True)])
+    _send(actor, _list_readers(seat), seat, _("Seat changed"), [*facts, Fact(_("Reason"), reason, wraps=True)])
 
 
 def _send(actor: Actor, readers: Sequence[User], seat: Seat, what: str, facts: Sequence[Fact]) -> None:

@@ -38,6 +38,8 @@ def list_named_tasks(actor: Actor, user: User) -> Iterator[Belonging]:
             detail=detail,
             for_successor=_("Open tasks, which you will find under Tasks"),
             pass_on=partial(_pass_on, actor, task, user),
+            member_id=task.member_id,
+            body_id=task.body_id,
         )
 
 

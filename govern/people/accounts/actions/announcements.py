@@ -35,6 +35,8 @@ def tell_ended(actor: Actor, ended: Sequence[Appointment], *, successor: str = "
         return
     with written_for(user):
         subject, opening = _word_ending(actor, first, successor)
+        if first.valid_to and first.valid_to < today_here():
+            opening += " " + _("The last day was %(day)s.", day=shown(first.valid_to))
         # A term and its renewal have the same name.
         names = dict.fromkeys(map(appointment_text, others))
         names.pop(appointment_text(first), None)
@@ -43,7 +45,7 @@ def tell_ended(actor: Actor, ended: Sequence[Appointment], *, successor: str = "
             to=user.email,
             subject=subject,
             text=[opening, Listing([Item(name) for name in names], _("The same applies to:")), *more],
-            small=_("Votes you have cast remain valid."),
+            small="" if first.awaits else _("Votes you have cast remain valid."),
             user_id=user.id,
         )
 
@@ -66,7 +68,9 @@ def _word_ending(actor: Actor, ended: Appointment, successor: str) -> tuple[str,
             successor=successor,
             label=label,
         )
-    return subject, _("%(actor)s has ended your appointment for %(label)s.", actor=actor.signature, label=label)
+    return subject, _(
+        "%(actor)s has recorded the end of your appointment for %(label)s.", actor=actor.signature, label=label
+    )
 
 
 def _last_day_to_come(ended: Appointment) -> date | None:

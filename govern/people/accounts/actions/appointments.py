@@ -115,7 +115,7 @@ def take_role_of_seat(actor: Actor, appointment: Appointment) -> None:
 
 
 def check_sole_holder(appointment: Appointment, dates: TermDates) -> None:
-    """Refuse these days of an appointment if somebody else has its seat, or is its member's delegate, on any."""
+    """Refuse these days of an appointment if another term in its seat, or as its member's delegate, has any."""
     if appointment.seat_id is not None:
         terms = list_terms(seat_id=appointment.seat_id)
     elif appointment.role is Role.DELEGATE:
@@ -124,7 +124,7 @@ def check_sole_holder(appointment: Appointment, dates: TermDates) -> None:
         return
     for term in terms:
         held = TermDates(term.first, term.last)
-        if term.user.id == appointment.user_id or not held.overlaps(dates):
+        if term.appointment.id == appointment.id or not held.overlaps(dates):
             continue
         # The day of a handover belongs to both terms.
         follows = term.appointment.ended_at is not None and held.end == dates.first

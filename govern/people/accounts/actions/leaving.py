@@ -38,6 +38,7 @@ from govern.people.accounts.rules.access import may_sign_out_person
 from govern.people.accounts.rules.appointments import AGREED_FIRST, Ending
 from govern.people.accounts.rules.leaving import Belonging, Departure, first_day_after
 from govern.people.accounts.rules.term_dates import YEARS, TermDates
+from govern.people.bodies.models import Seat
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.services.jobs.actions.queue import enqueue
 from govern.services.notifications.rules.shape import Item, Listing
@@ -57,6 +58,8 @@ class Handover:
     """The successor's other seats in the same body."""
     stand_ins: list[Appointment] = field(default_factory=list)
     passed_on: list[Belonging] = field(default_factory=list)
+    left_over: list[str] = field(default_factory=list)
+    """The names of what was not ticked, and may have been overlooked."""
     warnings: list[str] = field(default_factory=list)
     asks_second_person: bool = False
     is_closed: bool = False
@@ -83,6 +86,7 @@ def see_off(actor: Actor, person: Person, departure: Departure) -> Handover:
         _plan_rest(actor, person.user, departure, handover)
     else:
         handover.passed_on = _pass_on(actor, person.user, departure.belonging_keys, handover.began)
+    handover.left_over = _list_left_over(actor, person, departure, handover.ended)
     _announce(actor, person.user, handover)
     if departure.closes_account:
         tell_duties(person.user)
@@ -216,6 +220,20 @@ def _pass_on(actor: Actor, user: User, keys: Collection[str], began: Sequence[Ap
         if belonging.key in keys and belonging.pass_on(successor_id):
             passed_on.append(belonging)
     return passed_on
+
+
+def _list_left_over(actor: Actor, person: Person, departure: Departure, ended: Sequence[Appointment]) -> list[str]:
+    """Name what the person keeps of a body or member that they have left, and the seats of a former delegate."""
+    member_ids = {appointment.member_id for appointment in ended if appointment.role is Role.DELEGATE}
+    body_ids = {db.session.get_one(Seat, appointment.seat_id).body_id for appointment in ended if appointment.seat_id}
+    names = []
+    if member_ids:
+        names = [label for held, label in person.ended_by(actor) if held.seat_id and held not in ended]
+    for belonging in list_belongings(actor, person.user):
+        was_for_them = belonging.member_id in member_ids or belonging.body_id in body_ids
+        if was_for_them and belonging.key not in departure.belonging_keys:
+            names.append(str(belonging.label))
+    return names
 
 
 def _announce(actor: Actor, user: User, handover: Handover) -> None:

@@ -59,7 +59,13 @@ def appointment_text(held: Appointment) -> str:
     if held.seat_id and held.role is Role.CHAIR:
         # The seat is often just called "Chair", which does not say of what.
         label = db.session.get_one(Seat, held.seat_id).body.name
-    return f"{label} ({ROLE_NAMES[held.role]})"
+    return with_role(label, held.role)
+
+
+def with_role(label: str, role: Role) -> str:
+    """Put the role in brackets, unless the label is that very word."""
+    name = str(ROLE_NAMES[role])
+    return label if label.casefold() == name.casefold() else f"{label} ({name})"
 
 
 def span(held: Appointment) -> str:
@@ -257,7 +263,7 @@ def appointed(user: User, appointment: Appointment, label: str, *, again: bool =
     occasion = int(clock.now().timestamp())
     key = f"appointed:{appointment.id}:{occasion}" if again else f"appointed:{appointment.id}"
     with written_for(user) as cluster:
-        label = f"{label} ({ROLE_NAMES[appointment.role]})"
+        label = with_role(label, appointment.role)
         day = shown(appointment.valid_from)
         if appointment.seat_id:
             subject = _("Your appointment from %(day)s: %(label)s", day=day, label=label)

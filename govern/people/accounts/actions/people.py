@@ -149,8 +149,10 @@ def invite(  # noqa: PLR0913 - what an invitation says
         check_is_chairs_seat(db.session.get_one(Seat, target))
     if last_day is not None and last_day < day:
         raise RuleBrokenError(_("The last day has passed. Choose a later one."))
-    if since is not None and (kind is not Capacity.SEAT or since > day):
-        raise RuleBrokenError(_("“In office since” is for a seat that the person already holds. Leave it empty."))
+    if since is not None and (kind not in {Capacity.SEAT, Capacity.OFFICE} or since > day):
+        raise RuleBrokenError(
+            _("“In office since” is for a seat or office that the person already holds. Leave it empty.")
+        )
     user = find_person(email, name) or add_user(actor, email=email, name=name.strip())
     user.phone = user.phone or phone
     held = _find_same_appointment(user, kind, role, target, (day, last_day))

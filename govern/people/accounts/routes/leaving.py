@@ -3,6 +3,7 @@
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import date
+from textwrap import shorten
 from typing import Any
 
 from flask import redirect, request, url_for
@@ -15,7 +16,7 @@ from govern.kernel.messages import shown
 from govern.people.accounts.actions import closing
 from govern.people.accounts.actions.consent import describe_outcome
 from govern.people.accounts.actions.leaving import Handover, see_off
-from govern.people.accounts.actions.mails import ROLE_NAMES
+from govern.people.accounts.actions.mails import appointment_text, with_role
 from govern.people.accounts.forms import LeavingForm, knows_whose
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.leaving import (
@@ -27,14 +28,16 @@ from govern.people.accounts.queries.leaving import (
     list_belongings,
     list_duties,
 )
+from govern.people.accounts.queries.mailboxes import list_people_at
 from govern.people.accounts.queries.people import get_appointment, get_appointment_label, list_representatives
+from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.routes.blueprint import people_bp
 from govern.people.accounts.rules.access import may_end_all_appointments, may_end_appointment, may_sign_out_person
 from govern.people.accounts.rules.appointments import Awaits, roles_to_give
 from govern.people.bodies.models import Seat
 from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, date_value, flash_message, prefilled
+from govern.web.forms import attempt, date_value, flash_message, prefilled, text_value
 from govern.web.pages import page
 
 
@@ -79,22 +82,36 @@ def list_billing_keys(appointment: Appointment) -> list[str]:
     if appointment.role is not Role.DELEGATE:
         return []
     belongings = list_belongings(actor(), appointment.user)
-    return [belonging.key for belonging in belongings if belonging.bills_member_id == appointment.member_id]
+    return [each.key for each in belongings if each.gets_invoices and each.member_id == appointment.member_id]
 
 
 def _first_ticks(person: Person) -> dict[str, Any]:
-    """Tick everything, except for a reader who came from a seat or a side role, which people often give up alone."""
+    """Tick what goes with the appointment from which the reader came, or everything from the person's own page."""
     offices = group_by_office(appointment for appointment, _label in person.ended_by(actor()))
-    came_from = request.args.get("appointment", type=int)
-    for first, *renewals in offices:
-        is_meant = came_from in {first.id, *(renewal.id for renewal in renewals)}
-        if is_meant and first.role not in {Role.DELEGATE, Role.SECRETARIAT, Role.LIAISON}:
-            return {"ends": [first.id], "passes": [], "closes": False}
-    # A link to an appointment that has ended since must not tick all the others.
-    if came_from is not None and came_from not in {office[0].id for office in offices}:
-        return {"ends": [], "passes": [], "closes": False}
-    keys = [belonging.key for belonging in list_belongings(actor(), person.user)]
-    return {"ends": [office[0].id for office in offices], "passes": keys, "closes": True}
+    firsts = {appointment.id: office[0] for office in offices for appointment in office}
+    ticked = [office[0] for office in offices]
+    belongings = list_belongings(actor(), person.user)
+    if "appointment" in request.args:
+        origin = firsts.get(request.args.get("appointment", 0, type=int))
+        if origin is None:  # it has ended since
+            return {"ends": [], "passes": [], "closes": False}
+        if origin.role not in {Role.DELEGATE, Role.SECRETARIAT, Role.LIAISON}:
+            # People often give up a seat, or a side role, and nothing else.
+            return {"ends": [origin.id], "passes": [], "closes": False}
+        ticked = [appointment for appointment in ticked if _goes_with(origin, appointment)]
+        belongings = [each for each in belongings if each.member_id == origin.member_id and each.body_id is None]
+    return {
+        "ends": [appointment.id for appointment in ticked],
+        "passes": [belonging.key for belonging in belongings],
+        "closes": len(ticked) == len(offices),
+    }
+
+
+def _goes_with(origin: Appointment, other: Appointment) -> bool:
+    """Tell whether both are held for the same employer. A seat is that only if it belongs to the member."""
+    if other.seat_id is not None and origin.member_id is not None:
+        return db.session.get_one(Seat, other.seat_id).member_id == origin.member_id
+    return capacity_of(other) == capacity_of(origin)
 
 
 def leave(person: Person, form: LeavingForm, *, left_vacant: Collection[int] = (), after: str = "") -> Response:
@@ -104,6 +121,7 @@ def leave(person: Person, form: LeavingForm, *, left_vacant: Collection[int] = (
     def act() -> Handover:
         return see_off(actor(), person, replace(form.departure, left_vacant=left_vacant))
 
+    _name_known_successor(form)
     is_ready = form.validate_on_submit() and knows_whose(form, actor(), actor().member_id or 0)
     if is_ready and (handover := attempt(form, act)):
         _say_what_was_done(person.user, handover, date_value(form.last_day))
@@ -113,12 +131,23 @@ def leave(person: Person, form: LeavingForm, *, left_vacant: Collection[int] = (
     return _leaving_page(person, form)
 
 
+def _name_known_successor(form: LeavingForm) -> None:
+    """Spare the secretariat typing the name of the one person who has this address."""
+    if actor().is_staff and text_value(form.email) and not text_value(form.name):
+        people = list_people_at(text_value(form.email))
+        if len(people) == 1:
+            form.name.data = people[0].name
+
+
 def _say_what_was_done(user: User, handover: Handover, last_day: date) -> None:
     sentences = [_("The change has been recorded. Votes already cast stay valid.")]
     if last_day > today_here():
         sentences.append(_("The last day is %(day)s.", day=shown(last_day)))
     if handover.is_closed:
         sentences.append(_("The account of %(name)s has been closed.", name=user.name))
+    if handover.began:
+        taken = "; ".join(map(appointment_text, handover.began))
+        sentences.append(_("%(name)s takes over: %(what)s.", name=handover.began[0].user.name, what=taken))
     for appointment in handover.began:
         if appointment.awaits is Awaits.PERSON:
             sentences.append(_("%(name)s will get an email and can act after accepting.", name=appointment.user.name))
@@ -141,6 +170,10 @@ def warn_of_what_is_left(handover: Handover) -> None:
     warnings += handover.warnings
     for warning in dict.fromkeys(warnings):
         flash_message(warning, kind="warn")
+    if handover.left_over:
+        user = handover.ended[0].user
+        text = _("%(name)s still has: %(what)s.", name=user.name, what=shorten("; ".join(handover.left_over), 300))
+        flash_message(text, kind="warn", href=url_for("people.leaving", user_id=user.id), href_text=_("Replace or end"))
 
 
 def _next_page(user: User, handover: Handover) -> str:
@@ -161,7 +194,7 @@ def _leaving_page(person: Person, form: LeavingForm) -> Response:
     labels = dict(person.ended_by(actor()))
     offices = group_by_office(labels)
     belongings = list_belongings(actor(), person.user)
-    form.ends.choices = [(first.id, f"{labels[first]} ({ROLE_NAMES[first.role]})") for first, *_renewals in offices]
+    form.ends.choices = [(first.id, with_role(labels[first], first.role)) for first, *_renewals in offices]
     form.passes.offer({belonging.key: belonging.label for belonging in belongings})
     may_sign_out = may_sign_out_person(actor(), person)
     return page(

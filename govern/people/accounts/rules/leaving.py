@@ -20,7 +20,7 @@ class Belonging:
 
     ``for_successor``: what an email may call it.
     ``pass_on`` takes the successor's id, or None for nobody, and returns whether the successor now has it.
-    ``bills_member_id``: the member whose invoices reach the person through it.
+    ``member_id``, ``body_id``: for whom the person has it.
     """
 
     key: str
@@ -28,7 +28,9 @@ class Belonging:
     detail: str
     for_successor: str
     pass_on: Callable[[int | None], bool]
-    bills_member_id: int | None = None
+    member_id: int | None = None
+    body_id: int | None = None
+    gets_invoices: bool = False
 
 
 class Successor(NamedTuple):

@@ -37,7 +37,8 @@ def list_addresses(actor: Actor, user: User) -> Iterator[Belonging]:
                 detail=_("This address will be removed. A successor who acts for this member gets them instead."),
                 for_successor=_("The invoices for %(member)s", member=member.name),
                 pass_on=partial(_replace_address, actor, member, user.email),
-                bills_member_id=member.id,
+                member_id=member.id,
+                gets_invoices=True,
             )
 
 

@@ -1,0 +1,37 @@
+"""The cluster's address for questions, which is often the secretary's own. Replies to every email go there."""
+
+from collections.abc import Iterator
+from functools import partial
+
+from govern.kernel.actor import Actor, Role
+from govern.kernel.messages import gettext as _
+from govern.people.accounts.models import User
+from govern.people.accounts.queries.people import get_user, list_held, list_holders
+from govern.people.accounts.rules.leaving import Belonging
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import get_cluster, today_here
+
+
+def list_help_address(actor: Actor, user: User) -> Iterator[Belonging]:
+    if actor.is_staff and get_cluster().help_email.lower() == user.email:
+        yield Belonging(
+            key="help-address",
+            label=_("Replies to the cluster's emails go to %(email)s", email=user.email),
+            detail=_("They will go to the successor, or to somebody else in the secretariat."),
+            for_successor=_("Replies to the cluster's emails"),
+            pass_on=partial(_replace_address, actor, user),
+        )
+
+
+def _replace_address(actor: Actor, leaver: User, successor_id: int | None) -> bool:
+    today = today_here()
+    readers = [user for user in list_holders({Role.SECRETARIAT}, today) if user.id != leaver.id]
+    if successor_id and any(held.role is Role.SECRETARIAT for held, _label in list_held(successor_id, today)):
+        readers.insert(0, get_user(successor_id))
+    if not readers:
+        return False
+    cluster = get_cluster()
+    before = {"help_email": cluster.help_email}
+    cluster.help_email = readers[0].email
+    record(actor, "cluster.changed", "cluster", cluster.id, before=before, after={"help_email": cluster.help_email})
+    return readers[0].id == successor_id
