@@ -27,6 +27,7 @@ def upgrade() -> None:
 
     op.add_column("appointment", sa.Column("ending", sa.String(32), nullable=True))
     op.add_column("appointment", sa.Column("relieves_id", sa.Integer(), nullable=True))
+    op.add_column("appointment", sa.Column("inherits", sa.String(), nullable=False, server_default=""))
     op.execute("UPDATE appointment SET ending = 'served' WHERE ended_at IS NOT NULL AND awaits IS NULL")
     op.execute("UPDATE appointment SET ending = 'unknown' WHERE ended_at IS NOT NULL AND awaits IS NOT NULL")
 
@@ -58,6 +59,7 @@ def downgrade() -> None:
     op.drop_table("seat_request")
     op.drop_table("seat_version")
     op.drop_column("table_import", "answers")
+    op.drop_column("appointment", "inherits")
     op.drop_column("appointment", "relieves_id")
     op.drop_column("appointment", "ending")
     for name in SEAT_FLAGS:

@@ -1,8 +1,10 @@
 """Who held a seat, or was a delegate, on a day that has passed."""
 
 from datetime import date, timedelta
+from urllib.parse import urlsplit
 
 import pytest
+from flask import current_app
 
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Role
@@ -11,7 +13,6 @@ from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.participants import list_left_out
 from govern.meetings.queries.presence import get_electorate
 from govern.meetings.rules.lifecycle import Presence
-from govern.people.accounts.queries.invited import list_uninvited
 from govern.people.accounts.queries.people import get_appointment
 from govern.people.accounts.rules.appointments import Ending
 from govern.people.members.actions.status import move_member
@@ -111,7 +112,9 @@ def test_ending_the_wrong_person_is_put_right_by_the_dates(small, who):
     leave(secretary, person.id)
     press(secretary, secretary.get(f"/people/terms/{person.appointment_id}/dates"), "dates", last_day="", reason="Slip")
     assert person.name in holders_shown(secretary, small.board_id).values()
-    assert [user.id for _appointment, user, _label in list_uninvited()] == [person.id]
+    browser = current_app.test_client()
+    press(browser, browser.get(urlsplit(Mailbox().one("invitation", to=person.email).button).path), "main")
+    assert browser.get(f"/bodies/{small.board_id}").status_code == 200
 
 
 def test_a_delegates_dates_are_corrected_but_not_into_a_successors(small):

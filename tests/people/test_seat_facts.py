@@ -86,7 +86,13 @@ def test_earlier_meetings_keep_their_voters_and_the_body_is_told(small):
     assert sum(line.entitled for line in seats_on(small.board_id, TODAY)) == 4
     mails = Mailbox().take("seat-changed")
     assert len(mails) == 7
-    mails[0].says("Other office, with a vote", "Other office, without a vote", "Fri 20 Nov 2026", "Article 12")
+    mails[0].says(
+        "Other office, with a vote",
+        "Other office, without a vote",
+        "Fri 20 Nov 2026",
+        "Article 12",
+        small.treasurer.name,
+    )
 
 
 def test_a_planned_correction_takes_effect_on_its_day(small):
@@ -134,9 +140,9 @@ def test_only_a_vacant_seat_is_abolished_and_its_past_stays(small):
 
 def test_a_first_list_without_a_body_is_the_boards_with_its_auditor(app, at_d):
     factories.cluster()
-    offices = ["Presidente", "Tesorero", "Revisor de Cuentas 1°"]
+    offices = ["Presidente", "Tesorero", "Revisor de Cuentas 1°", "Denetim Kurulu Üyesi"]
     rows = [f"Persona {n};{office};2025-04-15;p{n}@example.org" for n, office in enumerate(offices)]
     secretary = app.test_client().as_user(factories.staff())
-    bring_in(secretary, "offices", "\n".join(["Nombre;Cargo;Desde;Correo", *rows]), document="Acta")
+    bring_in(secretary, "offices", "\n".join(["Nombre;Cargo;Desde;Correo", *rows]), document="Acta", skip_faulty="y")
     stored = [(term.body, term.appointment.role) for term in list_terms() if term.appointment.awaits]
     assert sorted(stored) == [("", "auditor"), ("Board", "chair"), ("Board", "seat")]

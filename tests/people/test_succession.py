@@ -1,5 +1,6 @@
 """The page on which a person leaves, and what a successor takes over."""
 
+from dataclasses import replace
 from datetime import date, timedelta
 from urllib.parse import urlsplit
 
@@ -12,10 +13,12 @@ from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.people.accounts.queries.mailboxes import find_person
 from govern.people.accounts.queries.people import get_appointment, get_user, list_held, list_staff
+from govern.people.accounts.queries.signed_in import find_actor
 from govern.people.accounts.rules.appointments import Awaits
 from govern.people.bodies.queries import get_seat
 from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import get_cluster, today_here
+from govern.tasks.actions.editing import edit_task, wording_of
 from govern.tasks.mails.readers import readers_of
 from govern.tasks.models import Task
 from tests.support import factories
@@ -189,13 +192,22 @@ def test_a_new_delegate_is_offered_only_a_seat_that_belongs_to_the_member(small,
     assert overlooked in flashed(secretary.get(answer.location), "warn")
 
 
-def test_replies_go_to_the_new_secretary(small):
+def test_replies_go_to_the_new_secretary_once_she_accepts(app, small):
     get_cluster().help_email = small.secretary.email
     leave(small.secretary.client(), small.secretary.id, **NORA)
-    assert NORA["email"] in Mailbox().one("invitation").message["Reply-To"]
+    assert small.secretary.email in Mailbox().one("invitation").message["Reply-To"]
+    factories.accept(app, NORA["email"])
+    assert NORA["email"] in Mailbox().one("ended").message["Reply-To"]
 
 
 def test_a_task_that_names_an_invited_holder_goes_to_them_alone(small, andres):
     task = db.session.get_one(Task, 2)
     task.person_id = small.unaccepted_director.id
     assert list(readers_of(task)) == [small.unaccepted_director.id]
+
+
+def test_a_task_that_was_left_behind_is_new_to_whoever_gets_it(small, andres):
+    task = db.session.get_one(Task, 2)
+    secretary = find_actor(small.secretary.id, "staff")
+    edit_task(secretary, task, replace(wording_of(task), person_id=small.treasurer.id))
+    Mailbox().one("task-assigned", to=small.treasurer.email).says("Ask the lawyer")

@@ -109,6 +109,10 @@ def _put_on_board(row: Row, name: str) -> Row:
     # Published lists name the auditors below the board, on which they do not sit.
     if _find_officer(row) == Role.AUDITOR:
         return row
+    # Such a row is refused until it names its body.
+    for word in key_of(row["office"]).split():
+        if find_meaning(word, "other_bodies") or find_meaning(word, "body_kinds") not in {None, BodyKind.BOARD}:
+            return row
     return Row(row.number, {**row.values, "body": name, "body_kind": BodyKind.BOARD.value})
 
 

@@ -62,6 +62,7 @@ class Appointment(Model):
     ``awaits``: who has yet to agree; it gives no right before. A liaison with a ``rank`` is a deputy.
     ``role``: for a seat, always the one that the seat gives (``Seat.role``), unless the seat is still unchecked.
     ``relieves_id``: the appointment of the last secretary or administrator, which lasts until this one can act.
+    ``inherits``: JSON of what she then gives up too: the ``keys`` of belongings, and whether her account ``closes``.
     """
 
     __tablename__ = "appointment"
@@ -92,6 +93,7 @@ class Appointment(Model):
     ended_at: Mapped[datetime | None] = mapped_column(Instant)
     ending: Mapped[Ending | None] = mapped_column(choice_type(Ending))
     relieves_id: Mapped[int | None]
+    inherits: Mapped[str] = mapped_column(default="", server_default="")
     document: Mapped[str] = mapped_column(default="")
     awaits: Mapped[Awaits | None] = mapped_column(choice_type(Awaits))
     recorded_at: Mapped[datetime] = mapped_column(Instant)

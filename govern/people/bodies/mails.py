@@ -10,7 +10,7 @@ from govern.people.accounts.models import User
 from govern.people.accounts.queries.people import list_chairs, list_holders, list_seat_holders
 from govern.people.accounts.rules.appointments import Awaits
 from govern.people.bodies.models import Seat
-from govern.people.bodies.queries import list_seats
+from govern.people.bodies.queries import facts_on, list_seats
 from govern.people.bodies.rules import SeatFacts
 from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import today_here, translated_for
@@ -35,9 +35,12 @@ def _list_readers(seat: Seat) -> list[User]:
     return [*invited, *list_holders({Role.SECRETARIAT}, today)]
 
 
-def compare_facts(old: SeatFacts, new: SeatFacts, first_day: date) -> list[Fact]:
+def compare_facts(seat: Seat, new: SeatFacts, first_day: date) -> list[Fact]:
+    """Describe a correction before it is stored. The holder's name tells seats with one name apart."""
+    holders = dict.fromkeys(user.name for _appointment, user in list_seat_holders([seat.id], today_here()))
     return [
-        Fact(_("Before"), old.words, wraps=True),
+        Fact(_("Held by"), ", ".join(holders) or _("Vacant"), wraps=True),
+        Fact(_("Before"), facts_on(seat, first_day).words, wraps=True),
         Fact(_("After"), new.words, wraps=True),
         Fact(_("First day"), first_day),
         Fact(_("Note"), _("Votes that have already opened, and confirmed decisions, keep their voters."), wraps=True),

@@ -138,8 +138,13 @@ def _edit_one(actor: Actor, task: Task, wording: Wording) -> None:
     event = add_history(
         actor, task, "edited", _("Previously: %(title)s, due %(day)s.", title=task.title, day=task.due_on)
     )
+    names_another = wording.person_id not in {None, task.person_id}
     _store_wording(actor, task, wording)
-    if task.state in TO_DO:
+    if task.state not in TO_DO:
+        return
+    if names_another:
+        letters.mail_assignment(actor, task, event)
+    else:
         letters.tell_owner(actor, task, event, letters.EDITED)
 
 

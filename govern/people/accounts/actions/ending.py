@@ -1,6 +1,7 @@
 """End an appointment, and say whether it has a past."""
 
 from datetime import date, timedelta
+from json import loads
 
 from sqlalchemy import select
 
@@ -13,6 +14,7 @@ from govern.people.accounts import signals
 from govern.people.accounts.actions.announcements import tell_chairs, tell_ended, tell_others
 from govern.people.accounts.actions.appointment_days import note_change
 from govern.people.accounts.actions.appointments import check_sole_holder, end_before, resume_relieved
+from govern.people.accounts.actions.belongings import CLERK, pass_on
 from govern.people.accounts.actions.closing import ACCOUNT_CLOSED, close_if_idle
 from govern.people.accounts.actions.inviting import pass_on_invitation
 from govern.people.accounts.models import Appointment
@@ -111,7 +113,10 @@ def relieve_last_one(actor: Actor, successor: Appointment) -> None:
         select(Appointment).where(Appointment.id.in_(handed_over)).filter_by(user_id=earlier.user_id)
     ).all()
     if all(role.ended_at for role in roles):
-        more = [ACCOUNT_CLOSED] if close_if_idle(actor, earlier.user) else []
+        rest = loads(successor.inherits)
+        pass_on(CLERK, earlier.user, rest["keys"], [successor])
+        is_closed = rest["closes"] and close_if_idle(actor, earlier.user)
+        more = [ACCOUNT_CLOSED] if is_closed else []
         tell_ended(actor, roles, successor=successor.user.name, more=more)
 
 

@@ -6,7 +6,7 @@ from functools import partial
 from govern.kernel.actor import Actor, Role
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.models import User
-from govern.people.accounts.queries.people import get_user, list_held, list_holders
+from govern.people.accounts.queries.people import list_holders
 from govern.people.accounts.rules.leaving import Belonging
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, today_here
@@ -24,10 +24,9 @@ def list_help_address(actor: Actor, user: User) -> Iterator[Belonging]:
 
 
 def _replace_address(actor: Actor, leaver: User, successor_id: int | None) -> bool:
-    today = today_here()
-    readers = [user for user in list_holders({Role.SECRETARIAT}, today) if user.id != leaver.id]
-    if successor_id and any(held.role is Role.SECRETARIAT for held, _label in list_held(successor_id, today)):
-        readers.insert(0, get_user(successor_id))
+    # Only somebody who has accepted is known to read their address. The successor comes first.
+    readers = [user for user in list_holders({Role.SECRETARIAT}, today_here()) if user.id != leaver.id]
+    readers.sort(key=lambda user: user.id != successor_id)
     if not readers:
         return False
     cluster = get_cluster()

@@ -1,6 +1,6 @@
 """A person leaves some or all of what they hold, to a successor or to nobody."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from secrets import token_hex
@@ -10,13 +10,15 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
+from govern.kernel.actor import SYSTEM, Actor, Role
+from govern.kernel.canonical import canonical_text
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts import signals
 from govern.people.accounts.actions import mails
 from govern.people.accounts.actions.announcements import tell_duties, tell_ended, tell_others
 from govern.people.accounts.actions.appointments import resume_relieved
+from govern.people.accounts.actions.belongings import CLERK, pass_on
 from govern.people.accounts.actions.closing import ACCOUNT_CLOSED, close_if_idle
 from govern.people.accounts.actions.ending import end_after, end_appointment, relieve_last_one, shorten
 from govern.people.accounts.actions.mails import appointment_text
@@ -84,8 +86,8 @@ def see_off(actor: Actor, person: Person, departure: Departure) -> Handover:
 
     if is_planned:
         _plan_rest(actor, person.user, departure, handover)
-    else:
-        handover.passed_on = _pass_on(actor, person.user, departure.belonging_keys, handover.began)
+    elif not handover.kept:
+        handover.passed_on = pass_on(actor, person.user, departure.belonging_keys, handover.began)
     handover.left_over = _list_left_over(actor, person, departure, handover.ended)
     _announce(actor, person.user, handover)
     if departure.closes_account:
@@ -201,6 +203,7 @@ def _appoint_successor(
         handover.warnings += filter(None, signals.succeeded.send(new))
         if vacancy.appointment in handover.kept:
             new.relieves_id = vacancy.appointment.id
+            new.inherits = canonical_text(_describe_rest(actor, vacancy.appointment.user, departure))
             relieve_last_one(actor, new)
 
 
@@ -210,16 +213,6 @@ def _give_up(actor: Actor, appointment: Appointment, day: date, *, document: str
         end_appointment(actor, appointment, document=document)
     else:
         shorten(actor, appointment, day - timedelta(days=1), document=document)
-
-
-def _pass_on(actor: Actor, user: User, keys: Collection[str], began: Sequence[Appointment]) -> list[Belonging]:
-    """Take these belongings from the person, and return those that the successor now has."""
-    successor_id = next((each.user_id for each in began if each.ended_at is None), None)
-    passed_on = []
-    for belonging in list_belongings(actor, user):
-        if belonging.key in keys and belonging.pass_on(successor_id):
-            passed_on.append(belonging)
-    return passed_on
 
 
 def _list_left_over(actor: Actor, person: Person, departure: Departure, ended: Sequence[Appointment]) -> list[str]:
@@ -244,7 +237,7 @@ def _announce(actor: Actor, user: User, handover: Handover) -> None:
         more = [ACCOUNT_CLOSED] if handover.is_closed else []
         tell_ended(actor, handover.ended, successor=successor.name if successor else "", more=more)
     elif handover.is_closed:
-        mails.account_changed(user, ACCOUNT_CLOSED)
+        mails.account_changed(user, ACCOUNT_CLOSED, by_other=actor.user_id != user.id)
     for deputy in handover.stand_ins:
         if deputy.user not in {user, successor}:
             tell_ended(actor, [deputy])
@@ -261,15 +254,23 @@ def _announce(actor: Actor, user: User, handover: Handover) -> None:
         tell_others(actor, began=settled, ended=ended)
 
 
+def _describe_rest(actor: Actor, user: User, departure: Departure) -> dict[str, Any]:
+    """Return what is left for later, as far as the actor may pass it on."""
+    keys = [belonging.key for belonging in list_belongings(actor, user) if belonging.key in departure.belonging_keys]
+    return {"keys": keys, "closes": departure.closes_account}
+
+
 def _plan_rest(actor: Actor, user: User, departure: Departure, handover: Handover) -> None:
     """Leave belongings and account as they are until the last day is over."""
     arguments = {
         "user": user.id,
         "ended": [appointment.id for appointment in handover.ended],
         "began": [appointment.id for appointment in handover.began],
-        "keys": [each.key for each in list_belongings(actor, user) if each.key in departure.belonging_keys],
-        "closes": departure.closes_account,
+        "keys": [],
+        "closes": False,
     }
+    if not handover.kept:  # otherwise they wait for the successor too
+        arguments |= _describe_rest(actor, user, departure)
     _queue_rest(arguments, departure.last_day)
 
 
@@ -293,9 +294,7 @@ def finish_leaving(arguments: Mapping[str, Any]) -> None:
             _queue_rest(arguments, max(ends))
         return
     began = db.session.scalars(select(Appointment).where(Appointment.id.in_(arguments["began"]))).all()
-    # The keys were checked against what the person who planned this could see.
-    clerk = replace(SYSTEM, capacity=Capacity.STAFF, roles=frozenset({Role.SECRETARIAT}))
-    _pass_on(clerk, user, arguments["keys"], began)
+    pass_on(CLERK, user, arguments["keys"], began)
     for appointment in began:
         relieve_last_one(SYSTEM, appointment)
     if arguments["closes"]:

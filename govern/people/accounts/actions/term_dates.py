@@ -13,8 +13,9 @@ from govern.people.accounts.actions.announcements import list_readers
 from govern.people.accounts.actions.appointment_days import note_change, plan_days
 from govern.people.accounts.actions.appointments import check_sole_holder, take_role_of_seat
 from govern.people.accounts.actions.ending import check_not_last_one
+from govern.people.accounts.actions.inviting import release_office, send_invitation
 from govern.people.accounts.actions.mails import ROLE_NAMES, appointment_text
-from govern.people.accounts.actions.people import check_mandate, check_seat_owner
+from govern.people.accounts.actions.people import ask_or_tell, check_mandate, check_seat_owner
 from govern.people.accounts.actions.requests import ask_second_person, tell_asker_of_agreement, tell_asker_of_refusal
 from govern.people.accounts.models import Appointment, TermRequest
 from govern.people.accounts.queries.people import get_appointment_label, list_staff
@@ -183,9 +184,11 @@ def _check_seat(appointment: Appointment, seat: Seat, added: TermDates) -> None:
 
 def _apply(actor: Actor, appointment: Appointment, new: TermDates, reason: str) -> None:
     old = dates_of_term(appointment)
+    # The invitation, or the whole account, went when the term was ended.
+    has_no_way_in = appointment.awaits is Awaits.PERSON or (appointment.awaits is None and not appointment.user.active)
+    needs_invitation = _is_revived(appointment, old, new) and has_no_way_in
     for each in list_appointments_of_term(appointment):
-        if _is_revived(each, old, new) and (each.awaits is Awaits.PERSON or not each.user.active):
-            # The invitation or the account has gone, so Home asks for a new invitation.
+        if needs_invitation:
             each.awaits = Awaits.INVITATION
         _set_dates(each, old, new)
         if new.end >= today_here():
@@ -199,7 +202,21 @@ def _apply(actor: Actor, appointment: Appointment, new: TermDates, reason: str) 
     signals.roles_changed.send(appointment.user_id)
     signals.past_corrected.send(appointment)
     note_change()
+    if needs_invitation:
+        _invite_again(actor, appointment)
     _announce(actor, appointment, old, new, reason)
+
+
+def _invite_again(actor: Actor, appointment: Appointment) -> None:
+    user = appointment.user
+    was_closed = not user.active
+    for each in list_appointments_of_term(appointment):
+        release_office(actor, user, each)
+    if was_closed:
+        # Closing removed the password, and this link lets them choose one.
+        send_invitation(actor, user, appointment, again=True)
+    else:
+        ask_or_tell(actor, user, appointment)
 
 
 def _set_dates(appointment: Appointment, old: TermDates, new: TermDates) -> None:

@@ -4,7 +4,8 @@ from collections.abc import Collection, Sequence
 from datetime import date, datetime
 from typing import Any
 
-from sqlalchemy import ColumnElement, Row, Select, and_, case, func, literal, or_, select
+from sqlalchemy import ColumnElement, Row, Select, String, and_, case, cast, exists, func, literal, or_, select
+from sqlalchemy.orm import aliased
 
 from govern.database import fetch, holds_text
 from govern.extensions import db
@@ -181,7 +182,12 @@ def list_targets(actor: Actor) -> Sequence[tuple[Capacity, int, str]]:
     if not actor.is_staff:
         found = db.session.execute(members.where(Member.id == actor.member_id))
     else:
-        seats = select(literal(Capacity.SEAT.value), Seat.id, _seat_in_body(), literal(2)).where(~Seat.abolished)
+        other = aliased(Seat)
+        has_namesake = exists().where(other.body_id == Seat.body_id, other.label == Seat.label, other.id != Seat.id)
+        number = case((has_namesake, " (" + cast(Seat.position, String) + ")"), else_="")
+        seats = select(literal(Capacity.SEAT.value), Seat.id, _seat_in_body() + number, literal(2)).where(
+            ~Seat.abolished
+        )
         departments = select(literal(Capacity.LIAISON.value), Department.id, Department.name, literal(3)).where(
             Department.ended_on.is_(None), Department.reviews
         )

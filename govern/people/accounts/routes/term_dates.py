@@ -16,7 +16,7 @@ from govern.people.accounts.queries.term_dates import (
     stays_until_followed,
 )
 from govern.people.accounts.routes.blueprint import people_bp
-from govern.people.accounts.rules.appointments import Ending
+from govern.people.accounts.rules.appointments import Awaits, Ending
 from govern.people.accounts.rules.term_dates import TermDates, may_answer_term_request, may_correct_term
 from govern.people.accounts.second_person import describe_term_request
 from govern.second_person import describe_ending
@@ -32,6 +32,7 @@ def correct_term(appointment: Appointment) -> Response:
     if request.method == "GET" and find_term_request(appointment) is not None:
         return _to_request(appointment)
     dates = dates_of_term(appointment)
+    was_ended = appointment.ended_at is not None
     elected = is_elected_term(appointment)
     form = editing(TermDatesForm, first_day=dates.first, last_day=dates.last)
 
@@ -43,6 +44,8 @@ def correct_term(appointment: Appointment) -> Response:
         if elected:
             return _to_request(appointment)
         today = today_here()
+        if was_ended and appointment.ended_at is None and appointment.awaits is Awaits.PERSON:
+            flash_message(_("%(name)s will get an email and can act after accepting.", name=appointment.user.name))
         has_stopped = not appointment.valid_from <= today <= (appointment.valid_to or today)
         if dates.first <= today <= dates.end and has_stopped:
             text = _(

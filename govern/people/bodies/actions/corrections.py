@@ -52,7 +52,7 @@ def correct_seat(actor: Actor, seat: Seat, facts: SeatFacts, *, first_day: date,
     db.session.add(request)
     db.session.flush()
     record(actor, "seat.correction_asked", "seat", seat.id, after=_logged(facts, first_day, reason))
-    comparison = mails.compare_facts(facts_on(seat, first_day), facts, first_day)
+    comparison = mails.compare_facts(seat, facts, first_day)
     ask_second_person(describe_seat_request(request), Facts(comparison))
     return request
 
@@ -147,6 +147,7 @@ def _check_vacant(seat: Seat, first_day: date) -> None:
 
 def _store(actor: Actor, seat: Seat, facts: SeatFacts, first_day: date, reason: str) -> None:
     old = facts_on(seat, first_day)
+    comparison = mails.compare_facts(seat, facts, first_day)
     begins_at = clock.start_of_day(first_day, get_cluster().zone)
     if first_day == today_here():
         # This morning's meeting keeps its voters.
@@ -161,7 +162,7 @@ def _store(actor: Actor, seat: Seat, facts: SeatFacts, first_day: date, reason: 
         enqueue(f"{APPLY_JOB}:{seat.id}:{first_day}", APPLY_JOB, {"seat": seat.id}, run_at=begins_at)
     else:
         _apply(actor, seat)
-    mails.tell_body(actor, seat, mails.compare_facts(old, facts, first_day), reason)
+    mails.tell_body(actor, seat, comparison, reason)
 
 
 def _logged(facts: SeatFacts, first_day: date, reason: str) -> dict[str, object]:

@@ -9,6 +9,7 @@ from werkzeug.wrappers import Response
 from govern.people.bodies import queries, rules
 from govern.people.bodies.actions import corrections as actions
 from govern.people.bodies.forms import AbolishForm, SeatFactsForm
+from govern.people.bodies.mails import compare_facts
 from govern.people.bodies.models import Seat
 from govern.people.bodies.routes.blueprint import bp
 from govern.people.bodies.rules import SeatFacts, SeatKind
@@ -74,8 +75,10 @@ def seat_request(seat: Seat) -> Response:
     waiting = queries.find_seat_request(seat.id)
     if waiting is None:
         return page("bodies/seat_request.html", seat=seat, waiting=None)
-    old = queries.facts_on(seat, waiting.first_day)
-    return page("bodies/seat_request.html", seat=seat, waiting=waiting, old=old, asked=describe_seat_request(waiting))
+    facts = compare_facts(seat, waiting.facts, waiting.first_day)
+    return page(
+        "bodies/seat_request.html", seat=seat, waiting=waiting, facts=facts, asked=describe_seat_request(waiting)
+    )
 
 
 @bp.post("/seats/<int:seat_id>/agree")

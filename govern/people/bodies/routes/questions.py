@@ -7,7 +7,6 @@ from govern.people.accounts.routes.stand_in import Question
 from govern.people.bodies.actions.corrections import agree_to_correction, refuse_correction
 from govern.people.bodies.mails import compare_facts
 from govern.people.bodies.models import SeatRequest
-from govern.people.bodies.queries import facts_on
 
 
 def ask_about_seat(seat_id: int) -> Question:
@@ -18,5 +17,5 @@ def ask_about_seat(seat_id: int) -> Question:
         _("Correct the seat"),
         agree=lambda actor: agree_to_correction(actor, seat, seen=seen),
         refuse=lambda actor: refuse_correction(actor, seat, seen=seen),
-        facts=compare_facts(facts_on(seat, request.first_day), request.facts, request.first_day),
+        facts=compare_facts(seat, request.facts, request.first_day),
     )
