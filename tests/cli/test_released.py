@@ -63,6 +63,7 @@ from tests.support.commands import invoke
 from tests.support.dues import billed
 from tests.support.moving_in import stored
 from tests.support.ownership import same_owner
+from tests.support.pages import to_do
 from tests.support.seats import can_chair, correct_seat, holders_shown, leave
 
 SAMPLES = Path(__file__).parents[1] / "samples"
@@ -395,7 +396,7 @@ def test_its_chairs_keep_their_rights_until_the_secretary_has_answered(sierra):
         "Suplente",
         "Substitute",
     ]
-    assert "5 seats to check" in secretary.get("/").text
+    assert "/bodies/seats/1" in to_do(secretary.get("/"))
     secretary.post("/bodies/seats/1/confirm")
     assert chairs() == ["irene.mora", "carmen.luna"], "the seat has two holders, so confirming it is refused"
 

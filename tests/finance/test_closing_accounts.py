@@ -39,13 +39,13 @@ def leave(client, person, **typed):
 def test_one_act_ends_all_that_a_person_holds(app, house):
     person, staff = house.person, app.test_client().as_user(house.keeper.user_id)
     own = app.test_client().as_user(person)
-    assert "new delegate" in text_in(staff.get(f"/people/{person}/leaving"), "ends")
+    assert "nobody can vote" in text_in(staff.get(f"/people/{person}/leaving"), "ends")
     assert own.get("/account").status_code == 200
     assert leave(staff, person).status_code == 303
     assert list_held(person, today()) == []
     assert own.get("/account").status_code in {302, 303}
-    told = db.session.scalars(db.select(Mail.subject).where(Mail.user_id == person)).all()
-    assert any("has been changed" in subject for subject in told)
+    [told] = db.session.scalars(db.select(Mail.text).where(Mail.user_id == person))
+    assert "Your account has been closed" in told
 
 
 def test_a_closed_account_gets_no_link_and_a_new_invitation_opens_it(app, house):

@@ -1,7 +1,7 @@
 """Three years of a board, compared with a plain list of terms."""
 
 from dataclasses import dataclass
-from datetime import date, time, timedelta
+from datetime import date, time
 from random import Random
 
 import pytest
@@ -16,11 +16,11 @@ from govern.meetings.rules.lifecycle import Presence
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.mailboxes import find_person
 from govern.people.accounts.queries.signed_in import find_actor
+from govern.services.notifications.models import Mail
 from govern.tasks.actions.giving import give_task
 from govern.voting.elections.rules.contests import OptionDraft
 from tests.support import factories
 from tests.support.elected_board import DAY, Board
-from tests.support.mailbox import Mailbox
 from tests.support.moving_in import mails_after_work
 from tests.support.seats import agree_to_seat, correct_seat, count_voters, holders_shown, leave, listed, press, write_up
 
@@ -60,7 +60,7 @@ class Years:
         self.vote_changes = []
         self.chairs_seat = "Chair"
         self.names = (f"Person{number}" for number in range(1000))
-        self.mailbox = Mailbox()
+        self.last_mail_id = 0
         self.today = START
 
     @property
@@ -183,14 +183,19 @@ class Years:
         move = self.random.choice(moves)
         move(seat, holder)
         give_task(self.board.staff, title="Read the report", due_on=END + 90 * DAY, body_id=self.body_id)
-        # An election is declared an hour after it opens.
-        with clock.frozen_at(clock.now() + timedelta(hours=2)):
-            mails = self.mailbox.take()
-        written_to = {mail.to for mail in mails}
+        written_to = self.take_recipients()
         assert written_to >= {email_of(term.name) for term in self.holders(self.today).values()}
-        assert [mail for mail in mails if mail.to in {email_of(term.name) for term in gone}] == []
+        assert written_to & {email_of(term.name) for term in gone} == set()
         self.check_chair()
         return move.__name__
+
+    def take_recipients(self):
+        """Return who was written to since last time, by the worker too. Marking the emails spares composing them."""
+        mails = db.session.scalars(select(Mail).where(Mail.id > self.last_mail_id).order_by(Mail.id)).all()
+        for mail in mails:
+            mail.sent_at = clock.now()
+            self.last_mail_id = mail.id
+        return {mail.to for mail in mails}
 
     def check_chair(self):
         chair = self.holders(self.today).get(self.chairs_seat)

@@ -31,7 +31,7 @@ def test_seats_categories_and_the_usual_rule_for_the_budget(app):
     board, staff = factories.body("BOARD", "Board", BodyKind.BOARD).id, factories.officer(Role.SECRETARIAT).id
     db.session.commit()
     client = app.test_client().as_user(staff, "staff")
-    assert save(client, f"/bodies/{board}/seats/new", label="President", member="0") == 303
+    assert save(client, f"/bodies/{board}/seats/new", label="First seat", member="0") == 303
     assert save(client, f"/bodies/seats/{db.session.scalar(db.select(Seat.id))}", label="Chair", member="0") == 303
     assert save(client, "/members/categories/new", code="HOS", name="Hospital") == 303
     assert save(client, f"/members/categories/{db.session.scalar(db.select(Category.id))}/edit", name="Clinic") == 303

@@ -10,12 +10,14 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.overview.mails import LONGEST_WORDS, tell_results
-from govern.people.accounts.actions.closing import see_off
+from govern.people.accounts.actions.leaving import see_off
 from govern.people.accounts.queries.leaving import get_person
+from govern.people.accounts.rules.leaving import Departure
 from govern.people.interests.rules import InterestKind
 from govern.people.members.actions.restrictions import restrict_vote
 from govern.services.audit.queries.heads import find_latest_head
 from govern.services.audit.rules.checkpoints import read_checkpoint
+from govern.services.cluster.queries import today_here
 from govern.services.jobs.actions.queue import run_due
 from govern.voting.bylaws.actions.paper_votes import enter_rule
 from govern.voting.bylaws.actions.versions import ProfileDraft
@@ -226,7 +228,8 @@ def test_an_election():
     box.one("vote-withdrew", to=house.delegates["M13"].email).says(f"{withdrawing.label} has withdrawn", CLOSES)
 
     person = get_person(leaving.user_id)
-    see_off(house.staff, person, document="Letter")
+    everything = [appointment.id for appointment in person.appointments]
+    see_off(house.staff, person, Departure(everything, today_here(), "Letter", closes_account=True))
     mail = box.one("duties", to=house.staff_user.email)
     mail.says(person.user.name)
     assert mail.items == ["- Is a candidate in the election “Two board seats”."]

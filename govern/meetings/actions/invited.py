@@ -22,13 +22,13 @@ from govern.services.audit.actions import record
 
 
 def follow_appointments(_arguments: Mapping[str, object] | None = None) -> None:
-    """Update the lists of all coming meetings after posts have changed hands."""
+    """Update the lists of all coming meetings after appointments have changed hands."""
     for meeting in list_coming_meetings():
         _update_list(meeting)
 
 
 def _update_list(meeting: Meeting) -> None:
-    """Invite whoever has taken over a post since the call, and take those who have left theirs off the list."""
+    """Invite whoever has been appointed since the call, and take those who have left off the list."""
     db.session.refresh(meeting, with_for_update=True)
     participants = list_participants(meeting.body, day_of_meeting(meeting))
     entitled = {holder_key(person): person for person in participants}
@@ -37,7 +37,7 @@ def _update_list(meeting: Meeting) -> None:
     # The list takes each name once for an organisation, also if the person has two accounts.
     names = {(line.name, line.organisation) for line in listed}
 
-    # Stand-ins were chosen by their organisation and guests by the secretariat, not by a post, so they stay.
+    # Stand-ins were chosen by their organisation and guests by the secretariat, not by an appointment, so they stay.
     gone = [line for key, line in lines.items() if key not in entitled and line.by_post]
     new = []
     for key, person in entitled.items():
@@ -53,7 +53,7 @@ def _update_list(meeting: Meeting) -> None:
         put_on_list(meeting, person)
     db.session.flush()
 
-    # Somebody who still has another post is still invited.
+    # Somebody who still has another appointment is still invited.
     off_the_list = [person for person in left if not lines_of(meeting.id, person.user_id)]
     # Whoever has left for good has had their last email.
     still_here = [person for person in off_the_list if get_user(person.user_id).active]
@@ -68,7 +68,7 @@ def _update_list(meeting: Meeting) -> None:
 
 
 def send_missed_notices(user: User, appointments: Sequence[Appointment]) -> None:
-    """Send the notices of coming meetings to somebody whom they have not reached in these posts."""
+    """Send the notices of coming meetings to somebody whom they have not reached in these appointments."""
     roles = {capacity_of(appointment) for appointment in appointments}
     invited_for = [
         appointment.member_id
@@ -99,7 +99,7 @@ def follow_name(user: User, old_name: str) -> None:
 
 
 def put_on_list(meeting: Meeting, person: Participant) -> None:
-    """Add a line for somebody who is invited because of their post, and who leaves the list with it."""
+    """Add a line for somebody who is invited because of their appointment, and who leaves the list with it."""
     line = Attendance(
         meeting_id=meeting.id,
         name=person.name,

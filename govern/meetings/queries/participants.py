@@ -103,7 +103,7 @@ class Audience(NamedTuple):
 
 
 def split_audience(people: Iterable[Participant]) -> Audience:
-    """Tell apart those who have accepted their post, those who are invited to it, and those who are not yet."""
+    """Tell apart those who have accepted, those who are invited, and those who are not yet."""
     unaccepted = find_unaccepted_seats(today_here())
     audience = Audience(accepted=[], invited=[], uninvited=[])
     for person in people:

@@ -87,7 +87,7 @@ def _terms_of_office(appointment: Appointment) -> list[Term]:
 
 
 def acting_in(appointment: Appointment, reader: Actor) -> Actor:
-    """Return the holder of the post as an actor, with the conflicts of interest of ``reader``."""
+    """Return the holder of the appointment as an actor, with the conflicts of interest of ``reader``."""
     return Actor(
         user_id=appointment.user_id,
         name="",

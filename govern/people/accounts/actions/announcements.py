@@ -102,7 +102,7 @@ def _tell_each(actor: Actor, readers: Readers, began: Sequence[Appointment], end
 
 
 def tell_corrected_address(actor: Actor, user: User, old_email: str, appointments: Sequence[Appointment]) -> None:
-    """Tell those who hear of a new appointment that another address now leads to these posts."""
+    """Tell those who hear of a new appointment that another address now leads to these."""
     readers = list_readers(appointments)
     # Where a body has no chair who could notice it, a secretariat of one would tell nobody.
     seats = [appointment for appointment in appointments if appointment.seat_id]

@@ -20,7 +20,7 @@ from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Part
 
 CHANGED_JOB = "accounts.appointments_changed"
-"""Queued soon after anybody got or lost a post, once for all changes of a minute; other areas follow it."""
+"""Queued soon after an appointment began or ended, once for all changes of a minute; other areas follow it."""
 FIRST_DAY_JOB = "accounts.tell_first_day"
 AFTER_JOB = "accounts.tell_after_deputy"
 MORNING = time(7)

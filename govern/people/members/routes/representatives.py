@@ -8,7 +8,7 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.kernel.actor import Role
-from govern.kernel.errors import InputError, NotFoundError
+from govern.kernel.errors import InputError
 from govern.people.accounts.actions.consent import describe_outcome
 from govern.people.accounts.actions.people import add_user
 from govern.people.accounts.forms import LeavingForm, knows_whose
@@ -120,6 +120,8 @@ def end_representative(member: Member, appointment: Appointment) -> Response:
 
 def _leave(member: Member, appointment: Appointment, form: LeavingForm, left_vacant: Collection[int] = ()) -> Response:
     if appointment.member_id != member.id:
-        raise NotFoundError
+        # Nothing is ticked then, so the page refuses and shows what the person does hold.
+        form.ends.data = []
+        form.passes.data = []
     form.document.validators = [Required()]
     return leave(get_person(appointment.user_id), form, left_vacant=left_vacant)

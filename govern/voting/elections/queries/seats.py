@@ -25,7 +25,7 @@ from govern.voting.votes.models import Decision, Vote
 class Place:
     """An elected person and the seat for it, which is None while none comes free.
 
-    ``sits_already``: the seat has been given, by ``post``; or that earlier appointment simply goes on. ``begins`` is
+    ``sits_already``: the seat has been given, by ``appointment``; or that earlier one simply goes on. ``begins`` is
     the first day in the seat. ``barred_seats`` come free, but belong to members that the person does not act for.
     """
 
