@@ -140,7 +140,7 @@ def test_only_a_vacant_seat_is_abolished_and_its_past_stays(small):
 
 def test_a_first_list_without_a_body_is_the_boards_with_its_auditor(app, at_d):
     factories.cluster()
-    offices = ["Presidente", "Tesorero", "Revisor de Cuentas 1°", "Denetim Kurulu Üyesi"]
+    offices = ["Presidente", "Genel Sekreter", "Revisor de Cuentas 1°", "Denetim Kurulu Üyesi"]
     rows = [f"Persona {n};{office};2025-04-15;p{n}@example.org" for n, office in enumerate(offices)]
     secretary = app.test_client().as_user(factories.staff())
     bring_in(secretary, "offices", "\n".join(["Nombre;Cargo;Desde;Correo", *rows]), document="Acta", skip_faulty="y")

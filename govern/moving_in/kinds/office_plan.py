@@ -111,7 +111,7 @@ def _put_on_board(row: Row, name: str) -> Row:
         return row
     # Such a row is refused until it names its body.
     for word in key_of(row["office"]).split():
-        if find_meaning(word, "other_bodies") or find_meaning(word, "body_kinds") not in {None, BodyKind.BOARD}:
+        if find_meaning(word, "other_bodies") or find_meaning(word, "body_kinds") == BodyKind.COMMITTEE:
             return row
     return Row(row.number, {**row.values, "body": name, "body_kind": BodyKind.BOARD.value})
 
@@ -235,9 +235,8 @@ class _Planner:
         row = office.row
         meaning = _find_officer(row)
         if meaning is None:
-            raise CellError(
-                "body", _("Name the body. It is required for everybody except treasurers, auditors and observers.")
-            )
+            why = _("Name the body. It is required for everybody except treasurers, auditors and observers.")
+            raise CellError("body", f"{row['office']} ({row['name']}): {why}")
         if office.stays:
             raise CellError("stays", _("This is only for a seat on a body. Leave it empty."))
         role = Role(meaning)
