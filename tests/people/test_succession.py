@@ -12,8 +12,9 @@ from govern.finance.invoices.queries.payers import contacts_of
 from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.people.accounts.queries.mailboxes import find_person
-from govern.people.accounts.queries.people import get_appointment, get_user, list_held, list_staff
+from govern.people.accounts.queries.people import get_appointment, get_user, list_held, list_seat_holders, list_staff
 from govern.people.accounts.queries.signed_in import find_actor
+from govern.people.accounts.queries.term_dates import dates_of_term, find_term_request
 from govern.people.accounts.rules.appointments import Awaits
 from govern.people.bodies.queries import get_seat
 from govern.people.members.queries.register import get_member
@@ -21,7 +22,9 @@ from govern.services.cluster.queries import get_cluster, today_here
 from govern.tasks.actions.editing import edit_task, wording_of
 from govern.tasks.mails.readers import readers_of
 from govern.tasks.models import Task
+from govern.voting.elections.rules.contests import OptionDraft
 from tests.support import factories
+from tests.support.elected_board import Board
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import mails_after_work
 from tests.support.pages import flashed, refusal
@@ -211,3 +214,37 @@ def test_a_task_that_was_left_behind_is_new_to_whoever_gets_it(small, andres):
     secretary = find_actor(small.secretary.id, "staff")
     edit_task(secretary, task, replace(wording_of(task), person_id=small.treasurer.id))
     Mailbox().one("task-assigned", to=small.treasurer.email).says("Ask the lawyer")
+
+
+def test_whoever_is_invited_to_the_vacant_chairs_seat_is_the_chair(small):
+    secretary = small.secretary.client()
+    leave(secretary, small.chair.id)
+    page = secretary.get(f"/people/invite?role=seat&target=seat:{small.chair.seat_id}")
+    press(secretary, page, "invite", document="Minutes", **NORA)
+    assert roles_of(nora_id()) == {Role.CHAIR: None}
+
+
+def test_who_stays_until_followed_stays_on_when_the_successor_declines(app, small):
+    get_appointment(small.chair.appointment_id).term_to = date(2026, 10, 31)
+    typed = NORA | {"role": "seat", "target": f"seat:{small.chair.seat_id}", "document": "Minutes"}
+    small.secretary.client().post("/people/invite", data=typed)
+    assert not can_chair(small.chair.client())
+    [(invitation, _label)] = list_held(nora_id(), TODAY)
+    address = f"/appointments/{invitation.id}"
+    app.test_client().as_user(nora_id()).post(address, data={"answer": "no"})
+    assert can_chair(small.chair.client())
+
+
+def test_one_person_cannot_take_past_days_from_an_elected_term(lite_app, at_d):
+    board = Board()
+    board.elect("Chair", OptionDraft("Eva", email="eva@example.org"), "Abe")
+    [(appointment, eva)] = list_seat_holders([board.seats["Chair"]], TODAY)
+    appointment_id, eva_id = appointment.id, eva.id
+    with clock.frozen_at(at_d + timedelta(days=10)):
+        secretary = lite_app.test_client().as_user(board.staff.user_id)
+        assert "was elected" in refusal(leave(secretary, eva_id, mistake="y"))
+        answer = leave(secretary, eva_id, last_day="2026-11-25", **NORA)
+        assert "Check the term of Nora Quill" in flashed(secretary.get(answer.location), "warn")
+    appointment = get_appointment(appointment_id)
+    assert dates_of_term(appointment).last == date(2026, 11, 30)
+    assert find_term_request(appointment).last_day == date(2026, 11, 25)

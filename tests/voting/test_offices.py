@@ -51,6 +51,13 @@ def test_officers_elected_one_by_one_get_their_own_offices(board):
     assert "Office to fill: Treasurer (Board)." in loads(find_certificate(decision.id).document)["sentences"]
 
 
+def test_an_election_goes_by_the_kind_of_a_seat_and_not_by_its_name(board):
+    get_seat(board.seats["Vice chair"]).label = "Tesorero"
+    get_seat(board.seats["Seat 4"]).label = "Treasurer's table"
+    board.elect(None, "Ada", "Bo")
+    assert board.holders() == [("Seat 4", "Ada")]
+
+
 def test_ordinary_seats_are_no_offices(board):
     vote = board.open(board.prepare(None, "Ada", "Bo", "Cy", seats=3))
     decision = board.decide(vote, "Ada Bo Cy", "Ada Bo Cy", "Ada Bo Cy", "Ada Bo", "Ada")

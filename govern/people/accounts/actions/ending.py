@@ -20,7 +20,7 @@ from govern.people.accounts.actions.inviting import pass_on_invitation
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.leaving import is_last_one, list_lost
 from govern.people.accounts.queries.posts import list_deputies
-from govern.people.accounts.queries.term_dates import dates_of_term
+from govern.people.accounts.queries.term_dates import dates_of_term, is_elected_term
 from govern.people.accounts.rules.appointments import LAST_ONES, UNACCEPTED, Ending
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
@@ -99,6 +99,14 @@ def check_not_last_one(appointment: Appointment) -> None:
         raise RuleBrokenError(LAST_ONES[appointment.role])
 
 
+def check_not_elected(appointment: Appointment) -> None:
+    """Refuse to let one person erase the past of an elected term, whose dates take two people to correct."""
+    if is_elected_term(appointment):
+        raise RuleBrokenError(
+            _("This person was elected, so their term stays on record. End it, or correct its dates.")
+        )
+
+
 def relieve_last_one(actor: Actor, successor: Appointment) -> None:
     """End the role of the last secretary or administrator, if her successor can now act in it."""
     if successor.relieves_id is None:
@@ -127,6 +135,8 @@ def state_ending(actor: Actor, appointment: Appointment, ending: Ending) -> None
         raise RuleBrokenError(_("This is only for an appointment that ended before it was accepted."))
     if ending is Ending.SERVED:
         check_sole_holder(appointment, dates_of_term(appointment))
+    elif appointment.ending is Ending.SERVED:
+        check_not_elected(appointment)
     old = appointment.ending
     appointment.ending = ending
     db.session.flush()

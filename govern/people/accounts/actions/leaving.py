@@ -20,7 +20,13 @@ from govern.people.accounts.actions.announcements import tell_duties, tell_ended
 from govern.people.accounts.actions.appointments import resume_relieved
 from govern.people.accounts.actions.belongings import CLERK, pass_on
 from govern.people.accounts.actions.closing import ACCOUNT_CLOSED, close_if_idle
-from govern.people.accounts.actions.ending import end_after, end_appointment, relieve_last_one, shorten
+from govern.people.accounts.actions.ending import (
+    check_not_elected,
+    end_after,
+    end_appointment,
+    relieve_last_one,
+    shorten,
+)
 from govern.people.accounts.actions.mails import appointment_text
 from govern.people.accounts.actions.succession import (
     Vacancy,
@@ -35,7 +41,7 @@ from govern.people.accounts.queries.leaving import Person, group_by_office, is_l
 from govern.people.accounts.queries.people import get_appointment_label, list_held
 from govern.people.accounts.queries.posts import list_deputies
 from govern.people.accounts.queries.signed_in import capacity_of
-from govern.people.accounts.queries.term_dates import is_elected_term
+from govern.people.accounts.queries.term_dates import dates_of_term, is_elected_term
 from govern.people.accounts.rules.access import may_sign_out_person
 from govern.people.accounts.rules.appointments import AGREED_FIRST, Ending
 from govern.people.accounts.rules.leaving import Belonging, Departure, first_day_after
@@ -119,6 +125,8 @@ def _check(actor: Actor, offices: Sequence[Sequence[Appointment]], departure: De
             raise RuleBrokenError(
                 _("%(label)s has been accepted, so it cannot be withdrawn as a mistake.", label=appointment_text(first))
             )
+        if departure.is_mistake:
+            check_not_elected(first)
         if departure.last_day < first.valid_from <= today:
             raise InputError(
                 _(
@@ -201,10 +209,19 @@ def _appoint_successor(
         )
         handover.began.append(new)
         handover.warnings += filter(None, signals.succeeded.send(new))
+        if new.seat_id is not None and _has_other_dates(new, vacancy, departure):
+            days = dates_of_term(new).words
+            handover.warnings.append(_("Check the term of %(name)s: %(days)s.", name=successor.name, days=days))
         if vacancy.appointment in handover.kept:
             new.relieves_id = vacancy.appointment.id
             new.inherits = canonical_text(_describe_rest(actor, vacancy.appointment.user, departure))
             relieve_last_one(actor, new)
+
+
+def _has_other_dates(new: Appointment, vacancy: Vacancy, departure: Departure) -> bool:
+    """Tell whether the successor's term is anything but the rest of the old one, as the page promised."""
+    promised = TermDates(first_day_after(departure.last_day, today_here()), vacancy.valid_to or vacancy.term_to)
+    return dates_of_term(new) != promised
 
 
 def _give_up(actor: Actor, appointment: Appointment, day: date, *, document: str) -> None:

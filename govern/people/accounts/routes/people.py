@@ -95,7 +95,11 @@ def new() -> Response:
     holder = _find_holder(form)
     is_answered = _knows_last_day(form, holder)
     is_ready = is_valid and is_answered and knows_whose(form, actor(), _member_of(form))
-    if is_ready and (made := attempt(form, lambda: _replace(form, holder) if holder else _invite(form))):
+
+    def act() -> Appointment:
+        return _replace(form, holder) if holder else _invite(form)
+
+    if is_ready and (made := attempt(form, act)):
         flash_message(
             describe_outcome(made, _("%(name)s has been appointed and will get an email.", name=text_value(form.name)))
         )
