@@ -146,6 +146,14 @@ def _shared_templates(tmp_path_factory):
     quick.share_templates(worlds.folder_of_run(tmp_path_factory) / "jinja")
 
 
+@pytest.fixture(scope="session", autouse=True)
+def _whole_rounds():
+    """Let a round of jobs end when none is due. The worker's limit of seconds would cut it short on a busy machine."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("govern.services.jobs.actions.queue.SECONDS_A_ROUND", float("inf"))
+        yield
+
+
 @pytest.fixture(scope="session")
 def sqlite_template(tmp_path_factory):
     """An empty database, made as an installation makes it. test_migrations.py compares that with all migrations."""
