@@ -152,4 +152,4 @@ def test_the_secretary_hears_who_came_and_gets_no_minutes(small):
     meeting = write_up(small.board_id, LAST_WEEK)
     for line in list_attendance(meeting.id):
         line.presence = Presence.PRESENT
-    assert list_left_out(meeting, TODAY)[-1] == "Tomás Gil, Tesorero"
+    assert list_left_out(meeting, list_attendance(meeting.id), TODAY)[-1] == "Tomás Gil, Tesorero"

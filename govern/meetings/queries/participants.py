@@ -11,7 +11,6 @@ from govern.extensions import db
 from govern.finance.invoices.queries.payers import addresses_in, contacts_of
 from govern.kernel.actor import Capacity, Role
 from govern.meetings.models import Attendance, Meeting
-from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.rules.lifecycle import CAME, Participant
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.invited import find_unaccepted_seats
@@ -158,7 +157,7 @@ def list_without_delegate(body: Body, day: date, invited: Collection[int | None]
     return addressees
 
 
-def list_left_out(meeting: Meeting, day: date) -> list[str]:
+def list_left_out(meeting: Meeting, attendance: Sequence[Attendance], day: date) -> list[str]:
     """Name those who get no minutes: members without a delegate, and holders who have not accepted or have left."""
     people = list_participants(meeting.body, day)
     if meeting.body_kind is BodyKind.ASSEMBLY:
@@ -166,8 +165,9 @@ def list_left_out(meeting: Meeting, day: date) -> list[str]:
         return [member.name for member in list_roll(day) if member.id not in reached]
     accepted = split_audience(people).accepted
     names = [f"{holder.name}, {holder.organisation}" for holder in people if holder not in accepted]
-    has_left = Attendance.user_id.not_in([holder.user_id for holder in people])
-    former = list_attendance(meeting.id, Attendance.seat_id.is_not(None), Attendance.presence.in_(CAME), has_left)
+    sitting_ids = {holder.user_id for holder in people}
+    came = [line for line in attendance if line.seat_id and line.presence in CAME]
+    former = [line for line in came if line.user_id not in sitting_ids]
     return names + [f"{line.name}, {line.organisation}" for line in former]
 
 

@@ -127,7 +127,7 @@ def circulate(meeting: Meeting) -> Response:
         form=form,
         until=last_day_for_corrections(today_here()),
         hints=hints,
-        left_out=list_left_out(meeting, today_here()),
+        left_out=list_left_out(meeting, found.attendance, today_here()),
         lacking=None if form.errors else _lacking(meeting),
         **document,
     )
