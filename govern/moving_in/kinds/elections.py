@@ -34,10 +34,10 @@ def _list_elected(run_id: int) -> list[Office]:
 def _describe(run_id: int) -> Wording:
     lines = []
     for office in _list_elected(run_id):
-        post = office.row["office"]
+        title = office.row["office"]
         if office.body:
-            post = f"{post}, {office.body.name}"
-        values = {"name": office.row["name"], "office": post, "first": office.row["first_day"]}
+            title = f"{title}, {office.body.name}"
+        values = {"name": office.row["name"], "office": title, "first": office.row["first_day"]}
         if office.last:
             line = _("%(name)s is elected (%(office)s) from %(first)s to %(last)s.", last=office.last, **values)
         else:

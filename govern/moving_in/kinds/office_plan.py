@@ -88,7 +88,7 @@ def plan_offices(actor: Actor, rows: Sequence[Row]) -> Plan[Office]:
             _("Later terms in %(names)s will have no end date until you set their length under Bodies.", names=endless)
         )
     plan.notes.append(
-        _("Nobody will get an email or any rights yet. Next, you will choose when the invitations go out.")
+        _("New holders will get no email or rights yet. Next, you will choose when the invitations go out.")
     )
     return plan
 
@@ -149,6 +149,10 @@ class _Planner:
                 self.emails_of[key_of(row["name"])].add(row["email"].lower())
         self.without_body = {key_of(row["name"]) for row in rows if not row["body"] and not self.has_ended(row)}
         self.with_chair_row = {key_of(row["body"]) for row in rows if names_chair(row)}
+        self.listed_in: dict[str, set[str]] = defaultdict(set)
+        for row in rows:
+            if not self.has_ended(row):
+                self.listed_in[key_of(row["body"])].add(key_of(row["name"]))
         self.officers: dict[Role, list[Tenure]] = defaultdict(list)
         self.bodies: list[PlannedBody] = []
         self._load_holders()
@@ -176,8 +180,8 @@ class _Planner:
         if stays:
             last = max(last, self.today)
         if user is None:
-            return Tenure(name, first, last)
-        return Tenure(user.name, first, last, frozenset(self.acts_for[user.id]))
+            return Tenure(name, first, last, stays=stays)
+        return Tenure(user.name, first, last, frozenset(self.acts_for[user.id]), stays=stays)
 
     def has_ended(self, row: Row) -> bool:
         stays = find_meaning(row["stays"], "yes_or_no") == "yes"
@@ -249,6 +253,7 @@ class _Planner:
         row = office.row
         body = choose_body(row, self.bodies)
         body.has_chair_row = key_of(row["body"]) in self.with_chair_row
+        body.listed = self.listed_in[key_of(row["body"])]
         if body.is_blank:
             body.term_months = body.term_months or read_number(row, "term_months")
         if office.last is None:
@@ -274,8 +279,24 @@ class _Planner:
         if seat not in body.seats:
             body.seats.append(seat)
             self.plan.proposals.append(propose_seat(row, seat))
+        self._note_handover(seat, tenure)
         seat.tenures.append(tenure)
         self._add(replace(office, role=Role.CHAIR if seat.facts.is_chair else Role.SEAT, body=body, seat=seat))
+
+    def _note_handover(self, seat: PlannedSeat, tenure: Tenure) -> None:
+        staying = seat.find_staying(tenure)
+        if staying is None or key_of(staying.name) == key_of(tenure.name):
+            return
+        self.plan.notes.append(
+            _(
+                "%(successor)s replaces %(name)s (%(seat)s) from %(day)s. If %(name)s has an account, we will email "
+                "them now.",
+                successor=tenure.name,
+                name=staying.name,
+                seat=seat.label,
+                day=tenure.first,
+            )
+        )
 
     def _check_sitter(self, user: User | None, body: PlannedBody, seat: PlannedSeat, tenure: Tenure) -> None:
         """Check what an invitation checks, counting the seats that earlier rows take."""

@@ -27,6 +27,7 @@ from govern.paper_decisions.queries import find_entry_of
 from govern.people.accounts.actions.earlier_offices import (
     add_without_account,
     enter_office,
+    relieve_predecessors,
     remove_offices,
     remove_unused_people,
 )
@@ -106,6 +107,7 @@ def store_offices(actor: Actor, _run: TableImport, items: Sequence[Office], opti
             why = _("Row %(row)s, %(name)s: %(why)s", row=office.row.number, name=name, why=str(refusal))
             raise InputError(why) from refusal
         made["running" if appointment.awaits else "past"].append(appointment.id)
+    relieve_predecessors(actor, made.get("running", []))
     return made
 
 

@@ -16,12 +16,16 @@ LARGEST_NUMBER = 1000
 
 @dataclass(frozen=True, slots=True)
 class Tenure:
-    """Who has an office on which days. ``last`` is ``date.max`` without an end; ``members``: whom they act for."""
+    """Who has an office on which days. ``last`` is ``date.max`` without an end; ``members``: whom they act for.
+
+    ``stays``: they keep the seat after ``last`` until somebody follows.
+    """
 
     name: str
     first: date
     last: date
     members: frozenset[int] = frozenset()
+    stays: bool = False
 
     def overlaps(self, other: "Tenure") -> bool:
         # Lists often name the day of the election as the last of one holder and the first of the next.
@@ -42,6 +46,12 @@ class PlannedSeat:
     def find_holder(self, tenure: Tenure) -> Tenure | None:
         return next((other for other in self.tenures if other.overlaps(tenure)), None)
 
+    def find_staying(self, tenure: Tenure) -> Tenure | None:
+        """Return the holder who would keep this seat if ``tenure`` did not follow."""
+        earlier = [other for other in self.tenures if other.first < tenure.first]
+        latest = max(earlier, key=lambda other: other.first, default=None)
+        return latest if latest and latest.stays else None
+
 
 @dataclass(slots=True, eq=False)
 class PlannedBody:
@@ -57,6 +67,8 @@ class PlannedBody:
     seats: list[PlannedSeat] = field(default_factory=list)
     has_chair_row: bool = False
     """Whether a row of the table plainly names its chair."""
+    listed: set[str] = field(default_factory=set)
+    """The keys of the names to which the table gives a present or future term in it."""
 
     @property
     def is_blank(self) -> bool:
@@ -116,17 +128,16 @@ def choose_seat(row: Row, body: PlannedBody, tenure: Tenure, *, is_past: bool) -
     fitting = [seat for seat in named if is_chair in {None, seat.facts.is_chair}]
     if not is_past:
         fitting = [seat for seat in fitting if not seat.facts.abolished]
-    for seat in fitting:
-        if seat.find_holder(tenure) is None:
-            return seat
+    if free := [seat for seat in fitting if seat.find_holder(tenure) is None]:
+        return min(free, key=lambda seat: _rank_free_seat(seat, body, tenure))
     # The body was larger then. One more seat would be vacant today, and count towards the quorum.
     if is_past and len(fitting) > 1:
         return fitting[0]
     if fitting and (is_past or position or fitting[0].facts.is_chair or not body.is_blank):
         holders = _names_of_holders(fitting, tenure)
         why = _(
-            "For part of this period the seat is held by %(names)s. If they left early, end their "
-            "appointment under People first. The new term can begin on the day you do that.",
+            "For part of this period the seat is held by %(names)s. If they have left, first end their "
+            "appointment under People and give their last day.",
             names=holders,
         )
         if is_past:
@@ -139,6 +150,16 @@ def choose_seat(row: Row, body: PlannedBody, tenure: Tenure, *, is_past: bool) -
         )
         raise CellError("office", why)
     return _plan_seat(row, body, is_past=is_past)
+
+
+def _rank_free_seat(seat: PlannedSeat, body: PlannedBody, tenure: Tenure) -> int:
+    """Order seats so that nobody is put out needlessly: one's own, a vacant one, one whose holder is not listed."""
+    staying = seat.find_staying(tenure)
+    if staying is None:
+        return 1
+    if key_of(staying.name) == key_of(tenure.name):
+        return 0
+    return 3 if key_of(staying.name) in body.listed else 2
 
 
 def _names_of_holders(seats: Iterable[PlannedSeat], tenure: Tenure) -> list[str]:

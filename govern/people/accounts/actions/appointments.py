@@ -16,6 +16,7 @@ from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.people import get_appointment_label
 from govern.people.accounts.queries.terms import list_terms
 from govern.people.accounts.queries.validity import lost_by, stands_on
+from govern.people.accounts.rules.appointments import Awaits
 from govern.people.accounts.rules.term_dates import TermDates
 from govern.people.bodies.models import Seat
 from govern.services.audit.actions import record
@@ -38,6 +39,9 @@ def relieve(actor: Actor, successor: Appointment) -> None:
     ).all():
         user = earlier.user
         is_reappointed = user.id == successor.user_id
+        if is_reappointed and successor.awaits is Awaits.INVITATION:
+            # The old term gives them their rights until they can accept the new one.
+            continue
         takes_over_on = successor.valid_from
         if not is_reappointed:  # somebody else is never relieved retroactively
             takes_over_on = max(takes_over_on, today_here())
@@ -90,7 +94,8 @@ def resume_relieved(actor: Actor, successor: Appointment) -> None:
         return
     latest = terms[0].appointment
     gave_way = latest.term_to is not None and latest.valid_to == successor.valid_from - timedelta(days=1)
-    if not gave_way or latest.ended_at is not None or not latest.user.active:
+    is_account_closed = not latest.user.active and latest.awaits is not Awaits.INVITATION
+    if not gave_way or latest.ended_at is not None or is_account_closed:
         return
     body = db.session.get_one(Seat, successor.seat_id).body
     own_terms = list_terms(body_id=body.id, user_id=latest.user_id)

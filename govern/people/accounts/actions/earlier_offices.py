@@ -1,4 +1,4 @@
-"""Offices that people held before Govern, or hold since then. Nobody is told until they are invited."""
+"""Offices that people held before Govern, or hold since then. They are not told until they are invited."""
 
 from collections.abc import Collection
 
@@ -12,9 +12,11 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.actions.announcements import tell_others
 from govern.people.accounts.actions.appointment_days import note_change
+from govern.people.accounts.actions.appointments import relieve, resume_relieved
 from govern.people.accounts.actions.people import ask_or_tell, check_imported_office
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.invited import list_uninvited
+from govern.people.accounts.queries.validity import is_registered, stands_on
 from govern.people.accounts.rules.appointments import Awaits
 from govern.people.accounts.rules.names import NO_ADDRESS
 from govern.services.audit.actions import record
@@ -51,6 +53,17 @@ def enter_office(actor: Actor, user: User, appointment: Appointment) -> None:
     note_change()
 
 
+def relieve_predecessors(actor: Actor, appointment_ids: Collection[int]) -> None:
+    """End the stay of whoever has a successor in the seats of these imported terms.
+
+    Call it once all are stored: a list may name the predecessor after the successor, or only the predecessor.
+    """
+    seat_ids = select(Appointment.seat_id).where(Appointment.id.in_(appointment_ids))
+    holders = select(Appointment).where(Appointment.seat_id.in_(seat_ids), stands_on(today_here()), is_registered())
+    for successor in db.session.scalars(holders.order_by(Appointment.valid_from, Appointment.id)).all():
+        relieve(actor, successor)
+
+
 def send_invitations(actor: Actor, appointment_ids: Collection[int]) -> None:
     """Invite the holders of those of these offices that wait for it."""
     db.session.execute(select(Appointment.id).where(Appointment.id.in_(appointment_ids)).with_for_update())
@@ -80,6 +93,9 @@ def remove_offices(actor: Actor, *, past_ids: Collection[int], running_ids: Coll
         record(actor, "appointment.removed", "appointment", appointment.id)
         db.session.delete(appointment)
     db.session.flush()
+    for appointment in appointments:
+        if appointment.id in running_ids:
+            resume_relieved(actor, appointment)
     note_change()
 
 

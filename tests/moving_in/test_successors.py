@@ -1,0 +1,104 @@
+"""The second list of a board: its people follow those who stayed until they were replaced."""
+
+from datetime import date, timedelta
+
+import pytest
+
+from govern.kernel import clock
+from govern.people.accounts.queries.people import get_appointment
+from govern.people.bodies.queries import get_body_by_id, get_seat
+from govern.services.cluster.queries import get_cluster
+from tests.support import factories
+from tests.support.mailbox import Mailbox
+from tests.support.moving_in import bring_in, faults_of_check, upload
+from tests.support.seats import can_chair, holders_shown
+
+TODAY = date(2026, 11, 20)
+DAY = timedelta(days=1)
+HEAD = "Name,Office,Body,From,Until,Email,Stays until replaced\n"
+
+
+@pytest.fixture
+def small(small_cluster):
+    """The terms of the chair and of two people in seats called Vocal have run out."""
+    get_cluster().locale = "en"
+    for person in (small_cluster.chair, small_cluster.vice_chair, small_cluster.treasurer):
+        get_appointment(person.appointment_id).term_to = TODAY - 10 * DAY
+    for person in (small_cluster.vice_chair, small_cluster.treasurer):
+        get_seat(person.seat_id).label = "Vocal"
+    return small_cluster
+
+
+def row(office, first=TODAY, name="Nora Quill", email="nora@example.org", last="2028-12-31"):
+    return f"{name},{office},BOARD,{first},{last},{email},yes\n"
+
+
+def import_rows(small, *rows):
+    return bring_in(small.secretary.client(), "offices", HEAD + "".join(rows), document="Minutes")
+
+
+def chair_on(small, day):
+    return holders_shown(small.secretary.client(), small.board_id, day).get("Presidenta")
+
+
+@pytest.mark.parametrize("days", [0, 3])
+def test_the_old_chair_leaves_although_the_new_one_is_not_invited_yet(small, days):
+    first = TODAY + days * DAY
+    secretary = small.secretary.client()
+    preview = secretary.get(upload(secretary, "offices", HEAD + row("Presidenta", first)))
+    assert "Nora Quill replaces Patricia Núñez (Presidenta)" in preview.text
+    import_rows(small, row("Presidenta", first))
+    [mail] = Mailbox().take(to=small.chair.email)
+    mail.says("Nora Quill")
+    assert can_chair(small.chair.client()) is bool(days)
+    with clock.frozen_at(clock.now() + days * DAY):
+        assert not can_chair(small.chair.client())
+        assert chair_on(small, first - DAY) == small.chair.name
+        assert chair_on(small, first) == "Nora Quill"
+
+
+def test_undoing_the_import_lets_the_old_chair_stay_on(small):
+    address = import_rows(small, row("Presidenta"))
+    assert small.secretary.client().post(f"{address}/undo").status_code == 303
+    assert can_chair(small.chair.client())
+    assert chair_on(small, TODAY) == small.chair.name
+    assert len(Mailbox().take(to=small.chair.email)) == 2
+    assert faults_of_check() == []
+
+
+def test_undoing_it_lets_somebody_stay_on_who_was_never_invited(small):
+    import_rows(small, row("Presidenta", last=TODAY + DAY))
+    address = import_rows(small, row("Presidenta", TODAY + 2 * DAY, "Omar Paz", "omar@example.org"))
+    assert small.secretary.client().post(f"{address}/undo").status_code == 303
+    with clock.frozen_at(clock.now() + 5 * DAY):
+        assert chair_on(small, "") == "Nora Quill"
+
+
+def test_a_chair_who_is_elected_again_keeps_her_rights_and_counts_once(small):
+    import_rows(small, row("Presidenta", name=small.chair.name, email=small.chair.email))
+    assert can_chair(small.chair.client())
+    assert chair_on(small, TODAY) == small.chair.name
+    assert Mailbox().take(to=small.chair.email) == []
+
+
+def test_a_day_that_two_terms_share_is_the_successors_on_that_day_too(small):
+    appointment = get_appointment(small.chair.appointment_id)
+    appointment.term_to = None
+    appointment.valid_to = TODAY
+    import_rows(small, row("Presidenta"))
+    assert chair_on(small, TODAY) == "Nora Quill"
+
+
+def test_a_newcomer_takes_the_seat_of_whoever_is_not_elected_again(small):
+    again = small.vice_chair
+    import_rows(small, row("Vocal"), row("Vocal", name=again.name, email=again.email))
+    assert get_appointment(again.appointment_id).valid_to is None
+    assert get_appointment(small.treasurer.appointment_id).valid_to == TODAY - DAY
+
+
+def test_nobody_is_put_out_while_a_seat_of_that_name_is_free(small):
+    factories.seat(get_body_by_id(small.board_id), 8, "Vocal")
+    again = small.treasurer
+    import_rows(small, row("Vocal", name=again.name, email=again.email), row("Vocal"))
+    for person in (small.vice_chair, again):
+        assert get_appointment(person.appointment_id).valid_to is None
