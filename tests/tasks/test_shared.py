@@ -177,6 +177,17 @@ def test_a_named_person_stands_beside_the_owner_and_alone_gets_the_mails(world, 
     assert app.test_client().as_user(world["hana"]).post(f"{page}/complete").status_code == 303
 
 
+def test_naming_another_person_tells_both_and_asks_for_acceptance_again(world, board, app):
+    petra = app.test_client().as_user(world["petra"])
+    page = petra.post("/tasks/new", data=NEW | {"owner": "0", "person": board["Joao"]}).location
+    assert app.test_client().as_user(board["Joao"]).post(f"{page}/accept").status_code == 303
+    assert petra.post(f"{page}/edit", data=NEW | {"person": board["Karl"]}).status_code == 303
+    assert db.session.scalar(select(Task.state)) is TaskState.OPEN
+    assert mailed("Task reassigned") == [board["Joao"]]
+    assert mailed("Task due") == [board["Joao"], board["Karl"]]
+    assert "Person: changed from “Joao” to “Karl”." in petra.get(page).text
+
+
 def test_a_person_with_one_owner_brings_it_along(world, app):
     petra = app.test_client().as_user(world["petra"])
     assert petra.post("/tasks/new", data=NEW | {"owner": "0", "person": world["hana"]}).status_code == 303

@@ -1,4 +1,4 @@
-"""Editing a task. Its state stays, and so do the minutes that gave it, which have their own copy."""
+"""Editing a task. The minutes that gave it stay as they are, because they have their own copy."""
 
 from dataclasses import dataclass, replace
 from datetime import date
@@ -6,13 +6,14 @@ from datetime import date
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotAllowedError
 from govern.kernel.messages import gettext as _
+from govern.people.accounts.queries.people import get_user
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import today_here
+from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.tasks.actions.giving import check_person
 from govern.tasks.actions.series import catch_up
 from govern.tasks.actions.tasks import add_history, audit_values, describe_change, lock_task
 from govern.tasks.mails import letters
-from govern.tasks.models import Goal, Task, TaskSeries
+from govern.tasks.models import Goal, Task, TaskEvent, TaskSeries
 from govern.tasks.queries.goals import describe_aim, find_goal
 from govern.tasks.queries.shared import find_running_series, list_later_occurrences, list_parts
 from govern.tasks.rules import (
@@ -135,17 +136,36 @@ def _day_of_part(part: Task, task: Task, wording: Wording) -> date:
 def _edit_one(actor: Actor, task: Task, wording: Wording) -> None:
     if wording == wording_of(task):
         return
-    event = add_history(
-        actor, task, "edited", _("Previously: %(title)s, due %(day)s.", title=task.title, day=task.due_on)
-    )
-    names_another = wording.person_id not in {None, task.person_id}
-    _store_wording(actor, task, wording)
-    if task.state not in TO_DO:
+    event = add_history(actor, task, "edited", _describe_edit(task, wording))
+    if task.state in TO_DO and wording.person_id not in {None, task.person_id}:
+        _name_another(actor, task, wording, event)
         return
-    if names_another:
-        letters.mail_assignment(actor, task, event)
-    else:
+    _store_wording(actor, task, wording)
+    if task.state in TO_DO:
         letters.tell_owner(actor, task, event, letters.EDITED)
+
+
+def _describe_edit(task: Task, wording: Wording) -> str:
+    lines = []
+    if replace(wording, person_id=task.person_id) != wording_of(task):
+        lines.append(in_cluster_language(_("Previously: %(title)s, due %(day)s.", title=task.title, day=task.due_on)))
+    if wording.person_id != task.person_id:
+        lines.append(describe_change(_("Person"), _name_of(task.person_id), _name_of(wording.person_id)))
+    return "\n".join(lines)
+
+
+def _name_of(person_id: int | None) -> str:
+    return get_user(person_id).name if person_id else ""
+
+
+def _name_another(actor: Actor, task: Task, wording: Wording, event: TaskEvent) -> None:
+    """Give a task to another of its owner's people, who has yet to accept it."""
+    letters.tell_named_person(actor, task, event, letters.TAKEN_AWAY)
+    if task.state is TaskState.ACCEPTED:
+        record(actor, "task.edited", "task", task.id, before={"state": task.state}, after={"state": TaskState.OPEN})
+        task.state = TaskState.OPEN
+    _store_wording(actor, task, wording)
+    letters.mail_assignment(actor, task, event)
 
 
 def _store_wording(actor: Actor, task: Task, wording: Wording) -> None:

@@ -24,6 +24,7 @@ from govern.tasks.mails.readers import (
     Reader,
     Readers,
     giver_as_reader,
+    only_named,
     readers_for_owner,
     readers_of,
     secretariat_as_readers,
@@ -122,6 +123,11 @@ def mail_assignment(actor: Actor, task: Task, event: TaskEvent) -> None:
 def tell_owner(actor: Actor, task: Task, event: TaskEvent, subject: LazyString) -> None:
     """Email what happened to a task, with the reason, to everybody who answers for its owner."""
     _mail_event(actor, task, event, subject, readers_of(task))
+
+
+def tell_named_person(actor: Actor, task: Task, event: TaskEvent, subject: LazyString) -> None:
+    """Email an event to the person whom the task names, if they still answer for its owner."""
+    _mail_event(actor, task, event, subject, only_named(task, readers_of(task)))
 
 
 def tell_givers(actor: Actor, task: Task, event: TaskEvent, subject: LazyString) -> None:

@@ -76,7 +76,7 @@ def readers_of(task: Task) -> Readers:
         return {}
     readers = _list_acting(owner_of(task))
     if is_personal(task):
-        readers = _only_named(task, readers)
+        readers = only_named(task, readers)
     if not readers:
         stands_in = owner_of(task) != SECRETARIAT
         readers = {key: replace(reader, stands_in=stands_in) for key, reader in secretariat_as_readers().items()}
@@ -86,15 +86,15 @@ def readers_of(task: Task) -> Readers:
             if list_barred_task_ids(seat_holder(user_id, task.body_id), [task.id]):
                 del readers[user_id]
     if is_personal(task):
-        return _only_named(task, _list_invited(task)) | readers
+        return only_named(task, _list_invited(task)) | readers
     everybody = _list_invited(task) | readers
     standing_in = {user_id: reader for user_id, reader in readers.items() if reader.stands_in}
-    if named := _only_named(task, everybody):
+    if named := only_named(task, everybody):
         return named | standing_in
     return everybody
 
 
-def _only_named(task: Task, readers: Readers) -> Readers:
+def only_named(task: Task, readers: Readers) -> Readers:
     return {user_id: reader for user_id, reader in readers.items() if user_id == task.person_id}
 
 
