@@ -15,6 +15,7 @@ from govern.people.accounts.queries.mailboxes import find_person
 from govern.people.accounts.queries.people import get_appointment, get_user, list_held, list_seat_holders, list_staff
 from govern.people.accounts.queries.signed_in import find_actor
 from govern.people.accounts.queries.term_dates import dates_of_term, find_term_request
+from govern.people.accounts.queries.terms import list_terms
 from govern.people.accounts.rules.appointments import Awaits
 from govern.people.bodies.queries import get_seat
 from govern.people.members.queries.register import get_member
@@ -23,7 +24,7 @@ from govern.tasks.actions.editing import edit_task, wording_of
 from govern.tasks.mails.readers import readers_of
 from govern.tasks.models import Task
 from govern.voting.elections.rules.contests import OptionDraft
-from tests.support import factories
+from tests.support import factories, votes
 from tests.support.elected_board import Board
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import mails_after_work
@@ -137,6 +138,39 @@ def test_the_vice_chair_moves_up_and_does_not_vote_twice(small):
     assert not can_chair(small.chair.client())
     [mail] = Mailbox().take(to=vice.email)
     assert mail.items == ["- Consejo Directivo (chair)", "- Vicepresidente, Consejo Directivo"]
+
+
+def test_in_an_open_vote_the_ballots_stay_with_their_seats(app, at_d):
+    house = votes.found(board=True)
+    rule = votes.adopt(house, votes.simple(), body=house.board)
+    vote = votes.prepare(house, rule)
+    votes.open_now(house, vote)
+    page = f"/votes/{vote.id}"
+    leaver, mover, other = [house.holders[code].id for code in list(house.holders)[:3]]
+    seats = {
+        user_id: list_terms(user_id=user_id, body_id=house.board.id)[0].appointment
+        for user_id in (leaver, mover, other)
+    }
+    roles = {user_id: f"seat:{seat.seat_id}" for user_id, seat in seats.items()}
+    appointment_ids = {user_id: seat.id for user_id, seat in seats.items()}
+    movers_email = seats[mover].user.email
+    for seat in seats.values():
+        get_seat(seat.seat_id).member_id = None
+    secretary = app.test_client().as_user(house.staff.user_id)
+    for user_id, role in roles.items():
+        assert (
+            app.test_client().as_user(user_id, role).post(f"{page}/ballots", data={"choice": "yes"}).status_code == 303
+        )
+    assert leave(secretary, leaver, appointment_ids[leaver], email=movers_email).status_code == 303
+    assert leave(secretary, other, appointment_ids[other], **NORA).status_code == 303
+    factories.accept(app, NORA["email"])
+
+    moved_up = app.test_client().as_user(mover, roles[leaver]).get(page).text
+    assert "Each person can vote only once" in moved_up
+    assert 'name="choice"' not in moved_up
+    newcomer = app.test_client().as_user(nora_id())
+    assert "Somebody else cast it for this seat" in newcomer.get(page).text
+    assert newcomer.post(f"{page}/ballots", data={"choice": "no"}).status_code == 303
 
 
 def test_inviting_to_an_occupied_seat_asks_about_its_holder(app, small):

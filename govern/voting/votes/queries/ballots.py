@@ -94,6 +94,25 @@ def _is_voters_line(*, by_member: bool) -> ColumnElement[bool]:
     return Elector.seat_id == _HOLDER
 
 
+def _voted_elsewhere(cast: Cast) -> ColumnElement[str]:
+    """Return, as a column, the name of another member or seat for which the person has voted here."""
+    other = aliased(cast)
+    other_elector = aliased(Elector)
+    elsewhere = (
+        select(other_elector.label)
+        .join(other, other.elector_id == other_elector.id)
+        .where(
+            other.vote_id == _VOTE,
+            other.user_id == _USER,
+            or_(Elector.id.is_(None), other.elector_id != Elector.id),
+        )
+        .correlate(Elector)
+        .limit(1)
+        .scalar_subquery()
+    )
+    return elsewhere.label("elsewhere")
+
+
 @cache  # composing it takes ten times as long as the answer
 def _select_own_line(cast: Cast, *, by_member: bool) -> Select[*tuple[Any, ...]]:
     """Select the reader's line on a vote's roll, with its ballot, its resolution and the reason given for it.
@@ -102,7 +121,7 @@ def _select_own_line(cast: Cast, *, by_member: bool) -> Select[*tuple[Any, ...]]
     interests are confirmed, they have no conflict, they are present, and nobody of higher rank has voted.
     """
     statement = (
-        select(Elector, cast, BallotMandate, BallotReason, *gate_columns(cast, _USER))
+        select(Elector, cast, BallotMandate, BallotReason, _voted_elsewhere(cast), *gate_columns(cast, _USER))
         .outerjoin(cast, cast.elector_id == Elector.id)
         .outerjoin(BallotMandate, BallotMandate.elector_id == Elector.id)
         .outerjoin(BallotReason, BallotReason.elector_id == Elector.id)
@@ -120,20 +139,6 @@ def _compile_voter_query(cast: Cast, *, by_member: bool) -> Compiled:
 
     Keep it short: psycopg parses a statement of more than 4,096 bytes again every time it runs.
     """
-    other = aliased(cast)
-    other_elector = aliased(Elector)
-    elsewhere = (
-        select(other_elector.label)
-        .join(other, other.elector_id == other_elector.id)
-        .where(
-            other.vote_id == Vote.id,
-            other.user_id == _USER,
-            or_(Elector.id.is_(None), other.elector_id != Elector.id),
-        )
-        .correlate(Vote, Elector)
-        .limit(1)
-        .scalar_subquery()
-    )
     statement = (
         select(
             Vote.kind,
@@ -151,7 +156,7 @@ def _compile_voter_query(cast: Cast, *, by_member: bool) -> Compiled:
             Elector.reason,
             Elector.recused,
             Elector.recusal_ground,
-            elsewhere.label("elsewhere"),
+            _voted_elsewhere(cast),
             BallotMandate.number.label("mandate"),
             *gate_columns(cast, _USER),
         )

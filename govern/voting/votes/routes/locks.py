@@ -93,6 +93,12 @@ def _lock_by_gates(own: OwnElector) -> BallotLock | None:
 
     These are the refusals that casting would give, told beforehand.
     """
+    if own.gates.elsewhere is not None:
+        cause = _(
+            "You have already voted on behalf of %(elsewhere)s. Each person can vote only once.",
+            elsewhere=own.gates.elsewhere,
+        )
+        return BallotLock(_("You cannot vote here"), cause)
     if own.gates.bound:
         cause = _(
             "You also act for somebody with a conflict of interest, so you cannot vote here. "
