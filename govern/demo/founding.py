@@ -139,7 +139,7 @@ def found(world: World) -> None:
     for organisation in sorted(ORGANISATIONS, key=lambda o: o.code != GUIDE):
         _represent(world, organisation)
     _organs(world)
-    _posts(world, founded)
+    _appointments(world, founded)
 
 
 def _join(world: World, organisation: Organisation) -> None:
@@ -228,7 +228,7 @@ def _organs(world: World) -> None:
                 world.seats[code] = seat
 
 
-def _posts(world: World, founded: date) -> None:
+def _appointments(world: World, founded: date) -> None:
     for name, title in ((SECRETARY, "Director"), (FINANCE, "Finance and membership"), (RECORDS, "Records")):
         person = world.person(name)
         appoint(SYSTEM, person, Capacity.STAFF, Role.SECRETARIAT, valid_from=founded, title=f"Secretariat, {title}")

@@ -27,8 +27,8 @@ from govern.overview.rules.decision_state import DecisionState
 from govern.people.accounts.actions.login import accepting_button
 from govern.people.accounts.actions.mails import link_accepts
 from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.acting import list_voting_appointments
 from govern.people.accounts.queries.people import list_holders
-from govern.people.accounts.queries.posts import list_voting_posts
 from govern.services.audit.queries.checkpoints import find_decision_entry, sign_checkpoint
 from govern.services.audit.queries.heads import find_latest_head
 from govern.services.cluster.queries import today_here, translated_for
@@ -185,7 +185,7 @@ def _readers(vote: Vote, *, all_members: bool) -> dict[User, Appointment | None]
     for invitation, user in reversed(list_invited_for((line.member_id, line.seat_id) for line in roll)):
         readers[user] = invitation
     # Somebody who already has a role reads the email in that role, whatever else they are invited to.
-    for _post, user in list_voting_posts(member_ids, seat_ids, today):
+    for _appointment, user in list_voting_appointments(member_ids, seat_ids, today):
         readers[user] = None
     for user in list_holders(roles, today):
         readers[user] = None

@@ -15,8 +15,8 @@ from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.votes import list_meeting_votes
 from govern.meetings.rules.approval import TIME_TO_SIGN, find_chair
 from govern.meetings.rules.lifecycle import Duty, MinutesState, Outcome
+from govern.people.accounts.queries.acting import list_acting_as
 from govern.people.accounts.queries.people import get_user
-from govern.people.accounts.queries.posts import list_posts_of
 from govern.services.cluster.queries import today_here
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
 
@@ -73,11 +73,11 @@ def get_signing(meeting_id: int) -> SigningCase:
 
 
 def find_signatory(lines: Sequence[Attendance]) -> int | None:
-    """Return the account of whoever presided, or None if that is unknown or the person holds no post any more."""
+    """Return the account of whoever presided, or None if that is unknown or the person has no role any more."""
     chair = find_chair(lines)
     if chair is None or not chair.user_id:
         return None
-    if not list_posts_of(chair.user_id, today_here()):
+    if not list_acting_as(chair.user_id, today_here()):
         return None
     return chair.user_id
 
@@ -91,7 +91,7 @@ def awaits_signers(meeting: Meeting) -> bool:
         signers.append(get_signing(meeting.id).signatory)
     if meeting.writer_signed_at is None:
         signers.append(meeting.writer_id)
-    return any(list_posts_of(user_id, today_here(), list(Role)) for user_id in signers if user_id is not None)
+    return any(list_acting_as(user_id, today_here(), list(Role)) for user_id in signers if user_id is not None)
 
 
 def list_awaiting_signers() -> list[int]:

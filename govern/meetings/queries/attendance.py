@@ -19,7 +19,7 @@ from govern.meetings.models import Attendance, Meeting
 from govern.meetings.queries.meetings import day_of_meeting, roll_time
 from govern.meetings.rules.lifecycle import CAME, Participant, Presence
 from govern.people.accounts.models import User
-from govern.people.accounts.queries.posts import list_voting_posts
+from govern.people.accounts.queries.acting import list_voting_appointments
 from govern.people.accounts.queries.validity import has_left
 from govern.people.accounts.rules.appointments import capacity_key
 from govern.people.bodies.rules import BodyKind
@@ -44,7 +44,7 @@ def list_attending_voters(meeting: Meeting, day: date) -> list[Participant]:
     came = {(line.member_id, line.user_id): line for line in list_lines(meeting.id) if line.presence in CAME}
     members = {member_id for member_id, _user_id in came if member_id}
     voters = []
-    for appointment, user in list_voting_posts(members, (), day):
+    for appointment, user in list_voting_appointments(members, (), day):
         if line := came.get((appointment.member_id, user.id)):
             voters.append(participant_of(line, user))
     return voters
@@ -87,7 +87,7 @@ def list_stand_ins(lines: Collection[Attendance], day: date, at: datetime | None
     members = {line.member_id for line in lines if line.seat_id is None and line.member_id is not None}
     voters_of: dict[int | None, dict[int, User]] = {}
     if members:
-        for appointment, user in list_voting_posts(members, (), day, at):
+        for appointment, user in list_voting_appointments(members, (), day, at):
             voters_of.setdefault(appointment.member_id, {})[user.id] = user
 
     stand_ins: dict[int, dict[int, User]] = {}

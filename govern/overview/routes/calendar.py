@@ -16,8 +16,8 @@ from govern.kernel.errors import NotFoundError
 from govern.meetings.actions.calendar import event_of
 from govern.meetings.queries.lists import list_own_meetings
 from govern.overview.routes.blueprint import bp
+from govern.people.accounts.queries.acting import list_acting_as
 from govern.people.accounts.queries.people import get_user
-from govern.people.accounts.queries.posts import list_posts_of
 from govern.people.bodies.queries import get_seat
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.calendar_feed import feed_owner
@@ -54,22 +54,22 @@ def closing(vote: VoteDetail) -> Response:
 def calendar(token: str) -> Response:
     """Send the private calendar of the token's owner. What was withdrawn or cancelled stays, struck out."""
     owner = get_user(feed_owner(token))
-    posts = list_posts_of(owner.id, today_here(), tuple(Role))
-    voting_posts = [post for post in posts if post.role in VOTING_ROLES]
-    member_ids = [post.member_id for post in voting_posts if post.member_id]
-    seat_ids = [post.seat_id for post in voting_posts if post.seat_id]
+    appointments = list_acting_as(owner.id, today_here(), tuple(Role))
+    voting_appointments = [appointment for appointment in appointments if appointment.role in VOTING_ROLES]
+    member_ids = [appointment.member_id for appointment in voting_appointments if appointment.member_id]
+    seat_ids = [appointment.seat_id for appointment in voting_appointments if appointment.seat_id]
     with translated_for(owner):
         events = []
         if owner.active:
             events += [event_of(meeting) for meeting in list_own_meetings(owner.id)]
         events += _closing_events([tuple(row) for row in list_closings(member_ids, seat_ids)])
-        events += [_task_event(task) for task in _open_tasks(owner.id, posts)]
+        events += [_task_event(task) for task in _open_tasks(owner.id, appointments)]
         return _send_calendar(events, "govern.ics")
 
 
-def _open_tasks(user_id: int, posts: Iterable[Any]) -> list[Task]:
-    """Return the tasks that the holder of these posts answers for, apart from those with a conflict of interest."""
-    tasks = list_owed(user_id, _owners(posts))
+def _open_tasks(user_id: int, appointments: Iterable[Any]) -> list[Task]:
+    """Return the tasks that the holder of these appointments answers for and has no conflict of interest in."""
+    tasks = list_owed(user_id, _owners(appointments))
     body_id = next((task.body_id for task in tasks if task.body_id), None)
     if body_id is None:
         # Only a task of a body can be kept from one of its people.
@@ -146,16 +146,16 @@ def _send_calendar(events: "Iterable[Event]", file_name: str) -> Response:
     return response
 
 
-def _owners(posts: Iterable[Any]) -> set[Owner]:
-    """For whom the holder of these posts answers."""
+def _owners(appointments: Iterable[Any]) -> set[Owner]:
+    """For whom the holder of these appointments answers."""
     found = set()
-    for post in posts:
-        if post.seat_id:
-            found.add(Owner(body_id=get_seat(post.seat_id).body_id))
-        elif post.role in ANSWERING_ROLES:
-            found.add(Owner(member_id=post.member_id))
-        elif post.role is Role.LIAISON:
-            found.add(Owner(department_id=post.department_id))
-        elif post.role is Role.SECRETARIAT:
+    for appointment in appointments:
+        if appointment.seat_id:
+            found.add(Owner(body_id=get_seat(appointment.seat_id).body_id))
+        elif appointment.role in ANSWERING_ROLES:
+            found.add(Owner(member_id=appointment.member_id))
+        elif appointment.role is Role.LIAISON:
+            found.add(Owner(department_id=appointment.department_id))
+        elif appointment.role is Role.SECRETARIAT:
             found.add(SECRETARIAT)
     return found

@@ -15,7 +15,7 @@ from govern.overview.queries.todo import TodoLine, list_todo
 from govern.overview.routes.handover import acting_in
 from govern.pending import PendingItem
 from govern.people.accounts.models import User
-from govern.people.accounts.queries.posts import list_posts_of
+from govern.people.accounts.queries.acting import list_acting_as
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.queue import queue_mail
@@ -42,11 +42,11 @@ def _roles_of(user: User) -> list[Actor]:
     """Return one actor for each capacity of a person who is not signed in."""
     person = seat_holder(user.id, 0)
     by_capacity: dict[str, Actor] = {}
-    for post in list_posts_of(user.id, today_here(), tuple(Role)):
-        key = capacity_of(post)
+    for appointment in list_acting_as(user.id, today_here(), tuple(Role)):
+        key = capacity_of(appointment)
         # Several appointments can give one capacity, such as delegate and dues contact of the same member.
-        so_far = by_capacity.get(key) or acting_in(post, person)
-        by_capacity[key] = replace(so_far, roles=so_far.roles | {post.role})
+        so_far = by_capacity.get(key) or acting_in(appointment, person)
+        by_capacity[key] = replace(so_far, roles=so_far.roles | {appointment.role})
     return list(by_capacity.values())
 
 

@@ -11,8 +11,8 @@ from govern.people.accounts.actions.leaving import FINISH_JOB, finish_leaving
 from govern.people.accounts.actions.login import LINK_JOB, forget_expired, mail_sign_in_link
 from govern.people.accounts.holdings import list_holdings
 from govern.people.accounts.pending import LOST_PHONES, NEW_NAMES, UNKNOWN_ENDINGS, list_pending_items
+from govern.people.accounts.queries.acting import list_liaison_appointments
 from govern.people.accounts.queries.mailboxes import name_in_shared_mailbox
-from govern.people.accounts.queries.posts import list_liaison_posts
 from govern.people.accounts.routes.blueprint import bp, people_bp
 from govern.people.accounts.routes.questions import ask_about_erasure, ask_about_rescue, ask_about_term
 from govern.people.accounts.routes.requests import view_request
@@ -20,7 +20,7 @@ from govern.people.accounts.routes.stand_in import allow_stand_ins
 from govern.people.accounts.second_person import ERASURE, RESCUE, TERM_DATES
 from govern.people.accounts.signals import belongings
 from govern.second_person import add_request_kinds
-from govern.services.cluster.signals import liaison_posts
+from govern.services.cluster.signals import liaison_appointments
 from govern.services.jobs.signals import daily_jobs, jobs
 from govern.services.notifications.signals import reader_name
 
@@ -31,7 +31,7 @@ def register(app: Flask) -> None:
     jobs.fill(app, {LINK_JOB: mail_sign_in_link, FIRST_DAY_JOB: tell_first_day, AFTER_JOB: tell_after_deputy})
     jobs.fill(app, {REMIND_JOB: mail_reminders, FINISH_JOB: finish_leaving})
     daily_jobs.fill(app, {"accounts.forget_expired": forget_expired})
-    liaison_posts.fill(app, list_liaison_posts)
+    liaison_appointments.fill(app, list_liaison_appointments)
     reader_name.fill(app, name_in_shared_mailbox)
     rare_items.fill(app, {"name": NEW_NAMES, "ending": UNKNOWN_ENDINGS, "lost_phone": LOST_PHONES})
     pending_items.connect(app, list_pending_items)

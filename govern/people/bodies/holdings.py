@@ -9,7 +9,7 @@ from govern.extensions import db
 from govern.holdings import Holding
 from govern.kernel.links import link_to
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.posts import sitting
+from govern.people.accounts.queries.acting import sitting
 from govern.people.accounts.queries.validity import in_office_on, stands_on
 from govern.people.bodies.models import Body, Seat
 

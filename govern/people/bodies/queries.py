@@ -13,8 +13,8 @@ from govern.extensions import db
 from govern.kernel.actor import Role
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.acting import sitting
 from govern.people.accounts.queries.people import list_seat_holders
-from govern.people.accounts.queries.posts import sitting
 from govern.people.accounts.queries.validity import in_office_on, last_instant_of, stands_on
 from govern.people.accounts.rules.names import seat_label
 from govern.people.bodies.models import Body, Seat, SeatRequest, SeatVersion

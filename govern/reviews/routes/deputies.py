@@ -8,7 +8,7 @@ from govern.people.accounts.actions import liaisons
 from govern.people.accounts.actions.consent import AWAITED
 from govern.people.accounts.forms import knows_whose
 from govern.people.accounts.models import Appointment
-from govern.people.accounts.queries.liaisons import list_department_posts
+from govern.people.accounts.queries.liaisons import list_department_appointments
 from govern.people.accounts.queries.people import get_appointment
 from govern.reviews.forms import DeputyForm
 from govern.reviews.routes.blueprint import bp
@@ -39,16 +39,16 @@ def deputies() -> Response:
         )
 
     is_valid = form.validate_on_submit() and knows_whose(form, actor(), NO_MEMBER)
-    if is_valid and (post := attempt(form, act)):
+    if is_valid and (appointment := attempt(form, act)):
         flash_message(
             _(
                 "The secretariat has been asked to confirm %(name)s. You will get an email when it has done so.",
-                name=post.user.name,
+                name=appointment.user.name,
             )
         )
         return redirect(url_for("reviews.deputies"), code=303)
-    posts = list_department_posts(actor().department_id or 0, today)
-    return page("reviews/deputies.html", form=form, posts=posts, awaited=AWAITED)
+    appointments = list_department_appointments(actor().department_id or 0, today)
+    return page("reviews/deputies.html", form=form, appointments=appointments, awaited=AWAITED)
 
 
 @bp.post("/deputies/<int:appointment_id>/end")

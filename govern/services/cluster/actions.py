@@ -218,8 +218,12 @@ def rename_department(actor: Actor, department: Department, *, name: str) -> Non
 def end_department(actor: Actor, department: Department, *, on: date, reason: str) -> None:
     """Put no new decision before the department from ``on``; RuleBrokenError while it has a liaison."""
     db.session.refresh(department, with_for_update=True)
-    posts = [post.user.name for post in signals.liaison_posts.get()(on) if post.department_id == department.id]
-    check_department_end(department.ended_on, posts, reason)
+    appointments = [
+        appointment.user.name
+        for appointment in signals.liaison_appointments.get()(on)
+        if appointment.department_id == department.id
+    ]
+    check_department_end(department.ended_on, appointments, reason)
     department.ended_on = on
     db.session.flush()
     record(actor, "department.ended", "department", department.id, after={"on": on, "reason": reason.strip()})

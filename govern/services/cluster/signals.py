@@ -15,7 +15,7 @@ server_signs: Slot[Callable[[Settings], Sequence[Any]]] = Slot()
 """Looks at the server: each sign has a ``level`` (ok, warn, bad) and a ``text``."""
 has_amounts: Slot[Callable[[], bool]] = Slot()
 """Tells whether a tariff or the books hold amounts, so that the currency is fixed."""
-liaison_posts: Slot[Callable[[date], Sequence[Any]]] = Slot()
+liaison_appointments: Slot[Callable[[date], Sequence[Any]]] = Slot()
 """Lists the appointments of liaisons on a day, each with its ``user``, by name."""
 extra_data: KeyedSlot[Extra, ColumnElement[bool]] = KeyedSlot()
 """For each extra of this installation the condition that it has data."""

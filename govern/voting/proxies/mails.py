@@ -7,8 +7,8 @@ from flask_babel import gettext as _
 
 from govern.kernel.actor import Role
 from govern.people.accounts.models import User
+from govern.people.accounts.queries.acting import list_voting_appointments
 from govern.people.accounts.queries.people import get_user
-from govern.people.accounts.queries.posts import list_voting_posts
 from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.formats import link
@@ -36,8 +36,8 @@ def mail_answer_to_member(proxy: Proxy) -> None:
     if proxy.vote_id is not None:
         mails.tell_elector(get_vote(proxy.vote_id), proxy.member_id, None, key, write)
     elif meeting := find_meeting(proxy):
-        for post, user in list_voting_posts({proxy.member_id}, (), today_here()):
-            if post.role is Role.DELEGATE:
+        for appointment, user in list_voting_appointments({proxy.member_id}, (), today_here()):
+            if appointment.role is Role.DELEGATE:
                 _mail_about_meeting(meeting, user, key, write)
 
 

@@ -18,8 +18,8 @@ from govern.people.accounts.actions.belongings import CLERK, pass_on
 from govern.people.accounts.actions.closing import ACCOUNT_CLOSED, close_if_idle
 from govern.people.accounts.actions.inviting import pass_on_invitation
 from govern.people.accounts.models import Appointment
+from govern.people.accounts.queries.acting import list_deputies
 from govern.people.accounts.queries.leaving import is_last_one, list_lost
-from govern.people.accounts.queries.posts import list_deputies
 from govern.people.accounts.queries.term_dates import dates_of_term, is_elected_term
 from govern.people.accounts.rules.appointments import LAST_ONES, UNACCEPTED, Ending
 from govern.services.audit.actions import record

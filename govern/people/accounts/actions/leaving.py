@@ -37,9 +37,9 @@ from govern.people.accounts.actions.succession import (
 )
 from govern.people.accounts.actions.term_dates import correct_term
 from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.acting import list_deputies
 from govern.people.accounts.queries.leaving import Person, group_by_office, is_last_one, list_belongings
 from govern.people.accounts.queries.people import get_appointment_label, list_held
-from govern.people.accounts.queries.posts import list_deputies
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.queries.term_dates import dates_of_term, is_elected_term
 from govern.people.accounts.rules.access import may_sign_out_person

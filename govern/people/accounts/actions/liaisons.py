@@ -13,7 +13,7 @@ from govern.kernel.messages import gettext as _
 from govern.people.accounts.actions.ending import dismiss, end_appointment
 from govern.people.accounts.actions.people import add_user, appoint, ask_or_tell
 from govern.people.accounts.models import Appointment
-from govern.people.accounts.queries.liaisons import list_department_posts
+from govern.people.accounts.queries.liaisons import list_department_appointments
 from govern.people.accounts.queries.mailboxes import find_person
 from govern.people.accounts.rules.appointments import Awaits
 from govern.services.cluster.models import Department
@@ -32,7 +32,7 @@ def name_deputy(  # noqa: PLR0913 - the fields of the form
     # The lock keeps a form that is sent twice from naming the person twice.
     department = db.session.get_one(Department, actor.department_id, with_for_update=True)
     user = find_person(email, name) or add_user(actor, email=email, name=name.strip())
-    for appointment in list_department_posts(department.id, today):
+    for appointment in list_department_appointments(department.id, today):
         overlaps = appointment.valid_from <= (last or date.max) and first <= (appointment.valid_to or date.max)
         if appointment.user_id == user.id and overlaps:
             raise RuleBrokenError(

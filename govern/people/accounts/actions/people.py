@@ -28,10 +28,10 @@ from govern.people.accounts.actions.liaison_mails import (
 from govern.people.accounts.actions.login import use_link
 from govern.people.accounts.actions.mailboxes import tell_apart
 from govern.people.accounts.models import Appointment, SignInSession, User
+from govern.people.accounts.queries.acting import list_members_of
 from govern.people.accounts.queries.invited import list_invitations_of
 from govern.people.accounts.queries.mailboxes import find_person
 from govern.people.accounts.queries.people import get_appointment, get_appointment_label, list_held, list_mandates
-from govern.people.accounts.queries.posts import list_members_of
 from govern.people.accounts.queries.sessions import find_link
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.queries.validity import stands_on

@@ -10,8 +10,8 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.people.accounts.queries.acting import list_members_of
 from govern.people.accounts.queries.people import get_user, list_seat_holders
-from govern.people.accounts.queries.posts import list_members_of
 from govern.people.accounts.rules.appointments import Days
 from govern.people.bodies import mails, queries, rules
 from govern.people.bodies.models import Body, Seat

@@ -7,7 +7,7 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.actions.ending import dismiss
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.posts import list_deputies
+from govern.people.accounts.queries.acting import list_deputies
 from govern.people.accounts.rules.deputies import check_absence
 from govern.people.members.actions.representatives import appoint_representative
 from govern.people.members.models import Member

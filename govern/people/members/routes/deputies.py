@@ -7,8 +7,8 @@ from werkzeug.wrappers import Response
 from govern.people.accounts.actions.consent import describe_outcome
 from govern.people.accounts.forms import knows_whose
 from govern.people.accounts.models import Appointment
+from govern.people.accounts.queries.acting import list_deputies
 from govern.people.accounts.queries.people import get_appointment, get_user, list_representatives
-from govern.people.accounts.queries.posts import list_deputies
 from govern.people.accounts.rules.deputies import may_end_deputy, may_name_deputy
 from govern.people.members.actions import deputies
 from govern.people.members.actions.deputies import name_deputy

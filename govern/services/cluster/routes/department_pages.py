@@ -25,7 +25,7 @@ def departments() -> Response:
         "cluster/departments.html",
         departments=[department for department in listed if department.ended_on is None],
         ended=[department for department in listed if department.ended_on is not None],
-        posts=signals.liaison_posts.get()(queries.today_here()),
+        appointments=signals.liaison_appointments.get()(queries.today_here()),
     )
 
 

@@ -16,8 +16,8 @@ from govern.kernel.messages import gettext as _
 from govern.people.accounts.actions.login import accepting_button
 from govern.people.accounts.actions.mails import link_accepts
 from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.acting import list_voting_appointments
 from govern.people.accounts.queries.invited import list_invited_voters
-from govern.people.accounts.queries.posts import list_voting_posts
 from govern.people.bodies.models import Body, Seat
 from govern.people.members.models import Member
 from govern.people.members.queries.register import on_the_roll
@@ -158,7 +158,7 @@ def list_people_to_tell(kept_by: Body | None) -> list[Reader]:
         seats = db.session.scalars(db.select(Seat.id).where(Seat.body_id == kept_by.id)).all()
     # Soon after moving in, most delegates have not accepted yet.
     readers = {user: Reader(user, invitation) for invitation, user in list_invited_voters(members, seats, today)}
-    for _post, user in list_voting_posts(members, seats, today):
+    for _appointment, user in list_voting_appointments(members, seats, today):
         readers[user] = Reader(user, None)
     return list(readers.values())
 

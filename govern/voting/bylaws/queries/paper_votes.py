@@ -7,8 +7,8 @@ from sqlalchemy import select
 
 from govern.database import fetch
 from govern.extensions import db
+from govern.people.accounts.queries.acting import list_voting_appointments
 from govern.people.accounts.queries.invited import list_invited_voters
-from govern.people.accounts.queries.posts import list_voting_posts
 from govern.people.members.queries.register import list_roll
 from govern.voting.bylaws.models import PaperVote, RuleDraft, RuleProfile
 from govern.voting.bylaws.queries.profiles import purpose_of, terms_of
@@ -54,6 +54,6 @@ def list_unreached_members(day: date) -> list[str]:
     """Name the members that nobody can be emailed for about a vote: they have no delegate, not even an invited one."""
     members = list_roll(day)
     ids = [member.id for member in members]
-    reached = {post.member_id for post, _user in list_voting_posts(ids, [], day)}
-    reached |= {post.member_id for post, _user in list_invited_voters(ids, [], day)}
+    reached = {appointment.member_id for appointment, _user in list_voting_appointments(ids, [], day)}
+    reached |= {appointment.member_id for appointment, _user in list_invited_voters(ids, [], day)}
     return [member.name for member in members if member.id not in reached]

@@ -6,8 +6,8 @@ from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.models import Appointment
+from govern.people.accounts.queries.acting import list_acting_as
 from govern.people.accounts.queries.invited import list_invited_to_act
-from govern.people.accounts.queries.posts import list_posts_of
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
 from govern.voting.elections.models import ContestOption
@@ -25,7 +25,7 @@ def ask_nominees(vote: Vote) -> None:
     waiting = [option for option in list_options(vote.id) if option.standing is Standing.NOMINATED]
     user_ids = [option.user_id for option in waiting if option.user_id is not None]
     today = today_here()
-    readers = [mails.reader(user_id) for user_id in user_ids if list_posts_of(user_id, today, list(Role))]
+    readers = [mails.reader(user_id) for user_id in user_ids if list_acting_as(user_id, today, list(Role))]
     invited = list_invited_to_act(Appointment.user_id.in_(user_ids), today)
 
     def write() -> mails.Letter:

@@ -9,7 +9,7 @@ from sqlalchemy.orm import joinedload
 
 from govern.extensions import db
 from govern.people.accounts.models import Appointment
-from govern.people.accounts.queries.posts import list_members_of
+from govern.people.accounts.queries.acting import list_members_of
 from govern.people.accounts.queries.validity import lost_by, stands_on
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.queries import get_body_by_id, list_seats

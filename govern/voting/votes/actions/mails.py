@@ -14,9 +14,9 @@ from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.people.accounts.actions.login import accepting_button
 from govern.people.accounts.actions.mails import link_accepts
 from govern.people.accounts.models import User
+from govern.people.accounts.queries.acting import list_voting_appointments
 from govern.people.accounts.queries.invited import Invitation, list_invited_voters
 from govern.people.accounts.queries.people import get_user, list_held
-from govern.people.accounts.queries.posts import list_voting_posts
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.formats import closing_text, link, zone_text
@@ -59,7 +59,7 @@ def tell(vote: Vote, readers: Iterable[Reader], key: str, write: Writer, invited
     """
     roles = dict(readers)
     # Reversed, so that the first invitation of a person is the one that stays.
-    invitations = {user: post for post, user in reversed(list(invited)) if user not in roles}
+    invitations = {user: appointment for appointment, user in reversed(list(invited)) if user not in roles}
     question = get_motion(vote.motion_id).shown_title
     guarded = bool(invitations) and is_guarded(vote)
     for user in [*roles, *invitations]:
@@ -163,9 +163,9 @@ def tell_delegate(arguments: Mapping[str, Any]) -> None:
         name = get_user(caster_id).name
     delegates = []
     # The first list has the members, the second the seats. Only a member has a delegate; no member has the key 0.
-    for post, user in list_voting_posts([elector.member_id or 0], [], today_here()):
-        if post.role is Role.DELEGATE and user.id != caster_id:
-            delegates.append((user, capacity_of(post)))
+    for appointment, user in list_voting_appointments([elector.member_id or 0], [], today_here()):
+        if appointment.role is Role.DELEGATE and user.id != caster_id:
+            delegates.append((user, capacity_of(appointment)))
 
     def write() -> Letter:
         message = _("%(name)s has voted on behalf of %(member)s.", name=name, member=elector.label)
@@ -180,8 +180,8 @@ def tell_delegate(arguments: Mapping[str, Any]) -> None:
 def _list_readers(electors: Iterable[Any]) -> Sequence[Reader]:
     """Everybody who may cast the vote of one of these (member, seat), once, also who may do so for several."""
     members, seats = _members_and_seats(electors)
-    posts = list_voting_posts(members, seats, today_here())
-    return list({user.id: (user, capacity_of(post)) for post, user in reversed(posts)}.values())
+    appointments = list_voting_appointments(members, seats, today_here())
+    return list({user.id: (user, capacity_of(appointment)) for appointment, user in reversed(appointments)}.values())
 
 
 def list_invited_for(electors: Iterable[Any]) -> Sequence[Invitation]:
@@ -204,13 +204,13 @@ def _members_and_seats(electors: Iterable[Any]) -> tuple[set[int], set[int]]:
 
 def reader(user_id: int, label: str = "") -> Reader:
     """Return a person in the role with this label or, without a label, in their first role for a member."""
-    for post, post_label in list_held(user_id, today_here()):
+    for appointment, appointment_label in list_held(user_id, today_here()):
         if label:
-            fits = post_label == label
+            fits = appointment_label == label
         else:
-            fits = post.kind is Capacity.MEMBER
+            fits = appointment.kind is Capacity.MEMBER
         if fits:
-            return get_user(user_id), capacity_of(post)
+            return get_user(user_id), capacity_of(appointment)
     return get_user(user_id), ""
 
 

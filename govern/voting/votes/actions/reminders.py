@@ -19,8 +19,8 @@ from govern.kernel.actor import VOTING_ROLES, Actor, Role
 from govern.people.accounts.actions.login import make_ballot_link
 from govern.people.accounts.actions.mails import link_accepts
 from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.acting import list_voting_appointments
 from govern.people.accounts.queries.invited import Invitation, list_invited_voters
-from govern.people.accounts.queries.posts import list_voting_posts
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.rules.deputies import is_deputy
 from govern.services.audit.actions import record
@@ -41,7 +41,7 @@ from govern.voting.votes.rules.reminders import ReminderStage, due_stage, may_be
 
 FIRST_WORDS = 300
 """So many characters of a text stand in a mail."""
-Post = Row[Appointment, User]
+Holder = Row[Appointment, User]
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,16 +94,16 @@ def remind(vote: Vote, stage: ReminderStage) -> None:
     reminder = Reminder(vote=vote, motion=get_motion(vote.motion_id), stage=stage, guarded=is_guarded(vote))
     electors = list_silent(vote.id)
     members, seats = _members_and_seats(electors)
-    acting = _by_elector(list_voting_posts(members, seats, today_here()))
+    acting = _by_elector(list_voting_appointments(members, seats, today_here()))
     invited = _by_elector(list_invited_voters(members, seats, today_here()))
     for elector in electors:
         whose = _elector_key(elector)
-        for post, user in _recipients(acting[whose], invited[whose], stage):
+        for appointment, user in _recipients(acting[whose], invited[whose], stage):
             # Whoever gets a summary finds the early reminder there. The opening and the last day are always mailed.
-            in_summary = stage is ReminderStage.THREE_DAYS and post.awaits is None and wants_summary(user.id)
+            in_summary = stage is ReminderStage.THREE_DAYS and appointment.awaits is None and wants_summary(user.id)
             if not in_summary:
                 with translated_for(user):
-                    _queue_reminder(reminder, elector, post, user)
+                    _queue_reminder(reminder, elector, appointment, user)
 
 
 def confirm_address(actor: Actor, user: User) -> None:
@@ -131,16 +131,16 @@ def _elector_key(holder: Elector | Appointment) -> tuple[str, int | None]:
     return "member", holder.member_id
 
 
-def _by_elector(posts: Sequence[Post]) -> defaultdict[tuple[str, int | None], list[Post]]:
+def _by_elector(appointments: Sequence[Holder]) -> defaultdict[tuple[str, int | None], list[Holder]]:
     """Group rows of (appointment, user) by the member or seat that the person votes for."""
     found = defaultdict(list)
-    for row in posts:
-        post, _user = row
-        found[_elector_key(post)].append(row)
+    for row in appointments:
+        appointment, _user = row
+        found[_elector_key(appointment)].append(row)
     return found
 
 
-def _recipients(acting: Sequence[Post], invited: Sequence[Post], stage: ReminderStage) -> list[Post]:
+def _recipients(acting: Sequence[Holder], invited: Sequence[Holder], stage: ReminderStage) -> list[Holder]:
     """Choose who gets the mail, among those who may vote for one member or seat and those who are invited to.
 
     Until the last day that is the delegate and who stands in for it, or else the first deputy. Somebody who is only
@@ -153,52 +153,54 @@ def _recipients(acting: Sequence[Post], invited: Sequence[Post], stage: Reminder
     return recipients or list(invited[:1])
 
 
-def _first_in_line(posts: Sequence[Post]) -> list[Post]:
-    """Return the posts of those who hold a seat, are the delegate, or stand in for the delegate."""
+def _first_in_line(appointments: Sequence[Holder]) -> list[Holder]:
+    """Return the appointments of those who hold a seat, are the delegate, or stand in for the delegate."""
     first = []
-    for row in posts:
-        post, _user = row
-        if post.seat_id or post.role is Role.DELEGATE or is_deputy(post):
+    for row in appointments:
+        appointment, _user = row
+        if appointment.seat_id or appointment.role is Role.DELEGATE or is_deputy(appointment):
             first.append(row)
     return first
 
 
-def _queue_reminder(reminder: Reminder, elector: Elector, post: Appointment, user: User) -> None:
+def _queue_reminder(reminder: Reminder, elector: Elector, appointment: Appointment, user: User) -> None:
     """Queue the mail that asks one person to vote for ``elector``, with a personal link to the ballot.
 
-    ``post`` is their appointment. If it ``awaits`` their acceptance, the link accepts it too.
+    ``appointment`` is their appointment. If it ``awaits`` their acceptance, the link accepts it too.
     """
     vote = reminder.vote
     stage = reminder.stage
     if vote.closes_at is None:
         raise AssertionError("an open vote closes")
     path = f"/votes/{vote.id}"
-    subject, lead = _subject_and_lead(stage, _title_for(vote, reminder.motion, post), closing_text(vote.closes_at))
+    subject, lead = _subject_and_lead(
+        stage, _title_for(vote, reminder.motion, appointment), closing_text(vote.closes_at)
+    )
     facts = [Fact(_("You are voting on behalf of"), elector.label, wraps=True), Fact(_("Closes"), closing_of(vote))]
     more: list[Part] = []
     # A matter that is kept from somebody is quoted only to a confirmed address, and to nobody with a conflict.
-    if not reminder.guarded or (post.awaits is None and may_read_words(user, vote)):
+    if not reminder.guarded or (appointment.awaits is None and may_read_words(user, vote)):
         facts.append(Fact(_("Proposed by"), reminder.motion.mover, wraps=True))
         more.append(Quote(_first_words(reminder.motion)))
     text: list[Part] = [lead, Facts(facts)]
-    if post.awaits:
-        text.append(link_accepts(post))
+    if appointment.awaits:
+        text.append(link_accepts(appointment))
         button_text = _("Accept and open your ballot")
     else:
         button_text = _("Open your ballot")
-        if post.role is Role.DELEGATE:
+        if appointment.role is Role.DELEGATE:
             more.append(_("If you need somebody else to vote, you can name a deputy on the vote's page."))
     queue_mail(
         key=f"vote-{vote.id}-{stage.value}-{_moment_reminded_of(vote, stage):%Y%m%d%H%M%S}-{elector.id}-{user.id}",
         to=user.email,
         subject=subject,
         text=text,
-        button=(button_text, make_ballot_link(user, post, next_url=path, expires_at=vote.closes_at)),
+        button=(button_text, make_ballot_link(user, appointment, next_url=path, expires_at=vote.closes_at)),
         more=more,
         small=_(
             "This link is just for you and only works once. Do not forward it. Once you have used it,"
             " sign in here: %(page)s",
-            page=link(path, capacity_of(post)),
+            page=link(path, capacity_of(appointment)),
         ),
         user_id=user.id,
         secret=True,
@@ -207,8 +209,8 @@ def _queue_reminder(reminder: Reminder, elector: Elector, post: Appointment, use
     )
 
 
-def _title_for(vote: Vote, motion: Motion, post: Appointment) -> str:
-    if vote.confidential and post.awaits:
+def _title_for(vote: Vote, motion: Motion, appointment: Appointment) -> str:
+    if vote.confidential and appointment.awaits:
         return str(_("Vote %(number)s", number=vote.id))
     return motion.shown_title
 
@@ -234,25 +236,25 @@ def _subject_and_lead(stage: ReminderStage, title: str, until: str) -> tuple[str
     return subject, _("The vote closes soon and you have not voted yet: %(title)s", title=title)
 
 
-def ballots_waiting(user: User, post: Appointment) -> list[Part]:
-    """Return the parts of a mail that list the open votes in which this post's ballot is missing, each with its link.
+def ballots_waiting(user: User, appointment: Appointment) -> list[Part]:
+    """Return the parts of a mail that list the open votes in which the holder has yet to vote, with links.
 
     They are added to the mail to somebody who has just been appointed or invited, and so missed the openings. Call it
     in the reader's language.
     """
-    votes = list_open_votes() if post.role in VOTING_ROLES else []
-    if not votes or not _hears_of_open_votes(post):
+    votes = list_open_votes() if appointment.role in VOTING_ROLES else []
+    if not votes or not _hears_of_open_votes(appointment):
         return []
-    own = Elector.seat_id == post.seat_id
+    own = Elector.seat_id == appointment.seat_id
     # The line of a seat names its member too, so a member's own line is the one without a seat.
-    if post.seat_id is None:
-        own &= Elector.member_id == post.member_id
+    if appointment.seat_id is None:
+        own &= Elector.member_id == appointment.member_id
     items = []
     for vote in votes:
         if vote.closes_at and list_silent(vote.id, own):
-            address = make_ballot_link(user, post, next_url=f"/votes/{vote.id}", expires_at=vote.closes_at)
+            address = make_ballot_link(user, appointment, next_url=f"/votes/{vote.id}", expires_at=vote.closes_at)
             closes = f"{_('Closes')}: {closing_of(vote)}"
-            items.append(Item(_title_for(vote, get_motion(vote.motion_id), post), note=closes, link=address))
+            items.append(Item(_title_for(vote, get_motion(vote.motion_id), appointment), note=closes, link=address))
     if not items:
         return []
     return [
@@ -261,15 +263,17 @@ def ballots_waiting(user: User, post: Appointment) -> list[Part]:
     ]
 
 
-def _hears_of_open_votes(post: Appointment) -> bool:
-    """Return whether somebody new in this post is told of the votes that are open already.
+def _hears_of_open_votes(appointment: Appointment) -> bool:
+    """Return whether somebody new in this appointment is told of the votes that are open already.
 
     Whoever is invited to vote is. Otherwise only whoever would get the mail about an opening, so not every deputy.
     """
-    members = [post.member_id] if post.member_id else []
-    seats = [post.seat_id] if post.seat_id else []
-    if post.awaits:
+    members = [appointment.member_id] if appointment.member_id else []
+    seats = [appointment.seat_id] if appointment.seat_id else []
+    if appointment.awaits:
         called = list_invited_voters(members, seats, today_here())
     else:
-        called = _recipients(list_voting_posts(members, seats, today_here()), invited=[], stage=ReminderStage.OPENED)
-    return any(own.id == post.id for own, _user in called)
+        called = _recipients(
+            list_voting_appointments(members, seats, today_here()), invited=[], stage=ReminderStage.OPENED
+        )
+    return any(own.id == appointment.id for own, _user in called)

@@ -39,7 +39,7 @@ from sqlalchemy import (
 from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity
 from govern.people.accounts.models import Appointment
-from govern.people.accounts.queries.posts import list_ties_of, sitting
+from govern.people.accounts.queries.acting import list_ties_of, sitting
 from govern.people.accounts.queries.validity import in_office_on
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.rules import BodyKind
@@ -183,9 +183,9 @@ def _repeated_with_conflicts() -> Select[int]:
 
 def seat_holder(user_id: int, body_id: int) -> Actor:
     """Build the actor that the recipient of a mail would be in a seat of this body, to ask what the mail may quote."""
-    posts = list_ties_of(user_id, today_here())
-    seats = frozenset(post.seat_id for post in posts if post.seat_id)
-    members = frozenset(post.member_id for post in posts if post.member_id)
+    appointments = list_ties_of(user_id, today_here())
+    seats = frozenset(appointment.seat_id for appointment in appointments if appointment.seat_id)
+    members = frozenset(appointment.member_id for appointment in appointments if appointment.member_id)
     if not members:
         # As at signing in: a seat says for which member somebody acts only where no appointment does.
         members = frozenset(filter(None, _owners_of(seats)))

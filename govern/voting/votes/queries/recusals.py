@@ -7,8 +7,8 @@ from datetime import date
 from sqlalchemy import select
 
 from govern.extensions import db
+from govern.people.accounts.queries.acting import sitting
 from govern.people.accounts.queries.people import list_seat_holders
-from govern.people.accounts.queries.posts import sitting
 from govern.people.bodies.models import Seat
 from govern.people.bodies.queries import list_seat_lines
 from govern.people.bodies.rules import BodyKind

@@ -14,7 +14,7 @@ from govern.kernel import clock
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.queries.posts import list_voting_posts
+from govern.people.accounts.queries.acting import list_voting_appointments
 from govern.people.bodies.queries import get_body_by_id
 from govern.people.members.models import Member
 from govern.people.members.queries.register import on_the_roll
@@ -239,9 +239,9 @@ def list_without_voter(lines: Sequence[RollLine], day: date) -> list[RollLine]:
     """Return those lines of a roll for which no person can cast a ballot on ``day``."""
     members = {line.member_id for line in lines if line.member_id and not line.seat_id}
     seats = {line.seat_id for line in lines if line.seat_id}
-    posts = [post for post, _user in list_voting_posts(members, seats, day)]
-    represented_members = {post.member_id for post in posts if post.seat_id is None}
-    filled_seats = {post.seat_id for post in posts}
+    appointments = [appointment for appointment, _user in list_voting_appointments(members, seats, day)]
+    represented_members = {appointment.member_id for appointment in appointments if appointment.seat_id is None}
+    filled_seats = {appointment.seat_id for appointment in appointments}
     without_voter = []
     for line in lines:
         if line.seat_id:

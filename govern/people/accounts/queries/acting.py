@@ -15,7 +15,7 @@ from govern.people.accounts.rules.deputies import is_deputy
 from govern.people.bodies.models import Seat
 
 
-def list_voting_posts(
+def list_voting_appointments(
     members: Collection[int], seats: Collection[int], day: date, at: datetime | None = None
 ) -> Sequence[Row[Appointment, User]]:
     """Appointments that vote for one of these members or seats on ``day``: delegates first, deputies by rank.
@@ -89,7 +89,7 @@ def liaisons(day: date) -> Select[int, int | None]:
     )
 
 
-def list_posts_of(user_id: int, day: date, roles: Collection[Role] = VOTING_ROLES) -> Sequence[Appointment]:
+def list_acting_as(user_id: int, day: date, roles: Collection[Role] = VOTING_ROLES) -> Sequence[Appointment]:
     """Return the person's appointments to these roles on ``day``; none while the account is closed."""
     statement = (
         select(Appointment)
@@ -109,7 +109,7 @@ def list_ties_of(user_id: int, day: date) -> Sequence[Appointment]:
     ).all()
 
 
-def list_liaison_posts(day: date) -> Sequence[Appointment]:
+def list_liaison_appointments(day: date) -> Sequence[Appointment]:
     """Return the appointments of those who answer for a department on ``day``, by name."""
     statement = select(Appointment).join(Appointment.user).options(contains_eager(Appointment.user))
     held = statement.where(Appointment.department_id.is_not(None), Appointment.valid_from <= day, stands_on(day))
