@@ -5,10 +5,13 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
+from govern import database
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
+from govern.people.accounts.actions.forgetting import forget_name
 from govern.people.accounts.models import Appointment
+from govern.people.accounts.queries.people import get_user
 from govern.people.bodies.rules import BodyKind
 from govern.services.attachments.queries import find_place
 from govern.services.notifications.models import Mail
@@ -186,6 +189,10 @@ def test_naming_another_person_tells_both_and_asks_for_acceptance_again(world, b
     assert mailed("Task reassigned") == [board["Joao"]]
     assert mailed("Task due") == [board["Joao"], board["Karl"]]
     assert "Person: changed from “Joao” to “Karl”." in petra.get(page).text
+
+    database.set_mode(database.WRITE)
+    forget_name(get_user(board["Joao"]), "Person 9")
+    assert "Person: changed from “Person 9” to “Karl”." in petra.get(page).text
 
 
 def test_a_person_with_one_owner_brings_it_along(world, app):

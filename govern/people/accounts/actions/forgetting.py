@@ -56,6 +56,7 @@ def forget_name(user: User, new_name: str) -> None:
                     _sign_anew(row, column, names if keyed_to else own_names, new_name)
     for name in own_names:
         _forget_in_mails(name, new_name)
+        _forget_in_task_edits(name, new_name)
 
 
 def _find_rows(model: Any, column: str, names: Sequence[str]) -> Sequence[Any]:
@@ -85,6 +86,14 @@ def _forget_in_mails(name: str, new_name: str) -> None:
         mail.text = _exchange(mail.text, name, new_name)
         if mail.layout:
             mail.layout = json.dumps(_exchange(json.loads(mail.layout), name, new_name), ensure_ascii=False)
+
+
+def _forget_in_task_edits(name: str, new_name: str) -> None:
+    """Take the name out of the notes in which Govern says who had a task. Notes that people typed stay."""
+    model = next(mapper.class_ for mapper in Model.registry.mappers if mapper.class_.__tablename__ == "task_event")
+    edits = select(model).where(model.what == "edited", model.note.contains(name, autoescape=True))
+    for event in db.session.scalars(edits):
+        event.note = _exchange(event.note, name, new_name)
 
 
 def _exchange(value: Any, name: str, new_name: str) -> Any:
