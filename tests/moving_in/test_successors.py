@@ -5,7 +5,7 @@ from datetime import date, timedelta
 import pytest
 
 from govern.kernel import clock
-from govern.people.accounts.queries.people import get_appointment
+from govern.people.accounts.queries.people import get_appointment, list_acting_holders
 from govern.people.bodies.queries import get_body_by_id, get_seat
 from govern.services.cluster.queries import get_cluster
 from tests.support import factories
@@ -79,6 +79,7 @@ def test_a_chair_who_is_elected_again_keeps_her_rights_and_counts_once(small):
     assert can_chair(small.chair.client())
     assert chair_on(small, TODAY) == small.chair.name
     assert Mailbox().take(to=small.chair.email) == []
+    assert [user.id for _held, user in list_acting_holders([small.chair.seat_id], TODAY)] == [small.chair.id]
 
 
 def test_a_day_that_two_terms_share_is_the_successors_on_that_day_too(small):

@@ -140,24 +140,22 @@ def _has_same_office(appointment: Any, other: Any) -> ColumnElement[bool]:
     return or_(other.seat_id == appointment.seat_id, are_delegates)
 
 
-def _gives_way(day: date, appointment: Any) -> ColumnElement[bool]:
-    """Condition: a successor would have the whole day. No instant is known for that, as in imported terms."""
-    is_last_day = and_(appointment.valid_to.is_not(None), appointment.valid_to == day)
-    return and_(appointment.ended_at.is_(None), or_(is_last_day, appointment.term_to.is_not(None)))
-
-
 @lru_cache(maxsize=32)  # composing it takes longer than the database does with it
 def _has_given_way(day: date, appointment: Any) -> ColumnElement[bool]:
-    """Condition: a successor has the office on ``day``, which is today or later."""
+    """Condition: ``day``, today or later, is the last of this term and the first of a successor, who has all of it.
+
+    Somebody whom an earlier release let stay beside a successor still has rights, so is not hidden: Home asks.
+    """
     other = _OTHER_HOLDER
     is_followed = exists().where(
-        _has_same_office(appointment, other),
-        stands_on(day, other),
+        other.seat_id == appointment.seat_id,
+        other.user_id != appointment.user_id,
+        other.valid_from == day,
+        other.ended_at.is_(None),
         is_registered(other),
-        other.valid_from > appointment.valid_from,
-        other.valid_from <= day,
     )
-    return and_(_gives_way(day, appointment), is_followed.correlate_except(other))
+    is_last_day = and_(appointment.valid_to.is_not(None), appointment.valid_to == day, appointment.valid_from < day)
+    return and_(is_last_day, is_followed.correlate_except(other))
 
 
 @lru_cache(maxsize=32)
@@ -165,7 +163,9 @@ def _was_in_office(day: date, appointment: Any, moment: datetime, day_ends: date
     other = _OTHER_HOLDER
     # On the day of a handover, the office is the predecessor's until it is taken from them.
     has_yet_to_leave = and_(appointment.valid_from == day, other.id < appointment.id, other.ended_at <= day_ends)
-    has_taken_over = and_(_gives_way(day, appointment), other.valid_from > appointment.valid_from)
+    # Where no instant is known, as in imported terms, the successor has the whole day.
+    gives_way = and_(appointment.ended_at.is_(None), or_(appointment.valid_to == day, appointment.term_to.is_not(None)))
+    has_taken_over = and_(gives_way, other.valid_from > appointment.valid_from)
     is_anothers = exists().where(
         _has_same_office(appointment, other), _runs_at(day, other, moment), or_(has_yet_to_leave, has_taken_over)
     )
