@@ -24,6 +24,7 @@ from govern.tasks.actions.editing import edit_task, wording_of
 from govern.tasks.mails.readers import readers_of
 from govern.tasks.models import Task
 from govern.voting.elections.rules.contests import OptionDraft
+from govern.voting.votes.models import Ballot
 from tests.support import factories, votes
 from tests.support.elected_board import Board
 from tests.support.mailbox import Mailbox
@@ -169,8 +170,13 @@ def test_in_an_open_vote_the_ballots_stay_with_their_seats(app, at_d):
     assert "Each person can vote only once" in moved_up
     assert 'name="choice"' not in moved_up
     newcomer = app.test_client().as_user(nora_id())
-    assert "Somebody else cast it for this seat" in newcomer.get(page).text
-    assert newcomer.post(f"{page}/ballots", data={"choice": "no"}).status_code == 303
+    assert "That vote stands" in newcomer.get(page).text
+    assert "That vote stands" in newcomer.post(f"{page}/ballots", data={"choice": "no"}).text
+    assert db.session.scalars(db.select(Ballot.choice)).all() == ["yes"] * 3
+    with clock.frozen_at(clock.now() + timedelta(days=20)):
+        roll = secretary.get(f"{page}/roll").text
+    assert get_user(other).name in roll
+    assert "<bdi>Nora Quill</bdi>" not in roll
 
 
 def test_inviting_to_an_occupied_seat_asks_about_its_holder(app, small):

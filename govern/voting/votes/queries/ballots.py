@@ -12,6 +12,7 @@ from govern.database.compiled import Compiled, Work
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity
+from govern.people.accounts.models import User
 from govern.voting.bylaws.rules.roll import ElectorKind
 from govern.voting.votes.models import (
     Ballot,
@@ -235,10 +236,18 @@ def list_electors(vote_id: int, *, after: str = "", limit: int = MOST_SHOWN) -> 
 
 def list_named_ballots(
     vote: Vote, *, after: str = "", limit: int = MOST_SHOWN
-) -> Sequence[Row[Elector, Choice | None, str]]:
-    """Return a page of the roll: elector, its answer or None, and its proxy's name. Refused before the closing."""
+) -> Sequence[Row[Elector, Choice | None, str, str]]:
+    """Return a page of the roll: elector, its answer or None, its proxy's name, and who voted in a seat.
+
+    Refused before the closing.
+    """
     check_has_closed(vote)
-    statement = select_choices(vote).add_columns(Proxy.holder_name).outerjoin(Proxy, Proxy.id == Ballot.proxy_id)
+    statement = (
+        select_choices(vote)
+        .add_columns(Proxy.holder_name, User.name.label("voter"))
+        .outerjoin(Proxy, Proxy.id == Ballot.proxy_id)
+        .outerjoin(User, and_(User.id == Ballot.user_id, Elector.seat_id.is_not(None)))
+    )
     return db.session.execute(statement.where(Elector.code > after).limit(limit)).all()
 
 

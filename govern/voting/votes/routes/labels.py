@@ -268,13 +268,6 @@ def by_another(own: OwnElector) -> bool:
     return own.ballot is not None and own.gates.standing_user != actor().user_id
 
 
-def cast_by_another(elector: Elector) -> str:
-    """Say that the ballot is not the reader's. A seat's ballot stands when its holder changes."""
-    if elector.seat_id is not None:
-        return str(_("Somebody else cast it for this seat."))
-    return str(_("Somebody else cast it for your organisation."))
-
-
 def is_final(vote: Vote, own: OwnElector) -> bool:
     """Whether the ballot that is in can no longer be changed; the member's own still replaces its proxy's."""
     return not vote.may_change and own.ballot is not None and own.gates.standing_rank != PROXY

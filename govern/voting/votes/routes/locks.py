@@ -15,7 +15,7 @@ from govern.voting.votes.queries.ballots import OwnElector
 from govern.voting.votes.queries.votes import VoteDetail
 from govern.voting.votes.routes.labels import by_another
 from govern.voting.votes.rules.access import may_cast_ballot
-from govern.voting.votes.rules.casting import AWAY, may_replace, rank_of
+from govern.voting.votes.rules.casting import AWAY, PREDECESSOR_VOTED, has_predecessor_voted, may_replace, rank_of
 from govern.web.access import actor
 
 
@@ -107,6 +107,8 @@ def _lock_by_gates(own: OwnElector) -> BallotLock | None:
         return BallotLock(_("You cannot vote here"), cause)
     if own.gates.away:
         return BallotLock(_("You are not recorded as present"), str(AWAY), is_temporary=True)
+    if has_predecessor_voted(actor(), own.gates):
+        return BallotLock(_("You cannot vote here"), str(PREDECESSOR_VOTED))
     # A deputy cannot replace the ballot of the delegate or of a higher deputy.
     if may_replace(rank_of(actor()), own.gates.standing_rank, same_person=not by_another(own)):
         return None

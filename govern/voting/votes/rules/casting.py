@@ -2,6 +2,7 @@
 
 The first valid ballot counts. Its own caster may replace it, and so may anybody of a better (lower) rank: the delegate
 or the holder of a seat before the deputies, a deputy before later deputies, and all of them before a proxy.
+A seat's vote is its holder's own, so a successor cannot replace it. A member's new delegate can.
 """
 
 from datetime import datetime
@@ -17,6 +18,7 @@ FIRST = 0
 PROXY = 1_000_000
 """The rank of ballots cast under a proxy: behind every representative of the member itself."""
 ON_PAPER = _("This vote is being held on paper. Give your ballot to the tellers.")
+PREDECESSOR_VOTED = _("The previous holder of this seat has already voted. That vote stands.")
 AWAY = _(
     "Only those attending the meeting can vote. If you are attending, ask the secretariat to record you as present."
 )
@@ -70,6 +72,10 @@ def check_final(standing_rank: int | None, *, may_change: bool) -> None:
         raise RuleBrokenError(_("You have already voted. The rule for this vote does not allow changes."))
 
 
+def has_predecessor_voted(actor: Actor, paper: Gates) -> bool:
+    return actor.capacity is Capacity.SEAT and paper.standing_user not in {None, actor.user_id}
+
+
 def check_gates(actor: Actor, paper: Gates, now: datetime) -> int:
     """Refuse a person who must confirm their interests, has a conflict, is absent or outranked; return their rank.
 
@@ -85,6 +91,8 @@ def check_gates(actor: Actor, paper: Gates, now: datetime) -> int:
         )
     if paper.away:
         raise RuleBrokenError(AWAY)
+    if has_predecessor_voted(actor, paper):
+        raise RuleBrokenError(PREDECESSOR_VOTED)
     own = rank_of(actor)
     check_rank(own, paper.standing_rank, same_person=paper.standing_user == actor.user_id)
     return own
