@@ -34,11 +34,11 @@ def _update_list(meeting: Meeting) -> None:
     entitled = {holder_key(person): person for person in participants}
     listed = list_lines(meeting.id)
     lines = {holder_key(line): line for line in listed}
-    # The list takes each name once for an organisation, also if the person has two accounts.
-    names = {(line.name, line.organisation) for line in listed}
 
     # Stand-ins were chosen by their organisation and guests by the secretariat, not by an appointment, so they stay.
     gone = [line for key, line in lines.items() if key not in entitled and line.by_post]
+    # The list takes each name once for an organisation, also if the person has two accounts.
+    names = {(line.name, line.organisation) for line in listed if line not in gone}
     new = []
     for key, person in entitled.items():
         if key not in lines and (person.name, person.organisation) not in names:

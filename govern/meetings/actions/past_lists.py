@@ -1,5 +1,7 @@
 """Keep the list of a meeting that is over in step with a corrected register, until its minutes are circulated."""
 
+from collections.abc import Sequence
+
 from sqlalchemy import select
 
 from govern.extensions import db
@@ -7,7 +9,7 @@ from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Role
 from govern.meetings.actions.attendance import strike_lines
 from govern.meetings.actions.invited import holder_key, put_on_list
-from govern.meetings.models import Meeting
+from govern.meetings.models import Attendance, Meeting
 from govern.meetings.queries.attendance import list_lines, vote_of
 from govern.meetings.queries.decided import IS_DRAFT, list_decided
 from govern.meetings.queries.meetings import day_of_meeting
@@ -18,6 +20,7 @@ from govern.people.accounts.models import Appointment
 from govern.people.bodies.queries import get_seat
 from govern.people.bodies.rules import BodyKind
 from govern.services.audit.actions import record
+from govern.services.audit.models import AuditEntry
 
 
 def follow_corrected_term(appointment: Appointment) -> None:
@@ -35,7 +38,7 @@ def follow_corrected_term(appointment: Appointment) -> None:
 def update_past_list(meeting: Meeting, *, user_id: int | None = None) -> None:
     """Make the list agree with who was in office, for one person or for all. Nobody is written to."""
     lines = list_lines(meeting.id)
-    if not any(line.by_post for line in lines) or _has_counted(meeting):
+    if not _is_from_register(meeting, lines) or _has_counted(meeting):
         return
     in_office = list_participants(meeting.body, day_of_meeting(meeting), meeting.starts_at)
     if user_id is not None:
@@ -62,6 +65,16 @@ def update_past_list(meeting: Meeting, *, user_id: int | None = None) -> None:
         _seat_on_list(meeting, person)
     meeting.changes += 1
     record(SYSTEM, "meeting.list_followed", "meeting", meeting.id, after=changes)
+
+
+def _is_from_register(meeting: Meeting, lines: Sequence[Attendance]) -> bool:
+    """Tell whether the list was drawn from the register and not only typed. Corrections may have emptied it since."""
+    if any(line.by_post for line in lines):
+        return True
+    corrections = select(AuditEntry).filter_by(
+        action="meeting.list_followed", object_kind="meeting", object_id=str(meeting.id)
+    )
+    return bool(db.session.scalar(select(corrections.exists())))
 
 
 def _has_counted(meeting: Meeting) -> bool:
