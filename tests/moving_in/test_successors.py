@@ -2,16 +2,20 @@
 
 from datetime import date, timedelta
 
+import lxml.html
 import pytest
 
 from govern.kernel import clock
 from govern.people.accounts.queries.people import get_appointment, list_acting_holders
+from govern.people.accounts.queries.terms import list_terms
 from govern.people.bodies.queries import get_body_by_id, get_seat
 from govern.services.cluster.queries import get_cluster
 from tests.support import factories
 from tests.support.mailbox import Mailbox
 from tests.support.moving_in import bring_in, faults_of_check, upload
-from tests.support.seats import can_chair, holders_shown
+from tests.support.pages import has, refusal
+from tests.support.paper import enter
+from tests.support.seats import can_chair, holders_shown, leave, listed, press, write_up
 
 TODAY = date(2026, 11, 20)
 DAY = timedelta(days=1)
@@ -103,3 +107,53 @@ def test_nobody_is_put_out_while_a_seat_of_that_name_is_free(small):
     import_rows(small, row("Vocal", name=again.name, email=again.email), row("Vocal"))
     for person in (small.vice_chair, again):
         assert get_appointment(person.appointment_id).valid_to is None
+
+
+def test_a_list_from_last_week_corrects_the_meeting_since_and_can_be_undone(small):
+    meeting_id = write_up(small.board_id, TODAY - DAY).id
+    before = set(listed(meeting_id))
+    address = import_rows(small, row("Presidenta", TODAY - 5 * DAY))
+    assert [chair_on(small, TODAY - days * DAY) for days in (6, 5)] == [small.chair.name, "Nora Quill"]
+    assert set(listed(meeting_id)) ^ before == {small.chair.name, "Nora Quill"}
+    assert small.secretary.client().post(f"{address}/undo").status_code == 303
+    assert set(listed(meeting_id)) == before
+
+
+def test_a_meeting_whose_whole_board_had_left_gets_the_next_one(small):
+    meeting_id = write_up(small.board_id, TODAY - DAY).id
+    for user_id in [term.user.id for term in list_terms(body_id=small.board_id)]:
+        leave(small.secretary.client(), user_id, last_day=TODAY - 6 * DAY)
+    assert listed(meeting_id) == []
+    import_rows(small, row("Presidenta", TODAY - 5 * DAY))
+    assert listed(meeting_id) == ["Nora Quill"]
+
+
+def test_the_second_list_needs_no_body_and_says_who_stays(small):
+    secretary = small.secretary.client()
+    preview = secretary.get(upload(secretary, "offices", HEAD + row("Presidenta").replace("BOARD", "")))
+    assert not has(preview, "faults")
+    assert "Tomás Gil keeps the seat Vocal" in preview.text
+
+
+def test_whoever_goes_on_in_the_body_need_not_accept_again(small):
+    vice = small.vice_chair
+    vice.client()
+    import_rows(small, row("Presidenta", name=vice.name, email=vice.email), row("Vocal"))
+    secretary = small.secretary.client()
+    assert press(secretary, secretary.get("/people/uninvited"), "uninvited").status_code == 303
+    assert can_chair(vice.client())
+    assert list_acting_holders([vice.seat_id], TODAY) == []
+
+
+def test_the_outgoing_chair_confirms_last_weeks_election_and_one_person_cannot_backdate_the_next(small):
+    secretary, chair = small.secretary.client(), small.chair.client()
+    first = TODAY - 5 * DAY
+    upload(secretary, "offices", HEAD + row("Presidenta", first, last=first + DAY))
+    page = enter(secretary, decided_on=str(first), kind="election", draft=1).location
+    [form] = lxml.html.fromstring(chair.get(page).text).xpath("//form[contains(@action, '/confirm')]")
+    assert chair.post(form.action, data=dict(form.form_values()), follow_redirects=True).status_code == 200
+    assert chair_on(small, first) == "Nora Quill"
+
+    address = upload(secretary, "offices", HEAD + row("Presidenta", TODAY - DAY, "Omar Paz", "omar@example.org"))
+    assert "Record these rows as an election" in refusal(secretary.post(address, data={"document": "Minutes"}))
+    assert chair_on(small, TODAY) == "Nora Quill"

@@ -38,7 +38,7 @@ def test_a_by_election_says_how_to_end_the_term_of_the_predecessor(clerk, second
     upload(clerk, "offices", TABLE)
     press(second, enter(clerk, decided_on="2025-05-20", kind="election", draft=1).location, "confirm")
     successor = "name,office,body,first day,email\nRui Paz,President,Board,2026-11-20,rui@example.org\n"
-    assert "end their appointment under People" in text_in(clerk.get(upload(clerk, "offices", successor)), "faults")
+    assert "first correct its dates" in text_in(clerk.get(upload(clerk, "offices", successor)), "faults")
     [office] = [post.id for post in stored(Appointment) if post.seat_id]
     assert clerk.post(f"/appointments/{office}/end", data={"document": "Resigned"}).status_code == 303
     assert not has(clerk.get(upload(clerk, "offices", successor)), "faults")

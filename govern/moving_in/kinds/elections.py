@@ -56,7 +56,7 @@ def _check(entry: PaperDecision) -> None:
 
 def _adopt(actor: Actor, entry: PaperDecision) -> Motion:
     document = in_cluster_language(_("Decision %(number)s", number=entry.number))
-    import_table(BY_DECISION, get_upload(entry.draft_id), {"document": document})
+    import_table(BY_DECISION, get_upload(entry.draft_id), {"document": document, "by_decision": True})
     return draft_motion(actor, title=entry.title, text=entry.text, mover="", subjects=[])
 
 

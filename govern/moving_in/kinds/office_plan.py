@@ -27,7 +27,9 @@ from govern.moving_in.rules.seating import (
 from govern.people.accounts.actions.mails import ROLE_NAMES
 from govern.people.accounts.actions.people import check_seat_owner
 from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.leaving import list_belongings
 from govern.people.accounts.queries.mailboxes import choose_person
+from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.queries.terms import Term, list_terms
 from govern.people.accounts.queries.validity import stands_on
 from govern.people.accounts.rules.appointments import check_other
@@ -75,10 +77,10 @@ def plan_offices(actor: Actor, rows: Sequence[Row]) -> Plan[Office]:
                 body=board_name,
             )
         )
-    # Today's holders come first, because they say which seats a new body has.
-    for row in sorted(rows, key=planner.has_ended):
+    for row in sorted(rows, key=planner.rank_row):
         with plan.checking(row):
             planner.plan_row(row)
+    planner.note_those_staying()
     new_bodies = [body.name for body in planner.bodies if body.id is None]
     if new_bodies:
         plan.notes.append(_("New bodies: %(names)s.", names=new_bodies))
@@ -94,13 +96,16 @@ def plan_offices(actor: Actor, rows: Sequence[Row]) -> Plan[Office]:
 
 
 def _find_unnamed_board(rows: Sequence[Row]) -> str:
-    """Return the board that a list of seats without any body must mean, because it has yet to be entered; or ""."""
+    """Return the board that a list of seats without any body must mean, because it has those seats or none; or ""."""
     if any(row["body"] for row in rows) or all(_find_officer(row) for row in rows):
         return ""
     boards = [body for body in list_bodies() if body.kind is BodyKind.BOARD]
     if not boards:
         return in_cluster_language(_("Board"))
-    if len(boards) == 1 and not list_seats(boards[0].id):
+    if len(boards) > 1:
+        return ""
+    labels = {key_of(seat.label) for seat in list_seats(boards[0].id)}
+    if not labels or all(key_of(row["office"]) in labels or _find_officer(row) for row in rows):
         return boards[0].name
     return ""
 
@@ -149,10 +154,7 @@ class _Planner:
                 self.emails_of[key_of(row["name"])].add(row["email"].lower())
         self.without_body = {key_of(row["name"]) for row in rows if not row["body"] and not self.has_ended(row)}
         self.with_chair_row = {key_of(row["body"]) for row in rows if names_chair(row)}
-        self.listed_in: dict[str, set[str]] = defaultdict(set)
-        for row in rows:
-            if not self.has_ended(row):
-                self.listed_in[key_of(row["body"])].add(key_of(row["name"]))
+        self.stored_holders: set[tuple[str, str]] = set()
         self.officers: dict[Role, list[Tenure]] = defaultdict(list)
         self.bodies: list[PlannedBody] = []
         self._load_holders()
@@ -173,15 +175,24 @@ class _Planner:
             if term.appointment.seat_id is None:
                 self.officers[term.appointment.role].append(tenure)
             else:
-                seats[term.appointment.seat_id].tenures.append(tenure)
+                planned = seats[term.appointment.seat_id]
+                planned.tenures.append(tenure)
+                self.stored_holders.add((key_of(tenure.name), key_of(planned.label)))
 
     def _tenure(self, name: str, user: User | None, first: date, last: date | None, *, stays: bool) -> Tenure:
+        stays_after = last if stays else None
         last = last or date.max
         if stays:
             last = max(last, self.today)
+        tenure = Tenure(name, first, last, stays_after=stays_after, is_past=last < self.today)
         if user is None:
-            return Tenure(name, first, last, stays=stays)
-        return Tenure(user.name, first, last, frozenset(self.acts_for[user.id]), stays=stays)
+            return tenure
+        return replace(tenure, name=user.name, user_id=user.id, members=frozenset(self.acts_for[user.id]))
+
+    def rank_row(self, row: Row) -> tuple[bool, bool]:
+        """Put today's holders first, who say which seats a new body has; and first of all those who keep their seat."""
+        is_newcomer = (key_of(row["name"]), key_of(row["office"])) not in self.stored_holders
+        return self.has_ended(row), is_newcomer
 
     def has_ended(self, row: Row) -> bool:
         stays = find_meaning(row["stays"], "yes_or_no") == "yes"
@@ -253,7 +264,6 @@ class _Planner:
         row = office.row
         body = choose_body(row, self.bodies)
         body.has_chair_row = key_of(row["body"]) in self.with_chair_row
-        body.listed = self.listed_in[key_of(row["body"])]
         if body.is_blank:
             body.term_months = body.term_months or read_number(row, "term_months")
         if office.last is None:
@@ -279,13 +289,13 @@ class _Planner:
         if seat not in body.seats:
             body.seats.append(seat)
             self.plan.proposals.append(propose_seat(row, seat))
-        self._note_handover(seat, tenure)
+        self._note_handover(body, seat, tenure)
         seat.tenures.append(tenure)
         self._add(replace(office, role=Role.CHAIR if seat.facts.is_chair else Role.SEAT, body=body, seat=seat))
 
-    def _note_handover(self, seat: PlannedSeat, tenure: Tenure) -> None:
-        staying = seat.find_staying(tenure)
-        if staying is None or key_of(staying.name) == key_of(tenure.name):
+    def _note_handover(self, body: PlannedBody, seat: PlannedSeat, tenure: Tenure) -> None:
+        staying = seat.find_previous(tenure)
+        if staying is None or not staying.gives_way_to(tenure) or key_of(staying.name) == key_of(tenure.name):
             return
         self.plan.notes.append(
             _(
@@ -297,6 +307,21 @@ class _Planner:
                 day=tenure.first,
             )
         )
+        if staying.user_id is None or body.id is None:
+            return
+        belongings = list_belongings(self.actor, get_user(staying.user_id))
+        if tasks := [str(belonging.label) for belonging in belongings if belonging.body_id == body.id]:
+            self.plan.notes.append(_("%(name)s still has: %(what)s.", name=staying.name, what="; ".join(tasks)))
+
+    def note_those_staying(self) -> None:
+        """Name whoever has outstayed their term in a body that the list fills, and gets no successor from it."""
+        running = [office for office in self.plan.items if not self.has_ended(office.row)]
+        filled = {office.seat for office in running}
+        for body in dict.fromkeys(office.body for office in running if office.body):
+            for seat in body.seats:
+                latest = max(seat.tenures, key=lambda tenure: tenure.first, default=None)
+                if seat not in filled and latest and (latest.stays_after or date.max) <= self.today:
+                    self.plan.notes.append(_("%(name)s keeps the seat %(seat)s.", name=latest.name, seat=seat.label))
 
     def _check_sitter(self, user: User | None, body: PlannedBody, seat: PlannedSeat, tenure: Tenure) -> None:
         """Check what an invitation checks, counting the seats that earlier rows take."""

@@ -107,7 +107,8 @@ def store_offices(actor: Actor, _run: TableImport, items: Sequence[Office], opti
             why = _("Row %(row)s, %(name)s: %(why)s", row=office.row.number, name=name, why=str(refusal))
             raise InputError(why) from refusal
         made["running" if appointment.awaits else "past"].append(appointment.id)
-    relieve_predecessors(actor, made.get("running", []))
+    appointment_ids = [*made.get("past", []), *made.get("running", [])]
+    relieve_predecessors(actor, appointment_ids, by_decision=bool(options.get("by_decision")))
     return made
 
 

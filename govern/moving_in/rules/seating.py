@@ -12,24 +12,37 @@ from govern.people.bodies.rules import BodyKind, SeatFacts, SeatKind, check_seat
 from govern.tables.headings import key_of
 
 LARGEST_NUMBER = 1000
+MAY_STAY = _(
+    "If somebody is still in office after their last day, add the column “Stays until replaced” and enter yes."
+)
 
 
 @dataclass(frozen=True, slots=True)
 class Tenure:
     """Who has an office on which days. ``last`` is ``date.max`` without an end; ``members``: whom they act for.
 
-    ``stays``: they keep the seat after ``last`` until somebody follows.
+    ``stays_after``: the day on which the term runs out, if they then keep the seat until somebody follows.
     """
 
     name: str
     first: date
     last: date
     members: frozenset[int] = frozenset()
-    stays: bool = False
+    stays_after: date | None = None
+    user_id: int | None = None
+    is_past: bool = False
 
     def overlaps(self, other: "Tenure") -> bool:
+        return self.shares_days(other) and not self.gives_way_to(other)
+
+    def shares_days(self, other: "Tenure") -> bool:
         # Lists often name the day of the election as the last of one holder and the first of the next.
         return self.first < other.last and other.first < self.last
+
+    def gives_way_to(self, other: "Tenure") -> bool:
+        """Tell whether this holder was only staying on when the other, who is or will be in office, began."""
+        has_run_out = self.stays_after is not None and self.stays_after <= other.first
+        return has_run_out and self.first < other.first and not other.is_past
 
 
 @dataclass(slots=True, eq=False)
@@ -46,11 +59,9 @@ class PlannedSeat:
     def find_holder(self, tenure: Tenure) -> Tenure | None:
         return next((other for other in self.tenures if other.overlaps(tenure)), None)
 
-    def find_staying(self, tenure: Tenure) -> Tenure | None:
-        """Return the holder who would keep this seat if ``tenure`` did not follow."""
+    def find_previous(self, tenure: Tenure) -> Tenure | None:
         earlier = [other for other in self.tenures if other.first < tenure.first]
-        latest = max(earlier, key=lambda other: other.first, default=None)
-        return latest if latest and latest.stays else None
+        return max(earlier, key=lambda other: other.first, default=None)
 
 
 @dataclass(slots=True, eq=False)
@@ -67,8 +78,6 @@ class PlannedBody:
     seats: list[PlannedSeat] = field(default_factory=list)
     has_chair_row: bool = False
     """Whether a row of the table plainly names its chair."""
-    listed: set[str] = field(default_factory=set)
-    """The keys of the names to which the table gives a present or future term in it."""
 
     @property
     def is_blank(self) -> bool:
@@ -128,20 +137,25 @@ def choose_seat(row: Row, body: PlannedBody, tenure: Tenure, *, is_past: bool) -
     fitting = [seat for seat in named if is_chair in {None, seat.facts.is_chair}]
     if not is_past:
         fitting = [seat for seat in fitting if not seat.facts.abolished]
-    if free := [seat for seat in fitting if seat.find_holder(tenure) is None]:
-        return min(free, key=lambda seat: _rank_free_seat(seat, body, tenure))
+    free = [seat for seat in fitting if seat.find_holder(tenure) is None]
+    # A first list names people who sit side by side, even if the term of one has run out.
+    if body.is_blank and not position:
+        free = [seat for seat in free if not any(other.shares_days(tenure) for other in seat.tenures)]
+    if free:
+        return min(free, key=lambda seat: _rank_free_seat(seat, tenure))
     # The body was larger then. One more seat would be vacant today, and count towards the quorum.
     if is_past and len(fitting) > 1:
         return fitting[0]
     if fitting and (is_past or position or fitting[0].facts.is_chair or not body.is_blank):
         holders = _names_of_holders(fitting, tenure)
         why = _(
-            "For part of this period the seat is held by %(names)s. If they have left, first end their "
-            "appointment under People and give their last day.",
+            "For part of this period the seat is held by %(names)s. If that term ends earlier, first correct its "
+            "dates on the body's page.",
             names=holders,
         )
         if is_past:
             why = _("For part of this period the seat is held by %(names)s.", names=holders)
+            raise CellError("first_day", f"{why} {MAY_STAY}")
         raise CellError("first_day", why)
     if not body.is_blank and not position:
         labels = list(dict.fromkeys(seat.label for seat in body.seats))
@@ -152,18 +166,16 @@ def choose_seat(row: Row, body: PlannedBody, tenure: Tenure, *, is_past: bool) -
     return _plan_seat(row, body, is_past=is_past)
 
 
-def _rank_free_seat(seat: PlannedSeat, body: PlannedBody, tenure: Tenure) -> int:
-    """Order seats so that nobody is put out needlessly: one's own, a vacant one, one whose holder is not listed."""
-    staying = seat.find_staying(tenure)
-    if staying is None:
-        return 1
-    if key_of(staying.name) == key_of(tenure.name):
-        return 0
-    return 3 if key_of(staying.name) in body.listed else 2
+def _rank_free_seat(seat: PlannedSeat, tenure: Tenure) -> tuple[bool, bool]:
+    """Order seats so that nobody is put out needlessly: the person's own first, then those that are vacant."""
+    previous = seat.find_previous(tenure)
+    is_own = previous is not None and key_of(previous.name) == key_of(tenure.name)
+    is_vacant = previous is None or previous.stays_after is None
+    return not is_own, not is_vacant
 
 
 def _names_of_holders(seats: Iterable[PlannedSeat], tenure: Tenure) -> list[str]:
-    holders = [seat.find_holder(tenure) for seat in seats]
+    holders = [seat.find_holder(tenure) or seat.find_previous(tenure) for seat in seats]
     return [holder.name for holder in holders if holder]
 
 
@@ -180,9 +192,8 @@ def _plan_seat(row: Row, body: PlannedBody, *, is_past: bool) -> PlannedSeat:
     has_chair = any(other.facts.is_chair for other in body.seats)
     facts = _read_facts(row, has_chair=has_chair or body.has_chair_row)
     if read_answer(row, "votes") is None and is_past and not facts.is_chair:
-        raise CellError(
-            "votes", _("Nobody currently holds this seat. Enter yes if it is vacant, or no if it has been abolished.")
-        )
+        why = _("Nobody currently holds this seat. Enter yes if it is vacant, or no if it has been abolished.")
+        raise CellError("votes", f"{why} {MAY_STAY}")
     with in_column("office"):
         check_seat(body.kind, votes=facts.votes, is_chair=facts.is_chair, has_chair=has_chair)
     return PlannedSeat(position, row["office"], facts)

@@ -12,6 +12,7 @@ from govern.paper_decisions.queries import find_keeping_body, get_entry, list_cl
 from govern.paper_decisions.routes.blueprint import bp
 from govern.paper_decisions.second_person import describe_paper_request
 from govern.people.accounts.queries.answerers import Answerers
+from govern.people.accounts.queries.signed_in import find_actor
 from govern.second_person import describe_ending
 from govern.services.attachments.queries import papers_of
 from govern.services.attachments.rules.places import Holder
@@ -28,6 +29,7 @@ from govern.voting.bylaws.rules.access import (
 )
 from govern.voting.votes.models import PaperDecision
 from govern.voting.votes.routes.labels import OUTCOMES
+from govern.web import acting
 from govern.web.access import actor, allow
 from govern.web.forms import run_and_flash
 from govern.web.pages import page
@@ -92,6 +94,10 @@ def confirm(paper_vote: PaperVote) -> Response:
     else:
         done = _("This has been recorded. The delegates will get an email.")
     run_and_flash(lambda: confirming.confirm(actor(), paper_vote, seen=request.form.get("seen", "")), done)
+    # An election may have replaced the chair who confirmed it.
+    if find_actor(actor().user_id, actor().capacity_key) is None:
+        acting.stop_naming_in_links()
+        return redirect(url_for("overview.home"), code=303)
     return redirect(url_for(".show", paper_vote_id=paper_vote.id), code=303)
 
 

@@ -23,13 +23,15 @@ from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
 
 
-def relieve(actor: Actor, successor: Appointment) -> None:
+def relieve(actor: Actor, successor: Appointment, *, backdated: bool = False) -> list[Appointment]:
     """End the appointments to a seat that the ``successor`` takes over from, on the day before it does.
 
     This does not wait for the successor to accept, because a seat counts for one person at a time.
+    Somebody else loses days that have passed only if ``backdated``. Return the appointments that were ended.
     """
     if successor.seat_id is None:
-        return
+        return []
+    relieved = []
     first_day = successor.valid_from
     holders = select(Appointment).where(
         Appointment.seat_id == successor.seat_id, stands_on(first_day), ~lost_by(first_day)
@@ -43,7 +45,7 @@ def relieve(actor: Actor, successor: Appointment) -> None:
             # The old term gives them their rights until they can accept the new one.
             continue
         takes_over_on = successor.valid_from
-        if not is_reappointed:  # somebody else is never relieved retroactively
+        if not is_reappointed and not backdated:
             takes_over_on = max(takes_over_on, today_here())
         # ``term_to`` marks a holder who stays only until somebody follows. A person's own last term gives way too.
         gives_way = earlier.term_to or (is_reappointed and earlier.valid_to)
@@ -57,6 +59,8 @@ def relieve(actor: Actor, successor: Appointment) -> None:
         if not is_reappointed:
             tell_ended(actor, [earlier], successor=successor.user.name)
             signals.roles_changed.send(user.id)
+        relieved.append(earlier)
+    return relieved
 
 
 def end_before(actor: Actor, appointment: Appointment, day: date, *, document: str = "") -> None:
@@ -81,7 +85,10 @@ def resume(actor: Actor, appointment: Appointment, *, valid_to: date | None, ter
     record(actor, "appointment.resumed", "appointment", appointment.id, after={"last_day": valid_to or term_to})
     signals.roles_changed.send(appointment.user_id)
     note_change()
-    if was_cut_short and appointment.awaits is None:
+    if not was_cut_short:
+        return
+    signals.past_corrected.send(appointment)
+    if appointment.awaits in {None, Awaits.PERSON}:
         mails.appointed(appointment.user, appointment, get_appointment_label(appointment), again=True)
 
 

@@ -1,6 +1,7 @@
 """Offices that people held before Govern, or hold since then. They are not told until they are invited."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
+from datetime import timedelta
 
 from sqlalchemy import select
 
@@ -10,15 +11,19 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.people.accounts import signals
 from govern.people.accounts.actions.announcements import tell_others
 from govern.people.accounts.actions.appointment_days import note_change
 from govern.people.accounts.actions.appointments import relieve, resume_relieved
-from govern.people.accounts.actions.people import ask_or_tell, check_imported_office
+from govern.people.accounts.actions.inviting import release_office
+from govern.people.accounts.actions.people import ask_or_tell, check_imported_office, has_signed_in
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.invited import list_uninvited
+from govern.people.accounts.queries.term_dates import is_elected_term
 from govern.people.accounts.queries.validity import is_registered, stands_on
 from govern.people.accounts.rules.appointments import Awaits
 from govern.people.accounts.rules.names import NO_ADDRESS
+from govern.people.bodies.models import Seat
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
 
@@ -53,15 +58,31 @@ def enter_office(actor: Actor, user: User, appointment: Appointment) -> None:
     note_change()
 
 
-def relieve_predecessors(actor: Actor, appointment_ids: Collection[int]) -> None:
-    """End the stay of whoever has a successor in the seats of these imported terms.
+def relieve_predecessors(actor: Actor, appointment_ids: Collection[int], *, by_decision: bool) -> None:
+    """End the stay of whoever has a successor in the seats of these imported terms, and correct meetings' lists.
 
     Call it once all are stored: a list may name the predecessor after the successor, or only the predecessor.
+    ``by_decision``: two people have recorded the list as an election.
     """
-    seat_ids = select(Appointment.seat_id).where(Appointment.id.in_(appointment_ids))
-    holders = select(Appointment).where(Appointment.seat_id.in_(seat_ids), stands_on(today_here()), is_registered())
+    today = today_here()
+    imported = db.session.scalars(select(Appointment).where(Appointment.id.in_(appointment_ids))).all()
+    seat_ids = {each.seat_id for each in imported if each.seat_id and each.awaits}
+    holders = select(Appointment).where(Appointment.seat_id.in_(seat_ids), stands_on(today), is_registered())
+    relieved = []
     for successor in db.session.scalars(holders.order_by(Appointment.valid_from, Appointment.id)).all():
-        relieve(actor, successor)
+        backdated = successor in imported and successor.valid_from < today
+        for earlier in relieve(actor, successor, backdated=backdated):
+            if backdated and not by_decision and is_elected_term(earlier):
+                raise RuleBrokenError(
+                    _(
+                        "%(name)s was elected, so it takes two people to end that term in the past. "
+                        "Record these rows as an election.",
+                        name=earlier.user.name,
+                    )
+                )
+            relieved.append(earlier)
+    for appointment in (*imported, *relieved):
+        signals.past_corrected.send(appointment)
 
 
 def send_invitations(actor: Actor, appointment_ids: Collection[int]) -> None:
@@ -73,11 +94,36 @@ def send_invitations(actor: Actor, appointment_ids: Collection[int]) -> None:
         if appointment.id in appointment_ids and appointment.awaits is Awaits.INVITATION:
             # Since the import, the person may have become a member's delegate.
             check_imported_office(actor, user, appointment)
-            ask_or_tell(actor, user, appointment)
+            _invite(actor, user, appointment)
             invited.append(appointment)
     if not invited:
         raise RuleBrokenError(_("Choose at least one person."))
     tell_others(actor, began=invited)
+
+
+def _invite(actor: Actor, user: User, appointment: Appointment) -> None:
+    """Invite the holder. Somebody who goes on in a body in which they have accepted a seat is only told."""
+    earlier = _list_terms_before(appointment)
+    if user.active and has_signed_in(user) and any(each.awaits is None for each in earlier):
+        release_office(actor, user, appointment)
+        appointment.awaits = None
+        db.session.flush()
+        record(actor, "appointment.confirmed", "appointment", appointment.id)
+        signals.roles_changed.send(user.id)
+    # An invitation that they still have is for the old term.
+    ask_or_tell(actor, user, appointment, again=bool(earlier))
+
+
+def _list_terms_before(appointment: Appointment) -> Sequence[Appointment]:
+    """Return the holder's seats in the same body that lasted until this term."""
+    if appointment.seat_id is None:
+        return []
+    body_id = db.session.get_one(Seat, appointment.seat_id).body_id
+    day_before = appointment.valid_from - timedelta(days=1)
+    statement = (
+        select(Appointment).join(Seat).where(Seat.body_id == body_id, Appointment.user_id == appointment.user_id)
+    )
+    return db.session.scalars(statement.where(Appointment.valid_from <= day_before, stands_on(day_before))).all()
 
 
 def remove_offices(actor: Actor, *, past_ids: Collection[int], running_ids: Collection[int]) -> None:
@@ -96,6 +142,7 @@ def remove_offices(actor: Actor, *, past_ids: Collection[int], running_ids: Coll
     for appointment in appointments:
         if appointment.id in running_ids:
             resume_relieved(actor, appointment)
+        signals.past_corrected.send(appointment)
     note_change()
 
 

@@ -272,6 +272,8 @@ def appointed(user: User, appointment: Appointment, label: str, *, again: bool =
         else:
             subject = _("You now act for %(label)s", label=label)
         text = f"{subject}."
+        if again:
+            text += " " + _("The change has been undone, so you stay in office.")
         if appointment.valid_to:
             last_day = _("The last day is %(day)s.", day=shown(appointment.valid_to))
             text = f"{text} {last_day}"
