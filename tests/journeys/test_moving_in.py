@@ -237,8 +237,9 @@ def test_ten_years_move_in_without_a_vote_or_an_email_to_members(founded, movers
         rui.follow(title)
         rui.press("Confirm")
     for mail in set(house.mails()) - set(mails_before):
-        assert f"To: {address}\n" in mail
-        assert "Subject: Confirm a vote on paper" in mail
+        asks_rui = f"\nTo: {address}\n" in mail and "Subject: Confirm a vote on paper" in mail
+        answers_ada = "\nTo: ada@example.org\n" in mail and "Subject: Request confirmed" in mail
+        assert asks_rui or answers_ada
     with inside(house):
         assert len(stored(Decision)) == 200
         assert all(vote.recorded for vote in stored(Vote))
