@@ -7,12 +7,15 @@ import pytest
 
 from govern.kernel import clock
 from govern.people.accounts.queries.people import get_appointment, list_acting_holders
+from govern.people.accounts.queries.signed_in import find_actor
 from govern.people.accounts.queries.terms import list_terms
 from govern.people.bodies.queries import get_body_by_id, get_seat
 from govern.services.cluster.queries import get_cluster
+from govern.services.notifications.models import Mail
+from govern.tasks.actions.giving import give_task
 from tests.support import factories
 from tests.support.mailbox import Mailbox
-from tests.support.moving_in import bring_in, faults_of_check, upload
+from tests.support.moving_in import bring_in, faults_of_check, stored, upload
 from tests.support.pages import has, refusal
 from tests.support.paper import enter
 from tests.support.seats import can_chair, holders_shown, leave, listed, press, write_up
@@ -139,9 +142,17 @@ def test_whoever_goes_on_in_the_body_need_not_accept_again(small):
     vice = small.vice_chair
     vice.client()
     import_rows(small, row("Presidenta", name=vice.name, email=vice.email), row("Vocal"))
+    mailbox = Mailbox()
+    mailbox.take(to=vice.email)[0].says("your new seat: Presidenta")
     secretary = small.secretary.client()
+    give_task(
+        find_actor(small.secretary.id, "staff"), title="Read the report", due_on=TODAY + 9 * DAY, body_id=small.board_id
+    )
     assert press(secretary, secretary.get("/people/uninvited"), "uninvited").status_code == 303
     assert can_chair(vice.client())
+    texts = " ".join(mail.text for mail in stored(Mail) if mail.to == vice.email)
+    assert "Read the report" in texts
+    assert "not accepted" not in texts
     assert list_acting_holders([vice.seat_id], TODAY) == []
 
 

@@ -41,7 +41,7 @@ def test_a_delegate_is_told_whether_the_member_has_voted(app, house):
     cast_by_key(house.delegate("M01"), vote.id, Choice.YES)
     clients = [app.test_client().as_user(house.delegates[code]) for code in ("M01", "M02")]
     tiles = [text_in(client.get("/"), "open-votes") for client in clients]
-    assert ["You have voted" in tile for tile in tiles] == [True, False]
+    assert ["Vote cast" in tile for tile in tiles] == [True, False]
     assert ["Vote now" in tile for tile in tiles] == [False, True]
     assert "1 of 2 have voted" in tiles[0]
 
@@ -52,7 +52,7 @@ def test_an_open_election_shows_its_turnout(app, house):
     contests.mark(house, vote, "M01", "Hall")
     tile = text_in(app.test_client().as_user(house.delegates["M01"]).get("/"), "open-votes")
     assert "1 of 2 have voted" in tile
-    assert "You have voted" in tile
+    assert "Vote cast" in tile
 
 
 def test_a_ballot_that_has_no_room_in_the_tile_is_in_the_to_do_list(app, house):

@@ -81,6 +81,10 @@ def plan_offices(actor: Actor, rows: Sequence[Row]) -> Plan[Office]:
         with plan.checking(row):
             planner.plan_row(row)
     planner.note_those_staying()
+    if any(office.seat and office.seat.id and office.row["first_day"] < planner.today for office in plan.items):
+        plan.notes.append(
+            _("Attendance lists in draft minutes will follow these dates. Check their quorum and who chaired.")
+        )
     new_bodies = [body.name for body in planner.bodies if body.id is None]
     if new_bodies:
         plan.notes.append(_("New bodies: %(names)s.", names=new_bodies))
@@ -239,7 +243,8 @@ class _Planner:
         for other in own:
             if other.overlaps(tenure):
                 why = _(
-                    "%(name)s already holds this office with different dates, from %(day)s.",
+                    "%(name)s already holds this office with different dates, from %(day)s. "
+                    "Correct this row, or the dates of that term.",
                     name=other.name,
                     day=other.first,
                 )
@@ -299,8 +304,8 @@ class _Planner:
             return
         self.plan.notes.append(
             _(
-                "%(successor)s replaces %(name)s (%(seat)s) from %(day)s. If %(name)s has an account, we will email "
-                "them now.",
+                "%(successor)s replaces %(name)s (%(seat)s) from %(day)s. If %(name)s was ever invited, we will "
+                "email them now.",
                 successor=tenure.name,
                 name=staying.name,
                 seat=seat.label,

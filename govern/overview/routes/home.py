@@ -189,7 +189,7 @@ def _explain_missing_role(person: Actor) -> str:
     if Awaits.PERSON in awaited:
         return str(_("You have been invited. Accept your appointment below to begin."))
     if awaited:
-        return str(_("Your appointment is waiting to be confirmed. You will get an email when it is."))
+        return str(_("You cannot use your new role yet. We will email you about the next step."))
     return str(_("You have no role at present. Ask the secretariat why."))
 
 

@@ -12,8 +12,8 @@ from govern.people.accounts import signals
 from govern.people.accounts.actions import mails
 from govern.people.accounts.actions.announcements import tell_ended
 from govern.people.accounts.actions.appointment_days import note_change
-from govern.people.accounts.models import Appointment
-from govern.people.accounts.queries.people import get_appointment_label
+from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.people import get_appointment_label, list_held
 from govern.people.accounts.queries.terms import list_terms
 from govern.people.accounts.queries.validity import lost_by, stands_on
 from govern.people.accounts.rules.appointments import Awaits
@@ -57,10 +57,18 @@ def relieve(actor: Actor, successor: Appointment, *, backdated: bool = False) ->
         db.session.flush()
         record(actor, "appointment.ended", "appointment", earlier.id, after={"last_day": earlier.valid_to})
         if not is_reappointed:
-            tell_ended(actor, [earlier], successor=successor.user.name)
+            tell_ended(actor, [earlier], successor=successor.user.name, more=_describe_next_offices(user))
             signals.roles_changed.send(user.id)
         relieved.append(earlier)
     return relieved
+
+
+def _describe_next_offices(user: User) -> list[str]:
+    """Say which imported offices wait for this person, who would otherwise hear only that they are out."""
+    labels = [
+        label for held, label in list_held(user.id, today_here()) if held.seat_id and held.awaits is Awaits.INVITATION
+    ]
+    return [_("We will email you about your new seat: %(seat)s.", seat=label) for label in labels]
 
 
 def end_before(actor: Actor, appointment: Appointment, day: date, *, document: str = "") -> None:

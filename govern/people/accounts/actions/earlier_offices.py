@@ -105,9 +105,7 @@ def _invite(actor: Actor, user: User, appointment: Appointment) -> None:
     """Invite the holder. Somebody who goes on in a body in which they have accepted a seat is only told."""
     earlier = _list_terms_before(appointment)
     if user.active and has_signed_in(user) and any(each.awaits is None for each in earlier):
-        release_office(actor, user, appointment)
-        appointment.awaits = None
-        db.session.flush()
+        release_office(actor, user, appointment, must_accept=False)
         record(actor, "appointment.confirmed", "appointment", appointment.id)
         signals.roles_changed.send(user.id)
     # An invitation that they still have is for the old term.

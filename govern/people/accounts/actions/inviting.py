@@ -55,9 +55,9 @@ def pass_on_invitation(ended: Appointment) -> None:
     end_invitations(ended.user_id, ended.id)
 
 
-def release_office(actor: Actor, user: User, held: Appointment) -> None:
-    """Let an imported office wait for its holder, whose account is opened for that."""
-    held.awaits = Awaits.PERSON
+def release_office(actor: Actor, user: User, held: Appointment, *, must_accept: bool = True) -> None:
+    """Give an imported office to its holder, whose account is opened for that, and send what they have missed."""
+    held.awaits = Awaits.PERSON if must_accept else None
     if not user.active:
         user.active = True
         record(actor, "account.opened", "user", user.id)
