@@ -1,5 +1,6 @@
 """The second list of a board: its people follow those who stayed until they were replaced."""
 
+import re
 from datetime import date, timedelta
 
 import lxml.html
@@ -161,6 +162,7 @@ def test_the_outgoing_chair_confirms_last_weeks_election_and_one_person_cannot_b
     first = TODAY - 5 * DAY
     upload(secretary, "offices", HEAD + row("Presidenta", first, last=first + DAY))
     page = enter(secretary, decided_on=str(first), kind="election", draft=1).location
+    assert "This includes the chair" in chair.get(page).text
     [form] = lxml.html.fromstring(chair.get(page).text).xpath("//form[contains(@action, '/confirm')]")
     assert chair.post(form.action, data=dict(form.form_values()), follow_redirects=True).status_code == 200
     assert chair_on(small, first) == "Nora Quill"
@@ -168,3 +170,14 @@ def test_the_outgoing_chair_confirms_last_weeks_election_and_one_person_cannot_b
     address = upload(secretary, "offices", HEAD + row("Presidenta", TODAY - DAY, "Omar Paz", "omar@example.org"))
     assert "Record these rows as an election" in refusal(secretary.post(address, data={"document": "Minutes"}))
     assert chair_on(small, TODAY) == "Nora Quill"
+
+
+def test_the_links_that_go_out_with_an_invitation_work(app, small):
+    import_rows(small, row("Presidenta"))
+    staff = find_actor(small.secretary.id, "staff")
+    give_task(staff, title="Read the report", due_on=TODAY + 9 * DAY, body_id=small.board_id)
+    secretary = small.secretary.client()
+    press(secretary, secretary.get("/people/uninvited"), "uninvited")
+    texts = " ".join(mail.text for mail in Mailbox().take(to="nora@example.org"))
+    paths = re.findall(r"/(?:ballot-link|invitations)/[\w-]+", texts)
+    assert [app.test_client().get(path).status_code for path in paths] == [200, 200]

@@ -36,7 +36,7 @@ def tell_ended(actor: Actor, ended: Sequence[Appointment], *, successor: str = "
     with written_for(user):
         subject, opening = _word_ending(actor, first, successor)
         if first.valid_to and first.valid_to < today_here():
-            opening += " " + _("The last day was %(day)s.", day=shown(first.valid_to))
+            opening += " " + _("Your last day was %(day)s.", day=shown(first.valid_to))
         # A term and its renewal have the same name.
         names = dict.fromkeys(map(appointment_text, others))
         names.pop(appointment_text(first), None)

@@ -32,11 +32,11 @@ def send_invitation(
 
 
 def renew_invitation(user: User, appointment_id: int | None = None) -> tuple[SignInLink, str]:
-    """Return a new link that accepts an appointment, and its token. Earlier links to it stop working.
+    """Return a new link that accepts an appointment, and its token. Earlier invitations to it stop working.
 
     None: an invitation to sign in, for whoever holds its appointments already.
     """
-    end_invitations(user.id, appointment_id)
+    end_invitations(user.id, appointment_id, purposes=[INVITATION])
     return make_link(user, INVITATION, appointment_id=appointment_id)
 
 

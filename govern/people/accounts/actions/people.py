@@ -25,7 +25,7 @@ from govern.people.accounts.actions.liaison_mails import (
     tell_deputy_confirmed,
     tell_deputy_refused,
 )
-from govern.people.accounts.actions.login import use_link
+from govern.people.accounts.actions.login import end_invitations, use_link
 from govern.people.accounts.actions.mailboxes import tell_apart
 from govern.people.accounts.models import Appointment, SignInSession, User
 from govern.people.accounts.queries.acting import list_members_of
@@ -218,6 +218,9 @@ def ask_or_tell(actor: Actor, user: User, held: Appointment, *, again: bool = Fa
 
     ``again``: send an invitation even if the person has one that still works.
     """
+    if again and not has_signed_in(user):
+        # First, because releasing an office sends links of its own.
+        end_invitations(user.id, held.id)
     if held.awaits is Awaits.INVITATION:
         release_office(actor, user, held)
     label = get_appointment_label(held)

@@ -105,6 +105,7 @@ def _ballot_link_page(token: str, form: OwnForm) -> Response:
         accepts=accepts,
         to_ballot=found.next_url.startswith("/votes/"),
         to_task=found.next_url.startswith("/tasks/"),
+        to_meeting=found.next_url.startswith("/meetings/"),
         to_patients=found.next_url.startswith("/patients/"),
     )
 
