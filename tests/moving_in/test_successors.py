@@ -162,7 +162,7 @@ def test_the_outgoing_chair_confirms_last_weeks_election_and_one_person_cannot_b
     first = TODAY - 5 * DAY
     upload(secretary, "offices", HEAD + row("Presidenta", first, last=first + DAY))
     page = enter(secretary, decided_on=str(first), kind="election", draft=1).location
-    assert "This includes the chair" in chair.get(page).text
+    assert has(chair.get(page), "who-leaves")
     [form] = lxml.html.fromstring(chair.get(page).text).xpath("//form[contains(@action, '/confirm')]")
     assert chair.post(form.action, data=dict(form.form_values()), follow_redirects=True).status_code == 200
     assert chair_on(small, first) == "Nora Quill"
