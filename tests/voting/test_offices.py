@@ -11,14 +11,16 @@ from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.people.accounts.actions.ending import end_appointment
 from govern.people.accounts.actions.mails import appointment_text
-from govern.people.accounts.actions.people import agree, appoint
+from govern.people.accounts.actions.people import agree, appoint, refuse
 from govern.people.accounts.queries.people import list_seat_holders
 from govern.people.accounts.queries.term_dates import is_elected_term
+from govern.people.accounts.rules.appointments import Awaits
 from govern.people.bodies.queries import get_seat
 from govern.people.members.actions.status import move_member
 from govern.people.members.rules.status import MemberStatus
 from govern.services.cluster.actions import change_profile
 from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.notifications.models import Mail
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.elections.actions.seats import decline_seat, seat_elected, seat_one
 from govern.voting.elections.queries.contests import find_further, get_contest, list_options
@@ -32,6 +34,7 @@ from govern.voting.votes.queries.votes import find_certificate
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.elected_board import DAY, Board
+from tests.support.moving_in import stored
 from tests.support.pages import has, leads_to
 
 
@@ -167,6 +170,36 @@ def test_a_winner_without_an_account_is_invited_and_sits_on_accepting(board):
     assert (place.appointment.user.email, board.holders()) == ("nora@example.org", [])
     agree(board.staff, place.appointment)
     assert board.holders() == [("Chair", "Nora")]
+
+
+@pytest.mark.parametrize("stays", [True, False])
+@pytest.mark.parametrize("has_fixed_end", [True, False])
+def test_refusing_the_invitation_declines_the_seat(lite_app, board, stays, has_fixed_end):
+    board.body.stays = stays
+    holder = board.sit("Bo", "Chair", days_left=10)
+    last_day = today_here() + 10 * DAY
+    days = (last_day, None) if has_fixed_end else (None, last_day)
+    holder.valid_to, holder.term_to = days
+    decision = board.elect("Chair", OptionDraft("Nora", email="nora@example.org"), "Cy")
+    [place] = plan_seats(decision, get_contest(decision.vote_id), today_here())
+    refuse(board.staff, place.appointment)
+    assert (holder.valid_to, holder.term_to) == days
+    seats = f"/votes/{decision.vote_id}/seats"
+    staff = lite_app.test_client().as_user(board.house.staff_user.id)
+    db.session.commit()
+    assert leads_to(staff.get("/"), seats)
+
+
+@pytest.mark.parametrize("awaits", [None, Awaits.PERSON])
+def test_everybody_who_makes_way_for_a_winner_is_told_once(board, awaits):
+    board.body.most_seats = 1
+    board.sit("Ada", "Chair", days_left=-10)
+    board.sit("Bo", "Treasurer", days_left=None).awaits = awaits
+    board.sit("Cy", "Seat 4", days_left=-10)
+    board.elect("Treasurer", "Abe", "Cy")
+    told = [mail for mail in stored(Mail) if mail.key.startswith("ended:")]
+    assert [mail.to for mail in told] == [board.people[name].email for name in ("Bo", "Ada")]
+    assert ["Abe" in mail.text for mail in told] == [True, False]
 
 
 def test_an_office_is_not_filled_again_while_its_winner_waits(board):

@@ -41,3 +41,5 @@ readable_votes: Slot[Callable[[], Select[int]]] = Slot()
 
 any_elected: Signal[[Sequence[int]], bool] = Signal()
 """Asks whether one of these appointments (by key) rests on an election."""
+election_declined: Signal[[Actor, Appointment], bool] = Signal()
+"""An appointment was refused. The answer says whether it came from an election, which has restored earlier terms."""

@@ -4,11 +4,12 @@ from flask import Flask
 
 from govern.holdings import member_holdings
 from govern.pending import pending_items
-from govern.people.accounts.signals import any_elected, duties
+from govern.people.accounts.signals import any_elected, duties, election_declined
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs
 from govern.voting.elections.actions.opening import freeze_contest
 from govern.voting.elections.actions.preparing import forget_addresses
+from govern.voting.elections.actions.seats import decline_refused_seat
 from govern.voting.elections.handlers import (
     Options,
     check_key_holders,
@@ -41,5 +42,6 @@ def register(app: Flask) -> None:
     duties.connect(app, list_candidacies)
     checks.connect(app, *CHECKS)
     any_elected.connect(app, is_any_elected)
+    election_declined.connect(app, decline_refused_seat)
     pending_items.connect(app, list_pending_items)
     member_holdings.connect(app, list_holdings)

@@ -67,7 +67,8 @@ def _end_vacated_seats(actor: Actor, appointment: Appointment) -> None:
 def dismiss(actor: Actor, appointment: Appointment, *, document: str = "", ending: Ending = Ending.SERVED) -> None:
     """End an appointment, and tell the person, the member's people or the body's chair, and the secretariat."""
     end_appointment(actor, appointment, document=document, ending=ending)
-    if ending is not Ending.SERVED:
+    is_restored = ending is Ending.DECLINED and any(signals.election_declined.send(actor, appointment))
+    if ending is not Ending.SERVED and not is_restored:
         resume_relieved(actor, appointment)
     tell_ended(actor, [appointment])
     tell_others(actor, ended=[appointment])

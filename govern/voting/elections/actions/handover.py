@@ -1,5 +1,6 @@
 """Terms that give way to an elected person, and go on if that person declines or the election is annulled."""
 
+from collections import defaultdict
 from collections.abc import Sequence
 from contextlib import suppress
 from datetime import date
@@ -13,6 +14,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.people.accounts.actions.announcements import tell_ended
 from govern.people.accounts.actions.appointments import end_before, resume
 from govern.people.accounts.actions.ending import end_appointment
 from govern.people.accounts.actions.people import appoint, ask_or_tell, check_seat_owner
@@ -45,7 +47,7 @@ def check_owner(bench: Bench, person: User, seat: Seat) -> None:
 
 
 def make_way(actor: Actor, bench: Bench, option: ContestOption, seat: Seat, begins: date) -> list[Earlier]:
-    """End what cannot go on once the person takes the seat, and return those terms as they were.
+    """End what cannot go on once the person takes the seat, tell the holders, and return the terms as they were.
 
     These are the term of the seat's holder, the person's other seat in the body, and the seats of colleagues who only
     stay on after their terms and would put the organisation over its limit.
@@ -53,6 +55,7 @@ def make_way(actor: Actor, bench: Bench, option: ContestOption, seat: Seat, begi
     staying_on = [tenure for tenure in list_in_the_way(bench, option, seat) if tenure.ends_before(begins)]
     tenures = [*bench.tenures_in(seat), *bench.tenures_of(option.user_id), *staying_on]
     changed = []
+    ended_of: dict[int, list[Appointment]] = defaultdict(list)
     for appointment in dict.fromkeys(tenure.appointment for tenure in tenures):
         if appointment.valid_to is not None and appointment.valid_to < begins:
             continue
@@ -68,12 +71,13 @@ def make_way(actor: Actor, bench: Bench, option: ContestOption, seat: Seat, begi
         )
         if has_not_run:
             end_appointment(actor, appointment)
-        elif appointment.seat_id != seat.id or appointment.awaits is not None:
+        else:
             end_before(actor, appointment, begins)
-        elif appointment.term_to is None:
-            # Appointing the successor then ends the term, and tells its holder.
-            appointment.term_to = begins - ONE_DAY
-    db.session.flush()
+        if appointment.user_id != option.user_id:
+            ended_of[appointment.user_id].append(appointment)
+    for ended in ended_of.values():
+        successor = option.label if ended[0].seat_id == seat.id else ""
+        tell_ended(actor, ended, successor=successor)
     return changed
 
 

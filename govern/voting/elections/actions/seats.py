@@ -4,6 +4,8 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import date
 
+from sqlalchemy import select
+
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity
@@ -107,7 +109,7 @@ def decline_seat(actor: Actor, decision: Decision, label: str, *, move_up: bool)
     option = next(option for option in detail.options if option.label == label)
     if option.declined_at is None:
         if place := list_given(decision, detail).get(option.id):
-            if not may_decline_seat(decision.declared_at, clock.now(), has_begun=place.begins <= today_here()):
+            if not may_decline_seat(decision.declared_at, clock.now(), has_begun=_has_begun(place)):
                 raise RuleBrokenError(_("%(name)s has taken the seat. End the appointment under People.", name=label))
             _unseat(actor, decision, place, document=_("Declined"), ending=Ending.DECLINED)
         _drop_seating(option)
@@ -122,6 +124,25 @@ def decline_seat(actor: Actor, decision: Decision, label: str, *, move_up: bool)
     if option.successor:
         seat_winners(actor, decision)
     return option.successor
+
+
+def decline_refused_seat(actor: Actor, appointment: Appointment) -> bool:
+    """Treat a winner's refused invitation as a declined seat. Return whether an election gave the appointment."""
+    statement = (
+        select(Decision, ContestOption.label)
+        .join(ContestOption, ContestOption.vote_id == Decision.vote_id)
+        .join(Seating, Seating.option_id == ContestOption.id)
+        .where(Seating.appointment_id == appointment.id)
+    )
+    elections = db.session.execute(statement).all()
+    for decision, label in elections:
+        decline_seat(actor, decision, label, move_up=False)
+    return bool(elections)
+
+
+def _has_begun(place: Place) -> bool:
+    was_refused = place.appointment is not None and place.appointment.ending is Ending.DECLINED
+    return place.begins <= today_here() and not was_refused
 
 
 def unseat_winners(actor: Actor, decision: Decision) -> list[str]:
