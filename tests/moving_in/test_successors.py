@@ -65,7 +65,9 @@ def test_the_old_chair_leaves_although_the_new_one_is_not_invited_yet(small, day
         assert chair_on(small, first) == "Nora Quill"
 
 
-def test_undoing_the_import_lets_the_old_chair_stay_on(small):
+@pytest.mark.parametrize("others_stay", [True, False])
+def test_undoing_the_import_lets_the_old_chair_stay_on(small, others_stay):
+    get_body_by_id(small.board_id).stays = others_stay
     address = import_rows(small, row("Presidenta"))
     assert small.secretary.client().post(f"{address}/undo").status_code == 303
     assert can_chair(small.chair.client())

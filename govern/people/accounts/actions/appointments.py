@@ -112,10 +112,10 @@ def resume_relieved(actor: Actor, successor: Appointment) -> None:
     is_account_closed = not latest.user.active and latest.awaits is not Awaits.INVITATION
     if not gave_way or latest.ended_at is not None or is_account_closed:
         return
-    body = db.session.get_one(Seat, successor.seat_id).body
-    own_terms = list_terms(body_id=body.id, user_id=latest.user_id)
+    body_id = db.session.get_one(Seat, successor.seat_id).body_id
+    own_terms = list_terms(body_id=body_id, user_id=latest.user_id)
     has_moved_on = own_terms[0].first > latest.valid_from
-    if body.stays and not has_moved_on:
+    if not has_moved_on:
         resume(actor, latest, valid_to=None, term_to=latest.term_to)
 
 
