@@ -1,4 +1,4 @@
-"""To-do items about tasks: one to do, one that was declined or needs more time, and a goal to judge."""
+"""To-do items about tasks: one to do, one that was declined or needs more time or a person, and a goal to judge."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -41,6 +41,13 @@ MORE_TIME = PendingKind(
     action=_("Answer"),
     headline_for_many=lambda num: ngettext("%(num)s request for more time", "%(num)s requests for more time", num),
 )
+PERSON_LEFT = PendingKind(
+    name="task_person_left",
+    menu_entry="tasks",
+    icon="list-checks",
+    action=_("Choose somebody"),
+    headline_for_many=lambda num: ngettext("%(num)s task needs somebody else", "%(num)s tasks need somebody else", num),
+)
 GOAL = PendingKind(
     name="goal",
     menu_entry="tasks",
@@ -71,21 +78,25 @@ def _waiting_tasks(actor: Actor, today: date) -> Iterator[PendingItem]:
             continue
         if task.state == TaskState.DECLINED:
             yield _item(TASK_DECLINED, _("Task declined: %(title)s", title=task.title), task, task.owner)
-        elif task.to_decide:
+        elif task.to_decide and task.asked_until:
             yield _item(MORE_TIME, _("More time requested: %(title)s", title=task.title), task, task.owner)
+        elif task.to_decide:
+            headline = _("%(name)s has left. Who takes over “%(title)s”?", name=task.person, title=task.title)
+            yield PendingItem(PERSON_LEFT, headline, link_to("tasks.edit", task_id=task.id), due_on=task.due_on)
         else:
             yield _item(TASK, _("Task: %(title)s", title=task.title), task)
 
 
 @build_once
-def _select_waiting_tasks(actor: Actor, _today: date) -> Select[*tuple[Any, ...]]:
+def _select_waiting_tasks(actor: Actor, today: date) -> Select[*tuple[Any, ...]]:
     is_own = and_(Task.state.in_(TO_DO), is_owned_by(actor))
-    to_decide = and_(is_managed_by(actor), awaits_giver())
+    to_decide = and_(is_managed_by(actor), awaits_giver(today))
     # The parts of a shared task have one title, so only the name of the member or person tells them apart.
     member_name = select(Member.name).where(Member.id == Task.member_id).scalar_subquery()
     person_name = select(User.name).where(User.id == Task.person_id).scalar_subquery()
     owner = func.coalesce(member_name, person_name, "")
     tasks = _select_tasks().add_columns(Task.state, to_decide.label("to_decide"), owner.label("owner"))
+    tasks = tasks.add_columns(Task.asked_until, person_name.label("person"))
     return tasks.where(or_(is_own, to_decide))
 
 

@@ -11,7 +11,7 @@ from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.tasks.actions.giving import check_person
 from govern.tasks.actions.series import catch_up
-from govern.tasks.actions.tasks import add_history, audit_values, describe_change, lock_task
+from govern.tasks.actions.tasks import add_history, audit_values, describe_change, lock_task, reset_acceptance
 from govern.tasks.mails import letters
 from govern.tasks.models import Goal, Task, TaskEvent, TaskSeries
 from govern.tasks.queries.goals import describe_aim, find_goal
@@ -161,9 +161,7 @@ def _name_of(person_id: int | None) -> str:
 def _name_another(actor: Actor, task: Task, wording: Wording, event: TaskEvent) -> None:
     """Give a task to another of its owner's people, who has yet to accept it."""
     letters.tell_named_person(actor, task, event, letters.TAKEN_AWAY)
-    if task.state is TaskState.ACCEPTED:
-        record(actor, "task.edited", "task", task.id, before={"state": task.state}, after={"state": TaskState.OPEN})
-        task.state = TaskState.OPEN
+    reset_acceptance(actor, task)
     _store_wording(actor, task, wording)
     letters.mail_assignment(actor, task, event)
 

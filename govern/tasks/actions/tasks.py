@@ -352,3 +352,10 @@ def add_history(actor: Actor, task: Task, what: str, note: str = "") -> TaskEven
     db.session.add(event)
     db.session.flush()
     return event
+
+
+def reset_acceptance(actor: Actor, task: Task) -> None:
+    """Let a task wait to be accepted again, because it goes to another person."""
+    if task.state is TaskState.ACCEPTED:
+        record(actor, "task.edited", "task", task.id, before={"state": task.state}, after={"state": TaskState.OPEN})
+        task.state = TaskState.OPEN

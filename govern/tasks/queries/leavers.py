@@ -1,19 +1,49 @@
-"""The tasks that fall to the secretariat because their member has left."""
+"""The tasks that fall to the secretariat because their member has left, and those whose person has left."""
 
 from collections.abc import Sequence
 from datetime import date
+from functools import lru_cache
 
-from sqlalchemy import ColumnElement, and_, func, select
+from sqlalchemy import ColumnElement, and_, func, or_, select
 
 from govern.extensions import db
-from govern.people.accounts.queries.validity import has_left
+from govern.people.accounts.models import Appointment
+from govern.people.accounts.queries.validity import has_left, in_office_on
+from govern.people.bodies.models import Seat
 from govern.tasks.models import Task, TaskEvent
+from govern.tasks.queries.owners import ACTING_ROLES
 from govern.tasks.rules import ASSIGNING_EVENTS, TO_DO
 
 
 def is_taken_over(today: date) -> ColumnElement[bool]:
     """Return the SQL condition that the secretariat has to do a task in the place of a member that has left."""
     return and_(_is_open_for_one_member(), has_left(Task.member_id, today))
+
+
+@lru_cache(maxsize=2)  # composing it takes longer than the database does with it
+def has_person_left(today: date) -> ColumnElement[bool]:
+    """Return the SQL condition that an open task names somebody who no longer acts for its owner."""
+    is_for_owner = and_(
+        Appointment.member_id.is_not_distinct_from(Task.member_id),
+        Seat.body_id.is_not_distinct_from(Task.body_id),
+        Appointment.department_id.is_not_distinct_from(Task.department_id),
+    )
+    appointments = (
+        select(Appointment.id)
+        .outerjoin(Seat, Seat.id == Appointment.seat_id)
+        .where(Appointment.user_id == Task.person_id, Appointment.role.in_(ACTING_ROLES))
+        .where(is_for_owner, in_office_on(today))
+        .correlate(Task)
+    )
+    # A person's own part of a body's shared task cannot be passed on: it is cancelled.
+    can_pass_on = or_(Task.parent_id.is_(None), Task.body_id.is_(None))
+    return and_(
+        Task.person_id.is_not(None),
+        Task.state.in_(TO_DO),
+        can_pass_on,
+        ~appointments.exists(),
+        ~has_left(Task.member_id, today),
+    )
 
 
 def list_newly_taken_over(today: date) -> Sequence[Task]:

@@ -29,7 +29,7 @@ from govern.tasks.queries.access import (
     is_readable_by,
 )
 from govern.tasks.queries.goals import awaits_judgement
-from govern.tasks.queries.leavers import is_taken_over
+from govern.tasks.queries.leavers import has_person_left, is_taken_over
 from govern.tasks.queries.tasks import OWNER, Show, conditions_of, matches, select_with_owner, stands_once
 from govern.tasks.rules import SECRETARIAT, TO_DO, Owner, TaskState, answers_for, may_read_all_tasks
 
@@ -108,6 +108,7 @@ def select_rows() -> Select[*tuple[Any, ...]]:
     """Select task, ``owner`` and ``person``, ``months`` while it repeats, and its parts: ``done`` of ``given``.
 
     ``unfinished``: the parts that are still to do. ``taken_over``: the secretariat does it for a member that has left.
+    ``person_left``: whom it names no longer acts for its owner.
     """
     parts = select(func.count()).select_from(PART).where(PART.parent_id == Task.id)
     done = parts.where(PART.state == TaskState.DONE).scalar_subquery()
@@ -118,6 +119,7 @@ def select_rows() -> Select[*tuple[Any, ...]]:
         select_with_owner()
         .add_columns(User.name.label("person"), TaskSeries.months, done.label("done"), given.label("given"))
         .add_columns(unfinished.label("unfinished"), is_taken_over(today_here()).label("taken_over"))
+        .add_columns(has_person_left(today_here()).label("person_left"))
         .outerjoin(User, User.id == Task.person_id)
         .outerjoin(PARENT, PARENT.id == Task.parent_id)
         .outerjoin(TaskSeries, and_(TaskSeries.id == series_id, TaskSeries.stopped_on.is_(None)))
@@ -146,20 +148,20 @@ def _needs(reader: Actor, today: date) -> ColumnElement[bool]:
 def _needs_role(actor: Actor, today: date) -> ColumnElement[bool]:
     """Return the SQL condition, never NULL, that a task waits for an answer of the actor.
 
-    That is a task to accept, one that was declined, a request for more time, or a goal to judge.
+    That is a task to accept, one that awaits its giver, or a goal to judge.
     """
     if not actor.is_staff and answers_for(actor) == SECRETARIAT:
         return literal(0) == 1
     to_accept = and_(Task.state == TaskState.OPEN, is_owned_by(actor))
-    to_decide = and_(is_managed_by(actor), awaits_giver())
+    to_decide = and_(is_managed_by(actor), awaits_giver(today))
     to_judge = select(Goal.task_id).where(Goal.task_id == Task.id, is_judged_by(actor), awaits_judgement(today))
     return case((or_(to_accept, to_decide, to_judge.correlate(Task).exists()), 1), else_=0) == 1
 
 
-def awaits_giver() -> ColumnElement[bool]:
-    """Return the SQL condition that a task was declined, or that its owner asks for more time."""
+def awaits_giver(today: date) -> ColumnElement[bool]:
+    """Return the SQL condition that a task was declined, needs more time, or names somebody who has left."""
     asks_for_time = and_(Task.state.in_(TO_DO), Task.asked_until.is_not(None))
-    return or_(asks_for_time, Task.state == TaskState.DECLINED)
+    return or_(asks_for_time, Task.state == TaskState.DECLINED, has_person_left(today))
 
 
 def _filter_conditions(

@@ -87,8 +87,8 @@ def _edit_form(task: Task) -> EditTaskForm:
 def _people_to_name(task: Task) -> dict[str, str]:
     """Return the people of a task's owner by key, and the one it names even if that one has gone."""
     people = {str(person.id): person.name for person in list_people_of(rules.owner_of(task), today_here())}
-    if task.person_id is not None:
-        people.setdefault(str(task.person_id), get_user(task.person_id).name)
+    if task.person_id is not None and str(task.person_id) not in people:
+        people[str(task.person_id)] = _("%(name)s (has left)", name=get_user(task.person_id).name)
     return {"": _("Nobody in particular")} | people
 
 

@@ -1,0 +1,74 @@
+"""A task names somebody who has left its owner without handing it over."""
+
+from datetime import timedelta
+
+import pytest
+
+from govern.kernel import clock
+from govern.people.accounts.queries.people import get_appointment
+from govern.people.accounts.queries.signed_in import find_actor
+from govern.services.cluster.queries import today_here
+from govern.tasks.actions.giving import give_task
+from govern.tasks.queries.tasks import get_task
+from govern.tasks.rules import TaskState, Terms
+from tests.support.moving_in import bring_in
+from tests.support.pages import has, leads_to
+from tests.support.seats import leave, press
+from tests.support.todo import waiting_for
+
+DAY = timedelta(days=1)
+
+
+def give(small, person, **owner):
+    staff = find_actor(small.secretary.id, "staff")
+    terms = Terms(person_id=person.id)
+    return give_task(staff, terms, title="Read the report", due_on=today_here() + 9 * DAY, **owner).id
+
+
+def count_asked(small):
+    return len(waiting_for(find_actor(small.secretary.id, "staff"), "task_person_left"))
+
+
+@pytest.fixture
+def task_id(small_cluster):
+    return give(small_cluster, small_cluster.chair, body_id=small_cluster.board_id)
+
+
+def test_when_the_term_runs_out_home_asks_until_somebody_else_is_named(small_cluster, task_id):
+    get_appointment(small_cluster.chair.appointment_id).valid_to = today_here()
+    assert count_asked(small_cluster) == 0
+    with clock.frozen_at(clock.now() + DAY):
+        secretary = small_cluster.secretary.client()
+        assert leads_to(secretary.get("/"), f"/tasks/{task_id}/edit")
+        for path in ("/tasks", f"/tasks/{task_id}"):
+            assert has(secretary.get(path, follow_redirects=True), f"person-left-{task_id}")
+        assert not leads_to(small_cluster.vice_chair.client().get("/"), f"/tasks/{task_id}/edit")
+
+        press(secretary, secretary.get(f"/tasks/{task_id}/edit"), "main", person=small_cluster.treasurer.id)
+        assert count_asked(small_cluster) == 0
+        assert not has(secretary.get(f"/tasks/{task_id}"), f"person-left-{task_id}")
+
+
+def test_an_imported_successor_raises_the_question_and_undoing_the_import_ends_it(small_cluster, task_id):
+    get_appointment(small_cluster.chair.appointment_id).term_to = today_here() - DAY
+    rows = f"Name,Office,Body,From,Email\nNora Quill,Presidenta,BOARD,{today_here()},nora@example.org\n"
+    secretary = small_cluster.secretary.client()
+    address = bring_in(secretary, "offices", rows, document="Minutes")
+    assert count_asked(small_cluster) == 1
+    secretary.post(f"{address}/undo")
+    assert count_asked(small_cluster) == 0
+
+
+def test_nobody_is_asked_about_a_finished_task_or_a_person_in_office(small_cluster, task_id):
+    give(small_cluster, small_cluster.secretary)
+    get_task(task_id).state = TaskState.CANCELLED
+    get_appointment(small_cluster.chair.appointment_id).valid_to = today_here() - DAY
+    assert count_asked(small_cluster) == 0
+
+
+def test_a_successor_has_yet_to_accept_a_task_that_is_handed_over(small_cluster, task_id):
+    get_task(task_id).state = TaskState.ACCEPTED
+    leave(small_cluster.secretary.client(), small_cluster.chair.id, name="Nora Quill", email="nora@example.org")
+    assert get_task(task_id).person_id not in {None, small_cluster.chair.id}
+    assert get_task(task_id).state is TaskState.OPEN
+    assert count_asked(small_cluster) == 0
