@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
-from playwright.sync_api import Error, sync_playwright
+from playwright.sync_api import sync_playwright
 from sqlalchemy import select
 
 from govern import config, database
@@ -274,17 +274,6 @@ class Visitor:
         return found.first
 
     def check(self):
-        """Look at the page; where a link saves what was typed before it leads on, look at the page it leads to."""
-        for _time in range(50):
-            try:
-                return self._look()
-            except Error as error:
-                if "because of a navigation" not in str(error):
-                    raise
-                self.page.wait_for_timeout(200)  # the next page is asked for, and this one is still shown
-        return self._look()
-
-    def _look(self):
         """No console message, no axe violation, no sideways scrolling; on a desktop no table wider than its room."""
         noise = [text for text in self.noise if "status of 4" not in text]
         assert not noise, f"{self.page.url}: {noise}"

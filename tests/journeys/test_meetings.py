@@ -143,7 +143,9 @@ def circulate_and_correct(petra, miguel, meeting):
         item(petra, number).get_by_label("Minutes", exact=True).fill("Noted.")
         item(petra, number).get_by_text(re.compile(r"^Saved")).wait_for()
     item(petra, 5).get_by_role("button", name="Not reached").click()
-    petra.press("Circulate the minutes", role="link")
+    with petra.page.expect_navigation():
+        petra.find("Circulate the minutes").click()
+    petra.check()
     assert MINUTE in main(petra)
     petra.press("Circulate the minutes")
     miguel.goto(f"/meetings/{meeting}/minutes")
@@ -221,8 +223,10 @@ def test_two_writers_find_both_their_texts(house, visitor):
     item(windows[0], 3).get_by_text(re.compile(r"^Saved")).wait_for()
     second.fill("The second one wrote that.")
     writing = windows[1].page.url
-    windows[1].press("Read as a document", role="link")
+    # The link leads on only once the text has been sent.
+    windows[1].find("Read as a document").click()
     windows[1].page.wait_for_url(re.compile("/minutes$"))
+    windows[1].check()
     assert "The first one wrote this." in main(windows[1])
     windows[1].page.goto(writing)
     item(windows[1], 3).get_by_role("button", name="Combine both texts").click()
