@@ -178,12 +178,12 @@ def _explain_missing_role(person: Actor) -> str:
         return ""
     beginnings = []
     awaited = set()
-    for post, label in list_held(person.user_id, today_here()):
-        if post.awaits is None:
-            day = formats.current().day(post.valid_from)
+    for appointment, label in list_held(person.user_id, today_here()):
+        if appointment.awaits is None:
+            day = formats.current().day(appointment.valid_from)
             beginnings.append(_("Your role (%(label)s) begins on %(day)s.", label=label, day=day))
         else:
-            awaited.add(post.awaits)
+            awaited.add(appointment.awaits)
     if beginnings:
         return " ".join(beginnings)
     if Awaits.PERSON in awaited:

@@ -47,7 +47,7 @@ def _invitation_page(token: str, form: AcceptForm | None) -> Response:
         form=form,
         token=token,
         person=found.user,
-        post=acts_for,
+        acts_for=acts_for,
         shortest=SHORTEST_PASSWORD,
         shared=shares_mailbox(found.user),
     )
