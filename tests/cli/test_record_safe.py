@@ -8,6 +8,7 @@ import sys
 import zipfile
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
+from secrets import token_hex
 
 import pytest
 from sqlalchemy import func, make_url, select, text
@@ -159,7 +160,7 @@ def test_a_restored_copy_works_where_it_was_put_and_never_on_the_old_database(li
     given = {}
     if engine_name == "postgresql":
         server = request.getfixturevalue("postgres_server")
-        given["GOVERN_DATABASE_URL"] = _postgres_database(server, f"trial_{os.getpid()}", None)
+        given["GOVERN_DATABASE_URL"] = _postgres_database(server, f"trial_{token_hex(4)}", None)
     (machine / "backups").rmdir()
     trial = machine / "trial"
     assert "GOVERN_DATABASE_URL is not that of the copy" in run(trial, "restore", machine / "copy.zip", **given)
