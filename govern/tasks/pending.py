@@ -84,7 +84,8 @@ def _waiting_tasks(actor: Actor, today: date) -> Iterator[PendingItem]:
             headline = _("%(name)s has left. Who takes over “%(title)s”?", name=task.person, title=task.title)
             yield PendingItem(PERSON_LEFT, headline, link_to("tasks.edit", task_id=task.id), due_on=task.due_on)
         else:
-            yield _item(TASK, _("Task: %(title)s", title=task.title), task)
+            colleague = task.person if task.person_id not in {None, actor.user_id} else ""
+            yield _item(TASK, _("Task: %(title)s", title=task.title), task, colleague)
 
 
 @build_once
@@ -96,7 +97,7 @@ def _select_waiting_tasks(actor: Actor, today: date) -> Select[*tuple[Any, ...]]
     person_name = select(User.name).where(User.id == Task.person_id).scalar_subquery()
     owner = func.coalesce(member_name, person_name, "")
     tasks = _select_tasks().add_columns(Task.state, to_decide.label("to_decide"), owner.label("owner"))
-    tasks = tasks.add_columns(Task.asked_until, person_name.label("person"))
+    tasks = tasks.add_columns(Task.asked_until, Task.person_id, person_name.label("person"))
     return tasks.where(or_(is_own, to_decide))
 
 

@@ -7,10 +7,14 @@ import pytest
 from govern.kernel import clock
 from govern.people.accounts.queries.people import get_appointment
 from govern.people.accounts.queries.signed_in import find_actor
+from govern.people.accounts.rules.appointments import Awaits
 from govern.services.cluster.queries import today_here
 from govern.tasks.actions.giving import give_task
+from govern.tasks.actions.series import catch_up
+from govern.tasks.queries.shared import find_running_series
 from govern.tasks.queries.tasks import get_task
 from govern.tasks.rules import TaskState, Terms
+from tests.support.mailbox import Mailbox
 from tests.support.moving_in import bring_in
 from tests.support.pages import has, leads_to
 from tests.support.seats import leave, press
@@ -19,9 +23,9 @@ from tests.support.todo import waiting_for
 DAY = timedelta(days=1)
 
 
-def give(small, person, **owner):
+def give(small, person, months=0, **owner):
     staff = find_actor(small.secretary.id, "staff")
-    terms = Terms(person_id=person.id)
+    terms = Terms(person_id=person.id, months=months)
     return give_task(staff, terms, title="Read the report", due_on=today_here() + 9 * DAY, **owner).id
 
 
@@ -72,3 +76,36 @@ def test_a_successor_has_yet_to_accept_a_task_that_is_handed_over(small_cluster,
     assert get_task(task_id).person_id not in {None, small_cluster.chair.id}
     assert get_task(task_id).state is TaskState.OPEN
     assert count_asked(small_cluster) == 0
+
+
+def test_a_colleague_who_accepts_it_takes_it_over(small_cluster, task_id):
+    get_appointment(small_cluster.chair.appointment_id).valid_to = today_here() - DAY
+    colleague = small_cluster.treasurer
+    assert colleague.client().post(f"/tasks/{task_id}/accept").status_code == 303
+    assert get_task(task_id).person_id == colleague.id
+
+
+def test_the_next_task_of_a_series_goes_to_the_secretariat_and_one_edit_hands_on_all(small_cluster):
+    task_id = give(small_cluster, small_cluster.chair, months=1, body_id=small_cluster.board_id)
+    mailbox = Mailbox()
+    mailbox.take()
+    get_appointment(small_cluster.chair.appointment_id).valid_to = today_here()
+    with clock.frozen_at(clock.now() + 35 * DAY):
+        catch_up(find_running_series(get_task(task_id)), today_here())
+        [mail] = mailbox.take()
+        assert mail.to == small_cluster.secretary.email
+        mail.says(small_cluster.chair.name)
+        assert count_asked(small_cluster) == 2
+
+        secretary = small_cluster.secretary.client()
+        press(secretary, secretary.get(f"/tasks/{task_id}/edit"), "main", person=small_cluster.treasurer.id)
+        assert count_asked(small_cluster) == 0
+        assert find_running_series(get_task(task_id)).person_id == small_cluster.treasurer.id
+
+
+def test_the_board_is_not_sent_the_task_of_somebody_who_is_not_invited_yet(small_cluster):
+    mailbox = Mailbox()
+    mailbox.take()
+    get_appointment(small_cluster.chair.appointment_id).awaits = Awaits.INVITATION
+    give(small_cluster, small_cluster.chair, body_id=small_cluster.board_id)
+    assert mailbox.take() == []

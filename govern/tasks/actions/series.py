@@ -61,7 +61,8 @@ def _follow_owner(series: TaskSeries, today: date) -> None:
             if event := end_series(SYSTEM, last, _("Its owner has left the cluster.")):
                 letters.tell_givers(SYSTEM, last, event, letters.STOPPED)
             return
-    if series.person_id is not None:
+    # In a body the name stays, so that the giver is asked who takes over.
+    if series.person_id is not None and series.body_id is None:
         acting = {person.id for person in list_people_of(owner_of(series), today)}
         if series.person_id not in acting:
             series.person_id = None

@@ -16,6 +16,7 @@ from govern.tasks import signals
 from govern.tasks.mails import letters
 from govern.tasks.models import Goal, Task, TaskDraft, TaskEvent
 from govern.tasks.queries.goals import find_goal
+from govern.tasks.queries.leavers import names_leaver
 from govern.tasks.queries.shared import find_running_series, list_later_occurrences, list_parts
 from govern.tasks.queries.tasks import get_task
 from govern.tasks.rules import (
@@ -25,6 +26,7 @@ from govern.tasks.rules import (
     Owner,
     TaskAction,
     TaskState,
+    answers_for,
     check_action,
     check_goal,
     check_title,
@@ -93,7 +95,12 @@ def relabel_tasks(source_kind: str, source_id: int, label: str) -> None:
 
 
 def accept_task(actor: Actor, task: Task) -> None:
+    """Accept a task for its owner. If it names somebody who has left, it becomes the actor's own."""
     _change_state(actor, task, TaskAction.ACCEPT)
+    if answers_for(actor) == owner_of(task) and names_leaver(task, today_here()):
+        before = {"person": task.person_id}
+        task.person_id = actor.user_id
+        record(actor, "task.edited", "task", task.id, before=before, after={"person": actor.user_id})
 
 
 def decline_task(actor: Actor, task: Task, *, reason: str) -> None:

@@ -24,6 +24,7 @@ from govern.tasks.mails.readers import (
     Reader,
     Readers,
     giver_as_reader,
+    lacks_its_person,
     only_named,
     readers_for_owner,
     readers_of,
@@ -91,12 +92,7 @@ def mail_assignment(actor: Actor, task: Task, event: TaskEvent) -> None:
                 label = _("Accept or decline the goal")
                 subject = _("Goal due %(day)s: %(title)s", day=day, title=title)
             if reader.stands_in:
-                opening = _(
-                    "%(owner)s has a new task: %(title)s. You are getting this email because nobody acts for "
-                    "this owner yet.",
-                    owner=_owner_name(task),
-                    title=task.title,
-                )
+                opening = _opening_for_stand_in(task)
                 label = _("See the task")
             facts = [
                 *_goal_facts(aim, reader),
@@ -118,6 +114,25 @@ def mail_assignment(actor: Actor, task: Task, event: TaskEvent) -> None:
                 user_id=reader.user.id,
                 secret=reader.invitation is not None,
             )
+
+
+def _opening_for_stand_in(task: Task) -> str:
+    if lacks_its_person(task):
+        return f"{task.title}. {why_unreached(task)}"
+    return str(
+        _(
+            "%(owner)s has a new task: %(title)s. You are getting this email because nobody acts for this owner yet.",
+            owner=_owner_name(task),
+            title=task.title,
+        )
+    )
+
+
+def why_unreached(task: Task) -> str:
+    if task.person_id is not None and lacks_its_person(task):
+        name = get_user(task.person_id).name
+        return str(_("This is for %(name)s, who has left or has not been invited yet.", name=name))
+    return str(_("Nobody acts for its owner yet."))
 
 
 def tell_owner(actor: Actor, task: Task, event: TaskEvent, subject: LazyString) -> None:
@@ -206,7 +221,7 @@ def mail_reminder(tasks: Sequence[tuple[Task, Reader]], today: date) -> None:
         for task, reader in tasks:
             due = _("Due at the end of %(day)s.", day=shown(task.due_on))
             if reader.stands_in:
-                due += " " + _("Nobody acts for its owner yet.")
+                due += " " + why_unreached(task)
             items.append(Item(_title_for(task, reader), note=due, link=_link_to_task(task, reader)))
         opening = f"{subject}."
         if any(reader.stands_in for reader in readers):

@@ -75,11 +75,13 @@ def readers_of(task: Task) -> Readers:
     if task.circle:
         return {}
     readers = _list_acting(owner_of(task))
+    # The others in a body are not asked to do a colleague's work.
+    if task.person_id not in readers and lacks_its_person(task):
+        return _list_standing_in(task)
     if is_personal(task):
         readers = only_named(task, readers)
     if not readers:
-        stands_in = owner_of(task) != SECRETARIAT
-        readers = {key: replace(reader, stands_in=stands_in) for key, reader in secretariat_as_readers().items()}
+        readers = _list_standing_in(task)
     elif task.body_id is not None and task.source_kind:
         # A conflict of interest in what the task came from keeps somebody who sits in the body away from it.
         for user_id in list(readers):
@@ -94,6 +96,19 @@ def readers_of(task: Task) -> Readers:
     return everybody
 
 
+def _list_standing_in(task: Task) -> Readers:
+    stands_in = owner_of(task) != SECRETARIAT
+    return {key: replace(reader, stands_in=stands_in) for key, reader in secretariat_as_readers().items()}
+
+
+def lacks_its_person(task: Task) -> bool:
+    """Return whether a body's task names somebody who has left it, or has not been invited yet."""
+    if task.body_id is None or task.person_id is None:
+        return False
+    owner = owner_of(task)
+    return task.person_id not in _list_acting(owner) | _list_invited_for(owner)
+
+
 def only_named(task: Task, readers: Readers) -> Readers:
     return {user_id: reader for user_id, reader in readers.items() if user_id == task.person_id}
 
@@ -101,8 +116,8 @@ def only_named(task: Task, readers: Readers) -> Readers:
 def reaches_nobody(task: Task) -> bool:
     """Return whether the owner of a task has nobody who acts for it, or is invited to."""
     owner = owner_of(task)
-    if is_personal(task):
-        return task.person_id not in _list_acting(owner) | _list_invited_for(owner)
+    if lacks_its_person(task):
+        return True
     return owner != SECRETARIAT and not _list_acting(owner) and not _list_invited(task)
 
 

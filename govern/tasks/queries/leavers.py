@@ -46,6 +46,12 @@ def has_person_left(today: date) -> ColumnElement[bool]:
     )
 
 
+def names_leaver(task: Task, today: date) -> bool:
+    if task.person_id is None:
+        return False
+    return db.session.scalar(select(Task.id).where(Task.id == task.id, has_person_left(today))) is not None
+
+
 def list_newly_taken_over(today: date) -> Sequence[Task]:
     """Return the tasks that have fallen to the secretariat, and whose history does not say so yet."""
     statement = select(Task).where(is_taken_over(today), ~_history_says_taken_over())

@@ -17,6 +17,7 @@ from govern.tasks.forms import EditGoalForm, EditTaskForm, key_of
 from govern.tasks.mails.readers import count_unreached
 from govern.tasks.models import Task
 from govern.tasks.queries.goals import find_goal
+from govern.tasks.queries.leavers import names_leaver
 from govern.tasks.queries.owners import list_people_of
 from govern.tasks.queries.shared import find_running_series
 from govern.tasks.queries.tasks import get_task
@@ -57,6 +58,9 @@ def _edit_form(task: Task) -> EditTaskForm:
     """Return the form with the fields that apply: the words of a part are those of its shared task."""
     series = find_running_series(task)
     stored = {"obj": task, "person": str(task.person_id or ""), "months": str(series.months if series else 0)}
+    if series is not None and request.method == "GET" and names_leaver(task, today_here()):
+        # Somebody who has left will not do the later ones either.
+        stored["reach"] = "onward"
     goal = find_goal(task.id)
     form: EditTaskForm
     # The form of earlier releases has no measure, and leaves the aim as it is.

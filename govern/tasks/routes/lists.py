@@ -19,7 +19,8 @@ from govern.services.files.routes import send_table
 from govern.tasks import rules
 from govern.tasks.actions.giving import give_task
 from govern.tasks.forms import GivingForm, key_of, offer_to, task_filter
-from govern.tasks.mails.readers import count_unreached, reaches_nobody
+from govern.tasks.mails.letters import why_unreached
+from govern.tasks.mails.readers import count_unreached, lacks_its_person, reaches_nobody
 from govern.tasks.models import Task
 from govern.tasks.queries.access import is_readable_by
 from govern.tasks.queries.goals import has_goals
@@ -144,6 +145,10 @@ def new() -> Response:
 
 
 def _say_given(task: Task) -> None:
+    if lacks_its_person(task):
+        flash_message(_("Task assigned"))
+        flash_message(why_unreached(task), kind="warn")
+        return
     if reaches_nobody(task):
         flash_message(_("The task has been assigned, but nobody acts for its owner. Invite somebody."), kind="warn")
         return
