@@ -205,6 +205,22 @@ def rough_day(cell: str | date) -> date | None:
     return date(common_year(int(match["y"])), month, 1)
 
 
+_UNTIL = re.compile(r"\s(?:[-\u2013\u2014/]|[^\W\d]+(?=\s))")
+"""What may stand between two days: a dash, or a word in any language."""
+LONGEST_PERIOD = 80
+
+
+def _is_period(text: str) -> bool:
+    """Tell whether a second day follows the first. Anything else after a day, such as its time, is ignored."""
+    text = text[:LONGEST_PERIOD]
+    for until in _UNTIL.finditer(text):
+        first = text[: until.start()]
+        last = text[until.end() :]
+        if day_parts(first) and (day_parts(last) or rough_day(last)):
+            return True
+    return False
+
+
 def read_day(text: str, order: str = "") -> date:
     """Return the day in a text such as 2026-05-31, 31.05.2026 or 31 May 2026. Refuse one that could be two.
 
@@ -213,6 +229,8 @@ def read_day(text: str, order: str = "") -> date:
     found = day_in(text)
     if found is None:
         raise InputError(_("'%(text)s' is not a date. Write it as 2026-05-31.", text=text))
+    if _is_period(text):
+        raise InputError(_("'%(text)s' is a period. Put its first and last day in separate columns.", text=text))
     first, second = found.parts[:2]
     if not found.order and not order:
         if first <= MONTHS and second <= MONTHS and first != second:

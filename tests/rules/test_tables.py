@@ -289,3 +289,22 @@ def test_a_limit_is_enforced_when_it_is_reached(make, told):
 )
 def test_a_day_may_be_an_english_ordinal(written: str, day: int) -> None:
     assert read_day(written) == date(2019, 5, day)
+
+
+@pytest.mark.parametrize(
+    "written",
+    [
+        "2016-12-24 - 2019-04-30",
+        "24.12.16 \u2013 30.04.19",
+        "24 de mayo de 2016 al 30 de abril de 2019",
+        "May 24, 2016 to 2019",
+    ],
+)
+def test_a_period_is_not_read_as_its_first_day(written):
+    with pytest.raises(InputError, match="is a period"):
+        read_day(written)
+
+
+@pytest.mark.parametrize("time", ["10.11.12", "- 20:15", "at 10:30", "10:30:00 -0300"])
+def test_the_time_after_a_day_makes_no_period(time):
+    assert read_day(f"24.12.2016 {time}") == date(2016, 12, 24)
