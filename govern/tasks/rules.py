@@ -144,6 +144,11 @@ def is_personal(task: StoredTask) -> bool:
     return task.parent_id is not None and task.body_id is not None
 
 
+def names_colleague(actor: Actor, task: StoredTask) -> bool:
+    """Return whether a body's task names somebody other than the actor."""
+    return task.body_id is not None and task.person_id not in {None, actor.user_id}
+
+
 def _answers_for_task(actor: Actor, task: StoredTask) -> bool:
     owner = owner_of(task)
     if owner == SECRETARIAT:

@@ -32,6 +32,7 @@ from govern.tasks.rules import (
     check_title,
     first_reminded_on,
     judge_of,
+    names_colleague,
     owner_of,
     shared_state,
 )
@@ -96,8 +97,13 @@ def relabel_tasks(source_kind: str, source_id: int, label: str) -> None:
 
 def accept_task(actor: Actor, task: Task) -> None:
     """Accept a task for its owner. If it names somebody who has left, it becomes the actor's own."""
+    lock_task(task)
+    is_owner = answers_for(actor) == owner_of(task)
+    takes_over = is_owner and names_leaver(task, today_here())
+    if is_owner and names_colleague(actor, task) and not takes_over:
+        raise RuleBrokenError(_("Only the person named on this task can accept it."))
     _change_state(actor, task, TaskAction.ACCEPT)
-    if answers_for(actor) == owner_of(task) and names_leaver(task, today_here()):
+    if takes_over:
         before = {"person": task.person_id}
         task.person_id = actor.user_id
         record(actor, "task.edited", "task", task.id, before=before, after={"person": actor.user_id})

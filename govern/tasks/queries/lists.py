@@ -152,7 +152,8 @@ def _needs_role(actor: Actor, today: date) -> ColumnElement[bool]:
     """
     if not actor.is_staff and answers_for(actor) == SECRETARIAT:
         return literal(0) == 1
-    to_accept = and_(Task.state == TaskState.OPEN, is_owned_by(actor))
+    is_not_colleagues = or_(Task.body_id.is_(None), Task.person_id.is_(None), Task.person_id == actor.user_id)
+    to_accept = and_(Task.state == TaskState.OPEN, is_owned_by(actor), is_not_colleagues)
     to_decide = and_(is_managed_by(actor), awaits_giver(today))
     to_judge = select(Goal.task_id).where(Goal.task_id == Task.id, is_judged_by(actor), awaits_judgement(today))
     return case((or_(to_accept, to_decide, to_judge.correlate(Task).exists()), 1), else_=0) == 1

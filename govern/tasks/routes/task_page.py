@@ -117,7 +117,8 @@ def reassign(task: Task) -> Response:
     due_on = date_value(form.due_on)
     # The same owner has no new task, and keeps what it has accepted.
     if task.state in rules.TO_DO and form.owner.data == key_of(rules.owner_of(task)):
-        return submit_note(task, TaskAction.REASSIGN, partial(_move_day, task, due_on), _("Saved."), form)
+        message = _("Saved. The task has not changed hands.")
+        return submit_note(task, TaskAction.REASSIGN, partial(_move_day, task, due_on), message, form)
     message = _("The task has a new owner.")
     give = partial(reassign_task, actor(), task, due_on=due_on)
     return submit_note(task, TaskAction.REASSIGN, lambda note: give(**form.chosen._asdict(), note=note), message, form)
@@ -204,6 +205,8 @@ def _task_page(
     is_judged = goal is not None and goal["found"].met is not None
     if is_judged:
         allowed -= {TaskAction.REOPEN}
+    if rules.names_colleague(me, task) and not row.person_left:
+        allowed -= {TaskAction.ACCEPT}
     forms = _build_forms(task, allowed)
     if tried is not None:
         forms[action] = tried
