@@ -202,6 +202,21 @@ def test_everybody_who_makes_way_for_a_winner_is_told_once(board, awaits):
     assert ["Abe" in mail.text for mail in told] == [True, False]
 
 
+def test_the_page_for_leaving_leads_to_declining_and_the_decision_then_says_so(lite_app, board):
+    decision = board.elect("Chair", "Ada", "Cy")
+    seats, register = f"/votes/{decision.vote_id}/seats", f"/decisions/{decision.number}"
+    notice = f"declined-{list_options(decision.vote_id)[0].id}"
+    leaving = f"/people/{board.people['Ada'].id}/leaving"
+    staff = lite_app.test_client().as_user(board.house.staff_user.id)
+    db.session.commit()
+    assert leads_to(staff.get(leaving), seats)
+    assert not has(staff.get(register), notice)
+    assert "no runner-up" not in staff.post(seats, data={"declines": "Ada"}, follow_redirects=True).text
+    assert not leads_to(staff.get(leaving), seats)
+    assert has(staff.get(register), notice)
+    assert has(staff.get(f"{register}/dossier"), notice)
+
+
 def test_an_office_is_not_filled_again_while_its_winner_waits(board):
     decision = board.elect("Chair", OptionDraft("Nora"), "Bo")
     again = board.prepare("Chair", "Ada", "Bo")

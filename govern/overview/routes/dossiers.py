@@ -26,6 +26,7 @@ from govern.tasks.rules import is_overdue
 from govern.voting.bylaws.queries.profiles import noun_of
 from govern.voting.elections.models import Contest
 from govern.voting.elections.queries.contests import lot_of
+from govern.voting.elections.queries.seats import list_declined
 from govern.voting.elections.routes import labels as contest_words
 from govern.voting.elections.rules.certificates import contest_to_dict, question_of
 from govern.voting.elections.rules.freezing import labels_of
@@ -206,6 +207,7 @@ def _page_values(dossier: Dossier, reader: Actor) -> dict[str, Any]:
         "acts": _register_entries(dossier.acts, dossier.decision.number),
         "sealed": sorted(entry.commitment for entry in papers.roll if entry.commitment),
         "currency": get_cluster().currency,
+        "declined": [],
     }
     if dossier.decision.recorded:
         return values | {"entries": list_entries_behind(dossier.decision.id), "contest": None, "before": [], "roll": []}
@@ -216,6 +218,7 @@ def _page_values(dossier: Dossier, reader: Actor) -> dict[str, Any]:
     question: dict[str, Any] = {}
     if contest is not None:
         question = loads(contest.frozen)
+        values["declined"] = list_declined(detail.vote.id)
         values["rule"] = question_of(question, detail.rule, voters)
         values["contest"] = contest_to_dict(question, result, lot_of(contest))
     else:

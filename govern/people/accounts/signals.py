@@ -7,6 +7,7 @@ from sqlalchemy import Select
 
 from govern.hooks import Signal, Slot
 from govern.kernel.actor import Actor
+from govern.kernel.links import Link
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.rules.appointments import Days
 from govern.people.accounts.rules.leaving import Belonging, Duty
@@ -43,3 +44,5 @@ any_elected: Signal[[Sequence[int]], bool] = Signal()
 """Asks whether one of these appointments (by key) rests on an election."""
 election_declined: Signal[[Actor, Appointment], bool] = Signal()
 """An appointment was refused. The answer says whether it came from an election, which has restored earlier terms."""
+declinable_seats: Slot[Callable[[Sequence[Appointment]], list[Link]]] = Slot()
+"""Names the pages on which those of these appointments that an election has just given can be declined."""

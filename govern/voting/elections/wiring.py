@@ -4,7 +4,7 @@ from flask import Flask
 
 from govern.holdings import member_holdings
 from govern.pending import pending_items
-from govern.people.accounts.signals import any_elected, duties, election_declined
+from govern.people.accounts.signals import any_elected, declinable_seats, duties, election_declined
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs
 from govern.voting.elections.actions.opening import freeze_contest
@@ -23,6 +23,7 @@ from govern.voting.elections.holdings import list_holdings
 from govern.voting.elections.pending import list_pending_items
 from govern.voting.elections.queries.candidates import list_candidacies
 from govern.voting.elections.queries.checks import CHECKS
+from govern.voting.elections.queries.seats import list_declining_pages
 from govern.voting.elections.queries.tenures import is_any_elected
 from govern.voting.elections.routes import marking
 from govern.voting.elections.routes.blueprint import bp
@@ -43,5 +44,6 @@ def register(app: Flask) -> None:
     checks.connect(app, *CHECKS)
     any_elected.connect(app, is_any_elected)
     election_declined.connect(app, decline_refused_seat)
+    declinable_seats.fill(app, list_declining_pages)
     pending_items.connect(app, list_pending_items)
     member_holdings.connect(app, list_holdings)

@@ -34,6 +34,7 @@ from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.routes.blueprint import people_bp
 from govern.people.accounts.rules.access import may_end_all_appointments, may_end_appointment, may_sign_out_person
 from govern.people.accounts.rules.appointments import Awaits, roles_to_give
+from govern.people.accounts.signals import declinable_seats
 from govern.people.bodies.models import Seat
 from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
@@ -205,6 +206,7 @@ def _leaving_page(person: Person, form: LeavingForm) -> Response:
         consequences={office[0].id: _describe_consequence(office[-1]) for office in offices},
         details={belonging.key: belonging.detail for belonging in belongings},
         duties=list_duties(person.id),
+        declining_pages=declinable_seats.get()(person.appointments) if actor().is_staff else [],
         may_close=may_sign_out and person.user.active,
         may_name_successor=bool(offices and roles_to_give(actor())),
         has_invitation=any(appointment.awaits for appointment in labels),

@@ -9,15 +9,19 @@ from sqlalchemy import ColumnElement, Row, and_, exists, select
 from sqlalchemy.orm import aliased
 
 from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.links import Link, link_to
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.rules.names import NO_ADDRESS
 from govern.people.bodies.models import Seat
 from govern.people.bodies.rules import SOON
 from govern.people.members.queries.categories import list_colleges
+from govern.services.cluster.queries import today_here
 from govern.voting.elections.models import Contest, ContestOffice, ContestOption, Seating
 from govern.voting.elections.queries.contests import ContestDetail
 from govern.voting.elections.queries.tenures import ONE_DAY, Bench, Tenure, get_bench, list_organisations
 from govern.voting.elections.rules.contests import OptionKind
+from govern.voting.elections.rules.seats import may_decline_seat
 from govern.voting.votes.models import Decision, Vote
 
 
@@ -93,6 +97,27 @@ def list_given(decision: Decision, detail: ContestDetail) -> dict[int, Place]:
             options[option_id], seat, appointment.valid_from, sits_already=True, appointment=appointment
         )
     return given
+
+
+def list_declining_pages(appointments: Sequence[Appointment]) -> list[Link]:
+    """Return the page of seats of each election that gave one of these appointments, while it can be declined."""
+    statement = (
+        select(Vote.id, Vote.declared_at, Appointment.valid_from)
+        .join(ContestOption, ContestOption.vote_id == Vote.id)
+        .join(Seating, Seating.option_id == ContestOption.id)
+        .join(Appointment, Appointment.id == Seating.appointment_id)
+        .where(Appointment.id.in_([appointment.id for appointment in appointments]))
+    )
+    return [
+        link_to("elections.seats", vote_id=row.id)
+        for row in db.session.execute(statement)
+        if may_decline_seat(row.declared_at, clock.now(), has_begun=row.valid_from <= today_here())
+    ]
+
+
+def list_declined(vote_id: int) -> Sequence[ContestOption]:
+    statement = select(ContestOption).where(ContestOption.vote_id == vote_id, ContestOption.declined_at.is_not(None))
+    return db.session.scalars(statement.order_by(ContestOption.declined_at, ContestOption.id)).all()
 
 
 def find_waiting_for(office_id: int) -> str | None:

@@ -121,6 +121,8 @@ def _change_seats(decision: Decision) -> None:
     if "declines" in sent:
         if name := decline_seat(actor(), decision, sent["declines"], move_up="move_up" in sent):
             flash_message(_("%(name)s moves up.", name=name))
+        elif "move_up" not in sent:
+            flash_message(_("This has been recorded. Move the next candidate up, or prepare a by-election."))
         else:
             flash_message(_("There is no runner-up to take over. Prepare a by-election for this seat."), kind="warn")
         return
