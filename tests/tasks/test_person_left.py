@@ -78,10 +78,12 @@ def test_a_successor_has_yet_to_accept_a_task_that_is_handed_over(small_cluster,
     assert count_asked(small_cluster) == 0
 
 
-def test_a_colleague_cannot_accept_for_somebody_in_office(small_cluster, task_id):
+def test_a_colleague_cannot_answer_for_somebody_in_office(small_cluster, task_id):
     colleague = small_cluster.treasurer.client()
     assert not has(colleague.get(f"/tasks/{task_id}"), "task-accept")
     assert colleague.post(f"/tasks/{task_id}/accept").status_code == 422
+    declined = colleague.post(f"/tasks/{task_id}/decline", data={"decline-note": "No time"})
+    assert "Solo la persona indicada" in declined.text
     assert get_task(task_id).state is TaskState.OPEN
 
 

@@ -32,6 +32,7 @@ from govern.tasks.rules import (
     check_title,
     first_reminded_on,
     judge_of,
+    may_answer_task,
     names_colleague,
     owner_of,
     shared_state,
@@ -97,13 +98,9 @@ def relabel_tasks(source_kind: str, source_id: int, label: str) -> None:
 
 def accept_task(actor: Actor, task: Task) -> None:
     """Accept a task for its owner. If it names somebody who has left, it becomes the actor's own."""
-    lock_task(task)
-    is_owner = answers_for(actor) == owner_of(task)
-    takes_over = is_owner and names_leaver(task, today_here())
-    if is_owner and names_colleague(actor, task) and not takes_over:
-        raise RuleBrokenError(_("Only the person named on this task can accept it."))
+    _check_not_colleagues(actor, task)
     _change_state(actor, task, TaskAction.ACCEPT)
-    if takes_over:
+    if answers_for(actor) == owner_of(task) and names_leaver(task, today_here()):
         before = {"person": task.person_id}
         task.person_id = actor.user_id
         record(actor, "task.edited", "task", task.id, before=before, after={"person": actor.user_id})
@@ -111,7 +108,14 @@ def accept_task(actor: Actor, task: Task) -> None:
 
 def decline_task(actor: Actor, task: Task, *, reason: str) -> None:
     """Decline a task as its owner, with a reason. The secretariat then reassigns or cancels it."""
+    _check_not_colleagues(actor, task)
     _change_state(actor, task, TaskAction.DECLINE, reason)
+
+
+def _check_not_colleagues(actor: Actor, task: Task) -> None:
+    """Refuse an answer that would be shown as that of a colleague who is still in the body."""
+    if may_answer_task(actor, task) and names_colleague(actor, task) and not names_leaver(task, today_here()):
+        raise RuleBrokenError(_("Only the person named on this task can accept or decline it."))
 
 
 def complete_task(actor: Actor, task: Task, *, note: str = "") -> None:

@@ -206,7 +206,7 @@ def _task_page(
     if is_judged:
         allowed -= {TaskAction.REOPEN}
     if rules.names_colleague(me, task) and not row.person_left:
-        allowed -= {TaskAction.ACCEPT}
+        allowed -= {TaskAction.ACCEPT, TaskAction.DECLINE}
     forms = _build_forms(task, allowed)
     if tried is not None:
         forms[action] = tried
