@@ -203,6 +203,7 @@ def test_everybody_who_makes_way_for_a_winner_is_told_once(board, awaits):
 
 
 def test_the_page_for_leaving_leads_to_declining_and_the_decision_then_says_so(lite_app, board):
+    board.sit("Bo", "Chair", days_left=-10)
     decision = board.elect("Chair", "Ada", "Cy")
     seats, register = f"/votes/{decision.vote_id}/seats", f"/decisions/{decision.number}"
     notice = f"declined-{list_options(decision.vote_id)[0].id}"
@@ -211,7 +212,9 @@ def test_the_page_for_leaving_leads_to_declining_and_the_decision_then_says_so(l
     db.session.commit()
     assert leads_to(staff.get(leaving), seats)
     assert not has(staff.get(register), notice)
-    assert "no runner-up" not in staff.post(seats, data={"declines": "Ada"}, follow_redirects=True).text
+    answer = staff.post(seats, data={"declines": "Ada"}, follow_redirects=True).text
+    assert "no runner-up" not in answer
+    assert "Bo keeps the seat Chair." in answer
     assert not leads_to(staff.get(leaving), seats)
     assert has(staff.get(register), notice)
     assert has(staff.get(f"{register}/dossier"), notice)

@@ -13,7 +13,7 @@ from govern.voting.elections.actions.seats import decline_seat, seat_elected, se
 from govern.voting.elections.models import ContestOption
 from govern.voting.elections.queries.candidates import get_nomination, list_barred, list_nominations_of
 from govern.voting.elections.queries.contests import get_contest
-from govern.voting.elections.queries.seats import elected_of, find_account, list_left_open, plan_seats
+from govern.voting.elections.queries.seats import elected_of, find_account, list_given, list_left_open, plan_seats
 from govern.voting.elections.queries.tenures import get_bench
 from govern.voting.elections.routes.blueprint import bp
 from govern.voting.elections.routes.contests import check_is_contest
@@ -119,12 +119,7 @@ def seats(vote: VoteDetail) -> Response:
 def _change_seats(decision: Decision) -> None:
     sent = request.form
     if "declines" in sent:
-        if name := decline_seat(actor(), decision, sent["declines"], move_up="move_up" in sent):
-            flash_message(_("%(name)s moves up.", name=name))
-        elif "move_up" not in sent:
-            flash_message(_("This has been recorded. Move the next candidate up, or prepare a by-election."))
-        else:
-            flash_message(_("There is no runner-up to take over. Prepare a by-election for this seat."), kind="warn")
+        _decline(decision, sent["declines"], move_up="move_up" in sent)
         return
     if "name" not in sent:
         seat_elected(actor(), decision, on=today_here())
@@ -134,3 +129,19 @@ def _change_seats(decision: Decision) -> None:
         # Choosing a seat or an address is appointing somebody, which a chair may not.
         raise NotAllowedError
     flash_message(_("The seats have been assigned."))
+
+
+def _decline(decision: Decision, label: str, *, move_up: bool) -> None:
+    """Record that a winner declines, and say who has the seat now."""
+    places = list_given(decision, get_contest(decision.vote_id)).values()
+    seat = next((place.seat for place in places if place.label == label), None)
+    if name := decline_seat(actor(), decision, label, move_up=move_up):
+        flash_message(_("%(name)s moves up.", name=name))
+        return
+    if move_up:
+        flash_message(_("There is no runner-up to take over. Prepare a by-election for this seat."), kind="warn")
+    else:
+        flash_message(_("This has been recorded. Move the next candidate up, or prepare a by-election."))
+    if seat is not None and (holder := get_bench(seat.body_id, today_here()).latest(seat)):
+        kept = _("%(name)s keeps the seat %(seat)s.", name=holder.appointment.user.name, seat=seat.label)
+        flash_message(kept, kind="info")
