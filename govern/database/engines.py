@@ -37,10 +37,21 @@ def prepare(engine: Engine) -> None:
     if engine.dialect.name == "sqlite":
         check_sqlite(sqlite3.sqlite_version_info)
         prepare_sqlite(engine)
+        event.listen(engine, "handle_error", _keep_interrupted_connection)
     else:
         event.listen(engine, "connect", _connect_postgres)
         event.listen(engine, "begin", _begin_postgres)
         pinging.prepare(engine)
+
+
+def _keep_interrupted_connection(context: ExceptionContext) -> None:
+    """Let Ctrl+C in a statement end with an ordinary rollback.
+
+    SQLAlchemy would close the connection, as a server's answer may be half read, and then log that it cannot close
+    the cursor. SQLite has no server.
+    """
+    if isinstance(context.original_exception, KeyboardInterrupt):
+        context.is_disconnect = False
 
 
 def _connect_postgres(driver: Any, _record: object) -> None:

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 from flask_migrate import upgrade
+from sqlalchemy import select
 from sqlalchemy.exc import OperationalError
 
 from govern import config
@@ -16,7 +17,9 @@ from govern.cli.health import postgresql_sign
 from govern.config import SettingsError
 from govern.database.compiled import Compiled
 from govern.extensions import db
+from govern.people.accounts.models import User
 from govern.people.installation.rules.signs import OK, WARN
+from tests.support import factories
 from tests.support import votes as story
 from tests.support.client import CheckedClient, check_html
 from tests.support.pgserver import find_binaries, running
@@ -99,3 +102,18 @@ def test_a_restarted_postgresql_costs_no_request_and_while_it_is_away_voters_are
 def test_postgresql_compiles_no_statement(engine_name):
     """Its guess of what a page costs passed the limit from which it does, and every page took five seconds."""
     assert db.session.execute(db.text("SHOW jit")).scalar() == "off", engine_name
+
+
+def test_ctrl_c_while_rows_are_read_rolls_back_and_logs_no_traceback(lite_app, caplog):
+    def interrupt(_cursor, _row):
+        driver.row_factory = None
+        raise KeyboardInterrupt
+
+    user_id = factories.user().id
+    driver = db.session.connection().connection.driver_connection
+    driver.row_factory = interrupt
+    with pytest.raises(KeyboardInterrupt):
+        db.session.scalars(select(User)).all()
+    db.session.rollback()
+    assert caplog.text == ""
+    assert db.session.get(User, user_id) is None
