@@ -205,8 +205,11 @@ def rough_day(cell: str | date) -> date | None:
     return date(common_year(int(match["y"])), month, 1)
 
 
-_UNTIL = re.compile(r"\s(?:[-\u2013\u2014/]|[^\W\d]+(?=\s))")
-"""What may stand between two days: a dash, or a word in any language."""
+_UNTIL = re.compile(r"\s(?:[^\w\s]+|[^\W\d]+(?=\s)|(?=\S*\d{4}[./-]|\S*[./-]\d{4}))")
+"""What may stand between two days: a sign, or a word in any language.
+
+A space is enough before digits with a full year, which cannot be a time such as 10.11.12.
+"""
 LONGEST_PERIOD = 80
 
 

@@ -114,7 +114,7 @@ def only_named(task: Task, readers: Readers) -> Readers:
 
 
 def reaches_nobody(task: Task) -> bool:
-    """Return whether the owner of a task has nobody who acts for it, or is invited to."""
+    """Return whether nobody acts for a task's owner or is invited to, or a body's task lacks its person."""
     owner = owner_of(task)
     if lacks_its_person(task):
         return True
