@@ -34,7 +34,8 @@ from govern.voting.votes.actions.casting import cast_by_key
 from govern.voting.votes.rules.lifecycle import Choice
 from tests.support.factories import ZONE
 
-CHROMIUM = shutil.which("chromium") or shutil.which("chromium-browser")
+CHROMIUM = shutil.which("chromium-headless-shell") or shutil.which("chromium") or shutil.which("chromium-browser")
+"""The headless shell is the same engine without a desktop browser around it, and takes less processor time."""
 AXE = next((Path(__file__).parents[1] / "vendor").glob("axe-core-*/axe.min.js"))
 LOAD_AXE = f"window.loadAxe = function () {{{AXE.read_text()}\n}}"
 """Given to a window once, it is compiled once; sent to each page, it took as long as the page."""
@@ -188,7 +189,7 @@ def founded(tmp_path, monkeypatch):
 def browser():
     """Not for the whole run: Playwright holds the thread's event loop, which later tests need to sign PDF files."""
     if CHROMIUM is None:
-        reason = "Chromium is not installed (apt-get install chromium)"
+        reason = "Chromium is not installed (apt-get install chromium-headless-shell)"
         if os.environ.get("GOVERN_REQUIRE_ALL"):
             pytest.fail(reason)
         pytest.skip(reason)

@@ -51,4 +51,5 @@ def test_the_most_used_pages_fit_and_are_accessible(house, visitor, language):
         who.check()
         assert who.page.locator("html").get_attribute("lang") == language.partition("_")[0]
         assert who.page.evaluate(CUT_OFF) == [], who.page.url
-        assert axe(who.page, {"runOnly": WCAG}) == [], who.page.url
+        # Colours are the same in every language, and the check above has seen to them.
+        assert axe(who.page, {"runOnly": WCAG, "rules": {"color-contrast": {"enabled": False}}}) == [], who.page.url
