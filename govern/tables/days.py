@@ -205,11 +205,10 @@ def rough_day(cell: str | date) -> date | None:
     return date(common_year(int(match["y"])), month, 1)
 
 
-_UNTIL = re.compile(r"\s(?:[^\w\s]+|[^\W\d]+(?=\s)|(?=\S*\d{4}[./-]|\S*[./-]\d{4}))")
-"""What may stand between two days: a sign, or a word in any language.
-
-A space is enough before digits with a full year, which cannot be a time such as 10.11.12.
-"""
+_UNTIL = re.compile(r"\s(?:[^\w\s]+|[^\W\d]+(?=\s))")
+"""What may stand between two days: a sign, or a word in any language."""
+_SPACE = re.compile(r"\s+(?!\s|(?:[01]?\d|2[0-3])[.-][0-5]\d[.-][0-5]\d(?!\d))")
+"""A space is enough, unless what follows can be a time such as 10.11.12."""
 LONGEST_PERIOD = 80
 
 
@@ -220,6 +219,9 @@ def _is_period(text: str) -> bool:
         first = text[: until.start()]
         last = text[until.end() :]
         if day_parts(first) and (day_parts(last) or rough_day(last)):
+            return True
+    for space in _SPACE.finditer(text):
+        if day_parts(text[: space.start()]) and day_parts(text[space.end() :]):
             return True
     return False
 

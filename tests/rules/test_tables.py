@@ -301,6 +301,10 @@ def test_a_day_may_be_an_english_ordinal(written: str, day: int) -> None:
         "2016-12-24 ~ 2019-04-30",
         "2016-12-24, 2019-04-30",
         "24.12.2016 30.04.2019",
+        "24.12.16 30.04.19",
+        "24/12/16 10/04/19",
+        "24 May 2016 30 April 2019",
+        "May 24, 2016 April 30, 2019",
     ],
 )
 def test_a_period_is_not_read_as_its_first_day(written):
@@ -308,6 +312,8 @@ def test_a_period_is_not_read_as_its_first_day(written):
         read_day(written)
 
 
-@pytest.mark.parametrize("time", ["10.11.12", "- 20:15", "at 10:30", "10:30:00 -0300", "10.11.12.123456", "2015"])
+@pytest.mark.parametrize(
+    "time", ["10.11.12", "- 20:15", "at 10:30", "10:30:00 -0300", "10.11.12.123456", "10:30:00 12345", "103000", "2015"]
+)
 def test_the_time_after_a_day_makes_no_period(time):
     assert read_day(f"24.12.2016 {time}") == date(2016, 12, 24)
