@@ -47,6 +47,7 @@ def test_when_the_term_runs_out_home_asks_until_somebody_else_is_named(small_clu
         for path in ("/tasks", f"/tasks/{task_id}"):
             assert has(secretary.get(path, follow_redirects=True), f"person-left-{task_id}")
         assert not leads_to(small_cluster.vice_chair.client().get("/"), f"/tasks/{task_id}/edit")
+        assert "(ha dejado el cargo)" in secretary.get("/tasks/export?owner=all&format=csv").text
 
         press(secretary, secretary.get(f"/tasks/{task_id}/edit"), "main", person=small_cluster.treasurer.id)
         assert count_asked(small_cluster) == 0

@@ -122,6 +122,8 @@ def export() -> Response:
         if row.taken_over:
             owner = _("Secretariat, for %(owner)s", owner=row.owner)
             person = ""
+        elif row.person_left:
+            person = _("%(name)s (has left)", name=person)
         rows.append([task.title, task.source_label, owner, task.due_on, _state_name(task, today), person])
     return send_table(f"tasks-{today}", head, rows)
 
