@@ -19,9 +19,9 @@ from govern.services.audit.signals import checks
 from govern.voting.bylaws.queries.profiles import get_profile
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.elections.actions.casting import cast_content
+from govern.voting.elections.actions.declining import decline_seat
 from govern.voting.elections.actions.nominations import answer_nomination
 from govern.voting.elections.actions.preparing import prepare_contest
-from govern.voting.elections.actions.seats import decline_seat
 from govern.voting.elections.queries.contests import find_further, get_contest, list_options
 from govern.voting.elections.queries.seats import plan_seats
 from govern.voting.elections.rules.contests import ContestDraft, Method, OptionDraft, OptionKind, Standing

@@ -22,7 +22,8 @@ from govern.services.cluster.actions import change_profile
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.notifications.models import Mail
 from govern.voting.bylaws.rules.terms import Terms
-from govern.voting.elections.actions.seats import decline_seat, seat_elected, seat_one
+from govern.voting.elections.actions.declining import decline_seat
+from govern.voting.elections.actions.seats import seat_elected, seat_one
 from govern.voting.elections.queries.contests import find_further, get_contest, list_options
 from govern.voting.elections.queries.particulars import describe_elections
 from govern.voting.elections.queries.seats import plan_seats
@@ -210,12 +211,12 @@ def test_the_page_for_leaving_leads_to_declining_and_the_decision_then_says_so(l
     leaving = f"/people/{board.people['Ada'].id}/leaving"
     staff = lite_app.test_client().as_user(board.house.staff_user.id)
     db.session.commit()
-    assert leads_to(staff.get(leaving), seats)
+    assert leads_to(staff.get(leaving), f"{seats}?declining=yes")
     assert not has(staff.get(register), notice)
     answer = staff.post(seats, data={"declines": "Ada"}, follow_redirects=True).text
     assert "no runner-up" not in answer
     assert "Bo keeps the seat Chair." in answer
-    assert not leads_to(staff.get(leaving), seats)
+    assert not leads_to(staff.get(leaving), f"{seats}?declining=yes")
     assert has(staff.get(register), notice)
     assert has(staff.get(f"{register}/dossier"), notice)
 

@@ -313,7 +313,7 @@ def test_between_options_as_on_motions():
     with pytest.raises(NotFoundError):
         cast_by_proxy(holder, vote.id, proxy, YES)
     with story.after_closing(vote):
-        lines = {elector.code: holder for elector, _text, holder in list_named_contents(vote)}
+        lines = {elector.code: holder for elector, _text, holder, _voter in list_named_contents(vote)}
     assert lines == {"M13": "Delegate M16", "M16": None, "M17": None}
     contests.mark(house, vote, "M13", "Elena Marsh")
     with pytest.raises(RuleBrokenError, match="has voted directly"):

@@ -9,7 +9,6 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 from werkzeug.wrappers import Response
 
-from govern.extensions import db
 from govern.finance.invoices.queries.papers import sender_on
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.overview.queries.dossier import DeclaredVote, Dossier, decision_of, get_decision_head, load_dossier
@@ -24,9 +23,7 @@ from govern.services.cluster.queries import get_cluster, today_here, translated_
 from govern.services.files.routes import send_pdf, why_no_pdf
 from govern.tasks.rules import is_overdue
 from govern.voting.bylaws.queries.profiles import noun_of
-from govern.voting.elections.models import Contest
-from govern.voting.elections.queries.contests import lot_of
-from govern.voting.elections.queries.seats import list_declined
+from govern.voting.elections.queries.contests import get_contest, lot_of
 from govern.voting.elections.routes import labels as contest_words
 from govern.voting.elections.rules.certificates import contest_to_dict, question_of
 from govern.voting.elections.rules.freezing import labels_of
@@ -76,6 +73,7 @@ class RollRow(NamedTuple):
     tone: str
     word: str
     note: str = ""
+    voter: str | None = None
 
 
 class SubjectRow(NamedTuple):
@@ -212,13 +210,12 @@ def _page_values(dossier: Dossier, reader: Actor) -> dict[str, Any]:
     if dossier.decision.recorded:
         return values | {"entries": list_entries_behind(dossier.decision.id), "contest": None, "before": [], "roll": []}
 
-    contest = None
-    if detail.vote.kind is not VoteKind.MOTION:
-        contest = db.session.get(Contest, detail.vote.id)
     question: dict[str, Any] = {}
-    if contest is not None:
+    if detail.vote.kind is not VoteKind.MOTION:
+        asked = get_contest(detail.vote.id)
+        contest = asked.contest
         question = loads(contest.frozen)
-        values["declined"] = list_declined(detail.vote.id)
+        values["declined"] = asked.declined
         values["rule"] = question_of(question, detail.rule, voters)
         values["contest"] = contest_to_dict(question, result, lot_of(contest))
     else:
@@ -293,10 +290,12 @@ def _roll_row(entry: RollEntry, detail: VoteDetail, question: dict[str, Any], re
     if detail.vote.unnamed and entry.choice is None:
         return RollRow(elector, "", _("Not recorded by name"))
     if entry.content is not None:
-        return RollRow(elector, "", contest_words.content_in_one_line(entry.content, labels_of(question)))
+        return RollRow(
+            elector, "", contest_words.content_in_one_line(entry.content, labels_of(question)), voter=entry.voter
+        )
     answer = corrected_answer(detail, entry)
     row = did_not_vote
     if answer:
         tone, word, _icon = VOTED[answer]
-        row = RollRow(elector, tone, str(word))
+        row = RollRow(elector, tone, str(word), voter=entry.voter)
     return row if answer == entry.choice else row._replace(note=_("Corrected"))

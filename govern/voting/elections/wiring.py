@@ -7,9 +7,9 @@ from govern.pending import pending_items
 from govern.people.accounts.signals import any_elected, declinable_seats, duties, election_declined
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs
+from govern.voting.elections.actions.declining import decline_refused_seat
 from govern.voting.elections.actions.opening import freeze_contest
 from govern.voting.elections.actions.preparing import forget_addresses
-from govern.voting.elections.actions.seats import decline_refused_seat
 from govern.voting.elections.handlers import (
     Options,
     check_key_holders,

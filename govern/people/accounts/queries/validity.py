@@ -131,6 +131,8 @@ def last_instant_of(day: date) -> datetime:
 
 
 _OTHER_HOLDER = aliased(Appointment)
+_OLD_SEAT = aliased(Seat)
+_NEW_SEAT = aliased(Seat)
 
 
 def _has_same_office(appointment: Any, other: Any) -> ColumnElement[bool]:
@@ -169,9 +171,19 @@ def _was_in_office(day: date, appointment: Any, moment: datetime, day_ends: date
     is_anothers = exists().where(
         _has_same_office(appointment, other), _runs_at(day, other, moment), or_(has_yet_to_leave, has_taken_over)
     )
+    # Nor does somebody who changes seats within a body have the new one before they have left the old one.
+    sits_elsewhere = exists().where(
+        other.user_id == appointment.user_id,
+        has_yet_to_leave,
+        _runs_at(day, other, moment),
+        _NEW_SEAT.id == appointment.seat_id,
+        _OLD_SEAT.id == other.seat_id,
+        _OLD_SEAT.body_id == _NEW_SEAT.body_id,
+    )
     return and_(
         _runs_at(day, appointment, moment),
         ~is_anothers.correlate_except(other),
+        ~sits_elsewhere.correlate_except(other, _OLD_SEAT, _NEW_SEAT),
         ~has_left(appointment.member_id, day),
         func.coalesce(lapsed_on(appointment), date.max) > day,
     )

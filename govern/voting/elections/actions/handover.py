@@ -14,14 +14,18 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.people.accounts.actions import mails
 from govern.people.accounts.actions.announcements import tell_ended
 from govern.people.accounts.actions.appointments import end_before, resume
 from govern.people.accounts.actions.ending import end_appointment
 from govern.people.accounts.actions.people import appoint, ask_or_tell, check_seat_owner
 from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.people import get_appointment_label
+from govern.people.accounts.queries.terms import list_terms
+from govern.people.accounts.rules.appointments import Awaits
 from govern.people.bodies.actions.seats import check_sitter
 from govern.people.bodies.models import Seat
-from govern.services.cluster.queries import today_here
+from govern.services.cluster.queries import day_here, today_here
 from govern.voting.elections.models import ContestOption, Seating
 from govern.voting.elections.queries.seats import list_in_the_way
 from govern.voting.elections.queries.tenures import ONE_DAY, Bench, get_bench
@@ -30,7 +34,7 @@ from govern.voting.elections.queries.tenures import ONE_DAY, Bench, get_bench
 class Earlier(NamedTuple):
     """The last days of an appointment before it gave way.
 
-    ``ended``: it had not run for a day, so it was ended. ``elected``: it rested on an election.
+    ``ended``: it was ended at an instant, not given a last day. ``elected``: it rested on an election.
     """
 
     appointment_id: int
@@ -38,6 +42,10 @@ class Earlier(NamedTuple):
     term_to: date | None
     ended: bool
     elected: bool
+
+    @property
+    def appointment(self) -> Appointment:
+        return db.session.get_one(Appointment, self.appointment_id)
 
 
 def check_owner(bench: Bench, person: User, seat: Seat) -> None:
@@ -60,16 +68,19 @@ def make_way(actor: Actor, bench: Bench, option: ContestOption, seat: Seat, begi
         if appointment.valid_to is not None and appointment.valid_to < begins:
             continue
         has_not_run = appointment.valid_from >= begins
+        is_renewed = appointment.user_id == option.user_id and appointment.seat_id == seat.id
+        # The hours before the result stay the holder's, who may have voted or sat in a meeting in them.
+        ends_now = has_not_run or (begins == bench.day and not is_renewed)
         changed.append(
             Earlier(
                 appointment.id,
                 appointment.valid_to,
                 appointment.term_to,
-                ended=has_not_run,
+                ended=ends_now,
                 elected=_rests_on_election(appointment),
             )
         )
-        if has_not_run:
+        if ends_now:
             end_appointment(actor, appointment)
         else:
             end_before(actor, appointment, begins)
@@ -91,17 +102,25 @@ def note_terms(terms: Sequence[Earlier]) -> str:
     return canonical_text([term._asdict() for term in terms])
 
 
-def restore_terms(actor: Actor, body_id: int, gave_way: str) -> list[str]:
+def read_terms(gave_way: str) -> list[Earlier]:
+    """Return the terms that ``note_terms`` has stored."""
+    terms = []
+    for noted in loads(gave_way or "[]"):
+        days = {"valid_to": _day(noted["valid_to"]), "term_to": _day(noted["term_to"])}
+        terms.append(Earlier(**noted | days))
+    return terms
+
+
+def restore_terms(actor: Actor, body_id: int, terms: Sequence[Earlier]) -> list[str]:
     """Let the terms go on that gave way, where seat, person and limit still allow it. Return a sentence for each."""
     sentences: list[str] = []
-    for noted in loads(gave_way or "[]"):
-        earlier = Earlier(**noted | {"valid_to": _day(noted["valid_to"]), "term_to": _day(noted["term_to"])})
-        appointment = db.session.get_one(Appointment, earlier.appointment_id)
+    for earlier in terms:
+        appointment = earlier.appointment
         bench = get_bench(body_id, today_here())
         if not _can_go_on(bench, appointment, earlier):
             continue
         with suppress(RuleBrokenError), db.session.begin_nested():
-            _restore(actor, appointment, earlier)
+            _restore(actor, bench, appointment, earlier)
             seat = bench.seat(appointment.seat_id)
             sentences.append(_("%(name)s keeps the seat %(seat)s.", name=appointment.user.name, seat=seat.label))
     # A chair may hold the seat by two appointments.
@@ -110,6 +129,11 @@ def restore_terms(actor: Actor, body_id: int, gave_way: str) -> list[str]:
 
 def _day(text: str | None) -> date | None:
     return date.fromisoformat(text) if text else None
+
+
+def _is_rival(one: Appointment, other: Appointment) -> bool:
+    """Return whether two terms in a body exclude each other: two people in one seat, or one person in two."""
+    return (one.seat_id == other.seat_id) != (one.user_id == other.user_id)
 
 
 def _can_go_on(bench: Bench, appointment: Appointment, earlier: Earlier) -> bool:
@@ -122,18 +146,39 @@ def _can_go_on(bench: Bench, appointment: Appointment, earlier: Earlier) -> bool
         return False
     for tenure in bench.tenures:
         other = tenure.appointment
-        shares_one = (other.seat_id == appointment.seat_id) != (other.user_id == appointment.user_id)
         ends_before = other.valid_to is not None and other.valid_to < appointment.valid_from
-        if shares_one and not ends_before:
+        begins_after = earlier.valid_to is not None and other.valid_from > earlier.valid_to
+        if _is_rival(other, appointment) and not ends_before and not begins_after:
             return False
     return True
 
 
-def _restore(actor: Actor, appointment: Appointment, earlier: Earlier) -> None:
-    """Give a term its last days back. If its holder has been out for a day or more, the record keeps that gap."""
-    today = today_here()
-    first_day = max(today, appointment.valid_from)
-    if appointment.valid_to is None or appointment.valid_to >= today - ONE_DAY:
+def _was_interrupted(bench: Bench, appointment: Appointment) -> bool:
+    """Return whether a term that gave way cannot simply go on, because the record would then be untrue.
+
+    That is so after a night out of office, and once its seat has had another holder or its holder another seat.
+    """
+    if appointment.valid_from > bench.day:
+        return False
+    if appointment.ended_at is not None:
+        out_from = day_here(appointment.ended_at)
+    elif appointment.valid_to is not None:
+        out_from = appointment.valid_to + ONE_DAY
+    else:
+        return False
+    if out_from != bench.day:
+        return out_from < bench.day
+    for term in list_terms(body_id=bench.body.id):
+        came_later = term.first == bench.day and term.appointment.id > appointment.id
+        if came_later and _is_rival(term.appointment, appointment):
+            return True
+    return False
+
+
+def _restore(actor: Actor, bench: Bench, appointment: Appointment, earlier: Earlier) -> None:
+    """Give a term its last days back. If it was interrupted, the record keeps that gap."""
+    first_day = max(bench.day, appointment.valid_from)
+    if not _was_interrupted(bench, appointment):
         check_sitter(appointment.user_id, appointment.seat_id or 0, first_day)
         resume(actor, appointment, valid_to=earlier.valid_to, term_to=earlier.term_to)
         return
@@ -150,4 +195,22 @@ def _restore(actor: Actor, appointment: Appointment, earlier: Earlier) -> None:
     again.valid_to = earlier.valid_to
     again.term_to = earlier.term_to
     db.session.flush()
-    ask_or_tell(actor, appointment.user, again)
+    _carry_over(appointment, again, bench)
+    if again.awaits is None:
+        mails.appointed(appointment.user, again, get_appointment_label(again), again=True)
+    elif again.awaits is not Awaits.INVITATION:  # the secretariat chooses when to invite an imported holder
+        ask_or_tell(actor, appointment.user, again)
+
+
+def _carry_over(interrupted: Appointment, again: Appointment, bench: Bench) -> None:
+    """Let the body's other elections refer to the rest of the term, so that annulling one of them reaches it."""
+    of_body = select(Seating).where(Seating.seat_id.in_([seat.id for seat in bench.seats]))
+    for seating in db.session.scalars(of_body).all():
+        if seating.appointment_id == interrupted.id:
+            seating.appointment_id = again.id
+        terms = read_terms(seating.gave_way)
+        for position, term in enumerate(terms):
+            if term.appointment_id == interrupted.id:
+                terms[position] = term._replace(appointment_id=again.id)
+                seating.gave_way = note_terms(terms)
+    db.session.flush()

@@ -1,13 +1,9 @@
 """Giving seats to those who were elected, and taking them back."""
 
 from contextlib import suppress
-from dataclasses import replace
 from datetime import date
 
-from sqlalchemy import select
-
 from govern.extensions import db
-from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
@@ -23,21 +19,18 @@ from govern.people.bodies.models import Seat
 from govern.people.bodies.queries import get_body_by_id
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here
-from govern.voting.elections.actions.handover import check_owner, make_way, note_terms, restore_terms
+from govern.voting.elections.actions.handover import (
+    Earlier,
+    check_owner,
+    make_way,
+    note_terms,
+    read_terms,
+    restore_terms,
+)
 from govern.voting.elections.models import ContestOption, Seating
 from govern.voting.elections.queries.contests import ContestDetail, get_contest
-from govern.voting.elections.queries.counting import find_successor
-from govern.voting.elections.queries.seats import (
-    Place,
-    elected_of,
-    find_account,
-    list_given,
-    list_left_open,
-    plan_place,
-    plan_seats,
-)
+from govern.voting.elections.queries.seats import Place, find_account, list_given, plan_place, plan_seats
 from govern.voting.elections.queries.tenures import get_bench
-from govern.voting.elections.rules.seats import may_decline_seat
 from govern.voting.votes.models import Decision
 from govern.voting.votes.queries.votes import lock_vote
 
@@ -47,7 +40,7 @@ def seat_winners(actor: Actor, decision: Decision) -> None:
 
     It refuses nothing, because a result must be declared whatever has become of the seats.
     """
-    detail = _lock_body(decision)
+    detail = lock_body(decision)
     for place in plan_seats(decision, detail, today_here()):
         _seating_of(place.option)
         account = find_account(place.option)
@@ -97,73 +90,25 @@ def _is_to_begin(place: Place, today: date) -> bool:
     return place.appointment is not None and place.appointment.ended_at is None and place.begins > today
 
 
-def decline_seat(actor: Actor, decision: Decision, label: str, *, move_up: bool) -> str:
-    """Record that an elected person declines, and return who moves up, or "". The certified result is unchanged."""
-    vote = lock_vote(decision.vote_id)
-    detail = _lock_body(decision)
-    elected = elected_of(decision, detail)
-    # A winner who declined on their own left it to the secretariat whether somebody moves up.
-    left_open = [option.label for option in list_left_open(vote.id) if move_up]
-    if vote.annulled_at is not None or label not in [*elected, *left_open]:
-        raise RuleBrokenError(_("%(name)s has no seat to decline.", name=label))
-    option = next(option for option in detail.options if option.label == label)
-    if option.declined_at is None:
-        if place := list_given(decision, detail).get(option.id):
-            if not may_decline_seat(decision.declared_at, clock.now(), has_begun=_has_begun(place)):
-                raise RuleBrokenError(_("%(name)s has taken the seat. End the appointment under People.", name=label))
-            _unseat(actor, decision, place, document=_("Declined"), ending=Ending.DECLINED)
-        _drop_seating(option)
-        option.declined_at = clock.now()
-    if move_up:
-        if corrections := decision.count_corrections:
-            # The winners are the same, but who comes next may not be.
-            detail = replace(detail, corrected=corrections[-1]["entered"])
-        option.successor = find_successor(vote, detail, label, elected)
-    db.session.flush()
-    record(actor, "elected.declined", "decision", decision.id, after={"name": label, "successor": option.successor})
-    if option.successor:
-        seat_winners(actor, decision)
-    return option.successor
-
-
-def decline_refused_seat(actor: Actor, appointment: Appointment) -> bool:
-    """Treat a winner's refused invitation as a declined seat. Return whether an election gave the appointment."""
-    statement = (
-        select(Decision, ContestOption.label)
-        .join(ContestOption, ContestOption.vote_id == Decision.vote_id)
-        .join(Seating, Seating.option_id == ContestOption.id)
-        .where(Seating.appointment_id == appointment.id)
-    )
-    elections = db.session.execute(statement).all()
-    for decision, label in elections:
-        decline_seat(actor, decision, label, move_up=False)
-    return bool(elections)
-
-
-def _has_begun(place: Place) -> bool:
-    was_refused = place.appointment is not None and place.appointment.ending is Ending.DECLINED
-    return place.begins <= today_here() and not was_refused
-
-
 def unseat_winners(actor: Actor, decision: Decision) -> list[str]:
     """Take back the seats of an annulled election, and return a sentence for everybody who leaves or returns."""
-    detail = _lock_body(decision)
+    detail = lock_body(decision)
     document = _("Decision %(number)s has been annulled.", number=decision.number)
     sentences = []
     for place in list_given(decision, detail).values():
         sentences += _unseat(actor, decision, place, document=document)
     for option in detail.options:
-        _drop_seating(option)
+        drop_seating(option)
     return sentences
 
 
 def _lock_in_force(decision: Decision) -> ContestDetail:
     if lock_vote(decision.vote_id).annulled_at is not None:
         raise RuleBrokenError(_("This election was annulled, so no seats can be assigned."))
-    return _lock_body(decision)
+    return lock_body(decision)
 
 
-def _lock_body(decision: Decision) -> ContestDetail:
+def lock_body(decision: Decision) -> ContestDetail:
     """Return the contest, and lock its body so that two elections cannot give the same seat."""
     detail = get_contest(decision.vote_id)
     if detail.contest.body_id is not None:
@@ -180,7 +125,7 @@ def _seating_of(option: ContestOption) -> Seating:
     return seating
 
 
-def _drop_seating(option: ContestOption) -> None:
+def drop_seating(option: ContestOption) -> None:
     if seating := db.session.get(Seating, option.id):
         db.session.delete(seating)
         db.session.flush()
@@ -245,37 +190,43 @@ def _open_account(actor: Actor, option: ContestOption) -> User:
     return person
 
 
-def _unseat(
+def take_back(
     actor: Actor, decision: Decision, place: Place, *, document: str, ending: Ending = Ending.SERVED
-) -> list[str]:
-    """End the term that the election gave, let those who gave way to it go on, and return a sentence for each."""
-    appointment, seat = place.appointment, place.seat
+) -> tuple[Appointment | None, list[Earlier]]:
+    """End the term that the election gave. Return it, unless it was over, and the terms that had given way to it."""
+    appointment = place.appointment
     seating = db.session.get(Seating, place.option.id)
     gave_way = seating.gave_way if seating else ""
     # Where an earlier appointment simply went on, the election gave nothing.
     is_own = bool(gave_way) or (appointment is not None and appointment.document.endswith(f" {decision.number}"))
-    _drop_seating(place.option)
-    if appointment is None or seat is None or not is_own:
+    drop_seating(place.option)
+    if appointment is None or not is_own:
+        return None, []
+    has_run_out = appointment.valid_to is not None and appointment.valid_to < today_here()
+    if appointment.ended_at is not None or has_run_out:
+        return None, read_terms(gave_way)
+    # Somebody who could act in the seat has held it, even if they decline later.
+    end_appointment(
+        actor,
+        appointment,
+        document=in_cluster_language(document),
+        ending=ending if appointment.awaits else Ending.SERVED,
+    )
+    return appointment, read_terms(gave_way)
+
+
+def _unseat(actor: Actor, decision: Decision, place: Place, *, document: str) -> list[str]:
+    """End the term that the election gave, let those who gave way to it go on, and return a sentence for each."""
+    ended, gave_way = take_back(actor, decision, place, document=document)
+    if place.seat is None:
         return []
-    today = today_here()
     sentences: list[str] = []
-    is_over = appointment.ended_at is not None or (appointment.valid_to is not None and appointment.valid_to < today)
-    if not is_over:
-        # Somebody who could act in the seat has held it, even if they decline later.
-        end_appointment(
-            actor,
-            appointment,
-            document=in_cluster_language(document),
-            ending=ending if appointment.awaits else Ending.SERVED,
-        )
-        tell_ended(actor, [appointment])
-        tell_chairs(actor, ended=[appointment])
-        if appointment.valid_from <= today:
-            sentences.append(
-                _("%(name)s no longer holds the seat %(seat)s.", name=appointment.user.name, seat=seat.label)
-            )
+    if ended is not None:
+        tell_ended(actor, [ended])
+        tell_chairs(actor, ended=[ended])
+        names = {"name": ended.user.name, "seat": place.seat.label}
+        if ended.valid_from <= today_here():
+            sentences.append(_("%(name)s no longer holds the seat %(seat)s.", **names))
         else:
-            sentences.append(
-                _("%(name)s will not take the seat %(seat)s.", name=appointment.user.name, seat=seat.label)
-            )
-    return sentences + restore_terms(actor, seat.body_id, gave_way)
+            sentences.append(_("%(name)s will not take the seat %(seat)s.", **names))
+    return sentences + restore_terms(actor, place.seat.body_id, gave_way)

@@ -21,7 +21,7 @@ from govern.voting.elections.rules.freezing import labels_of
 from govern.voting.elections.rules.results import ContestResult, conclude, count_contest, groups_safe_to_show
 from govern.voting.secret_ballots.queries.counting import opened_piles
 from govern.voting.votes.models import Elector, InRoom, Motion, OptionBallot, Proxy, RollBlock, Vote
-from govern.voting.votes.queries.ballots import MOST_SHOWN, check_has_closed
+from govern.voting.votes.queries.ballots import MOST_SHOWN, check_has_closed, voter_in_seat
 from govern.voting.votes.queries.counting import Turnout, turnout_of
 from govern.voting.votes.rules.ballots import Content, ContentKind, is_blank, numbers_of
 from govern.voting.votes.rules.lifecycle import Choice
@@ -32,11 +32,11 @@ def content_of(ballot: OptionBallot) -> Content:
     return found
 
 
-def list_named_contents(vote: Vote, *, limit: int = MOST_SHOWN) -> Sequence[Row[Elector, str | None, str]]:
-    """Return each elector with its ballot (or None) and who cast it by proxy. Refuse before closing."""
+def list_named_contents(vote: Vote, *, limit: int = MOST_SHOWN) -> Sequence[Row[Elector, str | None, str, str]]:
+    """Return each elector with its ballot (or None), its proxy, and who voted in a seat. Refuse before closing."""
     check_has_closed(vote)
     statement = (
-        select(Elector, OptionBallot.content, Proxy.holder_name)
+        select(Elector, OptionBallot.content, Proxy.holder_name, voter_in_seat(OptionBallot))
         .outerjoin(OptionBallot, OptionBallot.elector_id == Elector.id)
         .outerjoin(Proxy, Proxy.id == OptionBallot.proxy_id)
         .where(Elector.vote_id == vote.id)

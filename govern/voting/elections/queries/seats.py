@@ -109,15 +109,10 @@ def list_declining_pages(appointments: Sequence[Appointment]) -> list[Link]:
         .where(Appointment.id.in_([appointment.id for appointment in appointments]))
     )
     return [
-        link_to("elections.seats", vote_id=row.id)
+        link_to("elections.seats", vote_id=row.id, declining="yes")
         for row in db.session.execute(statement)
         if may_decline_seat(row.declared_at, clock.now(), has_begun=row.valid_from <= today_here())
     ]
-
-
-def list_declined(vote_id: int) -> Sequence[ContestOption]:
-    statement = select(ContestOption).where(ContestOption.vote_id == vote_id, ContestOption.declined_at.is_not(None))
-    return db.session.scalars(statement.order_by(ContestOption.declined_at, ContestOption.id)).all()
 
 
 def find_waiting_for(office_id: int) -> str | None:

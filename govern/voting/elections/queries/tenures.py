@@ -4,8 +4,8 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from sqlalchemy import exists, select
-from sqlalchemy.orm import joinedload
+from sqlalchemy import and_, exists, or_, select
+from sqlalchemy.orm import aliased, joinedload
 
 from govern.extensions import db
 from govern.people.accounts.models import Appointment
@@ -121,4 +121,17 @@ def list_organisations(user_ids: Collection[int], day: date) -> dict[int, set[in
 
 
 def is_any_elected(appointment_ids: Collection[int]) -> bool:
-    return db.session.scalars(select(exists().where(Seating.appointment_id.in_(appointment_ids)))).one()
+    """Return whether an election gave one of these appointments. An interrupted term is elected in both its parts."""
+    seated = aliased(Appointment)
+    is_same_term = and_(
+        Seating.gave_way != "",
+        seated.user_id == Appointment.user_id,
+        seated.seat_id == Appointment.seat_id,
+        seated.document == Appointment.document,
+    )
+    is_elected = exists().where(
+        Appointment.id.in_(appointment_ids),
+        Seating.appointment_id == seated.id,
+        or_(seated.id == Appointment.id, is_same_term),
+    )
+    return db.session.scalars(select(is_elected)).one()

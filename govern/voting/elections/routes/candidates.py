@@ -8,8 +8,9 @@ from govern.kernel.errors import NotAllowedError, NotFoundError
 from govern.people.accounts.queries.former_members import warn_of_former_members
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.queries.profiles import terms_of
+from govern.voting.elections.actions.declining import decline_seat
 from govern.voting.elections.actions.nominations import answer_nomination, withdraw_candidate
-from govern.voting.elections.actions.seats import decline_seat, seat_elected, seat_one
+from govern.voting.elections.actions.seats import seat_elected, seat_one
 from govern.voting.elections.models import ContestOption
 from govern.voting.elections.queries.candidates import get_nomination, list_barred, list_nominations_of
 from govern.voting.elections.queries.contests import get_contest

@@ -334,9 +334,9 @@ def _show_result(vote: VoteDetail, own: OwnElector, detail: ContestDetail) -> Re
     ballots = []
     if shows_names:
         # One more than is shown tells whether the list is cut short.
-        for elector, text, holder in list_named_contents(vote.vote, limit=MOST_SHOWN + 1):
+        for elector, text, holder, voter in list_named_contents(vote.vote, limit=MOST_SHOWN + 1):
             content = loads(text) if text else None
-            ballots.append((elector, content, holder))
+            ballots.append((elector, content, holder, voter))
     further = None
     if "further" in result.count.figures:
         further = find_further(vote.vote)

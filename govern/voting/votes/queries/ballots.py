@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Any
 
-from sqlalchemy import ColumnElement, Integer, Row, Select, and_, bindparam, exists, func, or_, select
+from sqlalchemy import ColumnElement, Integer, Label, Row, Select, and_, bindparam, exists, func, or_, select
 from sqlalchemy.orm import aliased
 
 from govern.database.compiled import Compiled, Work
@@ -244,9 +244,8 @@ def list_named_ballots(
     check_has_closed(vote)
     statement = (
         select_choices(vote)
-        .add_columns(Proxy.holder_name, User.name.label("voter"))
+        .add_columns(Proxy.holder_name, voter_in_seat(Ballot))
         .outerjoin(Proxy, Proxy.id == Ballot.proxy_id)
-        .outerjoin(User, and_(User.id == Ballot.user_id, Elector.seat_id.is_not(None)))
     )
     return db.session.execute(statement.where(Elector.code > after).limit(limit)).all()
 
@@ -259,3 +258,9 @@ def select_choices(vote: Vote) -> Select[Elector, Choice]:
         .where(Elector.vote_id == vote.id)
         .order_by(Elector.code)
     )
+
+
+def voter_in_seat(table: Cast) -> Label[str]:
+    """Return, as a column, who cast a seat's ballot, since the seat may have changed hands. NULL for a member's."""
+    name = select(User.name).where(User.id == table.user_id, Elector.seat_id.is_not(None))
+    return name.correlate_except(User).label("voter")

@@ -10,7 +10,7 @@ from sqlalchemy import Select, or_, select
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.voting.votes.models import Annulment, Ballot, BallotReceipt, Decision, Elector, OptionBallot, TextVersion
-from govern.voting.votes.queries.ballots import ballots_of
+from govern.voting.votes.queries.ballots import ballots_of, voter_in_seat
 from govern.voting.votes.queries.documents import MotionDocument, list_documents
 from govern.voting.votes.queries.electors import is_own_elector
 from govern.voting.votes.queries.motions import list_versions_of
@@ -26,6 +26,7 @@ class RollEntry:
 
     elector: Elector
     ballot: Ballot | OptionBallot | BallotReceipt | None
+    voter: str | None
 
     @property
     def choice(self) -> Choice | None:
@@ -63,16 +64,16 @@ def read_dossier_contents(actor: Actor, detail: VoteDetail, decision: Decision, 
     of_vote = Elector.vote_id == detail.vote.id
     # One line more than is shown tells whether there are others.
     first_lines = select(Elector.id).where(of_vote).order_by(Elector.code).limit(electors + 1).correlate(None)
-    statement: Select[Elector, Any, bool] = (
-        select(Elector, table, is_own_elector(actor))
+    statement: Select[Elector, Any, bool, str] = (
+        select(Elector, table, is_own_elector(actor), voter_in_seat(table))
         .outerjoin(table, table.elector_id == Elector.id)
         .where(of_vote, or_(Elector.id.in_(first_lines), is_own_elector(actor)))
         .order_by(Elector.code)
     )
     roll = []
     own_entry = None
-    for elector, ballot, is_own in db.session.execute(statement):
-        entry = RollEntry(elector, ballot)
+    for elector, ballot, is_own, voter in db.session.execute(statement):
+        entry = RollEntry(elector, ballot, voter)
         roll.append(entry)
         if is_own and own_entry is None:
             own_entry = entry
