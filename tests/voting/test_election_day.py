@@ -161,7 +161,7 @@ def test_a_ballot_keeps_the_name_of_the_holder_who_cast_it(lite_app, board):
     cast_content(holder, vote.id, read_fields(get_contest(vote.id).paper, marks))
     decision = board.decide(vote)
     assert board.holders() == [("Treasurer", "Ada")]
-    paths = (f"/votes/{vote.id}/result", f"/decisions/{decision.number}", f"/decisions/{decision.number}/dossier")
+    paths = (f"/votes/{vote.id}", f"/decisions/{decision.number}", f"/decisions/{decision.number}/dossier")
     with story.after_closing(vote):
         staff = lite_app.test_client().as_user(board.house.staff_user.id)
         db.session.commit()
