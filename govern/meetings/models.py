@@ -4,7 +4,7 @@ from datetime import date, datetime
 from json import loads
 
 from sqlalchemy import CheckConstraint, ForeignKey, Index, UniqueConstraint, false
-from sqlalchemy.orm import Mapped, mapped_column, relationship
+from sqlalchemy.orm import Mapped, mapped_column, relationship, validates
 
 from govern.database import Instant, choice_type
 from govern.database.titles import CorrectableTitle
@@ -304,12 +304,14 @@ class MinuteVersion(Model):
     at: Mapped[datetime] = mapped_column(Instant)
 
 
-@certified()
+# Each vote stores who was in the room for it, so no record rests on the voting seat.
+@certified(without=["voting_seat_id"])
 class Attendance(Model):
     """Who was invited or came, and for which organisation. Filled from the participants when the meeting is called.
 
     ``member_id`` (in the assembly) or ``seat_id`` (elsewhere) says whose vote this person stands for; a guest has
     none. ``duty``: who presides, and who takes the minutes.
+    ``voting_seat_id``: the seat for the next vote in the room. It differs after a handover during the meeting.
     ``by_post``: on the list because of what it is appointed to, so that it leaves the list with its post.
     ``answer``: whether it comes, as it said; ``instead_of``: the line of whoever sends it.
     ``presence`` is how it attended on the whole; when it went and came back stands in Movement.
@@ -320,6 +322,7 @@ class Attendance(Model):
         UniqueConstraint("meeting_id", "name", "organisation"),
         Index("ix_attendance_member", "member_id", "meeting_id"),
         Index("ix_attendance_seat", "seat_id", "meeting_id"),
+        Index("ix_attendance_voting_seat", "voting_seat_id", "meeting_id"),
         Index("ix_attendance_user", "user_id", "meeting_id"),
     )
 
@@ -336,9 +339,15 @@ class Attendance(Model):
     answer: Mapped[Answer | None] = mapped_column(choice_type(Answer))
     answered_at: Mapped[datetime | None] = mapped_column(Instant)
     instead_of: Mapped[int | None] = mapped_column(ForeignKey("attendance.id"))
+    voting_seat_id: Mapped[int | None]
 
     meeting: Mapped[Meeting] = relationship(viewonly=True)
     movements: Mapped[list["Movement"]] = relationship(order_by="Movement.at, Movement.id", lazy="raise", viewonly=True)
+
+    @validates("seat_id")
+    def _vote_in_that_seat(self, _key: str, seat_id: int | None) -> int | None:
+        self.voting_seat_id = seat_id
+        return seat_id
 
     @property
     def out_since(self) -> datetime | None:

@@ -6,6 +6,7 @@ from govern.holdings import member_holdings
 from govern.meetings.actions.agreed import forget_mistake
 from govern.meetings.actions.calendar import INVITED, NOT_AWAITED, invitation, not_awaited
 from govern.meetings.actions.decided import ask_again
+from govern.meetings.actions.handovers import follow_handover
 from govern.meetings.actions.invited import follow_appointments, follow_name, send_missed_notices
 from govern.meetings.actions.item_votes import follow_matter, hide_item_from_tasks, note_withdrawal
 from govern.meetings.actions.missed_goals import update_missed_goals_item
@@ -27,7 +28,7 @@ from govern.meetings.rules.document import MINUTES_FILE
 from govern.meetings.rules.old_minutes import OLD_MINUTES
 from govern.pending import pending_items
 from govern.people.accounts.actions.appointment_days import CHANGED_JOB
-from govern.people.accounts.signals import became_reachable, past_corrected, renamed
+from govern.people.accounts.signals import became_reachable, past_corrected, renamed, roles_changed
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
 from govern.services.documents.signals import kinds
@@ -66,6 +67,7 @@ def register(app: Flask) -> None:
     meeting_schedule.fill(app, SCHEDULE)
     became_reachable.connect(app, send_missed_notices)
     renamed.connect(app, follow_name)
+    roles_changed.connect(app, follow_handover)
     past_corrected.connect(app, follow_corrected_term)
     followed.connect(app, follow_matter)
     withdrawn.connect(app, note_withdrawal)

@@ -7,7 +7,7 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions.attendance import refresh_open_pages
 from govern.meetings.models import AgendaItem, SecrecyDemand
-from govern.meetings.queries.attendance import lines_of, vote_of
+from govern.meetings.queries.attendance import lines_of, vote_now
 from govern.meetings.queries.floor import voter_key_of
 from govern.meetings.queries.presence import get_electorate, is_here
 from govern.meetings.rules.lifecycle import is_running
@@ -37,7 +37,7 @@ def demand_secrecy(actor: Actor, item: AgendaItem, vote: Vote, *, demands: bool)
     if state_of(lock_vote(vote.id), clock.now()) is not VoteState.PREPARED:
         raise RuleBrokenError(_("This vote has opened. Its rule can no longer be changed."))
     key = voter_key_of(actor, item.body_kind)
-    lines = [line for line in lines_of(item.meeting_id, actor.user_id) if vote_of(item.body_kind, line) == key]
+    lines = [line for line in lines_of(item.meeting_id, actor.user_id) if vote_now(item.meeting, line) == key]
     if key is None or not any(map(is_here, lines)) or key not in get_electorate(item.meeting).voters:
         raise RuleBrokenError(_("Only voters who are marked as present can ask for a secret ballot."))
 

@@ -8,6 +8,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Role
 from govern.meetings.actions.attendance import strike_lines
+from govern.meetings.actions.handovers import follow_handover
 from govern.meetings.actions.invited import holder_key, put_on_list
 from govern.meetings.models import Attendance, Meeting
 from govern.meetings.queries.attendance import list_lines, vote_of
@@ -33,6 +34,7 @@ def follow_corrected_term(appointment: Appointment) -> None:
     drafts = select(Meeting).where(of_body, Meeting.starts_at <= clock.now(), Meeting.circulated_at.is_(None))
     for meeting in db.session.scalars(drafts.with_for_update(of=Meeting)).all():
         update_past_list(meeting, user_id=appointment.user_id)
+    follow_handover(appointment.user_id)
 
 
 def update_past_list(meeting: Meeting, *, user_id: int | None = None) -> None:

@@ -98,7 +98,7 @@ def take_second_call(meeting: Meeting) -> None:
 
 
 def _take(meeting: Meeting, roll_call: RollCall, at: datetime, line_ids: list[int]) -> None:
-    roll_call.electorate = write_electorate(get_electorate(meeting))
+    roll_call.electorate = write_electorate(get_electorate(meeting, at_start=True))
     roll_call.present = canonical_text(sorted(line_ids))
     roll_call.taken_at = at
     db.session.add(roll_call)

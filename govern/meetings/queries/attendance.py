@@ -17,17 +17,26 @@ from govern.kernel.errors import NotFoundError
 from govern.kernel.texts import fold
 from govern.meetings.models import Attendance, Meeting
 from govern.meetings.queries.meetings import day_of_meeting, roll_time
-from govern.meetings.rules.lifecycle import CAME, Participant, Presence
+from govern.meetings.queries.participants import list_participants
+from govern.meetings.rules.lifecycle import CAME, Participant, Presence, is_running
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.acting import list_voting_appointments
 from govern.people.accounts.queries.validity import has_left
 from govern.people.accounts.rules.appointments import capacity_key
 from govern.people.bodies.rules import BodyKind
+from govern.services.cluster.queries import today_here
 
 
 def vote_of(kind: BodyKind, line: Attendance) -> int | None:
     """Return whose vote a person casts: the key of the member in the assembly, of the seat elsewhere, or None."""
     return line.member_id if kind is BodyKind.ASSEMBLY else line.seat_id
+
+
+def vote_now(meeting: Meeting, line: Attendance) -> int | None:
+    """Like ``vote_of``, but while the meeting runs it follows the seats that have changed hands since it began."""
+    if meeting.body_kind is not BodyKind.ASSEMBLY and is_running(meeting, clock.now()):
+        return line.voting_seat_id
+    return vote_of(meeting.body_kind, line)
 
 
 def list_invited(meeting_id: int) -> list[Participant]:
@@ -99,6 +108,8 @@ def list_stand_ins(lines: Collection[Attendance], day: date, at: datetime | None
 
 def list_alternates(meeting: Meeting) -> list[Participant]:
     """Return the people who are not on the list and may come instead of somebody, sorted by organisation."""
+    if meeting.body_kind is not BodyKind.ASSEMBLY:
+        return _list_new_holders(meeting)
     lines = [line for line in list_attendance(meeting.id) if vote_of(meeting.body_kind, line) is not None]
     listed = {line.user_id for line in lines}
     stand_ins = list_stand_ins(lines, day_of_meeting(meeting), roll_time(meeting))
@@ -108,6 +119,14 @@ def list_alternates(meeting: Meeting) -> list[Participant]:
             if user.id not in listed:
                 alternates[user.id] = replace(participant_of(line, user), name=user.name)
     return sorted(alternates.values(), key=lambda person: (fold(person.organisation), fold(person.name)))
+
+
+def _list_new_holders(meeting: Meeting) -> list[Participant]:
+    """Return who holds a seat but is not on the list of the running meeting, such as somebody whom it has elected."""
+    if not is_running(meeting, clock.now()):
+        return []
+    listed = {line.user_id for line in list_attendance(meeting.id)}
+    return [person for person in list_participants(meeting.body, today_here()) if person.user_id not in listed]
 
 
 def get_attendee(attendance_id: int) -> Attendance:

@@ -11,7 +11,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.canonical import digest
 from govern.meetings.models import AgendaItem, Attendance, ItemVote, Meeting, Movement
-from govern.meetings.queries.attendance import list_lines, vote_of
+from govern.meetings.queries.attendance import list_lines, vote_now, vote_of
 from govern.meetings.queries.bylaws import ORDINARY, list_rules, most_proxies
 from govern.meetings.queries.meetings import day_of_meeting, roll_time
 from govern.meetings.queries.votes import find_open_vote
@@ -54,7 +54,7 @@ PEOPLE_HERE = (
         ItemVote.vote_id,
         Attendance.id.label("line_id"),
         Attendance.member_id,
-        Attendance.seat_id,
+        Attendance.voting_seat_id.label("seat_id"),
         Attendance.user_id,
         _is_in_room().label("is_listening"),
         (Attendance.presence == Presence.ONLINE).label("is_online"),
@@ -107,7 +107,9 @@ def count_here(meeting: Meeting) -> Headcount:
 
 def list_here(meeting: Meeting) -> Sequence[Any]:
     """Return line, member, seat and account of everybody in the room. Whole objects would cost five times as much."""
-    whose = select(Attendance.id, Attendance.member_id, Attendance.seat_id, Attendance.user_id)
+    whose = select(
+        Attendance.id, Attendance.member_id, Attendance.seat_id, Attendance.voting_seat_id, Attendance.user_id
+    )
     return db.session.execute(whose.where(Attendance.meeting_id == meeting.id, _is_in_room())).all()
 
 
@@ -164,8 +166,8 @@ def quorum_of_vote(vote: Vote, room: RoomCount) -> list[Quorum]:
 
 
 def count_came(meeting: Meeting, lines: Iterable[Attendance]) -> Headcount:
-    """Count everybody who took part, even for a while only."""
-    return _count(meeting, [line for line in lines if line.presence in CAME], day_of_meeting(meeting))
+    """Count everybody who took part, even for a while only, by the seats as they were when the meeting began."""
+    return _count(meeting, [line for line in lines if line.presence in CAME], day_of_meeting(meeting), at_start=True)
 
 
 def count_expected(meeting: Meeting, lines: Iterable[Attendance] | None = None) -> Headcount:
@@ -197,11 +199,11 @@ def list_proxies(meeting: Meeting, day: date) -> list[MeetingProxy]:
     ]
 
 
-def _count(meeting: Meeting, present: Sequence[Attendance], day: date) -> Headcount:
+def _count(meeting: Meeting, present: Sequence[Attendance], day: date, *, at_start: bool = False) -> Headcount:
     """Count the people ``present``, and the proxies they carry, against the body's rule for ordinary decisions."""
     profiles = list_rules(meeting, day)
-    electorate, roll = _draw_up(meeting, profiles, day)
-    quorums, proxies = count_present(meeting, electorate, present)
+    electorate, roll = _draw_up(meeting, profiles, day, at_start=at_start)
+    quorums, proxies = count_present(meeting, electorate, present, at_start=at_start)
     return Headcount(
         quorums=quorums,
         proxies=proxies,
@@ -211,14 +213,16 @@ def _count(meeting: Meeting, present: Sequence[Attendance], day: date) -> Headco
     )
 
 
-def get_electorate(meeting: Meeting) -> Electorate:
-    """Return who could take part in an ordinary decision of the meeting now."""
+def get_electorate(meeting: Meeting, *, at_start: bool = False) -> Electorate:
+    """Return who could take part in an ordinary decision of the meeting now, or by the seats at its start."""
     day = _counting_day(meeting)
-    electorate, _roll = _draw_up(meeting, list_rules(meeting, day), day)
+    electorate, _roll = _draw_up(meeting, list_rules(meeting, day), day, at_start=at_start)
     return electorate
 
 
-def _draw_up(meeting: Meeting, profiles: Sequence[RuleProfile], day: date) -> tuple[Electorate, list[RollLine]]:
+def _draw_up(
+    meeting: Meeting, profiles: Sequence[RuleProfile], day: date, *, at_start: bool
+) -> tuple[Electorate, list[RollLine]]:
     """Return the electorate for ordinary decisions, and its roll, which also has those without a vote."""
     profile = choose_for(ORDINARY, profiles)
     if profile is None:
@@ -233,19 +237,20 @@ def _draw_up(meeting: Meeting, profiles: Sequence[RuleProfile], day: date) -> tu
         if meeting.second_call_at and is_second_call(terms, clock.now() - meeting.starts_at):
             # On second call the rule has its lower quorum.
             rule = rule_of_call(rule, terms, call=2)
-    roll = draw_up_roll(meeting.body, counting, terms, day, _counting_time(meeting))
+    moment = roll_time(meeting) if at_start else _counting_time(meeting)
+    roll = draw_up_roll(meeting.body, counting, terms, day, moment)
     return Electorate(rule, list_voters(roll), list_proxies(meeting, day), terms.proxies), roll
 
 
 def count_present(
-    meeting: Meeting, electorate: Electorate, present: Iterable[Attendance]
+    meeting: Meeting, electorate: Electorate, present: Iterable[Attendance], *, at_start: bool = True
 ) -> tuple[list[Quorum], list[MeetingProxy]]:
     """Return the quorums that these lines of the attendance list make, and the proxies marked with their use."""
     here = set()
     people = set()
     for line in present:
         # A member counts once however many of its people came, and guests do not count.
-        key = vote_of(meeting.body_kind, line)
+        key = vote_of(meeting.body_kind, line) if at_start else vote_now(meeting, line)
         if key is not None:
             here.add(key)
         if line.user_id is not None:

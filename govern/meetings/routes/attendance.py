@@ -14,6 +14,7 @@ from govern.kernel.errors import InputError, NotFoundError
 from govern.meetings.actions import attendance as attendance_actions
 from govern.meetings.actions.attendance import add_attendee, end_meeting, mark_attendee, mark_rest, take_minutes
 from govern.meetings.actions.decided import ask_to_confirm
+from govern.meetings.actions.handovers import add_voter
 from govern.meetings.forms.attendance import GuestForm, NameForm
 from govern.meetings.models import Attendance, Meeting
 from govern.meetings.queries.attendance import (
@@ -22,7 +23,7 @@ from govern.meetings.queries.attendance import (
     list_alternates,
     list_attendance,
     list_with_movements,
-    vote_of,
+    vote_now,
 )
 from govern.meetings.queries.bylaws import second_call_after
 from govern.meetings.queries.meetings import get_meeting
@@ -127,20 +128,12 @@ def new_attendee(meeting: Meeting) -> Response:
 @bp.post("/<int:meeting_id>/attendance/alternates")
 @allow(may_manage_meetings, meeting=get_meeting)
 def add_alternate(meeting: Meeting) -> Response:
-    """Put a deputy of a member on the list as present, by one press."""
+    """Put a member's deputy or a seat's new holder on the list as present, by one press."""
     user_id = request.form.get("person", type=int)
     chosen = next((person for person in list_alternates(meeting) if person.user_id == user_id), None)
     if chosen is None:
         raise NotFoundError
-    add_attendee(
-        actor(),
-        meeting,
-        name=chosen.name,
-        organisation=chosen.organisation,
-        presence=Presence.PRESENT,
-        member_id=chosen.member_id,
-        user_id=chosen.user_id,
-    )
+    add_voter(actor(), meeting, chosen)
     flash_message(_("%(name)s is here for %(organisation)s.", name=chosen.name, organisation=chosen.organisation))
     return _back_to_register(meeting.id)
 
@@ -232,6 +225,7 @@ def _describe_quorum(meeting: Meeting, count: Headcount) -> dict[str, Any]:
     is_due = second_call is not None and second_call <= now
     return {
         "count": count,
+        "vote_now": vote_now,
         "second_call": second_call,
         "second_call_due": is_due,
         "fixed": _is_list_fixed(meeting),
@@ -279,8 +273,8 @@ def describe_register(meeting: Meeting) -> dict[str, Any]:
         unlisted = [line for line in count.roll if line.member_id not in listed]
     return _describe_quorum(meeting, count) | {
         "unlisted": unlisted,
-        "people": [person for person in people if vote_of(meeting.body_kind, person) is not None],
-        "guests": [person for person in people if vote_of(meeting.body_kind, person) is None],
+        "people": [person for person in people if vote_now(meeting, person) is not None],
+        "guests": [person for person in people if vote_now(meeting, person) is None],
         "minuted": any(person.duty is Duty.MINUTES for person in people),
         "takes_proxies": takes_proxies(meeting, count.most_proxies),
     }

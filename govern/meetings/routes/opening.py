@@ -11,7 +11,7 @@ from govern.kernel.canonical import digest
 from govern.meetings.actions import voting
 from govern.meetings.forms.voting import MotionForm, OpeningForm
 from govern.meetings.models import AgendaItem, Attendance
-from govern.meetings.queries.attendance import list_with_movements, vote_of
+from govern.meetings.queries.attendance import list_with_movements, vote_now
 from govern.meetings.queries.bylaws import rules_of
 from govern.meetings.queries.floor import list_secrecy_demands
 from govern.meetings.queries.item_lines import ItemLine, VoteLine
@@ -56,7 +56,7 @@ def show_opening(line: ItemLine, chosen: VoteLine | None, tried: OpeningForm | N
     online = []
     if chosen.vote.kind is VoteKind.OPTIONS:
         attending = list_with_movements(line.item.meeting_id, Attendance.presence == Presence.ONLINE)
-        online = [person.name for person in attending if person.here and vote_of(line.item.body_kind, person)]
+        online = [person.name for person in attending if person.here and vote_now(line.item.meeting, person)]
     floor = describe_floor(line.item, chosen)
     form.demands_seen.data = str(len(floor.demands))
     form.words_seen.data = digest(chosen.detail.title_and_text)

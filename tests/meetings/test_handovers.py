@@ -1,0 +1,93 @@
+"""A seat changes hands while the board meets: the minutes keep its start, and the next vote goes by now."""
+
+from datetime import timedelta
+
+import pytest
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.meetings.actions.attendance import mark_rest
+from govern.meetings.actions.calling import call_meeting
+from govern.meetings.actions.voting import FloorMotion, put_to_vote
+from govern.meetings.queries.attendance import list_attendance, list_with_movements
+from govern.meetings.queries.meetings import get_meeting, list_items
+from govern.meetings.queries.presence import count_came, count_here
+from govern.meetings.queries.roll_calls import count_roll_call, find_opening
+from govern.meetings.rules.lifecycle import ItemKind, Presence
+from govern.voting.bylaws.queries.profiles import get_profile
+from govern.voting.votes.queries.room import list_voices
+from govern.voting.votes.rules.lifecycle import Room
+from tests.support import votes as story
+from tests.support.elected_board import Board
+from tests.support.meetings import START, plan
+from tests.support.pages import has
+
+AFTER_THE_RESULT = START + timedelta(minutes=65)
+
+
+class Sitting:
+    """Bo, Ada and Cy sit on a board that has been called to meet."""
+
+    def __init__(self):
+        self.board = Board()
+        for name, seat in {"Bo": "Treasurer", "Ada": "Seat 4", "Cy": "Seat 5"}.items():
+            self.board.sit(name, seat, days_left=None)
+        self.staff = self.board.staff
+        self.rule_id = story.adopt(self.board.house, story.simple(), code="board", body=self.board.body).id
+        with clock.frozen_at(START - timedelta(days=10)):
+            self.id = plan({"staff": self.staff}, self.board.body, agenda=[("Fair", ItemKind.DISCUSSION, "")]).id
+            call_meeting(self.staff, self.meeting)
+
+    @property
+    def meeting(self):
+        return get_meeting(self.id)
+
+    def tick_all(self):
+        mark_rest(self.staff, self.meeting, Presence.PRESENT)
+
+    def open_vote(self):
+        """Return who can raise a hand, by seat."""
+        motion = FloorMotion("Fair", "We go to the fair.", get_profile(self.rule_id))
+        vote = put_to_vote(self.staff, list_items(self.id)[0], Room.HANDS, motion, waives_notice=True)
+        labels = {seat_id: label for label, seat_id in self.board.seats.items()}
+        return {labels[voice.elector.seat_id]: voice.person for voice in list_voices(vote)}
+
+
+@pytest.fixture
+def sitting(app, at_d):
+    return Sitting()
+
+
+def test_the_next_vote_is_the_winners_and_not_the_old_holders(sitting):
+    with clock.frozen_at(START):
+        sitting.tick_all()
+        sitting.board.elect("Treasurer", "Ada", "Cy")
+    with clock.frozen_at(AFTER_THE_RESULT):
+        assert count_came(sitting.meeting, list_attendance(sitting.id)).quorums[0].here == 3
+        assert count_here(sitting.meeting).quorums[0].here == 2
+        assert sitting.open_vote() == {"Treasurer": "Ada", "Seat 5": "Cy"}
+
+
+def test_a_list_that_is_begun_after_the_handover_counts_the_opening_as_it_was(sitting):
+    with clock.frozen_at(START):
+        sitting.board.elect("Treasurer", "Ada", "Cy")
+    with clock.frozen_at(AFTER_THE_RESULT):
+        sitting.tick_all()
+        quorums = count_roll_call(sitting.meeting, find_opening(sitting.id), list_with_movements(sitting.id))
+        assert quorums[0].here == 3
+
+
+def test_a_winner_from_outside_counts_once_he_is_on_the_list(app, sitting):
+    winner_id = sitting.board.people["Abe"].id
+    with clock.frozen_at(START):
+        sitting.tick_all()
+        sitting.board.elect("Treasurer", "Abe", "Cy")
+    with clock.frozen_at(AFTER_THE_RESULT):
+        assert count_here(sitting.meeting).quorums[0].here == 2
+        secretary = app.test_client().as_user(sitting.staff.user_id)
+        db.session.commit()
+        assert has(secretary.get(f"/meetings/{sitting.id}/attendance/people"), "alternates")
+        address = f"/meetings/{sitting.id}/attendance/alternates"
+        assert secretary.post(address, data={"person": winner_id}, follow_redirects=True).status_code == 200
+        assert [line.name for line in list_attendance(sitting.id) if line.seat_id] == ["Bo", "Ada", "Cy"]
+        assert sitting.open_vote() == {"Treasurer": "Abe", "Seat 4": "Ada", "Seat 5": "Cy"}
