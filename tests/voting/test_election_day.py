@@ -70,6 +70,10 @@ def test_every_hour_has_one_holder_even_if_the_winner_declines(board, days_left)
     assert sitting_at(board, declared - MINUTE) == before
     assert sitting_at(board, declared + MINUTE) == [("Chair", "Ada")]
     assert sitting_at(board, declared + 3 * MINUTE) == before
+    assert [term for term in list_terms(body_id=board.body.id) if term.ends and term.ends < term.first] == []
+    to_winner = [mail.text for mail in stored(Mail) if mail.to == board.people["Ada"].email]
+    assert any("Vice chair" in text.partition("You give up:")[2] for text in to_winner)
+    assert any("Bo keeps the seat Chair." in text for text in to_winner)
 
 
 def test_who_moves_to_a_vacant_seat_never_sits_twice(board):

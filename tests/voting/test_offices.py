@@ -214,7 +214,8 @@ def test_the_page_for_leaving_leads_to_declining_and_the_decision_then_says_so(l
     assert leads_to(staff.get(leaving), f"{seats}?declining=yes")
     assert not has(staff.get(register), notice)
     answer = staff.post(seats, data={"declines": "Ada"}, follow_redirects=True).text
-    assert "no runner-up" not in answer
+    assert 'id="no-runner-up"' in answer
+    assert 'id="move-up-' not in answer
     assert "Bo keeps the seat Chair." in answer
     assert not leads_to(staff.get(leaving), f"{seats}?declining=yes")
     assert has(staff.get(register), notice)

@@ -255,10 +255,12 @@ def invitation_reminder(user: User, held: Appointment, token: str) -> None:
         )
 
 
-def appointed(user: User, appointment: Appointment, label: str, *, again: bool = False) -> None:
+def appointed(
+    user: User, appointment: Appointment, label: str, *, again: bool = False, given_up: Sequence[Appointment] = ()
+) -> None:
     """Tell somebody for whom it acts, from which day on, and which votes wait for it already.
 
-    ``again``: the appointment had ended, and goes on after all.
+    ``again``: the appointment had ended, and goes on after all. ``given_up``: the seats that end for this one.
     """
     occasion = int(clock.now().timestamp())
     key = f"appointed:{appointment.id}:{occasion}" if again else f"appointed:{appointment.id}"
@@ -277,11 +279,12 @@ def appointed(user: User, appointment: Appointment, label: str, *, again: bool =
         if appointment.valid_to:
             last_day = _("The last day is %(day)s.", day=shown(appointment.valid_to))
             text = f"{text} {last_day}"
+        old_seats = [Item(appointment_text(old)) for old in given_up]
         queue_mail(
             key=key,
             to=user.email,
             subject=subject,
-            text=text,
+            text=[text, Listing(old_seats, _("You give up:"))],
             button=(_("Sign in"), config.address("/sign-in")),
             more=list_ballots(user, appointment),
             user_id=user.id,

@@ -1,7 +1,5 @@
 """A winner declines the seat: the next candidate moves up, or whoever gave way has it back."""
 
-from dataclasses import replace
-
 from sqlalchemy import select
 
 from govern.extensions import db
@@ -54,10 +52,7 @@ def decline_seat(actor: Actor, decision: Decision, label: str, *, move_up: bool)
     predecessors = [term for term in gave_way if term.appointment.seat_id == seat_id]
     restore_terms(actor, body_id, [term for term in gave_way if term not in predecessors])
     if move_up:
-        if corrections := decision.count_corrections:
-            # The winners are the same, but who comes next may not be.
-            detail = replace(detail, corrected=corrections[-1]["entered"])
-        option.successor = find_successor(vote, detail, label, elected)
+        option.successor = find_successor(vote, decision, detail, label, elected)
     db.session.flush()
     record(actor, "elected.declined", "decision", decision.id, after={"name": label, "successor": option.successor})
 
@@ -66,7 +61,7 @@ def decline_seat(actor: Actor, decision: Decision, label: str, *, move_up: bool)
         if option.successor:
             seat_winners(actor, decision)
     if body_id and (is_new or option.successor):
-        tell_declined(actor, option, body_id, tells_winner=ended is not None)
+        tell_declined(actor, option, body_id, seat_id, tells_winner=ended is not None)
     return option.successor
 
 

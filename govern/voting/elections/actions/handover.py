@@ -193,7 +193,8 @@ def _restore(actor: Actor, bench: Bench, appointment: Appointment, earlier: Earl
         awaits=appointment.awaits,
     )
     again.valid_to = earlier.valid_to
-    again.term_to = earlier.term_to
+    # Somebody who was only staying on does so again. No term may end before it begins.
+    again.term_to = max(earlier.term_to, first_day) if earlier.term_to else None
     db.session.flush()
     _carry_over(appointment, again, bench)
     if again.awaits is None:

@@ -7,11 +7,13 @@ from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.people.accounts.actions import mails
 from govern.people.accounts.actions.announcements import tell_chairs, tell_ended
 from govern.people.accounts.actions.ending import end_appointment
 from govern.people.accounts.actions.people import add_user, appoint, ask_or_tell
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.mailboxes import find_person
+from govern.people.accounts.queries.people import get_appointment_label
 from govern.people.accounts.queries.questions import has_accepted_nothing
 from govern.people.accounts.rules.appointments import Awaits, Ending
 from govern.people.accounts.rules.names import looks_like_email
@@ -162,7 +164,7 @@ def _appoint(actor: Actor, decision: Decision, place: Place, seat: Seat) -> tupl
         awaits = Awaits.PERSON
     bench = get_bench(seat.body_id, today_here())
     check_owner(bench, person, seat)
-    gave_way = note_terms(make_way(actor, bench, place.option, seat, place.begins))
+    gave_way = make_way(actor, bench, place.option, seat, place.begins)
     appointment = appoint(
         actor,
         person,
@@ -173,9 +175,14 @@ def _appoint(actor: Actor, decision: Decision, place: Place, seat: Seat) -> tupl
         document=in_cluster_language(_("Decision %(number)s", number=decision.number)),
         awaits=awaits,
     )
-    ask_or_tell(actor, person, appointment)
-    tell_chairs(actor, began=[appointment])
-    return appointment, gave_way
+    own = [term.appointment for term in gave_way if term.appointment.user_id == person.id]
+    given_up = [old for old in own if old.seat_id != seat.id]
+    if awaits is None:
+        mails.appointed(person, appointment, get_appointment_label(appointment), given_up=given_up)
+    else:
+        ask_or_tell(actor, person, appointment)
+    tell_chairs(actor, began=[appointment], ended=given_up)
+    return appointment, note_terms(gave_way)
 
 
 def _open_account(actor: Actor, option: ContestOption) -> User:

@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from fractions import Fraction
 from json import loads
 from typing import Any, NamedTuple
@@ -20,7 +20,7 @@ from govern.voting.elections.rules.ballots import content_by_names
 from govern.voting.elections.rules.freezing import labels_of
 from govern.voting.elections.rules.results import ContestResult, conclude, count_contest, groups_safe_to_show
 from govern.voting.secret_ballots.queries.counting import opened_piles
-from govern.voting.votes.models import Elector, InRoom, Motion, OptionBallot, Proxy, RollBlock, Vote
+from govern.voting.votes.models import Decision, Elector, InRoom, Motion, OptionBallot, Proxy, RollBlock, Vote
 from govern.voting.votes.queries.ballots import MOST_SHOWN, check_has_closed, voter_in_seat
 from govern.voting.votes.queries.counting import Turnout, turnout_of
 from govern.voting.votes.rules.ballots import Content, ContentKind, is_blank, numbers_of
@@ -150,12 +150,17 @@ def tally_of(vote: Vote, detail: ContestDetail | None = None, count: int = NOW) 
     return Tally(result=result, cast=cast, blank=blank, turnout=turnout, colleges=colleges)
 
 
-def find_successor(vote: Vote, detail: ContestDetail, leaving: str, elected: Collection[str]) -> str:
+def find_successor(
+    vote: Vote, decision: Decision, detail: ContestDetail, leaving: str, elected: Collection[str]
+) -> str:
     """Return who moves up when ``leaving`` declines a seat, or "" if nobody has the votes needed.
 
     The same ballots are counted again, without this person and without everybody who declined before, or has
     won another seat since.
     """
+    if corrections := decision.count_corrections:
+        # The winners are the same, but who comes next may not be.
+        detail = replace(detail, corrected=corrections[-1]["entered"])
     ballots = _empty_ballots(vote, detail)
     for pile in piles_of(vote):
         _add_ballots(ballots, pile.content, pile.weight * pile.number)

@@ -14,6 +14,7 @@ from govern.voting.elections.actions.seats import seat_elected, seat_one
 from govern.voting.elections.models import ContestOption
 from govern.voting.elections.queries.candidates import get_nomination, list_barred, list_nominations_of
 from govern.voting.elections.queries.contests import get_contest
+from govern.voting.elections.queries.counting import find_successor
 from govern.voting.elections.queries.seats import elected_of, find_account, list_given, list_left_open, plan_seats
 from govern.voting.elections.queries.tenures import get_bench
 from govern.voting.elections.routes.blueprint import bp
@@ -100,6 +101,11 @@ def seats(vote: VoteDetail) -> Response:
     places = []
     if vote.vote.annulled_at is None:
         places = plan_seats(vote.decision, detail, today)
+    left_open = list_left_open(vote.vote.id)
+    has_runner_up = False
+    if left_open:
+        elected = elected_of(vote.decision, detail)
+        has_runner_up = bool(find_successor(vote.vote, vote.decision, detail, left_open[0].label, elected))
     return page(
         "elections/seats.html",
         vote=vote,
@@ -113,7 +119,8 @@ def seats(vote: VoteDetail) -> Response:
         names_office=detail.office_id is not None,
         may_choose=may_manage_votes(actor()),
         declined=detail.declined,
-        left_open=list_left_open(vote.vote.id),
+        left_open=left_open,
+        has_runner_up=has_runner_up,
     )
 
 
@@ -139,10 +146,7 @@ def _decline(decision: Decision, label: str, *, move_up: bool) -> None:
     if name := decline_seat(actor(), decision, label, move_up=move_up):
         flash_message(_("%(name)s moves up.", name=name))
         return
-    if move_up:
-        flash_message(_("There is no runner-up to take over. Prepare a by-election for this seat."), kind="warn")
-    else:
-        flash_message(_("This has been recorded. Move the next candidate up, or prepare a by-election."))
+    flash_message(_("%(name)s was elected, but has declined the seat.", name=label))
     if seat is not None and (holder := get_bench(seat.body_id, today_here()).latest(seat)):
         kept = _("%(name)s keeps the seat %(seat)s.", name=holder.appointment.user.name, seat=seat.label)
         flash_message(kept, kind="info")
