@@ -55,7 +55,7 @@ def kinds_sent(board, name):
 
 
 @pytest.mark.parametrize("days_left", [-10, None])
-def test_every_hour_has_one_holder_even_if_the_winner_declines(board, days_left):
+def test_every_hour_has_one_holder_even_if_the_result_is_annulled(board, days_left):
     board.sit("Bo", "Chair", days_left=days_left)
     board.sit("Ada", "Vice chair", days_left=300)
     before = [("Chair", "Bo"), ("Vice chair", "Ada")]
@@ -66,11 +66,20 @@ def test_every_hour_has_one_holder_even_if_the_winner_declines(board, days_left)
     assert sitting_at(board, declared + MINUTE) == [("Chair", "Ada")]
 
     with clock.frozen_at(declared + 2 * MINUTE):
-        decline_seat(board.staff, decision, "Ada", move_up=False)
+        annul(board.staff, decision, reason="Miscounted")
     assert sitting_at(board, declared - MINUTE) == before
     assert sitting_at(board, declared + MINUTE) == [("Chair", "Ada")]
     assert sitting_at(board, declared + 3 * MINUTE) == before
     assert [term for term in list_terms(body_id=board.body.id) if term.ends and term.ends < term.first] == []
+
+
+def test_a_seat_declined_on_its_first_day_leaves_the_old_terms_whole(board):
+    board.sit("Bo", "Chair", days_left=-10)
+    board.sit("Ada", "Vice chair", days_left=300)
+    before = [(term.user.name, term.first, term.ends) for term in list_terms(body_id=board.body.id)]
+    decline_seat(board.staff, board.elect("Chair", "Ada", "Cy"), "Ada", move_up=False)
+    after = [(term.user.name, term.first, term.ends) for term in list_terms(body_id=board.body.id)]
+    assert sorted(after) == sorted(before)
     to_winner = [mail.text for mail in stored(Mail) if mail.to == board.people["Ada"].email]
     assert any("Vice chair" in text.partition("You give up:")[2] for text in to_winner)
     assert any("Bo keeps the seat Chair." in text for text in to_winner)
@@ -83,18 +92,12 @@ def test_who_moves_to_a_vacant_seat_never_sits_twice(board):
     assert sitting_at(board, declared + MINUTE) == [("Chair", "Ada")]
 
 
-def test_a_winner_who_never_accepted_leaves_the_old_term_whole(board):
-    board.sit("Bo", "Chair", days_left=-10)
-    decision = board.elect("Chair", OptionDraft("Nora", email="nora@example.org"), "Cy")
-    decline_seat(board.staff, decision, "Nora", move_up=False)
-    assert last_days(board, "Bo") == [None]
-
-
 def test_returning_does_not_invite_an_imported_holder(board):
     board.sit("Bo", "Chair", days_left=-10).awaits = Awaits.INVITATION
     decision = board.elect("Chair", "Ada", "Cy")
     sent = kinds_sent(board, "Bo")
-    decline_seat(board.staff, decision, "Ada", move_up=False)
+    with clock.frozen_at(clock.now() + DAY):
+        decline_seat(board.staff, decision, "Ada", move_up=False)
     assert last_days(board, "Bo") == [None, today_here()]
     assert kinds_sent(board, "Bo") == sent
 
@@ -115,7 +118,8 @@ def test_an_interrupted_term_goes_on_if_its_own_successor_declines(board):
     board.sit("Ada", "Vice chair", days_left=10)
     decisions = {"Bo": board.elect("Vice chair", "Bo", "Cy"), "Ada": board.elect("Chair", "Ada", "Cy")}
     for name in ("Ada", "Bo"):
-        decline_seat(board.staff, decisions[name], name, move_up=False)
+        with clock.frozen_at(clock.now() + DAY):
+            decline_seat(board.staff, decisions[name], name, move_up=False)
     assert board.holders(11) == [("Vice chair", "Ada")]
 
 

@@ -175,13 +175,15 @@ def _appoint(actor: Actor, decision: Decision, place: Place, seat: Seat) -> tupl
         document=in_cluster_language(_("Decision %(number)s", number=decision.number)),
         awaits=awaits,
     )
-    own = [term.appointment for term in gave_way if term.appointment.user_id == person.id]
-    given_up = [old for old in own if old.seat_id != seat.id]
+    # A term that is only renewed has not ended for anybody.
+    earlier = [term.appointment for term in gave_way]
+    ended = [old for old in earlier if (old.user_id, old.seat_id) != (person.id, seat.id)]
+    given_up = [old for old in ended if old.user_id == person.id]
     if awaits is None:
         mails.appointed(person, appointment, get_appointment_label(appointment), given_up=given_up)
     else:
         ask_or_tell(actor, person, appointment)
-    tell_chairs(actor, began=[appointment], ended=given_up)
+    tell_chairs(actor, began=[appointment], ended=ended)
     return appointment, note_terms(gave_way)
 
 
@@ -212,12 +214,13 @@ def take_back(
     has_run_out = appointment.valid_to is not None and appointment.valid_to < today_here()
     if appointment.ended_at is not None or has_run_out:
         return None, read_terms(gave_way)
-    # Somebody who could act in the seat has held it, even if they decline later.
+    # Somebody who could act in the seat has held it, unless they decline by its first day.
+    has_held = appointment.awaits is None and appointment.valid_from < today_here()
     end_appointment(
         actor,
         appointment,
         document=in_cluster_language(document),
-        ending=ending if appointment.awaits else Ending.SERVED,
+        ending=Ending.SERVED if has_held else ending,
     )
     return appointment, read_terms(gave_way)
 
