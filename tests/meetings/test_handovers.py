@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+import lxml.html
 import pytest
 
 from govern.extensions import db
@@ -15,8 +16,11 @@ from govern.meetings.queries.presence import count_came, count_here
 from govern.meetings.queries.roll_calls import count_roll_call, find_opening
 from govern.meetings.rules.lifecycle import ItemKind, Presence
 from govern.voting.bylaws.queries.profiles import get_profile
+from govern.voting.votes.actions.room import close_in_room
+from govern.voting.votes.queries.ballots import list_named_ballots
 from govern.voting.votes.queries.room import list_voices
-from govern.voting.votes.rules.lifecycle import Room
+from govern.voting.votes.queries.votes import get_vote
+from govern.voting.votes.rules.lifecycle import Choice, Room
 from tests.support import votes as story
 from tests.support.elected_board import Board
 from tests.support.meetings import START, plan
@@ -49,6 +53,7 @@ class Sitting:
         """Return who can raise a hand, by seat."""
         motion = FloorMotion("Fair", "We go to the fair.", get_profile(self.rule_id))
         vote = put_to_vote(self.staff, list_items(self.id)[0], Room.HANDS, motion, waives_notice=True)
+        self.vote_id = vote.id
         labels = {seat_id: label for label, seat_id in self.board.seats.items()}
         return {labels[voice.elector.seat_id]: voice.person for voice in list_voices(vote)}
 
@@ -91,3 +96,23 @@ def test_a_winner_from_outside_counts_once_he_is_on_the_list(app, sitting):
         assert secretary.post(address, data={"person": winner_id}, follow_redirects=True).status_code == 200
         assert [line.name for line in list_attendance(sitting.id) if line.seat_id] == ["Bo", "Ada", "Cy"]
         assert sitting.open_vote() == {"Treasurer": "Abe", "Seat 4": "Ada", "Seat 5": "Cy"}
+        minutes = lxml.html.fromstring(secretary.get(f"/meetings/{sitting.id}/minutes").text)
+    said = " ".join(minutes.get_element_by_id("handovers").text_content().split())
+    assert said.startswith("Bo left office during the meeting. Abe took over the seat Treasurer")
+    assert "Guests" not in minutes.text_content()
+
+
+def test_a_raised_hand_keeps_its_name_when_the_seat_changes_hands(app, sitting):
+    with clock.frozen_at(START):
+        sitting.tick_all()
+        sitting.open_vote()
+    with clock.frozen_at(START + timedelta(minutes=1)):
+        vote = get_vote(sitting.vote_id)
+        hands = {voice.elector.id: Choice.NO if voice.person == "Bo" else Choice.YES for voice in list_voices(vote)}
+        close_in_room(sitting.staff, vote, hands=hands)
+        sitting.board.elect("Treasurer", "Ada", "Cy")
+    with clock.frozen_at(AFTER_THE_RESULT):
+        assert {row.voter: row.choice for row in list_named_ballots(vote)} == {"Bo": "no", "Ada": "yes", "Cy": "yes"}
+        winner = app.test_client().as_user(sitting.board.people["Ada"].id, f"seat:{sitting.board.seats['Treasurer']}")
+        db.session.commit()
+        assert "Bo voted against" in winner.get(f"/votes/{sitting.vote_id}").text

@@ -84,13 +84,13 @@ class HandsForm(FlaskForm):
 def hands_form(voices: Sequence[Voice], *, phones: bool, **given: Any) -> HandsForm:
     """Build the form for a show of hands, with one field for each voter in the room who can raise a hand.
 
-    If people vote on ``phones``, "No vote" is preselected, and only those who raise a hand instead are marked.
+    If people vote on ``phones``, "Did not vote" is preselected, and only those who raise a hand instead are marked.
     """
     choices = [
         SelectChoice(Choice.YES.value, _l("For")),
         SelectChoice(Choice.NO.value, _l("Against")),
         SelectChoice(Choice.ABSTAIN.value, _l("Abstains")),
-        SelectChoice(NO_HAND, _l("No vote")),
+        SelectChoice(NO_HAND, _l("Did not vote")),
     ]
     preselected = NO_HAND if phones else None
     fields = {

@@ -24,7 +24,7 @@ from govern.people.accounts.queries.acting import list_voting_appointments
 from govern.people.accounts.queries.validity import has_left
 from govern.people.accounts.rules.appointments import capacity_key
 from govern.people.bodies.rules import BodyKind
-from govern.services.cluster.queries import today_here
+from govern.services.cluster.queries import day_here, today_here
 
 
 def vote_of(kind: BodyKind, line: Attendance) -> int | None:
@@ -127,6 +127,23 @@ def _list_new_holders(meeting: Meeting) -> list[Participant]:
         return []
     listed = {line.user_id for line in list_attendance(meeting.id)}
     return [person for person in list_participants(meeting.body, today_here()) if person.user_id not in listed]
+
+
+def list_handovers(meeting: Meeting, lines: Sequence[Attendance]) -> list[tuple[int, str]]:
+    """Return the place in ``lines`` of everybody whose seat changed during the meeting, and the new seat or ""."""
+    changed = {place: line for place, line in enumerate(lines) if line.voting_seat_id != line.seat_id}
+    if not changed:
+        return []
+    end = meeting.ended_at or meeting.ends_at
+    at_end = {person.user_id: person for person in list_participants(meeting.body, day_here(end), end)}
+    handovers = []
+    for place, line in changed.items():
+        holder = at_end.get(line.user_id or 0)
+        if holder is None and line.seat_id is not None:
+            handovers.append((place, ""))
+        elif holder is not None and holder.seat_id != line.seat_id:
+            handovers.append((place, holder.organisation))
+    return handovers
 
 
 def get_attendee(attendance_id: int) -> Attendance:

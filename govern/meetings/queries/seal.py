@@ -11,7 +11,7 @@ from govern.extensions import db
 from govern.kernel.findings import Finding, of_certified_rows
 from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, ItemDecision, Meeting
 from govern.meetings.queries.approval import find_writer
-from govern.meetings.queries.attendance import list_with_movements
+from govern.meetings.queries.attendance import list_handovers, list_with_movements
 from govern.meetings.queries.decided import decided_by_item
 from govern.meetings.queries.item_lines import ItemLine, VoteLine, agreed_by_item, votes_by_item
 from govern.meetings.queries.meetings import list_items
@@ -132,6 +132,8 @@ def _count_attendance(meeting: Meeting, attendance: Sequence[Attendance]) -> dic
     voters -= {proxy.member_id for proxy in proxies if proxy.in_use}
     if unlisted := name_unlisted(meeting, voters, attendance):
         facts["unlisted"] = unlisted
+    if handovers := list_handovers(meeting, attendance):
+        facts["handovers"] = [list(handover) for handover in handovers]
     if moments:
         facts["late_after"] = end_of_minute(datetime.fromisoformat(moments[0]["at"])).isoformat()
     else:
@@ -183,13 +185,13 @@ def parts_of(minutes: Minutes) -> seal.Parts:
     facts = facts_of(minutes)
     salt = facts.pop("salt")
     represented = facts.pop("represented")
-    unlisted = {"unlisted": facts.pop("unlisted")} if "unlisted" in facts else {}
+    where_set = {key: facts.pop(key) for key in ("unlisted", "handovers") if key in facts}
     # Every extract shows the head, so what is known of a vote goes with its own item.
     particulars = facts.pop("votes", {})
     duties = {row.duty.value: row.name for row in minutes.attendance if row.duty}
     parts = {
         seal.HEAD: _head(meeting) | _plain(meeting, IN_NOTICE) | facts | {"duties": duties},
-        "attendance": {"people": [_person(row) for row in minutes.attendance], "represented": represented, **unlisted},
+        "attendance": {"people": [_person(row) for row in minutes.attendance], "represented": represented, **where_set},
         "corrections": {"asked": _corrections(minutes)},
     }
     for line in minutes.lines:

@@ -198,13 +198,18 @@ def approve_label(window: Window) -> str:
 
 
 def by_presence(
-    meeting: Meeting, lines: Sequence[Attendance], represented: Collection[int] = (), unlisted: Iterable[str] = ()
+    meeting: Meeting,
+    lines: Sequence[Attendance],
+    represented: Collection[int] = (),
+    unlisted: Iterable[str] = (),
+    changed_seats: Collection[Attendance] = (),
 ) -> list[tuple[str, list[Attendance]]]:
     """Group the attendance list under headings for the minutes: those present first, guests last, none empty."""
     # The minutes list a member that was represented by proxy as such, and do not call its people absent.
     lines = [line for line in lines if line.member_id not in represented]
     # The chair of the assembly has a seat and no vote, and is no guest.
     of_the_body = {line.id for line in lines if line.seat_id or vote_of(meeting.body_kind, line)}
+    of_the_body |= {line.id for line in changed_seats}
     # In a meeting that was recorded afterwards nobody is known to have a vote, so nobody is called a guest.
     guests = []
     if of_the_body:

@@ -31,6 +31,8 @@ def describe_minutes(found: Minutes, describe_vote: Callable[[VoteLine], Ballot]
     represented = {key for key, *_names in facts["represented"]}
     closed = {line.item.id for line in found.lines if line.closed}
     unlisted = facts.get("unlisted", ()) if meeting.state is MeetingState.HELD else ()
+    new_seats = dict(facts.get("handovers", ()))
+    handovers = {line: new_seats[place] for place, line in enumerate(found.attendance) if place in new_seats}
     notice_given = None
     if meeting.called_at:
         notice_given = (day_of_meeting(meeting) - day_here(meeting.called_at)).days
@@ -52,7 +54,8 @@ def describe_minutes(found: Minutes, describe_vote: Callable[[VoteLine], Ballot]
         "first_sentence": first_sentence,
         "minutes": found,
         "ballots": ballots,
-        "groups": labels.by_presence(meeting, found.attendance, represented, unlisted),
+        "groups": labels.by_presence(meeting, found.attendance, represented, unlisted, handovers),
+        "handovers": handovers,
         "moves": labels.moves(found, _late_after(meeting, facts)),
         "presided": find_chair(found.attendance),
         "altered": is_altered(found),

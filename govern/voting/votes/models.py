@@ -560,6 +560,8 @@ class InRoom(Model):
     proxy_id: Mapped[int | None]
     # It attended a paper ballot online, so it counts as present and could not vote.
     without_paper: Mapped[bool] = mapped_column(default=False, server_default=false())
+    # Who sat in a seat, since a raised hand names nobody and the seat may change hands. None for a member.
+    user_id: Mapped[int | None]
 
 
 @certified()

@@ -143,6 +143,7 @@ def _store_present(vote: Vote, voices: Sequence[Voice]) -> None:
                 "block": elector.block,
                 "proxy_id": proxy_id,
                 "without_paper": voice.trouble == ONLINE,
+                "user_id": voice.user_id if elector.seat_id else None,
             }
         )
     if rows:

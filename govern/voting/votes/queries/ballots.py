@@ -19,7 +19,9 @@ from govern.voting.votes.models import (
     BallotMandate,
     BallotReason,
     BallotReceipt,
+    CastBallot,
     Elector,
+    InRoom,
     OptionBallot,
     Proxy,
     Vote,
@@ -260,7 +262,17 @@ def select_choices(vote: Vote) -> Select[Elector, Choice]:
     )
 
 
-def voter_in_seat(table: Cast) -> Label[str]:
+def voter_in_seat(table: type[CastBallot]) -> Label[str]:
     """Return, as a column, who cast a seat's ballot, since the seat may have changed hands. NULL for a member's."""
-    name = select(User.name).where(User.id == table.user_id, Elector.seat_id.is_not(None))
+    in_room = select(InRoom.user_id).where(InRoom.elector_id == Elector.id).correlate(Elector).scalar_subquery()
+    name = select(User.name).where(User.id == func.coalesce(table.user_id, in_room), Elector.seat_id.is_not(None))
     return name.correlate_except(User).label("voter")
+
+
+def find_voter_in_seat(elector: Elector, ballot: CastBallot) -> str | None:
+    """Return who cast this ballot of a seat, if that is known."""
+    if elector.seat_id is None:
+        return None
+    table = type(ballot)
+    statement = select(voter_in_seat(table)).join_from(Elector, table, table.elector_id == Elector.id)
+    return db.session.scalar(statement.where(Elector.id == elector.id))

@@ -72,6 +72,7 @@ class Voice:
     person: str = ""
     trouble: str = ""
     carrier: Carrier | None = None
+    user_id: int | None = None
 
     @property
     def can_raise(self) -> bool:
@@ -160,7 +161,16 @@ def list_voices(vote: Vote, *, among: ColumnElement[bool] | None = None) -> list
                 person=name,
                 name=votes_for[user_id].label,
             )
-        voices.append(Voice(elector=elector, voted=row.voted, person=name, trouble=trouble, carrier=carriers.get(key)))
+        voices.append(
+            Voice(
+                elector=elector,
+                voted=row.voted,
+                person=name,
+                trouble=trouble,
+                carrier=carriers.get(key),
+                user_id=user_id,
+            )
+        )
     return voices
 
 

@@ -10,6 +10,7 @@ from flask_babel import gettext as _
 from govern.counting.motion_results import CriterionResult, MotionResult
 from govern.counting.rule import Criterion, Rule
 from govern.voting.votes.models import CastBallot, Elector
+from govern.voting.votes.queries.ballots import find_voter_in_seat
 from govern.voting.votes.queries.recounts import recount
 from govern.voting.votes.queries.room import check_not_left_open
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
@@ -56,10 +57,10 @@ def own_vote(elector: Elector | None, choice: Choice | None, ballot: CastBallot 
     """(tone, sentence, icon) of what the reader's member or seat did; None for whoever could not vote."""
     if elector is None or elector.recused or not elector.entitled:
         return None
-    # The member is named where somebody else cast its ballot; otherwise the sentence says "you".
+    # The member or the seat's holder is named unless the reader cast the ballot; otherwise the sentence says "you".
     name = ""
     if ballot is not None and ballot.user_id != actor().user_id:
-        name = elector.label
+        name = find_voter_in_seat(elector, ballot) or elector.label
     if choice is not None:
         tone, _word, icon = labels.VOTED[choice]
         return tone, labels.voted(choice, name), icon
