@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+import lxml.html
 import pytest
 from sqlalchemy import select
 
@@ -175,3 +176,15 @@ def test_a_ballot_keeps_the_name_of_the_holder_who_cast_it(lite_app, board):
         db.session.commit()
         for path in paths:
             assert "<bdi>Bo Lindqvist</bdi>" in staff.get(path, follow_redirects=True).text, path
+
+
+@pytest.mark.parametrize(("decliners", "proposed"), [(["Ada"], {"Cy"}), (["Ada", "Cy"], set())])
+def test_a_by_election_proposes_nobody_who_declined(lite_app, board, decliners, proposed):
+    decision = board.elect("Treasurer", "Ada", "Cy")
+    for name in decliners:
+        decline_seat(board.staff, decision, name, move_up=True)
+    address = f"/votes/options/new?follows={decision.vote_id}"
+    staff = lite_app.test_client().as_user(board.house.staff_user.id)
+    db.session.commit()
+    form = lxml.html.fromstring(staff.get(address).text).get_element_by_id("contest-form")
+    assert {value for _name, value in form.form_values()} & {"Ada", "Cy"} == proposed

@@ -1,5 +1,6 @@
 """Preparing votes between options, nominations, and seats for the elected."""
 
+from dataclasses import replace
 from typing import Any
 
 from flask import redirect, request, url_for
@@ -78,8 +79,11 @@ def _is_ready_to_save(form: ContestForm) -> bool:
 def _stored_values(vote: VoteDetail) -> dict[str, Any]:
     """Return the stored motion and contest as the values of their form."""
     check_is_contest(vote)
+    detail = get_contest(vote.vote.id)
+    # A by-election does not propose those who have declined the seat.
+    detail = replace(detail, options=[option for option in detail.options if option.declined_at is None])
     return {
-        **contest_data(get_contest(vote.vote.id), current_user.cluster.currency),
+        **contest_data(detail, current_user.cluster.currency),
         "title": vote.motion.title,
         "text": vote.motion.text,
         "mover": vote.motion.mover,
