@@ -312,7 +312,7 @@ class Attendance(Model):
     ``member_id`` (in the assembly) or ``seat_id`` (elsewhere) says whose vote this person stands for; a guest has
     none. ``duty``: who presides, and who takes the minutes.
     ``voting_seat_id``: the seat for the next vote in the room. It differs after a handover during the meeting.
-    ``by_post``: on the list because of what it is appointed to, so that it leaves the list with its post.
+    ``by_post``: on the list because of what it is appointed to, so that it leaves the list when that ends.
     ``answer``: whether it comes, as it said; ``instead_of``: the line of whoever sends it.
     ``presence`` is how it attended on the whole; when it went and came back stands in Movement.
     """

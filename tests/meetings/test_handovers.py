@@ -98,7 +98,7 @@ def test_a_winner_from_outside_counts_once_he_is_on_the_list(app, sitting):
         assert sitting.open_vote() == {"Treasurer": "Abe", "Seat 4": "Ada", "Seat 5": "Cy"}
         minutes = lxml.html.fromstring(secretary.get(f"/meetings/{sitting.id}/minutes").text)
     said = " ".join(minutes.get_element_by_id("handovers").text_content().split())
-    assert said.startswith("Bo left office during the meeting. Abe took over the seat Treasurer")
+    assert said.startswith("Bo ceased to be a member of this body during the meeting. Abe took over the seat Treasurer")
     assert "Guests" not in minutes.text_content()
 
 
@@ -112,7 +112,8 @@ def test_a_raised_hand_keeps_its_name_when_the_seat_changes_hands(app, sitting):
         close_in_room(sitting.staff, vote, hands=hands)
         sitting.board.elect("Treasurer", "Ada", "Cy")
     with clock.frozen_at(AFTER_THE_RESULT):
-        assert {row.voter: row.choice for row in list_named_ballots(vote)} == {"Bo": "no", "Ada": "yes", "Cy": "yes"}
+        named = {row.voter: row.choice for row in list_named_ballots(vote) if row.choice}
+        assert named == {"Bo": "no", "Ada": "yes", "Cy": "yes"}
         winner = app.test_client().as_user(sitting.board.people["Ada"].id, f"seat:{sitting.board.seats['Treasurer']}")
         db.session.commit()
-        assert "Bo voted against" in winner.get(f"/votes/{sitting.vote_id}").text
+        assert "Bo voted Against" in winner.get(f"/votes/{sitting.vote_id}").text

@@ -185,7 +185,7 @@ def parts_of(minutes: Minutes) -> seal.Parts:
     facts = facts_of(minutes)
     salt = facts.pop("salt")
     represented = facts.pop("represented")
-    where_set = {key: facts.pop(key) for key in ("unlisted", "handovers") if key in facts}
+    where_set: dict[str, Any] = {key: facts.pop(key) for key in ("unlisted", "handovers") if key in facts}
     # Every extract shows the head, so what is known of a vote goes with its own item.
     particulars = facts.pop("votes", {})
     duties = {row.duty.value: row.name for row in minutes.attendance if row.duty}
