@@ -10,7 +10,7 @@ from govern.meetings.actions.handovers import follow_handover
 from govern.meetings.actions.invited import follow_appointments, follow_name, send_missed_notices
 from govern.meetings.actions.item_votes import follow_matter, hide_item_from_tasks, note_withdrawal
 from govern.meetings.actions.missed_goals import update_missed_goals_item
-from govern.meetings.actions.past_lists import follow_corrected_term
+from govern.meetings.actions.past_lists import follow_changes, follow_corrected_term
 from govern.meetings.actions.replies import warn_of_quorum
 from govern.meetings.holdings import list_holdings
 from govern.meetings.pending import list_pending_items
@@ -51,7 +51,7 @@ from govern.voting.votes.signals import (
 def register(app: Flask) -> None:
     """Add the pages of meetings to the application, and connect their jobs, mails and reactions to other packages."""
     app.register_blueprint(bp)
-    jobs.fill(app, {CHANGED_JOB: follow_appointments})
+    jobs.fill(app, {CHANGED_JOB: follow_changes})
     daily_jobs.fill(
         app,
         {

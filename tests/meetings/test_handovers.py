@@ -15,6 +15,7 @@ from govern.meetings.queries.meetings import get_meeting, list_items
 from govern.meetings.queries.presence import count_came, count_here
 from govern.meetings.queries.roll_calls import count_roll_call, find_opening
 from govern.meetings.rules.lifecycle import ItemKind, Presence
+from govern.services.jobs.actions.queue import run_due
 from govern.voting.bylaws.queries.profiles import get_profile
 from govern.voting.votes.actions.room import close_in_room
 from govern.voting.votes.queries.ballots import list_named_ballots
@@ -117,3 +118,13 @@ def test_a_raised_hand_keeps_its_name_when_the_seat_changes_hands(app, sitting):
         winner = app.test_client().as_user(sitting.board.people["Ada"].id, f"seat:{sitting.board.seats['Treasurer']}")
         db.session.commit()
         assert "Bo voted Against" in winner.get(f"/votes/{sitting.vote_id}").text
+
+
+def test_a_handover_in_the_last_minute_reaches_the_list(sitting):
+    # The election is open for an hour.
+    with clock.frozen_at(START - timedelta(minutes=61)):
+        assert sitting.board.elect("Treasurer", "Abe", "Cy").declared_at <= START
+        db.session.commit()
+    with clock.frozen_at(START + timedelta(minutes=2)):
+        run_due(limit=99)
+        assert sorted(line.name for line in list_attendance(sitting.id) if line.seat_id) == ["Abe", "Ada", "Cy"]
