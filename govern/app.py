@@ -9,6 +9,7 @@ from werkzeug.middleware.proxy_fix import ProxyFix
 
 from govern import areas, config, database
 from govern.config import Settings
+from govern.database.deferred import watch_commits
 from govern.extensions import Migrations, babel, csrf, db, htmx, login_manager
 from govern.features import FEATURES, Package
 from govern.kernel.catalogues import SOURCE
@@ -56,6 +57,7 @@ def create_app(settings: Settings | None = None, *, features: Sequence[Package] 
     zone_found_by(_find_zone)
     with app.app_context():
         database.prepare(db.engine)
+    watch_commits()  # first, so that the log sees what deferred calls change
     watch_session()
     watch_keys()
     for part in (transaction, acting, shell, assets, formats, markdown, headers, errors, converters):

@@ -7,10 +7,10 @@ from govern.meetings.actions.agreed import forget_mistake
 from govern.meetings.actions.calendar import INVITED, NOT_AWAITED, invitation, not_awaited
 from govern.meetings.actions.decided import ask_again
 from govern.meetings.actions.handovers import follow_handover
-from govern.meetings.actions.invited import follow_appointments, follow_name, send_missed_notices
+from govern.meetings.actions.invited import follow_appointments, follow_name, follow_register, send_missed_notices
 from govern.meetings.actions.item_votes import follow_matter, hide_item_from_tasks, note_withdrawal
 from govern.meetings.actions.missed_goals import update_missed_goals_item
-from govern.meetings.actions.past_lists import follow_changes, follow_corrected_term
+from govern.meetings.actions.past_lists import follow_corrected_term
 from govern.meetings.actions.replies import warn_of_quorum
 from govern.meetings.holdings import list_holdings
 from govern.meetings.pending import list_pending_items
@@ -27,8 +27,8 @@ from govern.meetings.routes.old_minutes import OLD_PAPERS
 from govern.meetings.rules.document import MINUTES_FILE
 from govern.meetings.rules.old_minutes import OLD_MINUTES
 from govern.pending import pending_items
-from govern.people.accounts.actions.appointment_days import CHANGED_JOB
-from govern.people.accounts.signals import became_reachable, past_corrected, renamed, roles_changed
+from govern.people.accounts.signals import became_reachable, past_corrected, register_changed, renamed, roles_changed
+from govern.people.members.signals import roll_changed
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
 from govern.services.documents.signals import kinds
@@ -51,7 +51,8 @@ from govern.voting.votes.signals import (
 def register(app: Flask) -> None:
     """Add the pages of meetings to the application, and connect their jobs, mails and reactions to other packages."""
     app.register_blueprint(bp)
-    jobs.fill(app, {CHANGED_JOB: follow_changes})
+    # An earlier release may have left this job in the queue.
+    jobs.fill(app, {"accounts.appointments_changed": follow_appointments})
     daily_jobs.fill(
         app,
         {
@@ -67,6 +68,8 @@ def register(app: Flask) -> None:
     meeting_schedule.fill(app, SCHEDULE)
     became_reachable.connect(app, send_missed_notices)
     renamed.connect(app, follow_name)
+    register_changed.connect(app, follow_register)
+    roll_changed.connect(app, follow_register)
     roles_changed.connect(app, follow_handover)
     past_corrected.connect(app, follow_corrected_term)
     followed.connect(app, follow_matter)

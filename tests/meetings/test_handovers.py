@@ -4,18 +4,24 @@ from datetime import timedelta
 
 import lxml.html
 import pytest
+from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.meetings.actions.attendance import mark_rest
-from govern.meetings.actions.calling import call_meeting
+from govern.kernel.actor import Capacity, Role
+from govern.meetings.actions.attendance import add_attendee, mark_rest
+from govern.meetings.actions.calling import call_meeting, move_meeting
 from govern.meetings.actions.voting import FloorMotion, put_to_vote
 from govern.meetings.queries.attendance import list_attendance, list_with_movements
 from govern.meetings.queries.meetings import get_meeting, list_items
 from govern.meetings.queries.presence import count_came, count_here
 from govern.meetings.queries.roll_calls import count_roll_call, find_opening
 from govern.meetings.rules.lifecycle import ItemKind, Presence
-from govern.services.jobs.actions.queue import run_due
+from govern.people.accounts.actions.appointments import end_before
+from govern.people.accounts.actions.ending import end_appointment
+from govern.people.accounts.actions.people import appoint
+from govern.people.accounts.models import Appointment, User
+from govern.services.notifications.models import Mail
 from govern.voting.bylaws.queries.profiles import get_profile
 from govern.voting.votes.actions.room import close_in_room
 from govern.voting.votes.queries.ballots import list_named_ballots
@@ -46,6 +52,20 @@ class Sitting:
     @property
     def meeting(self):
         return get_meeting(self.id)
+
+    def terms_of(self, name):
+        held = select(Appointment).filter_by(user_id=self.board.people[name].id)
+        return db.session.scalars(held.where(Appointment.seat_id.is_not(None))).all()
+
+    def end_terms(self, *names):
+        for name in names:
+            for term in self.terms_of(name):
+                end_appointment(self.staff, term)
+
+    def told(self, kind):
+        """Return the name of the receiver of each email of this kind."""
+        names = select(User.name).join(Mail, Mail.user_id == User.id)
+        return sorted(db.session.scalars(names.where(Mail.key.startswith(kind))))
 
     def tick_all(self):
         mark_rest(self.staff, self.meeting, Presence.PRESENT)
@@ -120,11 +140,60 @@ def test_a_raised_hand_keeps_its_name_when_the_seat_changes_hands(app, sitting):
         assert "Bo voted Against" in winner.get(f"/votes/{sitting.vote_id}").text
 
 
-def test_a_handover_in_the_last_minute_reaches_the_list(sitting):
+@pytest.mark.parametrize("ahead", [timedelta(minutes=61), timedelta(days=3)])
+def test_a_handover_before_the_start_reaches_the_list_without_any_job(sitting, ahead):
     # The election is open for an hour.
-    with clock.frozen_at(START - timedelta(minutes=61)):
+    with clock.frozen_at(START - ahead):
         assert sitting.board.elect("Treasurer", "Abe", "Cy").declared_at <= START
         db.session.commit()
-    with clock.frozen_at(START + timedelta(minutes=2)):
-        run_due(limit=99)
-        assert sorted(line.name for line in list_attendance(sitting.id) if line.seat_id) == ["Abe", "Ada", "Cy"]
+    with clock.frozen_at(START + timedelta(minutes=1)):
+        sitting.tick_all()
+        assert sitting.open_vote() == {"Treasurer": "Abe", "Seat 4": "Ada", "Seat 5": "Cy"}
+
+
+@pytest.mark.parametrize(("winner", "other_seats"), [("Ada", {}), ("Abe", {"Seat 4": "Ada"})])
+def test_whoever_has_arrived_stays_present_in_their_new_seat(sitting, winner, other_seats):
+    with clock.frozen_at(START - timedelta(minutes=30)):
+        add_attendee(sitting.staff, sitting.meeting, name="Abe", organisation="", presence=Presence.PRESENT)
+        sitting.tick_all()
+        sitting.end_terms("Bo", winner)
+        sitting.board.sit(winner, "Treasurer", days_left=None)
+        db.session.commit()
+    with clock.frozen_at(START + timedelta(minutes=1)):
+        assert sorted(line.name for line in list_attendance(sitting.id)) == ["Abe", "Ada", "Cy"]
+        voters = sitting.open_vote()
+        assert voters == {"Treasurer": winner, "Seat 5": "Cy"} | other_seats
+        opening = count_roll_call(sitting.meeting, find_opening(sitting.id), list_with_movements(sitting.id))[0]
+        assert (opening.here, opening.entitled) == (len(voters), count_here(sitting.meeting).quorums[0].entitled)
+    assert sitting.told("meeting-called") == ["Ada", "Bo", "Cy"]
+
+
+def test_a_holder_who_is_appointed_again_is_not_taken_off_the_list_in_between(sitting):
+    with clock.frozen_at(START - timedelta(days=3)):
+        with db.session.begin_nested():
+            sitting.end_terms("Bo")
+        sitting.board.sit("Bo", "Treasurer", days_left=None)
+        db.session.commit()
+    assert sitting.told("meeting-left") == []
+    assert sitting.told("meeting-called") == ["Ada", "Bo", "Cy"]
+
+
+def test_a_meeting_that_is_moved_invites_who_is_in_office_on_its_new_day(sitting):
+    later = START + timedelta(days=14)
+    with clock.frozen_at(START - timedelta(days=3)):
+        handover = START.date() + timedelta(days=7)
+        end_before(sitting.staff, sitting.terms_of("Bo")[0], handover)
+        seat_id = sitting.board.seats["Treasurer"]
+        appoint(
+            sitting.staff, sitting.board.people["Abe"], Capacity.SEAT, Role.SEAT, seat_id=seat_id, valid_from=handover
+        )
+        db.session.commit()
+        assert sitting.told("meeting-left") == []
+        meeting = sitting.meeting
+        move_meeting(
+            sitting.staff, meeting, starts_at=later, ends_at=later + timedelta(hours=1), place="Hall", mode=meeting.mode
+        )
+    assert sorted(line.name for line in list_attendance(sitting.id)) == ["Abe", "Ada", "Cy"]
+    assert sitting.told("meeting-left") == ["Bo"]
+    assert sitting.told("meeting-moved") == ["Ada", "Cy"]
+    assert sitting.told("meeting-called") == ["Abe", "Ada", "Bo", "Cy"]

@@ -14,7 +14,7 @@ from govern.meetings.actions.approval import approve
 from govern.meetings.actions.calling import call_meeting, cancel_meeting, move_meeting
 from govern.meetings.actions.corrections import answer_correction, ask_correction
 from govern.meetings.actions.decided import DecidedDraft, add_decided, ask_to_confirm
-from govern.meetings.actions.invited import follow_appointments, send_missed_notices
+from govern.meetings.actions.invited import send_missed_notices
 from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.actions.proposals import join_demand, propose_item, take_over, turn_down
 from govern.meetings.actions.replies import reply, warn_of_quorum
@@ -103,7 +103,7 @@ def test_who_comes(house):
 
         seat = db.session.scalars(db.select(Appointment).filter_by(seat_id=house.seats["owen_seat"])).one()
         end_appointment(house["staff"], seat)
-        follow_appointments()
+        db.session.commit()
         assert box.one("meeting-left", to=house.to["owen"]).facts == MEETING
 
 

@@ -4,16 +4,18 @@ from collections.abc import Mapping, Sequence
 
 from sqlalchemy import select
 
+from govern.database.deferred import before_commit
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM, Role
 from govern.meetings.actions import invitations
-from govern.meetings.actions.attendance import strike_lines
+from govern.meetings.actions.attendance import refresh_open_pages, strike_lines
+from govern.meetings.actions.roll_calls import update_opening
 from govern.meetings.models import Attendance, Meeting
 from govern.meetings.queries.attendance import lines_of, list_invited, list_lines, participant_of
 from govern.meetings.queries.lists import list_coming_meetings
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.participants import Addressee, list_participants
-from govern.meetings.rules.lifecycle import Participant
+from govern.meetings.rules.lifecycle import CAME, Participant
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.queries.signed_in import capacity_of
@@ -21,15 +23,24 @@ from govern.people.bodies.rules import BodyKind
 from govern.services.audit.actions import record
 
 
-def follow_appointments(_arguments: Mapping[str, object] | None = None) -> None:
-    """Update the lists of all coming meetings after appointments have changed hands."""
+def follow_register() -> None:
+    """Update the lists of all coming meetings in this transaction: one of them may begin before any job runs."""
     for meeting in list_coming_meetings():
-        _update_list(meeting)
+        # Halfway through a re-election, its winner would be told that they are no longer invited.
+        before_commit(update_list, meeting)
 
 
-def _update_list(meeting: Meeting) -> None:
+def follow_appointments(_arguments: Mapping[str, object] | None = None) -> None:
+    """Update the lists of all coming meetings. Runs once a day."""
+    for meeting in list_coming_meetings():
+        update_list(meeting)
+
+
+def update_list(meeting: Meeting) -> None:
     """Invite whoever has been appointed since the call, and take those who have left off the list."""
     db.session.refresh(meeting, with_for_update=True)
+    if meeting.cancelled_at is not None:
+        return
     participants = list_participants(meeting.body, day_of_meeting(meeting))
     entitled = {holder_key(person): person for person in participants}
     listed = list_lines(meeting.id)
@@ -38,33 +49,70 @@ def _update_list(meeting: Meeting) -> None:
     # Stand-ins were chosen by their organisation and guests by the secretariat, not by an appointment, so they stay.
     gone = [line for key, line in lines.items() if key not in entitled and line.by_post]
     # The list takes each name once for an organisation, also if the person has two accounts.
-    names = {(line.name, line.organisation) for line in listed if line not in gone}
+    names = {(line.name, line.organisation) for line in listed if line not in gone and not _is_guest(line)}
     new = []
     for key, person in entitled.items():
         if key not in lines and (person.name, person.organisation) not in names:
             new.append(person)
+            names.add((person.name, person.organisation))
     if not gone and not new:
         return
 
     invited = {person.user_id: person for person in list_invited(meeting.id)}
     left = [invited[line.user_id] for line in gone if line.user_id in invited]
-    strike_lines(gone)
-    for person in new:
-        put_on_list(meeting, person)
-    db.session.flush()
+    to_invite = _replace_lines(meeting, gone, new)
+    update_opening(meeting)
+    refresh_open_pages(meeting)
 
     # Somebody who still has another appointment is still invited.
     off_the_list = [person for person in left if not lines_of(meeting.id, person.user_id)]
     # Whoever has left for good has had their last email.
     still_here = [person for person in off_the_list if get_user(person.user_id).active]
     invitations.send_no_longer_invited(meeting, still_here)
-    if new:
+    if to_invite:
         # This raises the sequence number of the calendar entry, without which calendars would ignore it.
         meeting.late_notices += 1
-        invitations.send_notice(meeting, new)
+        invitations.send_notice(meeting, to_invite)
     before = {"off": [person.name for person in left]}
     after = {"on": [person.name for person in new]}
     record(SYSTEM, "meeting.list_followed", "meeting", meeting.id, before=before, after=after)
+
+
+def _replace_lines(meeting: Meeting, gone: Sequence[Attendance], new: Sequence[Participant]) -> list[Participant]:
+    """Change the list, and return those of the ``new`` who have neither answered nor arrived."""
+    # Somebody who changes seats, or has arrived as a guest, keeps their line with its answer and its tick.
+    free = [line for line in list_lines(meeting.id) if _is_guest(line)]
+    free += [line for line in gone if line.seat_id]
+    kept = {}
+    for person in new:
+        if own := _find_own_line(person, free):
+            free.remove(own)
+            kept[person] = own
+    strike_lines([line for line in gone if line not in kept.values()])
+
+    to_invite = []
+    for person in new:
+        line = kept.get(person)
+        if line is None:
+            put_on_list(meeting, person)
+        else:
+            give_line(line, person)
+        if line is None or (line.answer is None and line.presence not in CAME):
+            to_invite.append(person)
+    db.session.flush()
+    return to_invite
+
+
+def _is_guest(line: Attendance) -> bool:
+    return line.seat_id is None and line.member_id is None
+
+
+def _find_own_line(person: Participant, lines: Sequence[Attendance]) -> Attendance | None:
+    """Return the line that stands for this person. A guest who was typed in has no account, so the name counts."""
+    typed = [line for line in lines if line.user_id is None and line.name == person.name]
+    same_place = [line for line in typed if line.organisation == person.organisation]
+    same_account = [line for line in lines if line.user_id == person.user_id]
+    return next(iter(same_place + same_account + typed), None)
 
 
 def send_missed_notices(user: User, appointments: Sequence[Appointment]) -> None:
@@ -100,16 +148,18 @@ def follow_name(user: User, old_name: str) -> None:
 
 def put_on_list(meeting: Meeting, person: Participant) -> None:
     """Add a line for somebody who is invited because of their appointment, and who leaves the list with it."""
-    line = Attendance(
-        meeting_id=meeting.id,
-        name=person.name,
-        organisation=person.organisation,
-        user_id=person.user_id,
-        member_id=person.member_id,
-        seat_id=person.seat_id,
-        by_post=True,
-    )
+    line = Attendance(meeting_id=meeting.id, name=person.name)
+    give_line(line, person)
     db.session.add(line)
+
+
+def give_line(line: Attendance, person: Participant) -> None:
+    """Make a line that of this holder of an appointment."""
+    line.user_id = person.user_id
+    line.member_id = person.member_id
+    line.seat_id = person.seat_id
+    line.organisation = person.organisation
+    line.by_post = True
 
 
 def holder_key(person: Participant | Attendance) -> tuple[int | None, int | None, int | None]:

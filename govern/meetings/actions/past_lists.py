@@ -1,7 +1,6 @@
 """Keep the list of a meeting that has begun in step with a corrected register, until its minutes are circulated."""
 
-from collections.abc import Mapping, Sequence
-from datetime import timedelta
+from collections.abc import Sequence
 
 from sqlalchemy import select
 
@@ -10,7 +9,7 @@ from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Role
 from govern.meetings.actions.attendance import strike_lines
 from govern.meetings.actions.handovers import follow_handover
-from govern.meetings.actions.invited import follow_appointments, holder_key, put_on_list
+from govern.meetings.actions.invited import give_line, holder_key, put_on_list
 from govern.meetings.models import Attendance, Meeting
 from govern.meetings.queries.attendance import list_lines, vote_of
 from govern.meetings.queries.decided import IS_DRAFT, list_decided
@@ -23,22 +22,6 @@ from govern.people.bodies.queries import get_seat
 from govern.people.bodies.rules import BodyKind
 from govern.services.audit.actions import record
 from govern.services.audit.models import AuditEntry
-
-JUST_BEGUN = timedelta(minutes=5)
-"""Longer than the job for changed appointments waits before it runs."""
-
-
-def follow_changes(_arguments: Mapping[str, object] | None = None) -> None:
-    """Update the lists of coming meetings, and of those that began while this job was waiting."""
-    follow_appointments()
-    now = clock.now()
-    just_begun = select(Meeting).where(
-        Meeting.starts_at.between(now - JUST_BEGUN, now),
-        Meeting.cancelled_at.is_(None),
-        Meeting.circulated_at.is_(None),
-    )
-    for meeting in db.session.scalars(just_begun.with_for_update(of=Meeting)).all():
-        update_past_list(meeting)
 
 
 def follow_corrected_term(appointment: Appointment) -> None:
@@ -111,9 +94,4 @@ def _seat_on_list(meeting: Meeting, person: Participant) -> None:
     if not reusable:
         put_on_list(meeting, person)
         return
-    line = reusable[0]
-    line.user_id = person.user_id
-    line.member_id = person.member_id
-    line.seat_id = person.seat_id
-    line.organisation = person.organisation
-    line.by_post = True
+    give_line(reusable[0], person)

@@ -27,6 +27,8 @@ succeeded: Signal[[Appointment], str] = Signal()
 """With this appointment somebody takes over from a person who leaves. The answer is a warning, or empty."""
 roles_changed: Signal[[int], None] = Signal()
 """An appointment of a person (by key) was made, agreed to or ended."""
+register_changed: Signal[[], None] = Signal()
+"""Who holds which office may have changed, on any day. One handover sends it several times."""
 became_reachable: Signal[[User, Sequence[Appointment]], None] = Signal()
 """Emails about these appointments have not reached the person until now: send what is still waiting for them."""
 address_corrected: Signal[[Actor, User, str], None] = Signal()

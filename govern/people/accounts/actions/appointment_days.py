@@ -19,17 +19,9 @@ from govern.services.jobs.actions.queue import enqueue
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Part
 
-CHANGED_JOB = "accounts.appointments_changed"
-"""Queued soon after an appointment began or ended, once for all changes of a minute; other areas follow it."""
 FIRST_DAY_JOB = "accounts.tell_first_day"
 AFTER_JOB = "accounts.tell_after_deputy"
 MORNING = time(7)
-
-
-def note_change() -> None:
-    """Queue the job that updates whatever rests on appointments. All changes of one minute share one job."""
-    minute = clock.now().replace(second=0, microsecond=0)
-    enqueue(f"{CHANGED_JOB}:{minute:%Y%m%d%H%M}", CHANGED_JOB, {}, run_at=minute + timedelta(minutes=2))
 
 
 def plan_days(appointment: Appointment) -> None:

@@ -11,7 +11,6 @@ from govern.kernel.messages import gettext as _
 from govern.people.accounts import signals
 from govern.people.accounts.actions import mails
 from govern.people.accounts.actions.announcements import tell_ended
-from govern.people.accounts.actions.appointment_days import note_change
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.people import get_appointment_label, list_held
 from govern.people.accounts.queries.terms import list_terms
@@ -78,7 +77,7 @@ def end_before(actor: Actor, appointment: Appointment, day: date, *, document: s
     after = {"last_day": appointment.valid_to, "document": document}
     record(actor, "appointment.ended", "appointment", appointment.id, after=after)
     signals.roles_changed.send(appointment.user_id)
-    note_change()
+    signals.register_changed.send()
 
 
 def resume(actor: Actor, appointment: Appointment, *, valid_to: date | None, term_to: date | None) -> None:
@@ -92,7 +91,7 @@ def resume(actor: Actor, appointment: Appointment, *, valid_to: date | None, ter
     db.session.flush()
     record(actor, "appointment.resumed", "appointment", appointment.id, after={"last_day": valid_to or term_to})
     signals.roles_changed.send(appointment.user_id)
-    note_change()
+    signals.register_changed.send()
     if not was_cut_short:
         return
     signals.past_corrected.send(appointment)
@@ -131,7 +130,7 @@ def take_role_of_seat(actor: Actor, appointment: Appointment) -> None:
     db.session.flush()
     record(actor, "appointment.corrected", "appointment", appointment.id, before=before, after={"role": seat.role})
     signals.roles_changed.send(appointment.user_id)
-    note_change()
+    signals.register_changed.send()
 
 
 def check_sole_holder(appointment: Appointment, dates: TermDates) -> None:

@@ -13,7 +13,6 @@ from govern.kernel.messages import gettext as _
 from govern.people.accounts import signals
 from govern.people.accounts.actions import mails
 from govern.people.accounts.actions.announcements import tell_corrected_address
-from govern.people.accounts.actions.appointment_days import note_change
 from govern.people.accounts.actions.consent import ask_member, awaited
 from govern.people.accounts.actions.identity import rename
 from govern.people.accounts.actions.inviting import send_invitation
@@ -129,7 +128,7 @@ def _hand_over(actor: Actor, duplicate: User, person: User, appointments: Sequen
         record(actor, "account.opened", "user", person.id)
     duplicate.active = False
     signals.merged.send(duplicate, person)
-    note_change()
+    signals.register_changed.send()
 
 
 def _send_again(actor: Actor, user: User, appointments: Sequence[Appointment]) -> None:
@@ -194,4 +193,4 @@ def _ask_again(actor: Actor, user: User, appointments: Sequence[Appointment]) ->
             ask_member(actor, appointment)
     db.session.flush()
     signals.roles_changed.send(user.id)
-    note_change()
+    signals.register_changed.send()

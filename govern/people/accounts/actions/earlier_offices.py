@@ -13,7 +13,6 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts import signals
 from govern.people.accounts.actions.announcements import tell_others
-from govern.people.accounts.actions.appointment_days import note_change
 from govern.people.accounts.actions.appointments import relieve, resume_relieved
 from govern.people.accounts.actions.inviting import release_office
 from govern.people.accounts.actions.people import ask_or_tell, check_imported_office, has_signed_in
@@ -55,7 +54,7 @@ def enter_office(actor: Actor, user: User, appointment: Appointment) -> None:
         "document": appointment.document,
     }
     record(actor, "appointment.imported", "appointment", appointment.id, after=after)
-    note_change()
+    signals.register_changed.send()
 
 
 def relieve_predecessors(actor: Actor, appointment_ids: Collection[int], *, by_decision: bool) -> None:
@@ -141,7 +140,7 @@ def remove_offices(actor: Actor, *, past_ids: Collection[int], running_ids: Coll
         if appointment.id in running_ids:
             resume_relieved(actor, appointment)
         signals.past_corrected.send(appointment)
-    note_change()
+    signals.register_changed.send()
 
 
 def remove_unused_people(user_ids: Collection[int]) -> None:

@@ -12,7 +12,6 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts import signals
 from govern.people.accounts.actions.announcements import tell_chairs, tell_ended, tell_others
-from govern.people.accounts.actions.appointment_days import note_change
 from govern.people.accounts.actions.appointments import check_sole_holder, end_before, resume_relieved
 from govern.people.accounts.actions.belongings import CLERK, pass_on
 from govern.people.accounts.actions.closing import ACCOUNT_CLOSED, close_if_idle
@@ -45,7 +44,7 @@ def end_appointment(
     appointment.ending = ending
     db.session.flush()
     pass_on_invitation(appointment)
-    note_change()
+    signals.register_changed.send()
     record(actor, "appointment.ended", "appointment", appointment.id, after={"document": document, "kind": ending})
     signals.roles_changed.send(appointment.user_id)
     if ending is not Ending.SERVED:

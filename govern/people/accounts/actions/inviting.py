@@ -6,7 +6,7 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.people.accounts import signals
 from govern.people.accounts.actions import mails
-from govern.people.accounts.actions.appointment_days import note_change, plan_days
+from govern.people.accounts.actions.appointment_days import plan_days
 from govern.people.accounts.actions.appointments import relieve
 from govern.people.accounts.actions.login import end_invitations, make_link
 from govern.people.accounts.actions.mailboxes import tell_apart
@@ -65,5 +65,5 @@ def release_office(actor: Actor, user: User, held: Appointment, *, must_accept: 
     db.session.flush()
     relieve(actor, held)
     plan_days(held)
-    note_change()
+    signals.register_changed.send()
     signals.became_reachable.send(user, [held])

@@ -14,7 +14,7 @@ from govern.kernel.messages import gettext as _
 from govern.people.accounts import signals
 from govern.people.accounts.actions import mails
 from govern.people.accounts.actions.announcements import tell_others
-from govern.people.accounts.actions.appointment_days import note_change, plan_days
+from govern.people.accounts.actions.appointment_days import plan_days
 from govern.people.accounts.actions.appointments import check_sole_holder, relieve
 from govern.people.accounts.actions.consent import ask_member, ask_secretariat, awaited, awaited_then, tell_refused
 from govern.people.accounts.actions.ending import dismiss, end_appointment, relieve_last_one
@@ -115,7 +115,7 @@ def appoint(  # noqa: PLR0913 - the fields of an appointment
     relieve(actor, appointment)
     plan_days(appointment)
     signals.roles_changed.send(user.id)
-    note_change()
+    signals.register_changed.send()
     return appointment
 
 
@@ -381,7 +381,7 @@ def agree(actor: Actor, appointment: Appointment) -> None:
         relieve(actor, appointment)
         relieve_last_one(actor, appointment)
     signals.roles_changed.send(user.id)
-    note_change()
+    signals.register_changed.send()
     if by_others:
         record(actor, "appointment.confirmed", "appointment", appointment.id)
     else:

@@ -10,7 +10,7 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts import signals
 from govern.people.accounts.actions.announcements import list_readers
-from govern.people.accounts.actions.appointment_days import note_change, plan_days
+from govern.people.accounts.actions.appointment_days import plan_days
 from govern.people.accounts.actions.appointments import check_sole_holder, take_role_of_seat
 from govern.people.accounts.actions.ending import check_not_last_one
 from govern.people.accounts.actions.inviting import release_office, send_invitation
@@ -201,7 +201,7 @@ def _apply(actor: Actor, appointment: Appointment, new: TermDates, reason: str) 
     plan_days(appointment)
     signals.roles_changed.send(appointment.user_id)
     signals.past_corrected.send(appointment)
-    note_change()
+    signals.register_changed.send()
     if needs_invitation:
         _invite_again(actor, appointment)
     _announce(actor, appointment, old, new, reason)

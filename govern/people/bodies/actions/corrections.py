@@ -19,7 +19,7 @@ from govern.people.accounts.queries.people import list_seat_holders
 from govern.people.accounts.queries.terms import list_terms
 from govern.people.accounts.queries.validity import last_instant_of
 from govern.people.accounts.rules.term_dates import YEARS
-from govern.people.accounts.signals import any_elected
+from govern.people.accounts.signals import any_elected, register_changed
 from govern.people.bodies import mails, queries, rules
 from govern.people.bodies.models import Seat, SeatRequest, SeatVersion
 from govern.people.bodies.queries import facts_on
@@ -162,6 +162,7 @@ def _store(actor: Actor, seat: Seat, facts: SeatFacts, first_day: date, reason: 
         enqueue(f"{APPLY_JOB}:{seat.id}:{first_day}", APPLY_JOB, {"seat": seat.id}, run_at=begins_at)
     else:
         _apply(actor, seat)
+    register_changed.send()
     mails.tell_body(actor, seat, comparison, reason)
 
 

@@ -11,10 +11,10 @@ from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.actions.appointment_days import note_change
 from govern.people.accounts.actions.member_leaving import end_before_return, tell_leaving, tell_staying
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.leaving import list_lost
+from govern.people.accounts.signals import register_changed
 from govern.people.members import signals
 from govern.people.members.actions.composition import review_composition
 from govern.people.members.models import Licence, Member, Site, StatusChange, Succession
@@ -101,9 +101,8 @@ def move_member(  # noqa: PLR0913 - the facts of a change of status
         actor, cause=_("%(name)s has a different status from %(day)s onwards.", name=member.name, day=on)
     )
     signals.standing_changed.send(member.id)
-    if is_leaving or cancels_departure:
-        # Its people leave the lists of coming meetings, or return to them.
-        note_change()
+    # Its people join or leave the lists of coming meetings.
+    register_changed.send()
     if to in {MemberStatus.SUSPENDED, MemberStatus.EXCLUDED}:
         signals.sanctioned.send(change)
 
