@@ -155,3 +155,10 @@ def test_a_title_that_may_be_the_chairs_is_proposed_unless_a_cell_says_no(secret
     assert '<option value="chair" selected>' in secretary.get(address).text
     bring_in(secretary, "offices", f"{HEAD.strip()},Chairs the body\n{row},no", document=MINUTES)
     assert [seat.kind for seat in stored(Seat) if seat.label == "Executive Chair"] == ["office"]
+
+
+def test_a_list_of_names_and_offices_hears_at_once_all_that_it_lacks(secretary):
+    address = upload(secretary, "offices", "Name,Role\nNora Quist,President\n")
+    said = pages.text_in(secretary.get(address, follow_redirects=True), "main")
+    assert "No column contains First day." in said
+    assert "No column contains Email address. Required for current office holders." in said

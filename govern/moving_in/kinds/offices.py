@@ -53,7 +53,7 @@ COLUMNS = (
     Column("body", _("Body"), hint=_("Leave empty for the treasurer, auditors and observers."), longest=LONGEST),
     Column("first_day", _("First day"), Holds.DAY, required=True),
     Column("last_day", _("Last day"), Holds.DAY, hint=_("Leave empty for the body's usual term.")),
-    Column("email", _("Email address"), hint=_("Required for current office holders.")),
+    Column("email", _("Email address"), hint=_("Required for current office holders."), expected=True),
     Column("document", _("Appointment document"), rare=True),
     Column(
         "stays",

@@ -43,6 +43,8 @@ class Column:
     longest: int = 300
     rare: bool = False
     """Few files need it, so its explanation is folded away, and the preview has no room for it."""
+    expected: bool = False
+    """Most files need it, and ``hint`` says which."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,9 +83,7 @@ def read_rows(
     InputError where a person has to say more.
     """
     places = {key: place for place, key in taken.items()}
-    missing = [column.label for column in columns if column.required and column.key not in places]
-    if missing:
-        raise InputError(_("No column contains %(missing)s.", missing=missing))
+    _check_absent([column for column in columns if column.key not in places])
     notation = _find_notation(sheet, columns, places, given, currency)
     rows = []
     faults = []
@@ -98,6 +98,19 @@ def read_rows(
         if len(values) == len(columns):
             rows.append(Row(number, values))
     return rows, faults
+
+
+def _check_absent(columns: Sequence[Column]) -> None:
+    """Refuse a file that lacks a required column. Name the expected ones too, so that it is edited only once."""
+    missing = [column.label for column in columns if column.required]
+    if not missing:
+        return
+    faults = [_("No column contains %(missing)s.", missing=missing)]
+    for column in columns:
+        if column.expected:
+            faults.append(_("No column contains %(missing)s. %(hint)s", missing=column.label, hint=column.hint))
+    faults.append(_("Choose the column, or add it to the file and upload that again."))
+    raise InputError(faults)
 
 
 def _find_notation(
