@@ -17,9 +17,10 @@ from werkzeug.wrappers import Response
 from govern.extensions import db
 from govern.kernel.errors import InputError, NotAllowedError, NotFoundError, RuleBrokenError, TooManyError
 from govern.kernel.writing import MEGABYTE
-from govern.web.access import declared
+from govern.web.access import declared, find_actor
 from govern.web.pdf import PdfFailedError
 from govern.web.shell import Shell, build_shell, wants_fragment
+from govern.web.signals import coming_roles
 from govern.web.transaction import UnreadableError
 
 log = structlog.get_logger()
@@ -79,6 +80,10 @@ def _not_allowed(error: Exception) -> Response:
     reason = _("None of your roles allows this. Ask the secretariat.")
     if request.method == "POST":
         reason = _("The role in which you sent this form does not allow it. Reload the page, or ask the secretariat.")
+    elif (me := find_actor()) and (beginnings := coming_roles.get()(me.user_id)):
+        # A successor gets the notice of a meeting before their first day, and follows its link.
+        advice = _("Until then, ask the secretariat for any documents that you need.")
+        reason = f"{beginnings} {advice}"
     return _answer(403, _("You cannot do this"), str(error) or reason)
 
 

@@ -172,20 +172,26 @@ def _greeting() -> str:
     return str(_("Good evening, %(name)s", name=name))
 
 
+def describe_coming_roles(user_id: int) -> str:
+    """Say when each role begins that the person has accepted for a later day."""
+    today = today_here()
+    sentences = []
+    for appointment, label in list_held(user_id, today):
+        if appointment.awaits is None and appointment.valid_from > today:
+            day = formats.current().day(appointment.valid_from)
+            sentences.append(_("Your role (%(label)s) begins on %(day)s.", label=label, day=day))
+    return " ".join(sentences)
+
+
 def _explain_missing_role(person: Actor) -> str:
     """Tell somebody who can sign in but has no role today what they are waiting for."""
     if person.capacity is not Capacity.NONE:
         return ""
-    beginnings = []
-    awaited = set()
-    for appointment, label in list_held(person.user_id, today_here()):
-        if appointment.awaits is None:
-            day = formats.current().day(appointment.valid_from)
-            beginnings.append(_("Your role (%(label)s) begins on %(day)s.", label=label, day=day))
-        else:
-            awaited.add(appointment.awaits)
-    if beginnings:
-        return " ".join(beginnings)
+    if beginnings := describe_coming_roles(person.user_id):
+        return beginnings
+    awaited = {
+        appointment.awaits for appointment, _label in list_held(person.user_id, today_here()) if appointment.awaits
+    }
     if Awaits.PERSON in awaited:
         return str(_("You have been invited. Accept your appointment below to begin."))
     if awaited:
