@@ -12,7 +12,7 @@ from govern.kernel.actor import Capacity, Role
 from govern.meetings.actions.attendance import add_attendee, mark_rest
 from govern.meetings.actions.calling import call_meeting, move_meeting
 from govern.meetings.actions.voting import FloorMotion, put_to_vote
-from govern.meetings.queries.attendance import list_attendance, list_with_movements
+from govern.meetings.queries.attendance import list_attendance, list_invited, list_with_movements
 from govern.meetings.queries.meetings import get_meeting, list_items
 from govern.meetings.queries.presence import count_came, count_here
 from govern.meetings.queries.roll_calls import count_roll_call, find_opening
@@ -30,8 +30,9 @@ from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import Choice, Room
 from tests.support import votes as story
 from tests.support.elected_board import Board
+from tests.support.mailbox import Mailbox
 from tests.support.meetings import START, plan
-from tests.support.pages import has
+from tests.support.pages import has, text_in
 
 AFTER_THE_RESULT = START + timedelta(minutes=65)
 
@@ -61,6 +62,18 @@ class Sitting:
         for name in names:
             for term in self.terms_of(name):
                 end_appointment(self.staff, term)
+
+    def plan_handover(self):
+        """Let Abe follow Bo a week after the day of the meeting."""
+        day = START.date() + timedelta(days=7)
+        end_before(self.staff, self.terms_of("Bo")[0], day)
+        seat_id = self.board.seats["Treasurer"]
+        appoint(self.staff, self.board.people["Abe"], Capacity.SEAT, Role.SEAT, seat_id=seat_id, valid_from=day)
+        db.session.commit()
+
+    def move_to(self, start):
+        end = start + timedelta(hours=1)
+        move_meeting(self.staff, self.meeting, starts_at=start, ends_at=end, place="Hall", mode=self.meeting.mode)
 
     def told(self, kind):
         """Return the name of the receiver of each email of this kind."""
@@ -113,8 +126,11 @@ def test_a_winner_from_outside_counts_once_he_is_on_the_list(app, sitting):
         secretary = app.test_client().as_user(sitting.staff.user_id)
         db.session.commit()
         assert has(secretary.get(f"/meetings/{sitting.id}/attendance/people"), "alternates")
+        register = f"/meetings/{sitting.id}/attendance"
+        assert has(secretary.get(register, follow_redirects=True), "new-holders")
         address = f"/meetings/{sitting.id}/attendance/alternates"
         assert secretary.post(address, data={"person": winner_id}, follow_redirects=True).status_code == 200
+        assert not has(secretary.get(register, follow_redirects=True), "new-holders")
         assert [line.name for line in list_attendance(sitting.id) if line.seat_id] == ["Bo", "Ada", "Cy"]
         assert sitting.open_vote() == {"Treasurer": "Abe", "Seat 4": "Ada", "Seat 5": "Cy"}
         minutes = lxml.html.fromstring(secretary.get(f"/meetings/{sitting.id}/minutes").text)
@@ -160,7 +176,8 @@ def test_whoever_has_arrived_stays_present_in_their_new_seat(sitting, winner, ot
         sitting.board.sit(winner, "Treasurer", days_left=None)
         db.session.commit()
     with clock.frozen_at(START + timedelta(minutes=1)):
-        assert sorted(line.name for line in list_attendance(sitting.id)) == ["Abe", "Ada", "Cy"]
+        assert sorted(line.name for line in list_attendance(sitting.id)) == ["Abe", "Ada", "Bo", "Cy"]
+        assert "Bo" not in [person.name for person in list_invited(sitting.id)]
         voters = sitting.open_vote()
         assert voters == {"Treasurer": winner, "Seat 5": "Cy"} | other_seats
         opening = count_roll_call(sitting.meeting, find_opening(sitting.id), list_with_movements(sitting.id))[0]
@@ -179,21 +196,45 @@ def test_a_holder_who_is_appointed_again_is_not_taken_off_the_list_in_between(si
 
 
 def test_a_meeting_that_is_moved_invites_who_is_in_office_on_its_new_day(sitting):
-    later = START + timedelta(days=14)
     with clock.frozen_at(START - timedelta(days=3)):
-        handover = START.date() + timedelta(days=7)
-        end_before(sitting.staff, sitting.terms_of("Bo")[0], handover)
-        seat_id = sitting.board.seats["Treasurer"]
-        appoint(
-            sitting.staff, sitting.board.people["Abe"], Capacity.SEAT, Role.SEAT, seat_id=seat_id, valid_from=handover
-        )
-        db.session.commit()
+        sitting.plan_handover()
         assert sitting.told("meeting-left") == []
-        meeting = sitting.meeting
-        move_meeting(
-            sitting.staff, meeting, starts_at=later, ends_at=later + timedelta(hours=1), place="Hall", mode=meeting.mode
-        )
+        sitting.move_to(START + timedelta(days=14))
     assert sorted(line.name for line in list_attendance(sitting.id)) == ["Abe", "Ada", "Cy"]
     assert sitting.told("meeting-left") == ["Bo"]
     assert sitting.told("meeting-moved") == ["Ada", "Cy"]
     assert sitting.told("meeting-called") == ["Abe", "Ada", "Bo", "Cy"]
+
+
+def test_whoever_loses_or_regains_a_meeting_by_a_move_is_told_what_is_true(sitting):
+    box = Mailbox()
+    address = sitting.board.people["Bo"].email
+    with clock.frozen_at(START - timedelta(days=9)):
+        first_notice = box.one("meeting-called", to=address)
+        sitting.plan_handover()
+        sitting.move_to(START + timedelta(days=14))
+        farewell = box.one("meeting-left", to=address)
+        farewell.says("has been moved")
+        assert farewell.facts["Previously scheduled for"] == first_notice.facts["When"]
+        sitting.move_to(START)
+        assert box.one("meeting-called", to=address).subject == first_notice.subject
+
+
+def test_a_member_who_changes_seats_gets_no_second_notice(sitting):
+    with clock.frozen_at(START - timedelta(days=9)):
+        Mailbox().one("meeting-called", to=sitting.board.people["Ada"].email)
+        sitting.board.elect("Treasurer", "Ada", "Cy")
+        db.session.commit()
+    assert sitting.told("meeting-left") == ["Bo"]
+    assert sitting.told("meeting-called") == ["Ada", "Bo", "Cy"]
+
+
+def test_a_successor_who_follows_the_notice_too_early_hears_when_his_role_begins(app, sitting):
+    with clock.frozen_at(START - timedelta(days=3)):
+        sitting.plan_handover()
+        sitting.move_to(START + timedelta(days=14))
+        successor = app.test_client().as_user(sitting.board.people["Abe"].id)
+        db.session.commit()
+        refusal = successor.get(f"/meetings/{sitting.id}")
+    assert refusal.status_code == 403
+    assert f"begins on {START + timedelta(days=7):%a %d %b %Y}. Until then" in text_in(refusal, "main")

@@ -9,7 +9,8 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions import invitations
 from govern.meetings.actions.competition import competition_statement
-from govern.meetings.actions.invited import put_on_list, update_list
+from govern.meetings.actions.holder_lines import put_on_list
+from govern.meetings.actions.invited import update_list
 from govern.meetings.actions.locks import lock_prepared
 from govern.meetings.actions.missed_goals import update_missed_goals_item
 from govern.meetings.models import Meeting
@@ -140,7 +141,7 @@ def move_meeting(  # noqa: PLR0913 - what can move
     db.session.flush()
     # On another day, others may be in office. They get the notice, and only those who stay hear of a move.
     told_ids = {person.user_id for person in list_invited(meeting.id)}
-    update_list(meeting)
+    update_list(meeting, was=old_start)
     staying = [person for person in list_invited(meeting.id) if person.user_id in told_ids]
     invitations.send_move(meeting, staying, _list_unlisted_members(meeting), was=old_start, old_place=old_place)
     record(actor, "meeting.moved", "meeting", meeting.id, before=before, after=after | {"reason": short_notice.strip()})

@@ -1,6 +1,7 @@
 """Keeping the list of a called meeting in step with appointments until it begins."""
 
 from collections.abc import Mapping, Sequence
+from datetime import datetime
 
 from sqlalchemy import select
 
@@ -8,7 +9,8 @@ from govern.database.deferred import before_commit
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM, Role
 from govern.meetings.actions import invitations
-from govern.meetings.actions.attendance import refresh_open_pages, strike_lines
+from govern.meetings.actions.attendance import refresh_open_pages
+from govern.meetings.actions.holder_lines import find_own_line, give_line, holder_key, is_guest, put_on_list, take_off
 from govern.meetings.actions.roll_calls import update_opening
 from govern.meetings.models import Attendance, Meeting
 from govern.meetings.queries.attendance import lines_of, list_invited, list_lines, participant_of
@@ -36,8 +38,11 @@ def follow_appointments(_arguments: Mapping[str, object] | None = None) -> None:
         update_list(meeting)
 
 
-def update_list(meeting: Meeting) -> None:
-    """Invite whoever has been appointed since the call, and take those who have left off the list."""
+def update_list(meeting: Meeting, *, was: datetime | None = None) -> None:
+    """Invite whoever has been appointed since the call, and take those who have left off the list.
+
+    ``was``: the earlier start of a meeting that has just been moved.
+    """
     db.session.refresh(meeting, with_for_update=True)
     if meeting.cancelled_at is not None:
         return
@@ -49,7 +54,7 @@ def update_list(meeting: Meeting) -> None:
     # Stand-ins were chosen by their organisation and guests by the secretariat, not by an appointment, so they stay.
     gone = [line for key, line in lines.items() if key not in entitled and line.by_post]
     # The list takes each name once for an organisation, also if the person has two accounts.
-    names = {(line.name, line.organisation) for line in listed if line not in gone and not _is_guest(line)}
+    names = {(line.name, line.organisation) for line in listed if line not in gone and not is_guest(line)}
     new = []
     for key, person in entitled.items():
         if key not in lines and (person.name, person.organisation) not in names:
@@ -68,7 +73,7 @@ def update_list(meeting: Meeting) -> None:
     off_the_list = [person for person in left if not lines_of(meeting.id, person.user_id)]
     # Whoever has left for good has had their last email.
     still_here = [person for person in off_the_list if get_user(person.user_id).active]
-    invitations.send_no_longer_invited(meeting, still_here)
+    invitations.send_no_longer_invited(meeting, still_here, was=was)
     if to_invite:
         # This raises the sequence number of the calendar entry, without which calendars would ignore it.
         meeting.late_notices += 1
@@ -79,17 +84,18 @@ def update_list(meeting: Meeting) -> None:
 
 
 def _replace_lines(meeting: Meeting, gone: Sequence[Attendance], new: Sequence[Participant]) -> list[Participant]:
-    """Change the list, and return those of the ``new`` who have neither answered nor arrived."""
+    """Change the list, and return those of the ``new`` who need the notice."""
     # Somebody who changes seats, or has arrived as a guest, keeps their line with its answer and its tick.
-    free = [line for line in list_lines(meeting.id) if _is_guest(line)]
+    free = [line for line in list_lines(meeting.id) if is_guest(line)]
     free += [line for line in gone if line.seat_id]
     kept = {}
     for person in new:
-        if own := _find_own_line(person, free):
+        if own := find_own_line(person, free):
             free.remove(own)
             kept[person] = own
-    strike_lines([line for line in gone if line not in kept.values()])
+    take_off(meeting, [line for line in gone if line not in kept.values()])
 
+    told = invitations.list_told_before(meeting, list(kept))
     to_invite = []
     for person in new:
         line = kept.get(person)
@@ -97,22 +103,10 @@ def _replace_lines(meeting: Meeting, gone: Sequence[Attendance], new: Sequence[P
             put_on_list(meeting, person)
         else:
             give_line(line, person)
-        if line is None or (line.answer is None and line.presence not in CAME):
+        if line is None or (person.email not in told and line.presence not in CAME):
             to_invite.append(person)
     db.session.flush()
     return to_invite
-
-
-def _is_guest(line: Attendance) -> bool:
-    return line.seat_id is None and line.member_id is None
-
-
-def _find_own_line(person: Participant, lines: Sequence[Attendance]) -> Attendance | None:
-    """Return the line that stands for this person. A guest who was typed in has no account, so the name counts."""
-    typed = [line for line in lines if line.user_id is None and line.name == person.name]
-    same_place = [line for line in typed if line.organisation == person.organisation]
-    same_account = [line for line in lines if line.user_id == person.user_id]
-    return next(iter(same_place + same_account + typed), None)
 
 
 def send_missed_notices(user: User, appointments: Sequence[Appointment]) -> None:
@@ -132,7 +126,8 @@ def send_missed_notices(user: User, appointments: Sequence[Appointment]) -> None
             others = [Addressee(member_id, user.name, [user.email]) for member_id in invited_for]
         if people or others:
             meeting.late_notices += 1
-            invitations.send_notice(meeting, people, others)
+            told_before = invitations.list_told_before(meeting, people)
+            invitations.send_notice(meeting, people, others, told_before=told_before)
 
 
 def follow_name(user: User, old_name: str) -> None:
@@ -144,25 +139,3 @@ def follow_name(user: User, old_name: str) -> None:
         same_place = {"meeting_id": line.meeting_id, "organisation": line.organisation}
         if db.session.scalar(select(Attendance.id).filter_by(name=user.name, **same_place)) is None:
             line.name = user.name
-
-
-def put_on_list(meeting: Meeting, person: Participant) -> None:
-    """Add a line for somebody who is invited because of their appointment, and who leaves the list with it."""
-    line = Attendance(meeting_id=meeting.id, name=person.name)
-    give_line(line, person)
-    db.session.add(line)
-
-
-def give_line(line: Attendance, person: Participant) -> None:
-    """Make a line that of this holder of an appointment."""
-    line.user_id = person.user_id
-    line.member_id = person.member_id
-    line.seat_id = person.seat_id
-    line.organisation = person.organisation
-    line.by_post = True
-
-
-def holder_key(person: Participant | Attendance) -> tuple[int | None, int | None, int | None]:
-    """Return (account, seat, member), by which lines and participants are matched. A seat's member is left out."""
-    member_id = None if person.seat_id else person.member_id
-    return person.user_id, person.seat_id, member_id

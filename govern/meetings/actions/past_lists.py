@@ -9,7 +9,7 @@ from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Role
 from govern.meetings.actions.attendance import strike_lines
 from govern.meetings.actions.handovers import follow_handover
-from govern.meetings.actions.invited import give_line, holder_key, put_on_list
+from govern.meetings.actions.holder_lines import give_line, holder_key, make_guest, put_on_list
 from govern.meetings.models import Attendance, Meeting
 from govern.meetings.queries.attendance import list_lines, vote_of
 from govern.meetings.queries.decided import IS_DRAFT, list_decided
@@ -58,10 +58,7 @@ def update_past_list(meeting: Meeting, *, user_id: int | None = None) -> None:
     # Whoever came was there, but as a guest.
     guests = {line.user_id: line for line in gone if line.presence in CAME}
     for line in guests.values():
-        line.seat_id = None
-        line.member_id = None
-        line.organisation = ""
-        line.by_post = False
+        make_guest(line)
     strike_lines([line for line in gone if line not in guests.values()])
     for person in missing.values():
         _seat_on_list(meeting, person)

@@ -10,7 +10,7 @@ from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import fold
 from govern.meetings.actions.approval import approve
-from govern.meetings.actions.invited import put_on_list
+from govern.meetings.actions.holder_lines import put_on_list
 from govern.meetings.actions.planning import plan_meeting
 from govern.meetings.models import AgendaItem, Attendance, Meeting
 from govern.meetings.queries.attendance import list_lines

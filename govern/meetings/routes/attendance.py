@@ -268,10 +268,14 @@ def describe_register(meeting: Meeting) -> dict[str, Any]:
     people = list_with_movements(meeting.id)
     count = count_register(meeting, people)
     unlisted = []
+    new_holders = []
     if meeting.body_kind is BodyKind.ASSEMBLY:
         listed = {person.member_id for person in people}
         unlisted = [line for line in count.roll if line.member_id not in listed]
+    elif {line.seat_id for line in count.roll} - {person.voting_seat_id for person in people}:
+        new_holders = list_alternates(meeting)
     return _describe_quorum(meeting, count) | {
+        "new_holders": new_holders,
         "unlisted": unlisted,
         "people": [person for person in people if vote_now(meeting, person) is not None],
         "guests": [person for person in people if vote_now(meeting, person) is None],

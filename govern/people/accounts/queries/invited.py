@@ -75,7 +75,7 @@ def find_unaccepted_seats(day: date) -> dict[tuple[int, int | None], Appointment
         accepted.awaits.is_(None),
         stands_on(day, accepted),
     )
-    # Ended ones are included, as a person stays on the list of a meeting a little longer. A running one comes last.
+    # Ended ones are included, as a person is told when they leave the list of a meeting. A running one comes last.
     statement = (
         select(Appointment)
         .where(Appointment.seat_id.is_not(None), Appointment.awaits.in_(UNACCEPTED), ~has_accepted)
