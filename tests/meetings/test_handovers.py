@@ -237,4 +237,4 @@ def test_a_successor_who_follows_the_notice_too_early_hears_when_his_role_begins
         db.session.commit()
         refusal = successor.get(f"/meetings/{sitting.id}")
     assert refusal.status_code == 403
-    assert f"begins on {START + timedelta(days=7):%a %d %b %Y}. Until then" in text_in(refusal, "main")
+    assert "Your role (Treasurer, Board) begins on Mon 7 Dec 2026. Until then" in text_in(refusal, "main")
