@@ -50,7 +50,13 @@ COLUMNS = (
     Column(
         "office", _("Office held"), required=True, hint=_("For example, President, Member or Auditor."), longest=LONGEST
     ),
-    Column("body", _("Body"), hint=_("Leave empty for the treasurer, auditors and observers."), longest=LONGEST),
+    Column(
+        "body",
+        _("Body"),
+        hint=_("Leave empty for the treasurer, auditors and observers."),
+        longest=LONGEST,
+        expected=True,
+    ),
     Column("first_day", _("First day"), Holds.DAY, required=True),
     Column("last_day", _("Last day"), Holds.DAY, hint=_("Leave empty for the body's usual term.")),
     Column("email", _("Email address"), hint=_("Required for current office holders."), expected=True),

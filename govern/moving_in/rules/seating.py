@@ -160,7 +160,10 @@ def choose_seat(row: Row, body: PlannedBody, tenure: Tenure, *, is_past: bool) -
     if not body.is_blank and not position:
         labels = list(dict.fromkeys(seat.label for seat in body.seats))
         why = _(
-            "%(body)s has these seats: %(seats)s. For a new one, fill in “Seat number”.", body=body.name, seats=labels
+            "%(body)s has these seats: %(seats)s. Use one of these names in the file. "
+            "Fill in “Seat number” only to add a further seat.",
+            body=body.name,
+            seats=labels,
         )
         raise CellError("office", why)
     return _plan_seat(row, body, is_past=is_past)
