@@ -27,7 +27,14 @@ from govern.meetings.routes.old_minutes import OLD_PAPERS
 from govern.meetings.rules.document import MINUTES_FILE
 from govern.meetings.rules.old_minutes import OLD_MINUTES
 from govern.pending import pending_items
-from govern.people.accounts.signals import became_reachable, past_corrected, register_changed, renamed, roles_changed
+from govern.people.accounts.signals import (
+    accepted_early,
+    became_reachable,
+    past_corrected,
+    register_changed,
+    renamed,
+    roles_changed,
+)
 from govern.people.members.signals import roll_changed
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
@@ -67,6 +74,7 @@ def register(app: Flask) -> None:
     people_here.fill(app, PEOPLE_HERE)
     meeting_schedule.fill(app, SCHEDULE)
     became_reachable.connect(app, send_missed_notices)
+    accepted_early.connect(app, send_missed_notices)
     renamed.connect(app, follow_name)
     register_changed.connect(app, follow_register)
     roll_changed.connect(app, follow_register)

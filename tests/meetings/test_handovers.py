@@ -1,6 +1,7 @@
 """A seat changes hands while the board meets: the minutes keep its start, and the next vote goes by now."""
 
 from datetime import timedelta
+from urllib.parse import urlsplit
 
 import lxml.html
 import pytest
@@ -21,6 +22,7 @@ from govern.people.accounts.actions.appointments import end_before
 from govern.people.accounts.actions.ending import end_appointment
 from govern.people.accounts.actions.people import appoint
 from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.rules.appointments import Awaits
 from govern.services.notifications.models import Mail
 from govern.voting.bylaws.queries.profiles import get_profile
 from govern.voting.votes.actions.room import close_in_room
@@ -63,12 +65,20 @@ class Sitting:
             for term in self.terms_of(name):
                 end_appointment(self.staff, term)
 
-    def plan_handover(self):
+    def plan_handover(self, awaits=None):
         """Let Abe follow Bo a week after the day of the meeting."""
         day = START.date() + timedelta(days=7)
         end_before(self.staff, self.terms_of("Bo")[0], day)
         seat_id = self.board.seats["Treasurer"]
-        appoint(self.staff, self.board.people["Abe"], Capacity.SEAT, Role.SEAT, seat_id=seat_id, valid_from=day)
+        appoint(
+            self.staff,
+            self.board.people["Abe"],
+            Capacity.SEAT,
+            Role.SEAT,
+            seat_id=seat_id,
+            valid_from=day,
+            awaits=awaits,
+        )
         db.session.commit()
 
     def move_to(self, start):
@@ -214,7 +224,7 @@ def test_whoever_loses_or_regains_a_meeting_by_a_move_is_told_what_is_true(sitti
         sitting.plan_handover()
         sitting.move_to(START + timedelta(days=14))
         farewell = box.one("meeting-left", to=address)
-        farewell.says("has been moved")
+        farewell.says(f"has been moved to {farewell.facts['When']}")
         assert farewell.facts["Previously scheduled for"] == first_notice.facts["When"]
         sitting.move_to(START)
         assert box.one("meeting-called", to=address).subject == first_notice.subject
@@ -238,3 +248,16 @@ def test_a_successor_who_follows_the_notice_too_early_hears_when_his_role_begins
         refusal = successor.get(f"/meetings/{sitting.id}")
     assert refusal.status_code == 403
     assert "Your role (Treasurer, Board) begins on Mon 7 Dec 2026. Until then" in text_in(refusal, "main")
+
+
+def test_a_successor_can_accept_and_reply_before_his_first_day(app, sitting):
+    box = Mailbox()
+    address = sitting.board.people["Abe"].email
+    with clock.frozen_at(START - timedelta(days=3)):
+        sitting.plan_handover(Awaits.PERSON)
+        sitting.move_to(START + timedelta(days=14))
+        notice = box.one("meeting-called", to=address)
+        db.session.commit()
+        landing = app.test_client().post(urlsplit(notice.button).path, follow_redirects=True)
+        assert has(landing, "answers")
+        assert box.one("meeting-called", to=address).subject.startswith("Are you coming?")

@@ -134,6 +134,8 @@ def add_alternate(meeting: Meeting) -> Response:
     if chosen is None:
         raise NotFoundError
     add_voter(actor(), meeting, chosen)
+    if wants_fragment():
+        return _show_register(meeting)
     flash_message(_("%(name)s is here for %(organisation)s.", name=chosen.name, organisation=chosen.organisation))
     return _back_to_register(meeting.id)
 

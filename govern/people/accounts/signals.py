@@ -31,6 +31,8 @@ register_changed: Signal[[], None] = Signal()
 """Who holds which office may have changed, on any day. One handover sends it several times."""
 became_reachable: Signal[[User, Sequence[Appointment]], None] = Signal()
 """Emails about these appointments have not reached the person until now: send what is still waiting for them."""
+accepted_early: Signal[[User, Sequence[Appointment]], None] = Signal()
+"""A person has accepted these seats before their first day. Until then, only emails show them what waits."""
 address_corrected: Signal[[Actor, User, str], None] = Signal()
 """The secretariat has replaced this wrong address of a person."""
 merged: Signal[[User, User], None] = Signal()

@@ -387,6 +387,8 @@ def agree(actor: Actor, appointment: Appointment) -> None:
     else:
         record(actor, "appointment.accepted", "appointment", appointment.id)
     ask_or_tell(actor, user, appointment)
+    if appointment.seat_id and appointment.awaits is None and appointment.valid_from > today_here():
+        signals.accepted_early.send(user, [appointment])
     if by_secretariat and appointment.department_id:
         tell_deputy_confirmed(appointment)
     if by_others:  # an appointment that only waited for the person was announced when it was made
