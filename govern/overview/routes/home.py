@@ -26,6 +26,7 @@ from govern.overview.routes.setup import setup_cards
 from govern.overview.routes.todo import describe_deadline, todo_row
 from govern.overview.rules.access import may_open_home
 from govern.people.accounts.queries.people import list_held
+from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.rules.appointments import Awaits
 from govern.services.cluster.queries import today_here, uses
 from govern.services.cluster.rules.settings import Extra
@@ -173,11 +174,13 @@ def _greeting() -> str:
 
 
 def describe_coming_roles(user_id: int) -> str:
-    """Say when each role begins that the person has accepted for a later day."""
+    """Say when each role begins that the person has accepted for a later day. A further term is no new role."""
     today = today_here()
+    accepted = [(appointment, label) for appointment, label in list_held(user_id, today) if appointment.awaits is None]
+    held_now = {capacity_of(appointment) for appointment, _label in accepted if appointment.valid_from <= today}
     sentences = []
-    for appointment, label in list_held(user_id, today):
-        if appointment.awaits is None and appointment.valid_from > today:
+    for appointment, label in accepted:
+        if capacity_of(appointment) not in held_now:
             day = formats.current().day(appointment.valid_from)
             sentences.append(_("Your role (%(label)s) begins on %(day)s.", label=label, day=day))
     return " ".join(sentences)
