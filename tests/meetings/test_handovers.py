@@ -30,6 +30,7 @@ from govern.voting.votes.queries.ballots import list_named_ballots
 from govern.voting.votes.queries.room import list_voices
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import Choice, Room
+from tests.support import factories
 from tests.support import votes as story
 from tests.support.elected_board import Board
 from tests.support.mailbox import Mailbox
@@ -261,3 +262,35 @@ def test_a_successor_can_accept_and_reply_before_his_first_day(app, sitting):
         landing = app.test_client().post(urlsplit(notice.button).path, follow_redirects=True)
         assert has(landing, "answers")
         assert box.one("meeting-called", to=address).subject.startswith("Are you coming?")
+
+
+@pytest.mark.parametrize(("delay", "present"), [(timedelta(minutes=15), 3), (timedelta(days=14), 0)])
+def test_an_arrival_counts_only_for_its_own_day(sitting, delay, present):
+    with clock.frozen_at(START - timedelta(minutes=30)):
+        sitting.tick_all()
+        sitting.move_to(START + delay)
+        db.session.commit()
+    with clock.frozen_at(START + delay + timedelta(minutes=5)):
+        assert count_here(sitting.meeting).quorums[0].here == present
+        sitting.tick_all()
+        assert count_roll_call(sitting.meeting, find_opening(sitting.id), list_with_movements(sitting.id))[0].here == 3
+
+
+def test_somebody_whose_seat_passes_to_their_other_account_is_listed_once(sitting):
+    with clock.frozen_at(START - timedelta(minutes=30)):
+        sitting.tick_all()
+        sitting.end_terms("Bo")
+        sitting.board.people["Bo"] = factories.user("Bo", "bo.again@example.org")
+        sitting.board.sit("Bo", "Treasurer", days_left=None)
+        db.session.commit()
+        assert sorted(line.name for line in list_attendance(sitting.id)) == ["Ada", "Bo", "Cy"]
+
+
+def test_a_refusal_does_not_tell_a_sitting_member_that_his_role_is_yet_to_begin(app, sitting):
+    day = START.date() + timedelta(days=7)
+    holder = sitting.board.people["Bo"]
+    end_before(sitting.staff, sitting.terms_of("Bo")[0], day)
+    appoint(sitting.staff, holder, Capacity.SEAT, Role.SEAT, seat_id=sitting.board.seats["Treasurer"], valid_from=day)
+    client = app.test_client().as_user(holder.id)
+    db.session.commit()
+    assert "None of your roles" in text_in(client.get(f"/meetings/{sitting.id}/attendance"), "main")

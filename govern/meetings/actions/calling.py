@@ -19,6 +19,7 @@ from govern.meetings.queries.bylaws import second_call_after
 from govern.meetings.queries.meetings import day_of_meeting, list_items
 from govern.meetings.queries.notice import days_asked, list_waits, plan_notice
 from govern.meetings.queries.participants import Addressee, list_without_delegate
+from govern.meetings.queries.roll_calls import find_opening
 from govern.meetings.queries.votes import list_prepared, words_to_vote
 from govern.meetings.rules.competition import check_released
 from govern.meetings.rules.lifecycle import CAME, MeetingState, Mode, Presence
@@ -131,12 +132,16 @@ def move_meeting(  # noqa: PLR0913 - what can move
     else:
         # Another day is a new notice, so the reason for a short one is replaced too.
         meeting.short_notice = short_notice.strip() if days_given < days_required else ""
+        # Early arrivals may have begun the list of the old day.
+        if opening := find_opening(meeting.id):
+            db.session.delete(opening)
     # The answers were given for the old time, so everybody answers again.
     if starts_at != old_start:
         for line in list_lines(meeting.id):
             line.answer = None
             line.answered_at = None
-            if line.presence not in CAME:  # Whoever has already arrived stays present.
+            # Whoever has already arrived stays present, but only for that day.
+            if not same_day or line.presence not in CAME:
                 line.presence = Presence.INVITED
     db.session.flush()
     # On another day, others may be in office. They get the notice, and only those who stay hear of a move.

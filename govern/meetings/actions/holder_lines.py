@@ -44,11 +44,12 @@ def is_guest(line: Attendance) -> bool:
 
 
 def find_own_line(person: Participant, lines: Sequence[Attendance]) -> Attendance | None:
-    """Return the line that stands for this person. A guest who was typed in has no account, so the name counts."""
-    typed = [line for line in lines if line.user_id is None and line.name == person.name]
-    same_place = [line for line in typed if line.organisation == person.organisation]
+    """Return the line that stands for this person, who may be listed by name alone or under a second account."""
+    namesakes = [line for line in lines if line.name == person.name]
+    # This one comes first, because the list takes each name once for an organisation.
+    same_place = [line for line in namesakes if line.organisation == person.organisation]
     same_account = [line for line in lines if line.user_id == person.user_id]
-    return next(iter(same_place + same_account + typed), None)
+    return next(iter(same_place + same_account + namesakes), None)
 
 
 def take_off(meeting: Meeting, lines: Sequence[Attendance]) -> None:

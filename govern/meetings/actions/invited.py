@@ -28,7 +28,7 @@ from govern.services.audit.actions import record
 def follow_register() -> None:
     """Update the lists of all coming meetings in this transaction: one of them may begin before any job runs."""
     for meeting in list_coming_meetings():
-        # Halfway through a re-election, its winner would be told that they are no longer invited.
+        # Not at once: halfway through a re-election, its winner would be told that they are no longer invited.
         before_commit(update_list, meeting)
 
 
@@ -85,9 +85,9 @@ def update_list(meeting: Meeting, *, was: datetime | None = None) -> None:
 
 def _replace_lines(meeting: Meeting, gone: Sequence[Attendance], new: Sequence[Participant]) -> list[Participant]:
     """Change the list, and return those of the ``new`` who need the notice."""
-    # Somebody who changes seats, or has arrived as a guest, keeps their line with its answer and its tick.
+    # Somebody who changes seats, or has already arrived, keeps their line with its answer and its tick.
     free = [line for line in list_lines(meeting.id) if is_guest(line)]
-    free += [line for line in gone if line.seat_id]
+    free += [line for line in gone if line.seat_id or line.presence in CAME]
     kept = {}
     for person in new:
         if own := find_own_line(person, free):

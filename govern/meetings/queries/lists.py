@@ -170,7 +170,7 @@ def list_coming_meetings() -> Sequence[Meeting]:
 
 def list_own_meetings(user_id: int) -> Sequence[Meeting]:
     """Return the meetings to which this person is invited and that are not over, cancelled ones included."""
-    # The list follows a departure only by a job, and keeps stand-ins. A seat can outlast its holder's member.
+    # The list keeps the stand-ins of a member that has left. A seat can outlast its holder's member.
     for_former_member = and_(Attendance.seat_id.is_(None), has_left(Attendance.member_id, today_here()))
     invited = select(Attendance.meeting_id).where(Attendance.user_id == user_id, ~for_former_member)
     coming = Meeting.id.in_(invited), Meeting.called_at.is_not(None), Meeting.ends_at > clock.now()

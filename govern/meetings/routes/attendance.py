@@ -275,6 +275,7 @@ def describe_register(meeting: Meeting) -> dict[str, Any]:
         listed = {person.member_id for person in people}
         unlisted = [line for line in count.roll if line.member_id not in listed]
     elif {line.seat_id for line in count.roll} - {person.voting_seat_id for person in people}:
+        # Nobody on the list votes for some seat, so it may have a new holder.
         new_holders = list_alternates(meeting)
     return _describe_quorum(meeting, count) | {
         "new_holders": new_holders,
