@@ -7,7 +7,9 @@ from govern.kernel.writing import MEGABYTE
 from govern.tables.decoding import WESTERN, encoding_of_country, one_byte, readings, two_bytes
 from govern.tables.doubts import find_doubt
 from govern.texts.asides import Brought
-from govern.texts.limits import NO_LIMIT
+from govern.texts.layout import Layout
+from govern.texts.limits import NO_LIMIT, too_long
+from govern.texts.text_layout import read_text_layout
 
 LARGEST = 4 * MEGABYTE
 """Bytes of a file that is read as a text."""
@@ -30,16 +32,8 @@ def read_file(content: bytes, longest: int = NO_LIMIT, country: str = "") -> Bro
     from govern.texts.odt import is_odt, read_odt  # noqa: PLC0415 - as above
     from govern.texts.pdf import read_pdf  # noqa: PLC0415 - as above
 
-    # Word keeps a file with a password in its old binary format too.
-    if content.startswith((_OLD_WORD, _RTF)):
-        raise InputError(
-            _("This Word file is in an old format or is password-protected. Save it as .docx without a password.")
-        )
-    if not content.startswith((_ZIP, _PDF)):
+    if not _check_document(content):
         return Brought(decode(content, country))
-    if len(content) > LARGEST_DOCUMENT:
-        most = LARGEST_DOCUMENT // MEGABYTE
-        raise InputError(_("A text must be no larger than %(most)s MB. Split it into chapters.", most=most))
     if content.startswith(_PDF):
         text, asides = read_pdf(content, longest)
     elif is_odt(content):
@@ -49,6 +43,40 @@ def read_file(content: bytes, longest: int = NO_LIMIT, country: str = "") -> Bro
     if not text.strip():
         raise InputError(_("The file is empty."))
     return Brought(printable(text), tuple(aside._replace(words=printable(aside.words)) for aside in asides))
+
+
+def read_layout(content: bytes, longest: int = NO_LIMIT, country: str = "") -> Layout:
+    """Return a file whole, as it was written. It is refused as by ``read_file``, but a scanned PDF is accepted."""
+    from govern.texts.docx_layout import read_docx_layout  # noqa: PLC0415 - lxml is slow to load
+
+    if not _check_document(content):
+        return layout_of_text(decode(content, country), longest)
+    layout = read_docx_layout(content, longest)
+    if not layout.blocks:
+        raise InputError(_("The file is empty."))
+    return layout
+
+
+def layout_of_text(text: str, longest: int = NO_LIMIT) -> Layout:
+    """Return pasted text or Markdown as it was written. Refuse more than ``longest`` signs."""
+    if len(text) > longest:
+        raise InputError(too_long(longest))
+    return read_text_layout(text)
+
+
+def _check_document(content: bytes) -> bool:
+    """Return whether a file is a document and not plain text. Refuse one that is too old or too large."""
+    # Word keeps a file with a password in its old binary format too.
+    if content.startswith((_OLD_WORD, _RTF)):
+        raise InputError(
+            _("This Word file is in an old format or is password-protected. Save it as .docx without a password.")
+        )
+    if not content.startswith((_ZIP, _PDF)):
+        return False
+    if len(content) > LARGEST_DOCUMENT:
+        most = LARGEST_DOCUMENT // MEGABYTE
+        raise InputError(_("A text must be no larger than %(most)s MB. Split it into chapters.", most=most))
+    return True
 
 
 def decode(content: bytes, country: str = "") -> str:

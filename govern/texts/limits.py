@@ -5,6 +5,8 @@ import sys
 from govern.kernel.messages import gettext as _
 
 NO_LIMIT = sys.maxsize
+MOST_PARAGRAPHS = 10_000
+"""With empty ones and the cells of tables."""
 
 
 def too_long(most: int) -> str:

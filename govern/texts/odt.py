@@ -12,16 +12,9 @@ from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.tables.packing import unpack
 from govern.texts.asides import Aside, Brought, Why
-from govern.texts.docx import (
-    DEEPEST,
-    LARGEST_UNPACKED,
-    MOST_TAGS,
-    Element,
-    escape_markup,
-    list_label,
-    read_attribute,
-    strip_namespaces,
-)
+from govern.texts.docx import escape_markup
+from govern.texts.docx_numbers import list_label
+from govern.texts.docx_parts import DEEPEST, LARGEST_UNPACKED, MOST_TAGS, Element, read_attribute, strip_namespaces
 from govern.texts.limits import NO_LIMIT, too_long
 from govern.texts.words import table_lines
 
