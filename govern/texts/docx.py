@@ -28,8 +28,8 @@ SIGNS = {"tab": " ", "ptab": " ", "br": "\n", "cr": "\n", "noBreakHyphen": "-"}
 SYMBOLS = {"F0A3": "≤", "F0B3": "≥", "F0B1": "±", "F0B0": "°", "F06D": "µ", "F0B4": "\u00d7"}
 """Of the font Symbol, those that change what a figure means."""
 FIGURES = "0123456789+-\u2212"
-_RAISED = str.maketrans(FIGURES, "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁻")
-_LOWERED = str.maketrans(FIGURES, "₀₁₂₃₄₅₆₇₈₉₊₋₋")
+RAISED = str.maketrans(FIGURES, "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁻")
+LOWERED = str.maketrans(FIGURES, "₀₁₂₃₄₅₆₇₈₉₊₋₋")
 
 
 def read_docx(content: bytes, longest: int = NO_LIMIT) -> Brought:
@@ -205,7 +205,7 @@ def shift_of(run: Element) -> dict[int, int]:
     align = read_attribute(run, "rPr/vertAlign")
     position = read_attribute(run, "rPr/position").strip("0")
     if align == "subscript" or position.startswith("-"):
-        return _LOWERED
+        return LOWERED
     if align == "superscript" or position:
-        return _RAISED
+        return RAISED
     return {}

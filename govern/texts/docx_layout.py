@@ -125,7 +125,7 @@ class _Document:
         return self.targets.get((element.base, read_attribute(element, name="id")), "")
 
     def _notes(self) -> list[Block]:
-        notes = {}
+        notes: dict[tuple[str, str], Element] = {}
         for root in self.parts["footnotes"] + self.parts["endnotes"]:
             notes |= {(note.tag, read_attribute(note, name="id")): note for note in root}
         blocks = []
@@ -182,7 +182,7 @@ class _Document:
         return make_paragraph(runs, marker, _indent(look, depth), heading_rank(look), look.get("align", ""))
 
     def _table(self, table: Element) -> list[Block]:
-        rows = []
+        rows: list[Row] = []
         for row in children(table, "tr"):
             cells = []
             skipped = read_attribute(row, "trPr/gridBefore")

@@ -150,7 +150,7 @@ class Looks:
                     "firstRow": row is rows[0],
                     "lastRow": row is rows[-1],
                 }
-                look = {}
+                look: Look = {}
                 for prefix in ["", *(f"{edge} " for edge in edges if is_at[edge])]:
                     look |= {name: style[prefix + name] for name in _SWITCHES.values() if prefix + name in style}
                 self.known[cell] = _overlay(self.base, look)

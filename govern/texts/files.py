@@ -48,11 +48,19 @@ def read_file(content: bytes, longest: int = NO_LIMIT, country: str = "") -> Bro
 def read_layout(content: bytes, longest: int = NO_LIMIT, country: str = "") -> Layout:
     """Return a file whole, as it was written. It is refused as by ``read_file``, but a scanned PDF is accepted."""
     from govern.texts.docx_layout import read_docx_layout  # noqa: PLC0415 - lxml is slow to load
+    from govern.texts.odt import is_odt  # noqa: PLC0415 - as above
+    from govern.texts.odt_layout import read_odt_layout  # noqa: PLC0415 - as above
+    from govern.texts.pdf_layout import read_pdf_layout  # noqa: PLC0415 - as above
 
     if not _check_document(content):
         return layout_of_text(decode(content, country), longest)
-    layout = read_docx_layout(content, longest)
-    if not layout.blocks:
+    if content.startswith(_PDF):
+        layout = read_pdf_layout(content, longest)
+    elif is_odt(content):
+        layout = read_odt_layout(content, longest)
+    else:
+        layout = read_docx_layout(content, longest)
+    if not layout.blocks and not layout.pages:
         raise InputError(_("The file is empty."))
     return layout
 

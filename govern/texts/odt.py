@@ -2,8 +2,8 @@
 
 import io
 import re
-import zlib
 from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 from zipfile import ZIP_DEFLATED, ZIP_STORED, BadZipFile, ZipFile
 
 from lxml import etree
@@ -13,12 +13,19 @@ from govern.kernel.messages import gettext as _
 from govern.tables.packing import unpack
 from govern.texts.asides import Aside, Brought, Why
 from govern.texts.docx import escape_markup
-from govern.texts.docx_numbers import list_label
-from govern.texts.docx_parts import DEEPEST, LARGEST_UNPACKED, MOST_TAGS, Element, read_attribute, strip_namespaces
+from govern.texts.docx_parts import (
+    DAMAGE,
+    DEEPEST,
+    LARGEST_UNPACKED,
+    MOST_TAGS,
+    Element,
+    read_attribute,
+    strip_namespaces,
+)
 from govern.texts.limits import NO_LIMIT, too_long
+from govern.texts.odt_numbers import Numbering
 from govern.texts.words import table_lines
 
-_FORMS = {"": "none", "a": "lowerLetter", "A": "upperLetter", "i": "lowerRoman", "I": "upperRoman"}
 _SIGNS = {"s": " ", "tab": " ", "line-break": "\n"}
 _SET_ASIDE = {"annotation": Why.COMMENT, "tracked-changes": Why.DELETED, "table-of-content": Why.CONTENTS}
 
@@ -33,6 +40,13 @@ def is_odt(content: bytes) -> bool:
 
 def read_odt(content: bytes, longest: int = NO_LIMIT) -> Brought:
     """Return the text of an ODT file; InputError for one that is damaged, or has more than ``longest`` signs."""
+    with opened(content, longest) as (roots, body):
+        return _Document(roots).read(body)
+
+
+@contextmanager
+def opened(content: bytes, longest: int) -> Iterator[tuple[list[Element], Element]]:
+    """Yield the parts and the body of a file. Damage that shows only as they are read is refused too."""
     try:
         roots = _read_parts(content)
         body = roots[0].find("body/text")
@@ -40,8 +54,8 @@ def read_odt(content: bytes, longest: int = NO_LIMIT) -> Brought:
             raise InputError(_("This is not a Word file. Save it as .docx, PDF or plain text and try again."))
         if sum(map(len, body.itertext())) > longest:
             raise InputError(too_long(longest))
-        return _Document(roots).read(body)
-    except (BadZipFile, zlib.error, etree.XMLSyntaxError, EOFError, OSError, RuntimeError, ValueError):
+        yield roots, body
+    except DAMAGE:
         raise InputError(_("This file is damaged or password-protected. Save it again without a password.")) from None
 
 
@@ -66,14 +80,10 @@ def _read_parts(content: bytes) -> list[Element]:
 
 class _Document:
     def __init__(self, roots: list[Element]) -> None:
-        self.levels: dict[str, dict[int, Element]] = {}
+        self.numbering = Numbering(roots)
         self.struck_styles: set[str] = set()
-        self.counts: dict[str, dict[int, int]] = {}
         self.asides: list[Aside] = []
         for root in roots:
-            for style in root.iter("list-style", "outline-style"):
-                name = read_attribute(style, name="name") if style.tag == "list-style" else "Outline"
-                self.levels[name] = {int(read_attribute(level, name="level") or 1): level for level in style}
             for style in root.iter("style"):
                 is_struck = read_attribute(style, "text-properties", "text-line-through-style") not in {"", "none"}
                 if is_struck or read_attribute(style, "text-properties", "display") == "none":
@@ -105,15 +115,9 @@ class _Document:
 
     def _list(self, element: Element, style: str, depth: int) -> Iterator[str]:
         style = read_attribute(element, name="style-name") or style
-        continues = (
-            read_attribute(element, name="continue-list")
-            or read_attribute(element, name="continue-numbering") == "true"
-        )
-        if depth == 1 and not continues:
-            self.counts[style] = {}
+        self.numbering.begin_list(element, style, depth)
         for point in element:
-            if start := read_attribute(point, name="start-value"):
-                self.counts.setdefault(style, {})[depth] = int(start) - 1
+            self.numbering.begin_point(point, style, depth)
             for place, child in enumerate(point):
                 if child.tag == "list":
                     yield from self._list(child, style, depth + 1)
@@ -123,25 +127,7 @@ class _Document:
                     yield from self._blocks([child])
 
     def _count(self, style: str, depth: int) -> str:
-        """Count the next point of a list, and return its marker."""
-        levels = self.levels.get(style, {})
-        level = levels.get(depth)
-        if level is None or level.tag.endswith(("bullet", "image")):
-            return "-"
-        counts = {above: count for above, count in self.counts.get(style, {}).items() if above <= depth}
-        counts[depth] = counts.get(depth, int(read_attribute(level, name="start-value") or 1) - 1) + 1
-        self.counts[style] = counts
-        first_shown = max(depth - int(read_attribute(level, name="display-levels") or 1) + 1, 1)
-        labels = []
-        for shown in range(first_shown, depth + 1):
-            form = _FORMS.get(read_attribute(levels.get(shown), name="num-format"), "decimal")
-            labels.append(list_label(counts.get(shown, 1), form))
-        marker = (
-            read_attribute(level, name="num-prefix")[:40]
-            + ".".join(filter(None, labels))
-            + read_attribute(level, name="num-suffix")[:40]
-        )
-        marker = marker.strip()
+        marker = self.numbering.count(style, depth)
         return f"{marker}." if marker.isdecimal() else marker
 
     def _paragraph(self, element: Element, marker: str, depth: int) -> str:
@@ -178,11 +164,11 @@ class _Document:
         if element.tag == "image":
             self.asides.append(Aside(Why.PICTURE, ""))
             return ""
-        pieces = [_SIGNS.get(element.tag, ""), _collapse(element.text)]
+        pieces = [_SIGNS.get(element.tag, ""), collapse(element.text)]
         for child in element:
-            pieces += [self._words(child), _collapse(child.tail)]
+            pieces += [self._words(child), collapse(child.tail)]
         return "".join(pieces)
 
 
-def _collapse(text: str | None) -> str:
+def collapse(text: str | None) -> str:
     return re.sub(r"[ \t\r\n]+", " ", text or "")

@@ -24,7 +24,7 @@ _CONTENTS = re.compile(r"(?:\. ?){6}\s*\d{1,3}$")
 
 def read_pdf(content: bytes, longest: int = NO_LIMIT) -> Brought:
     """Return the text of a PDF. Refuse one that is damaged, only pictures, or has more than ``longest`` signs."""
-    pages = _pages(content, longest)
+    pages = read_lines(content, longest)
     if not any(pages):
         raise InputError(_("This PDF contains only images of pages. Use the file it was created from."))
     asides = [Aside(Why.PICTURE, str(number)) for number, lines in enumerate(pages, 1) if not lines]
@@ -81,22 +81,27 @@ def _ends(lines: list[Line], number: int) -> dict[int, str]:
     return candidates
 
 
-def _pages(content: bytes, longest: int) -> list[list[Line]]:
-    """Return the lines of each page. Another process reads them, so that a file that hangs it can be stopped."""
-    command = [sys.executable, "-P", str(Path(__file__).with_name("pdf_child.py")), str(MOST_PAGES), str(longest)]
-    try:
-        done = subprocess.run(command, input=content, capture_output=True, timeout=MOST_SECONDS, check=True)  # noqa: S603 - our own file
-    except subprocess.TimeoutExpired:
-        advice = _(
-            "Reading this PDF took more than %(most)s seconds. Try again, split it, or use the Word file.",
-            most=MOST_SECONDS,
-        )
-        raise InputError(advice) from None
-    except subprocess.SubprocessError:
-        raise InputError(_("This PDF is damaged or needs a password. Save it again and try again.")) from None
-    pages = json.loads(done.stdout)
+def read_lines(content: bytes, longest: int) -> list[list[Line]]:
+    """Return the lines of each page."""
+    pages = json.loads(run_child("pdf_child.py", content, [MOST_PAGES, longest], MOST_SECONDS))
     if pages == "pages":
         raise InputError(_("A PDF can have at most %(most)s pages. Split it into chapters.", most=MOST_PAGES))
     if pages == "signs":
         raise InputError(too_long(longest))
     return [[Line(**line) for line in lines] for lines in pages]
+
+
+def run_child(script: str, content: bytes, arguments: list[int], seconds: int) -> bytes:
+    """Return what a script makes of a PDF. It runs as another process, so that a file that hangs it can be stopped."""
+    command = [sys.executable, "-P", str(Path(__file__).with_name(script)), *map(str, arguments)]
+    try:
+        done = subprocess.run(command, input=content, capture_output=True, timeout=seconds, check=True)  # noqa: S603 - our own file
+    except subprocess.TimeoutExpired:
+        advice = _(
+            "Reading this PDF took more than %(most)s seconds. Try again, split it, or use the Word file.",
+            most=seconds,
+        )
+        raise InputError(advice) from None
+    except subprocess.SubprocessError:
+        raise InputError(_("This PDF is damaged or needs a password. Save it again and try again.")) from None
+    return done.stdout

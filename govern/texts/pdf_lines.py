@@ -16,7 +16,7 @@ GAP = 1.25
 """How much wider than between lines the space between paragraphs is, at least."""
 _RAISED = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")
 _NOTE = re.compile(r"(\d{1,3})(?:\s+|$|(?=[^\W\d]))")
-_OWN_BULLET = re.compile(r"[\ue000-\uf8ff]\s+|o\s+(?=[A-Z])")
+OWN_BULLET = re.compile(r"[\ue000-\uf8ff]\s+|o\s+(?=[A-Z])")
 """Word's bullets from fonts of symbols, and its small circle."""
 
 
@@ -97,17 +97,17 @@ def with_raised_signs(lines: Sequence[Line], notes: dict[str, str]) -> list[Line
 
 def write_pages(pages: Sequence[Sequence[Line]], size: float) -> str:
     """Return the lines as Markdown, with an empty line wherever a paragraph is known to end."""
-    pitch = _usual_pitch(pages, size)
+    pitch = usual_pitch(pages, size)
     written = []
     for lines in pages:
-        is_tagged = _is_tagged(lines)
-        paragraphs = [_write(paragraph, size, is_tagged=is_tagged) for paragraph in _paragraphs(lines, pitch)]
+        is_tagged = has_useful_tags(lines)
+        paragraphs = [_write(paragraph, size, is_tagged=is_tagged) for paragraph in group_lines(lines, pitch)]
         # Without tags, the end of a page says nothing. A paragraph may go on at the top of the next.
         written.append("\n\n".join(paragraphs) + ("\n" if is_tagged else ""))
     return "\n".join(page for page in written if page).strip()
 
 
-def _is_tagged(lines: Sequence[Line]) -> bool:
+def has_useful_tags(lines: Sequence[Line]) -> bool:
     """Return whether the tags of a page tell its paragraphs apart. Some programs tag each line, or the whole page."""
     blocks = {line.block for line in lines if line.block}
     broken = [1 for line, after in pairwise(lines) if line.block != after.block and _runs_on(line, after)]
@@ -118,7 +118,7 @@ def _runs_on(line: Line, after: Line) -> bool:
     return line.words[-1].isalpha() and after.words[0].islower() and not after.depth and not read_marker(after.words)
 
 
-def _usual_pitch(pages: Sequence[Sequence[Line]], size: float) -> float:
+def usual_pitch(pages: Sequence[Sequence[Line]], size: float) -> float:
     """Return the usual distance between two lines of one paragraph, or infinity if no sentence runs over two."""
     pitches: Counter[int] = Counter()
     for lines in pages:
@@ -128,9 +128,9 @@ def _usual_pitch(pages: Sequence[Sequence[Line]], size: float) -> float:
     return max(pitches, key=pitches.__getitem__, default=float("inf"))
 
 
-def _paragraphs(lines: Sequence[Line], pitch: float) -> Iterator[list[Line]]:
+def group_lines(lines: Sequence[Line], pitch: float) -> Iterator[list[Line]]:
     """Yield the lines of a page in groups, between which a paragraph surely ends."""
-    is_tagged = _is_tagged(lines)
+    is_tagged = has_useful_tags(lines)
     group = list(lines[:1])
     for before, line in pairwise(lines):
         if is_tagged and before.block and line.block:
@@ -159,14 +159,14 @@ def _write(lines: Sequence[Line], size: float, *, is_tagged: bool) -> str:
         return f"\n## {words}\n"
     if is_title and first.is_bold and len(lines) == 1 and not read_marker(words):
         return f"\n**{words}**\n"
-    text = _OWN_BULLET.sub("- ", first.words, count=1) if _OWN_BULLET.match(first.words) else first.words
+    text = OWN_BULLET.sub("- ", first.words, count=1) if OWN_BULLET.match(first.words) else first.words
     for before, line in pairwise(lines):
         begins_point = before.words.endswith((".", ":", ";")) and (read_marker(line.words) or _is_bullet(line))
         is_broken = not is_tagged or not line.block or begins_point
         # A word that is still in two halves is mended where lines are joined.
         splits_word = before.words.endswith("-") and line.words[0].islower()
         text += "\n" if is_broken or splits_word else " "
-        text += _OWN_BULLET.sub("- ", line.words, count=1) if _is_bullet(line) else line.words
+        text += OWN_BULLET.sub("- ", line.words, count=1) if _is_bullet(line) else line.words
     if is_tagged and first.role == "LI":
         # Some programs draw the bullet, so that it is not among the words.
         bullet = "" if read_marker(text) else "- "
@@ -176,4 +176,4 @@ def _write(lines: Sequence[Line], size: float, *, is_tagged: bool) -> str:
 
 def _is_bullet(line: Line) -> bool:
     """Return whether a line begins with a bullet from a font of symbols."""
-    return bool(_OWN_BULLET.match(line.words)) and not line.words.startswith("o")
+    return bool(OWN_BULLET.match(line.words)) and not line.words.startswith("o")

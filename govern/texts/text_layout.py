@@ -14,7 +14,9 @@ from govern.texts.layout_building import MARKS, PICTURE, check_paragraphs, make_
 _HEADING = re.compile(r"(#{1,6})[ \t]+")
 _BULLET = re.compile(r"[-*•·▪◦●\uf000-\uf0ff][ \t]++|\+ (?!\d)|[o§]\t")
 _NUMBER = re.compile(
-    r"\(?(?:\d{1,3}(?:\.\d{1,3}){0,8}|[a-z]|[ivx]{1,5})[.)][ \t]+|(?:\d{1,3}(?:\.\d{1,3}){1,8}|\(?(?:[A-Z]|[IVX]{1,5})[.)])\t"
+    r"\(?(?:\d{1,3}(?:\.\d{1,3}){0,8}|[a-z]|[ivx]{1,5})[.)][ \t]+"
+    # Without Word's tab, these may be an amount or an initial.
+    r"|(?:\d{1,3}(?:\.\d{1,3}){1,8}|\(?(?:[A-Z]|[IVX]{1,5})[.)])\t"
 )
 _UNDERLINE = re.compile(r"={3,}|-{3,}")
 _TABLE_RULE = re.compile(r"\|? *+:?-++:? *+(?:\|[ :-]*+)++")
