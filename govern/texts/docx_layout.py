@@ -289,7 +289,7 @@ def _is_picture(element: Element) -> bool:
 def _indent(look: Look, depth: int) -> int:
     """Return the steps by which a paragraph or its marker is set in. A deeper level of a list is never flush."""
     try:
-        start = float(look.get("left", 0)) - float(look.get("hanging", 0))
+        start = float(look.get("left", 0)) + float(look.get("first line", 0))
     except ValueError:
         # Strict files may give lengths with units.
         return depth

@@ -62,7 +62,8 @@ def placing(element: Element) -> Look:
     look = {"align": read_attribute(element, "pPr/jc")}
     indent = element.find("pPr/ind")
     look["left"] = read_attribute(indent, name="left") or read_attribute(indent, name="start")
-    look["hanging"] = read_attribute(indent, name="hanging")
+    hanging = read_attribute(indent, name="hanging")
+    look["first line"] = f"-{hanging}" if hanging else read_attribute(indent, name="firstLine")
     return {name: value for name, value in look.items() if value}
 
 

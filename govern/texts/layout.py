@@ -177,32 +177,40 @@ class _PieceFinder:
                     self.visit(block.blocks)
             elif block.words:
                 self.pieces[id(block)] = Piece(len(self.pieces), block.words, heading=self.heading, page=block.page)
-                if block.reads_as_heading:
-                    self.heading = block.words
+                self._note_heading(block)
 
     def _visit_table(self, table: Table) -> None:
         columns = table.rows[0].texts
         for row in table.rows:
             if not row.words:
                 continue
+            # The name of a column is no heading, and nor is a bold owner or date after the row's first words.
+            leading = None if row.is_head else _first_with_letters(row)
+            if leading is not None:
+                # A row that begins with a title belongs to that item, not to the one in the row above.
+                self._note_heading(_filled_paragraphs(leading)[0])
             self.pieces[id(row)] = Piece(len(self.pieces), row.words, row.texts, columns, self.heading)
-            self._visit_cells(row)
+            for cell in row.cells:
+                before = self.heading
+                if len(_filled_paragraphs(cell)) > 1:
+                    self.visit(cell.blocks)
+                if cell is not leading:
+                    self.heading = before
 
-    def _visit_cells(self, row: Row) -> None:
-        # The name of a column is no heading, and nor is a bold owner or date after the row's first words.
-        may_head = not row.is_head
-        for cell in row.cells:
-            before = self.heading
-            paragraphs = [paragraph for paragraph in paragraphs_in(cell.blocks) if paragraph.words]
-            if len(paragraphs) > 1:
-                self.visit(cell.blocks)
-            elif paragraphs and paragraphs[0].reads_as_heading:
-                self.heading = paragraphs[0].words
-            has_letters = any(map(str.isalpha, cell.words))
-            if not may_head or not has_letters:
-                self.heading = before
-            if has_letters:
-                may_head = False
+    def _note_heading(self, paragraph: Paragraph) -> None:
+        if paragraph.reads_as_heading:
+            self.heading = paragraph.words
+
+
+def _filled_paragraphs(cell: Cell) -> list[Paragraph]:
+    return [paragraph for paragraph in paragraphs_in(cell.blocks) if paragraph.words]
+
+
+def _first_with_letters(row: Row) -> Cell | None:
+    for cell in row.cells:
+        if _filled_paragraphs(cell) and any(map(str.isalpha, cell.words)):
+            return cell
+    return None
 
 
 def paragraphs_in(blocks: Iterable[Block]) -> Iterator[Paragraph]:

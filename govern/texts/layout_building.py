@@ -11,6 +11,7 @@ from govern.texts.limits import MOST_PARAGRAPHS, too_long, too_many_paragraphs
 
 MARKS = ("bold", "italic", "underline", "strike")
 DEEPEST_INDENT = 8
+STEPS_IN_TAB = 2
 MOST_COLUMNS = 64
 LONGEST_ADDRESS = 2000
 PICTURE = Run(is_picture=True)
@@ -38,6 +39,10 @@ def make_paragraph(
             joined.append(Run(text, marks, is_picture))
     seen = [place for place, run in enumerate(joined) if run.is_picture or run.text.strip()]
     if seen:
+        # Many authors set a line in with the tab key.
+        opening = "".join(run.text for run in joined[: seen[0] + 1])
+        if not marker:
+            indent += STEPS_IN_TAB * opening.removesuffix(opening.lstrip()).count("\t")
         joined = joined[seen[0] : seen[-1] + 1]
         joined[0] = replace(joined[0], text=joined[0].text.lstrip())
         joined[-1] = replace(joined[-1], text=joined[-1].text.rstrip())

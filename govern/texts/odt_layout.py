@@ -197,8 +197,8 @@ def _level_of(heading: Element) -> int:
 
 
 def _steps(look: Look) -> int:
-    hanging = min(points_in(look.get("text-indent", "")), 0)
-    return round((points_in(look.get("margin-left", "")) + hanging) / STEP)
+    first_line = points_in(look.get("text-indent", ""))
+    return round((points_in(look.get("margin-left", "")) + first_line) / STEP)
 
 
 def _run(text: str, look: Look) -> Run:

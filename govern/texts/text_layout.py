@@ -38,7 +38,9 @@ _EMPHASIS = {
 
 def read_text_layout(text: str) -> Layout:
     lines = [printable(line) for line in text.removeprefix("\ufeff").splitlines()]
-    check_paragraphs(sum(1 + line.strip().count("\t") + line.count("|") for line in lines if line.strip()))
+    filled = [line.rstrip() for line in lines if line.strip()]
+    # Each tab or bar may begin a cell.
+    check_paragraphs(sum(1 + line.count("\t") + line.count("|") for line in filled))
     reader = _Reader()
     blocks: list[Block] = []
     for is_filled, stretch in groupby(lines, key=lambda line: bool(line.strip())):
