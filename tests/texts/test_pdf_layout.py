@@ -1,0 +1,52 @@
+"""A PDF gives paragraphs to mark, and pictures of its pages."""
+
+import io
+
+import pytest
+from PIL import Image
+
+from govern.kernel.errors import InputError
+from govern.texts.files import read_layout
+from govern.texts.pdf_pages import draw_pages
+
+
+def pdf(*pages, size="595 842"):
+    kids = " ".join(f"{3 + 2 * place} 0 R" for place in range(len(pages)))
+    objects = ["<</Type/Catalog/Pages 2 0 R>>", f"<</Type/Pages/Count {len(pages)}/Kids[{kids}]>>"]
+    font = "/Resources<</Font<</F<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>"
+    for lines in pages:
+        drawn = "BT /F 10 Tf 12 TL 50 800 Td " + "".join(f"({line}) Tj T* " for line in lines) + "ET\n"
+        objects.append(f"<</Type/Page/Parent 2 0 R/MediaBox[0 0 {size}]{font}/Contents {len(objects) + 2} 0 R>>")
+        objects.append(f"<</Length {len(drawn)}>>stream\n{drawn}endstream")
+    body = "".join(f"{number} 0 obj\n{content}\nendobj\n" for number, content in enumerate(objects, 1))
+    return f"%PDF-1.7\n{body}trailer<</Root 1 0 R>>\n%%EOF".encode()
+
+
+def test_lines_become_paragraphs_that_know_their_page():
+    layout = read_layout(pdf(["1. Fees", "The board agreed to raise", "the fee."], [], ["Ana pays."]))
+    pieces = [(piece.words, piece.page) for piece in layout.pieces]
+    assert pieces == [("Fees", 1), ("The board agreed to raise the fee.", 1), ("Ana pays.", 3)]
+
+
+def test_pages_without_text_are_accepted():
+    layout = read_layout(pdf([], []))
+    assert (layout.pages, layout.pieces, layout.has_unseen) == (2, (), False)
+
+
+def test_a_page_is_always_drawn_alike():
+    content = pdf(["Fees"], ["Fair"])
+    second, first = draw_pages(content, [2, 1])
+    assert draw_pages(content, [1]) == [first] != [second]
+
+
+@pytest.mark.parametrize(("size", "pixels"), [("595 842", (1240, 1755)), ("3 900000", (1, 2480))])
+def test_pictures_are_bounded(size, pixels):
+    [drawn] = draw_pages(pdf([], size=size), [1])
+    picture = Image.open(io.BytesIO(drawn))
+    assert (picture.format, picture.size) == ("JPEG", pixels)
+
+
+@pytest.mark.parametrize("number", [0, 2])
+def test_a_missing_page_is_refused(number):
+    with pytest.raises(InputError):
+        draw_pages(pdf([]), [number])
