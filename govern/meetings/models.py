@@ -414,7 +414,7 @@ class ActionItem(Model):
     task_id: Mapped[int] = mapped_column(ForeignKey("task.id"), unique=True)
     title: Mapped[str]
     owner: Mapped[str] = mapped_column(default="")
-    due_on: Mapped[date]
+    due_on: Mapped[date | None]
     # The paragraph of an uploaded document that left the text to become this.
     source: Mapped[str | None]
 

@@ -9,6 +9,9 @@ A *shared* task is given to a *circle*: all members, a category, or the people o
 owner gets a *part*, a task of its own that the other owners cannot open, and the shared task ends when all parts have.
 A task that repeats is a *series*, and each task that it gives is an *occurrence*, which may be shared in its turn.
 
+A task from a meeting may have no date. It is then due *by the next meeting*, and never overdue. Several named people
+can share it, or the secretariat holds it for an *outsider*. It is *unannounced* while its email waits for the minutes.
+
 A task is open, then accepted, then done; it can also be declined or cancelled. ``rules.TRANSITIONS`` has every move.
 
 Everybody inside the cluster may read tasks, and liaisons those of their department. Of other goals, liaisons read the

@@ -8,11 +8,14 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
 from werkzeug.datastructures import MultiDict
-from wtforms import BooleanField, Field, RadioField, SelectField, StringField, TextAreaField
+from wtforms import BooleanField, Field, RadioField, SelectField, SelectMultipleField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
-from wtforms.validators import Length
+from wtforms.validators import Length, Optional
 
+from govern.database import fetch
 from govern.kernel.actor import Actor
+from govern.people.bodies.models import Body
+from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.forms import DayToCome
 from govern.services.cluster.queries import today_here
 from govern.tasks.models import TaskDraft
@@ -21,7 +24,17 @@ from govern.tasks.queries.lists import TaskFilter
 from govern.tasks.queries.owners import Person, list_other_owners, list_owners, list_people, name_of
 from govern.tasks.queries.shared import list_circles
 from govern.tasks.queries.tasks import Show
-from govern.tasks.rules import SECRETARIAT, Aim, Owner, Terms, answers_for, chaired_body_id, is_circle, may_give_tasks
+from govern.tasks.rules import (
+    SECRETARIAT,
+    Aim,
+    Owner,
+    Share,
+    Terms,
+    answers_for,
+    chaired_body_id,
+    is_circle,
+    may_give_tasks,
+)
 from govern.web.access import LARGEST_KEY
 from govern.web.forms import EditForm, Required, text_value
 from govern.web.paging import read_cursor
@@ -29,8 +42,17 @@ from govern.web.years import asked_year
 
 LONGEST = 2000
 LONGEST_TITLE = 300
+MOST_TICKS = 20
+"""The people of a larger body are chosen from a list."""
 REPEATS = {0: _l("Does not repeat"), 1: _l("Every month"), 3: _l("Every quarter"), 12: _l("Every year")}
 """By the months between two occurrences."""
+
+
+def allow_no_date(field: Field) -> None:
+    """Let the due date stay empty, which means "by the next meeting"."""
+    field.validators = [Optional()]
+    field.flags.required = False
+    field.description = _("Leave it empty for “by the next meeting”.")
 
 
 class NoteForm(FlaskForm):
@@ -118,11 +140,15 @@ class OwnersStayForm(TaskForm):
 
 
 class Offer(NamedTuple):
-    """What a form that gives a task offers: circles and single owners as (value, name), and people to name."""
+    """What a form that gives a task offers: circles and single owners as (value, name), and people to name.
+
+    ``body``: the one in whose meeting the task is given.
+    """
 
     circles: Sequence[tuple[str, str]]
     owners: Sequence[tuple[int | str, str]]
     people: Sequence[Person]
+    body: Body | None = None
 
 
 def offer_to(actor: Actor) -> Offer:
@@ -140,7 +166,8 @@ def offer_in_meeting(body_id: int, body_name: str) -> Offer:
     """Return who can be given a task in the minutes of a body: of the bodies, only that one."""
     today = today_here()
     circles = [(key, name) for key, name in list_circles(today) if key == f"seats:{body_id}" or "seats:" not in key]
-    return _with_people(circles, [("0", _("Secretariat")), (f"body:{body_id}", body_name), *list_owners(today)])
+    offer = _with_people(circles, [("0", _("Secretariat")), (f"body:{body_id}", body_name), *list_owners(today)])
+    return offer._replace(body=fetch(Body, body_id))
 
 
 def _with_people(circles: Sequence[tuple[str, str]], owners: Sequence[tuple[int | str, str]]) -> Offer:
@@ -152,49 +179,81 @@ def _with_people(circles: Sequence[tuple[str, str]], owners: Sequence[tuple[int 
     return Offer(circles, owners, people)
 
 
+def _list_to_tick(people: Sequence[Person], body: Body) -> list[Person]:
+    """Return the people of the body, unless they are too many, and then those of the secretariat."""
+    of_body = []
+    of_secretariat = []
+    for person in people:
+        is_of_assembly = body.kind is BodyKind.ASSEMBLY and any(owner.member_id for owner in person.owners)
+        if SECRETARIAT in person.owners:
+            of_secretariat.append(person)
+        elif is_of_assembly or Owner(body_id=body.id) in person.owners:
+            of_body.append(person)
+    if len(of_body) > MOST_TICKS:
+        return []
+    return [*of_body, *of_secretariat]
+
+
 class GivingForm(TaskForm):
-    """A new task, which may be for a whole circle, name a person, and repeat."""
+    """A new task, which may be for a whole circle, name people, and repeat."""
 
     person = SelectField(_l("Person"), default="")
+    people = SelectMultipleField(_l("Who does it"), coerce=int)
+    outsider = StringField(_l("Somebody who is not in Govern"), validators=[Length(max=LONGEST_TITLE)])
     months = SelectField(
         _l("Repeat"), choices=[SelectChoice(str(key), name) for key, name in REPEATS.items()], default="0"
     )
 
-    people: Sequence[Person] = ()
+    offered: Sequence[Person] = ()
+    to_tick: Sequence[Person] = ()
     owners: Sequence[Owner] = ()
 
     def fill(self, offer: Offer) -> None:
         """Fill the lists. The first single owner stands first, so that nobody writes to all members by oversight."""
         first, *others = (SelectChoice(str(key), name) for key, name in offer.owners)
         self.owner.choices = [first, *(SelectChoice(key, name) for key, name in offer.circles), *others]
-        self.people = offer.people
+        self.offered = offer.people
         self.owners = [owner_named(str(key)) for key, _name in offer.owners]
         self.person.choices = [SelectChoice("", _("Nobody in particular"))]
-        for person in offer.people:
-            owners = ", ".join(name or _("Secretariat") for name in person.owners.values())
-            self.person.choices.append(SelectChoice(str(person.id), f"{person.name} ({owners})"))
+        self.person.choices += [SelectChoice(str(person.id), self.label_of(person)) for person in offer.people]
+        self.people.choices = [SelectChoice(person.id, person.name) for person in offer.people]
+        if offer.body is not None:
+            self.to_tick = _list_to_tick(offer.people, offer.body)
+            allow_no_date(self.due_on)
+
+    @staticmethod
+    def label_of(person: Person) -> str:
+        owners = ", ".join(name or _("Secretariat") for name in person.owners.values())
+        return f"{person.name} ({owners})"
+
+    @property
+    def named(self) -> list[Person]:
+        """Whoever is chosen in ``people`` or ``person``."""
+        keys = {str(key) for key in (*(self.people.data or ()), self.person.data)}
+        return [person for person in self.offered if str(person.id) in keys]
 
     @property
     def chosen(self) -> Owner:
-        """The single owner. A shared task names none.
-
-        Where the owner was left at the secretariat, a person brings along the first in the list that they act for.
-        """
-        if is_circle(self.owner.data):
+        """The single owner. A shared task names none."""
+        named = self.named
+        if is_circle(self.owner.data) or len(named) > 1:
             return Owner()
-        owner = super().chosen
-        if owner != SECRETARIAT:
-            return owner
-        for person in self.people:
-            if str(person.id) == self.person.data:
-                return next(offered for offered in self.owners if offered in person.owners)
-        return owner
+        return self._owner_for(named[0]) if named else super().chosen
+
+    def _owner_for(self, person: Person) -> Owner:
+        """Return the chosen owner or, if that was left at the secretariat, the first that the person acts for."""
+        if self.owner.data == key_of(SECRETARIAT) or is_circle(self.owner.data):
+            return next(offered for offered in self.owners if offered in person.owners)
+        return owner_named(self.owner.data)
 
     @property
     def terms(self) -> Terms:
         circle = self.owner.data if is_circle(self.owner.data) else ""
-        person_id = int(self.person.data) if self.person.data else None
-        return Terms(circle, person_id, int(self.months.data))
+        terms = Terms(circle, months=int(self.months.data), outsider=" ".join(text_value(self.outsider).split()))
+        named = self.named
+        if len(named) == 1:
+            return terms._replace(person_id=named[0].id)
+        return terms._replace(people=tuple(Share(self._owner_for(person), person.id) for person in named))
 
 
 class EditTaskForm(EditForm):

@@ -3,7 +3,7 @@
 from datetime import date, datetime
 from typing import NotRequired, TypedDict
 
-from sqlalchemy import ForeignKey, Index
+from sqlalchemy import ForeignKey, Index, false
 from sqlalchemy.orm import Mapped, mapped_column
 
 from govern.database import Instant, choice_type
@@ -20,8 +20,10 @@ class Task(Model):
     ``given_by``: who in the secretariat gave it, and hears what becomes of it.
     ``source_kind``/``source_id`` point at where it was decided (agenda item, decision, review).
     ``person_id``: who does it for the owner. ``chair_body_id``: the body whose chair gave it.
-    ``circle`` ("all", "category:3", "seats:2") and ``circle_name``: who shares it. Its parts have ``parent_id``.
+    ``circle`` ("all", "category:3", "seats:2", "people") and ``circle_name``: who shares it. Parts have ``parent_id``.
     ``series_id`` and ``number``: which occurrence of a series it is, from 1. Parts have neither.
+    ``due_on`` is None for "by the next meeting". ``outsider``: who does it and is not in Govern.
+    ``unannounced``: no email has told its owner of it yet, because the minutes will.
     """
 
     __tablename__ = "task"
@@ -38,7 +40,7 @@ class Task(Model):
     body_id: Mapped[int | None] = mapped_column(ForeignKey("body.id"))
     department_id: Mapped[int | None] = mapped_column(ForeignKey("department.id"))
     given_by: Mapped[int | None] = mapped_column(ForeignKey("user.id"))
-    due_on: Mapped[date] = mapped_column(index=True)
+    due_on: Mapped[date | None] = mapped_column(index=True)
     asked_until: Mapped[date | None]
     reminded_on: Mapped[date | None]
     state: Mapped[TaskState] = mapped_column(choice_type(TaskState), default=TaskState.OPEN)
@@ -53,6 +55,8 @@ class Task(Model):
     parent_id: Mapped[int | None] = mapped_column(ForeignKey("task.id"), index=True)
     series_id: Mapped[int | None] = mapped_column(ForeignKey("task_series.id"))
     number: Mapped[int | None]
+    outsider: Mapped[str] = mapped_column(default="", server_default="")
+    unannounced: Mapped[bool] = mapped_column(default=False, server_default=false())
 
 
 @certified()
@@ -85,7 +89,7 @@ class TaskDraft(TypedDict):
     """The columns of a task that whoever gives it fills in, in the minutes or anywhere else."""
 
     title: str
-    due_on: date
+    due_on: date | None
     detail: NotRequired[str]
     member_id: NotRequired[int | None]
     body_id: NotRequired[int | None]

@@ -84,7 +84,7 @@ def _waiting_tasks(actor: Actor, today: date) -> Iterator[PendingItem]:
             headline = _("%(name)s has left. Who takes over “%(title)s”?", name=task.person, title=task.title)
             yield PendingItem(PERSON_LEFT, headline, link_to("tasks.edit", task_id=task.id), due_on=task.due_on)
         else:
-            colleague = task.person if task.person_id not in {None, actor.user_id} else ""
+            colleague = task.person if task.person_id not in {None, actor.user_id} else task.outsider
             yield _item(TASK, _("Task: %(title)s", title=task.title), task, colleague)
 
 
@@ -97,7 +97,7 @@ def _select_waiting_tasks(actor: Actor, today: date) -> Select[*tuple[Any, ...]]
     person_name = select(User.name).where(User.id == Task.person_id).scalar_subquery()
     owner = func.coalesce(member_name, person_name, "")
     tasks = _select_tasks().add_columns(Task.state, to_decide.label("to_decide"), owner.label("owner"))
-    tasks = tasks.add_columns(Task.asked_until, Task.person_id, person_name.label("person"))
+    tasks = tasks.add_columns(Task.asked_until, Task.outsider, Task.person_id, person_name.label("person"))
     return tasks.where(or_(is_own, to_decide))
 
 
@@ -112,4 +112,7 @@ def _select_tasks() -> Select[*tuple[Any, ...]]:
 
 def _item(kind: PendingKind, headline: str, task: Row[*tuple[Any, ...]], owner: str = "") -> PendingItem:
     link = link_to("tasks.show", task_id=task.id)
-    return PendingItem(kind, headline, link, detail=owner or task.source_label, due_on=task.due_on)
+    detail = owner or task.source_label
+    if task.due_on is None:
+        detail = _("%(what)s, by the next meeting", what=detail)
+    return PendingItem(kind, headline, link, detail=detail, due_on=task.due_on)

@@ -62,6 +62,10 @@ FURTHEST_START = timedelta(days=3650)
 """A series that begins later than this has a slip in its year."""
 ALL_MEMBERS = "all"
 """The circle of all members. The others are "category:3" and "seats:2", the people of a body."""
+NAMED_PEOPLE = "people"
+"""The circle of a task that several named people share. Its parts say who they are."""
+FROM_MEETING = "agenda_item"
+"""The kind of source whose tasks need no date."""
 
 
 class Owned(Protocol):
@@ -89,17 +93,6 @@ class StoredSeries(Protocol):
     anchor_number: int
 
 
-class Terms(NamedTuple):
-    """How a task is given: to a whole ``circle``, to a named person of its owner, again every so many ``months``."""
-
-    circle: str = ""
-    person_id: int | None = None
-    months: int = 0
-
-
-ONCE = Terms()
-
-
 class Owner(NamedTuple):
     """Who answers for a task: one of these, or the secretariat."""
 
@@ -111,13 +104,47 @@ class Owner(NamedTuple):
 SECRETARIAT = Owner()
 
 
+class Share(NamedTuple):
+    """Who gets a part of a shared task: a member, or an owner with one of its people."""
+
+    owner: Owner
+    person_id: int | None = None
+
+
+class Terms(NamedTuple):
+    """How a task is given: to a whole ``circle``, to a named person of its owner, again every so many ``months``.
+
+    ``people``: several named people, who get a part each. ``outsider``: the name of somebody who is not in Govern.
+    """
+
+    circle: str = ""
+    person_id: int | None = None
+    months: int = 0
+    people: tuple[Share, ...] = ()
+    outsider: str = ""
+
+
+ONCE = Terms()
+
+
 def owner_of(task: Owned) -> Owner:
     return Owner(task.member_id, task.body_id, task.department_id)
 
 
-def is_overdue(state: TaskState, due_on: date, today: date) -> bool:
+def has_passed(due_on: date | None, today: date) -> bool:
+    return due_on is not None and today > due_on
+
+
+def due_words(due_on: date | None) -> str:
+    """Return "due" with the day, or "by the next meeting"."""
+    if due_on is None:
+        return _("by the next meeting")
+    return _("due %(day)s", day=due_on)
+
+
+def is_overdue(state: TaskState, due_on: date | None, today: date) -> bool:
     """Return whether a task is still to do after its due day. ``today`` is the day in the cluster's time zone."""
-    return state in TO_DO and today > due_on
+    return state in TO_DO and has_passed(due_on, today)
 
 
 def answers_for(actor: Actor) -> Owner:
@@ -276,14 +303,18 @@ def may_follow_task(actor: Actor, task: StoredTask) -> bool:
 
 def check_giving(actor: Actor, owner: Owner, terms: Terms) -> None:
     """Refuse a task that a chair gives outside its body, and a named person for a whole circle."""
-    if terms.circle and terms.person_id is not None:
+    names_people = terms.person_id is not None or bool(terms.people)
+    if terms.outsider and (names_people or terms.circle or owner != SECRETARIAT):
+        raise RuleBrokenError(_("Somebody who is not in Govern cannot share a task. Give them a task of their own."))
+    if terms.circle and names_people:
         raise RuleBrokenError(
             _("A task with several owners cannot be assigned to a named person. Leave the person field empty.")
         )
     if actor.is_staff:
         return
     body_id = chaired_body_id(actor)
-    is_within_body = terms.circle == f"seats:{body_id}" if terms.circle else owner == Owner(body_id=body_id)
+    owners = {share.owner for share in terms.people} or {owner}
+    is_within_body = terms.circle == f"seats:{body_id}" if terms.circle else owners == {Owner(body_id=body_id)}
     if body_id is None or not is_within_body:
         raise NotAllowedError(_("A chair can assign tasks only within the body they chair."))
 
@@ -300,15 +331,16 @@ def shared_state(parts: Collection[TaskState]) -> TaskState:
     return TaskState.DONE if TaskState.DONE in parts else TaskState.CANCELLED
 
 
-def newcomer_due_on(due_on: date, today: date) -> date:
+def newcomer_due_on(due_on: date | None, today: date) -> date | None:
     """Return the due day of a part that is given afterwards. Nobody is late on the day they are asked."""
-    return due_on if due_on >= today else today + WEEK
+    return today + WEEK if has_passed(due_on, today) else due_on
 
 
-def check_series_day(due_on: date, today: date) -> None:
-    """Refuse to count a series from a past day, which would give all its missed occurrences at once."""
-    if not today <= due_on <= today + FURTHEST_START:
+def check_series_day(due_on: date | None, today: date) -> date:
+    """Return the day to count a series from. Refuse a past one, which would give all its missed occurrences at once."""
+    if due_on is None or not today <= due_on <= today + FURTHEST_START:
         raise RuleBrokenError(_("For a repeating task, choose a due date between today and 10 years from now."))
+    return due_on
 
 
 def occurrence_due_on(series: StoredSeries, number: int) -> date:
@@ -343,12 +375,15 @@ class TaskHeading(StrEnum):
     LATE = "late"
     THIS_WEEK = "this_week"
     LATER = "later"
+    NEXT_MEETING = "next_meeting"
 
 
-def group_of(due_on: date, today: date, *, needs_reader: bool) -> TaskHeading:
+def group_of(due_on: date | None, today: date, *, needs_reader: bool) -> TaskHeading:
     """Return the group of a task. "This week" is the seven days from today, so that it is as useful on a Friday."""
     if needs_reader:
         return TaskHeading.NEEDS_YOU
+    if due_on is None:
+        return TaskHeading.NEXT_MEETING
     if due_on < today:
         return TaskHeading.LATE
     return TaskHeading.THIS_WEEK if due_on < today + WEEK else TaskHeading.LATER
@@ -366,11 +401,11 @@ def may_report_on_task(actor: Actor, task: StoredTask) -> bool:
     return TaskAction.COMPLETE in actions_for(actor, task)
 
 
-def check_request_for_time(state: TaskState, due_on: date, until: date, today: date, reason: str) -> None:
+def check_request_for_time(state: TaskState, due_on: date | None, until: date, today: date, reason: str) -> None:
     """Refuse a request for more time unless the task is still to do, the day is later, and there is a reason."""
     if state not in TO_DO:
         raise RuleBrokenError(_("This task has ended, so no extension is needed."))
-    if until <= max(due_on, today):
+    if until <= max(due_on or today, today):
         raise RuleBrokenError(_("Choose a future date that is after the due date."))
     if not reason.strip():
         raise RuleBrokenError(_("Say why you need more time."))
@@ -381,18 +416,25 @@ def check_comment(text: str) -> None:
         raise RuleBrokenError(_("Write your comment."))
 
 
-def is_near(due_on: date, today: date) -> bool:
+def is_near(due_on: date | None, today: date) -> bool:
     """Return whether a task is due so soon that the next step is to report it as done, not to accept it."""
-    return due_on - today <= SOON
+    return due_on is not None and due_on - today <= SOON
 
 
-def first_reminded_on(due_on: date, today: date) -> date | None:
+def first_reminded_on(due_on: date | None, today: date) -> date | None:
     """Return ``reminded_on`` for a task given today. If it is nearly due, the assignment counts as the reminder."""
     return today if is_near(due_on, today) else None
 
 
-def reminder_due(due_on: date, reminded_on: date | None, today: date) -> bool:
+def may_wait_for_minutes(due_on: date | None, given_on: date, today: date) -> bool:
+    """Return whether the email about a new task can wait another day: for a week, unless the task is nearly due."""
+    return today < given_on + WEEK and not is_near(due_on, today)
+
+
+def reminder_due(due_on: date | None, reminded_on: date | None, today: date) -> bool:
     """Return whether a reminder is due: three days before the due day, on the day after it, and then every week."""
+    if due_on is None:
+        return False
     if reminded_on is None:
         return today >= due_on - SOON
     if reminded_on <= due_on:
@@ -425,7 +467,7 @@ class StoredGoal(Protocol):
     closed_at: datetime | None
 
 
-def goal_state(task: TaskState, due_on: date, goal: StoredGoal, today: date) -> GoalState:
+def goal_state(task: TaskState, due_on: date | None, goal: StoredGoal, today: date) -> GoalState:
     """Return the state of a goal, from the state of its task, the judge's finding and the day."""
     if goal.closed_at is not None:
         return GoalState.CLOSED
@@ -434,7 +476,7 @@ def goal_state(task: TaskState, due_on: date, goal: StoredGoal, today: date) -> 
     if task in {TaskState.DECLINED, TaskState.CANCELLED}:
         return GoalState.DROPPED
     # An owner cannot escape the judgement by never accepting the goal, or never reporting on it.
-    if task is TaskState.DONE or today > due_on:
+    if task is TaskState.DONE or has_passed(due_on, today):
         return GoalState.TO_JUDGE
     if task is TaskState.ACCEPTED:
         return GoalState.RUNNING
@@ -463,12 +505,12 @@ def aim_of(goal: StoredGoal) -> Aim:
     return Aim(goal.measure, goal.target, judge_of(goal), goal.budget_line)
 
 
-def is_goal_fixed(state: TaskState, due_on: date, today: date) -> bool:
+def is_goal_fixed(state: TaskState, due_on: date | None, today: date) -> bool:
     """Return whether the result of a goal may be known, so that an edit could fit the goal to it."""
-    return state is TaskState.DONE or today > due_on
+    return state is TaskState.DONE or has_passed(due_on, today)
 
 
-def check_goal_editable(state: TaskState, due_on: date, today: date) -> None:
+def check_goal_editable(state: TaskState, due_on: date | None, today: date) -> None:
     if is_goal_fixed(state, due_on, today):
         raise RuleBrokenError(_("A goal cannot be edited once it has been reported, or after its due date."))
 

@@ -16,11 +16,13 @@ from govern.tasks.handlers import meet_objections, send_missed_tasks, task_of_ob
 from govern.tasks.holdings import list_holdings
 from govern.tasks.pending import list_pending_items
 from govern.tasks.routes.blueprint import bp
+from govern.tasks.rules import due_words
 from govern.voting.votes.signals import declared
 
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
+    app.add_template_filter(due_words)
     daily_jobs.fill(app, {"tasks.repeat": repeat_tasks, "tasks.remind": remind_of_tasks})
     declared.connect(app, task_of_vacancy, meet_objections)
     became_reachable.connect(app, send_missed_tasks)

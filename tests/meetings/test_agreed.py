@@ -49,7 +49,7 @@ def order_brochures(house, *, sent=False):
 
 
 def test_a_wrong_day_title_and_owner_are_put_right_in_minutes_and_task(house, petra):
-    meeting, line, task = order_brochures(house)
+    meeting, line, task = order_brochures(house, sent=True)
     form = petra.get(f"/meetings/agreed/{line}/edit").text
     assert 'value="Order 500 brochures"' in form
     assert 'value="2026-12-10"' in form
@@ -58,7 +58,7 @@ def test_a_wrong_day_title_and_owner_are_put_right_in_minutes_and_task(house, pe
     shown = petra.get(f"/meetings/{meeting}/minutes").text
     assert "Order 50 brochures" in shown
     assert "Owner: Clinic M02, due Sun 31 Jan 2027." in shown
-    assert "500" not in shown
+    assert "Order 500 brochures</bdi>" not in shown
     changed = db.session.get(Task, task)
     assert (changed.title, changed.member_id, changed.due_on) == (
         "Order 50 brochures",

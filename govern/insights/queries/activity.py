@@ -18,6 +18,7 @@ from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import get_cluster
 from govern.tasks.models import Goal, Task
+from govern.tasks.queries.tasks import DUE_ORDER, counts_between
 from govern.tasks.rules import TO_DO, TaskState
 from govern.voting.votes.models import Decision, Elector, Vote
 from govern.voting.votes.queries.electors import TOOK_PART
@@ -125,13 +126,13 @@ def _tasks(which: ColumnElement[bool], counts: ColumnElement[bool], *, goals: bo
     statement = statement.where(Task.parent_id.is_(None))
     if goals:
         statement = statement.where(exists().where(Goal.task_id == Task.id))
-    rows = db.session.execute(statement.order_by(Task.due_on.desc(), Task.id))
+    rows = db.session.execute(statement.order_by(DUE_ORDER.desc(), Task.id))
     return [Item(title, int(part), 1, "task", key) for key, title, part in rows]
 
 
 def was_due(day: date) -> ColumnElement[bool]:
     """Return the condition that a task was due in the year before ``day``. What is due today is not late yet."""
-    return and_(Task.due_on >= day - YEAR, Task.due_on < day)
+    return counts_between(day - YEAR, day - timedelta(days=1))
 
 
 def list_done_tasks(day: date) -> Sequence[Item]:
@@ -147,7 +148,7 @@ def list_own_work(day: date) -> Sequence[Item]:
 
 def list_planned_tasks(day: date) -> Sequence[Item]:
     """Return the tasks that are still to be done. Those that are not late count."""
-    return _tasks(Task.state.in_(TO_DO), Task.due_on >= day)
+    return _tasks(Task.state.in_(TO_DO), day <= DUE_ORDER)
 
 
 def list_goals(_day: date) -> Sequence[Item]:

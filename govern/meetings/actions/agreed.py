@@ -1,5 +1,6 @@
 """Tasks that were agreed under an item: assigning them, and correcting them until the minutes are approved."""
 
+from collections.abc import Collection
 from dataclasses import replace
 from datetime import date
 from typing import Unpack
@@ -11,26 +12,31 @@ from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions.corrections import list_as_correction, return_to_text
 from govern.meetings.actions.item_votes import source_label
-from govern.meetings.models import ActionItem, AgendaItem
+from govern.meetings.models import ActionItem, AgendaItem, Meeting
 from govern.meetings.queries.hidden_items import SOURCE
+from govern.meetings.queries.next_agenda import was_given_in
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.meetings.rules.minutes import check_tasks
 from govern.people.accounts.queries.people import get_user
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import in_cluster_language
+from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.tasks.actions.editing import edit_task, wording_of
 from govern.tasks.actions.giving import give_task
-from govern.tasks.actions.tasks import correct_task, drop_task
+from govern.tasks.actions.tasks import announce_task, correct_task, drop_task, lock_task
 from govern.tasks.models import Task, TaskDraft
 from govern.tasks.queries.owners import name_of
-from govern.tasks.queries.tasks import get_task
+from govern.tasks.queries.tasks import get_task, list_unannounced
 from govern.tasks.rules import ONCE, Owner, Terms, owner_of
 
 
 def assign_task(actor: Actor, item: AgendaItem, terms: Terms = ONCE, **draft: Unpack[TaskDraft]) -> Task:
     """Give a task that was agreed under an item; the minutes keep it as agreed, whatever becomes of it later."""
     _lock_for_tasks(item)
-    task = give_task(actor, terms, source_kind=SOURCE, source_id=item.id, source_label=source_label(item), **draft)
+    # The daily job announces what cannot wait for the minutes, but comes too late for what is due today.
+    waits = item.meeting.minutes_state is MinutesState.DRAFT and draft["due_on"] != today_here()
+    task = give_task(
+        actor, terms, source_kind=SOURCE, source_id=item.id, source_label=source_label(item), unannounced=waits, **draft
+    )
     name = _minuted_owner(task, terms.months)
     # The minutes get their own copy of title, owner and day.
     db.session.add(ActionItem(item_id=item.id, task_id=task.id, title=task.title, owner=name, due_on=task.due_on))
@@ -38,11 +44,20 @@ def assign_task(actor: Actor, item: AgendaItem, terms: Terms = ONCE, **draft: Un
     return task
 
 
+def announce_tasks(actor: Actor, meeting: Meeting, told: Collection[int]) -> None:
+    """Email the tasks that waited for the minutes, except to the users ``told``, who find theirs in that email."""
+    for task in list_unannounced(was_given_in(Meeting.id == meeting.id)):
+        lock_task(task)
+        # Whoever sends the minutes out knows what is in them.
+        announce_task(task, {*told, actor.user_id})
+
+
 def _minuted_owner(task: Task, months: int) -> str:
     """Return the owner as the minutes name it, with how often the task repeats."""
-    name = task.circle_name or name_of(owner_of(task))
-    if task.person_id and task.body_id and not task.circle:
+    name = task.outsider or task.circle_name or name_of(owner_of(task))
+    if task.person_id:
         # "Owner: Board" would not say which of its people took it on.
+        name = name or in_cluster_language(_("Secretariat"))
         name = f"{get_user(task.person_id).name}, {name}"
     if not months:
         return name
@@ -55,10 +70,10 @@ def _minuted_owner(task: Task, months: int) -> str:
     return in_cluster_language(wordings[months])
 
 
-def change_agreed(actor: Actor, line: ActionItem, *, title: str, due_on: date, owner: Owner | None) -> None:
+def change_agreed(actor: Actor, line: ActionItem, *, title: str, due_on: date | None, owner: Owner | None) -> None:
     """Correct a task as it was minuted, and pass the correction on to the task itself.
 
-    ``owner`` is None for a task that is shared or repeats, whose owners stay.
+    ``owner`` is None where it stays as minuted, as it always does for a task that is shared or repeats.
     """
     _lock_for_tasks(line.item)
     before = _agreed_text(line)
@@ -67,18 +82,23 @@ def change_agreed(actor: Actor, line: ActionItem, *, title: str, due_on: date, o
     # The task may have been changed since the meeting. Only what is corrected here overwrites that.
     task_title = task.title if title == line.title else title
     task_due_on = task.due_on if due_on == line.due_on else due_on
-    if owner is None:
+    if task.circle or task.series_id is not None:
         edit_task(actor, task, replace(wording_of(task), title=task_title, due_on=task_due_on), onward=True)
+    elif owner is None or names_owner(line, name_of(owner)):
+        correct_task(actor, task, title=task_title, due_on=task_due_on, owner=owner_of(task))
     else:
-        owner_name = name_of(owner)
-        keeps_owner = line.owner == owner_name or line.owner.endswith(f", {owner_name}")
-        task_owner = owner_of(task) if keeps_owner else owner
-        correct_task(actor, task, title=task_title, due_on=task_due_on, owner=task_owner)
-        if not keeps_owner:
-            line.owner = owner_name
+        correct_task(actor, task, title=task_title, due_on=task_due_on, owner=owner)
+        # The secretariat may have held the task for somebody, and now has it itself.
+        task.outsider = ""
+        line.owner = _minuted_owner(task, months=0)
     line.title = title
     line.due_on = due_on
     _record_change(actor, line, before, _agreed_text(line))
+
+
+def names_owner(line: ActionItem, name: str) -> bool:
+    """Tell whether the minutes give this owner, alone or after one of its people."""
+    return line.owner == name or line.owner.endswith(f", {name}")
 
 
 def take_out(actor: Actor, line: ActionItem) -> None:
@@ -126,5 +146,9 @@ def _lock_for_tasks(item: AgendaItem) -> None:
 
 
 def _agreed_text(line: ActionItem) -> str:
-    owed = _("Owner: %(owner)s, due %(day)s.", owner=line.owner or _("Secretariat"), day=line.due_on)
+    owner = line.owner or _("Secretariat")
+    if line.due_on is None:
+        owed = _("Owner: %(owner)s, by the next meeting.", owner=owner)
+    else:
+        owed = _("Owner: %(owner)s, due %(day)s.", owner=owner, day=line.due_on)
     return f"{line.title}. {in_cluster_language(owed)}"

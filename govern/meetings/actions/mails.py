@@ -7,7 +7,7 @@ from flask_babel import gettext as _
 from flask_babel import ngettext
 
 from govern.kernel.actor import Actor, Capacity, Role
-from govern.kernel.messages import shown
+from govern.meetings.actions.task_lists import list_own_tasks, tasks_by_reader
 from govern.meetings.models import Correction, Meeting
 from govern.meetings.queries.item_lines import ItemLine
 from govern.meetings.queries.next_agenda import meeting_day_text
@@ -18,9 +18,6 @@ from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.formats import link
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Quote
-from govern.tasks.queries.access import list_barred_task_ids
-from govern.tasks.queries.shared import list_parts
-from govern.voting.votes.queries.access import seat_holder
 from govern.voting.votes.rules.results import winners_of
 
 MOST_DECISIONS = 20
@@ -32,9 +29,9 @@ def send_circulated(meeting: Meeting, people: Sequence[Participant], lines: Sequ
     until = meeting.corrections_until
     if until is None:
         raise AssertionError("circulated minutes have a last day for corrections")
+    tasks = tasks_by_reader(meeting)
     # Somebody with several posts gets one mail, with the tasks of all of them.
     for reader in {person.user_id: person for person in people}.values():
-        own_posts = [person for person in people if person.user_id == reader.user_id]
         with translated_for(reader):
             ready = _("The minutes of the %(body)s are ready.", body=meeting.body.name)
             facts = [Fact(_("Meeting"), meeting.shown_title, wraps=True), Fact(_("Deadline for corrections"), until)]
@@ -46,7 +43,7 @@ def send_circulated(meeting: Meeting, people: Sequence[Participant], lines: Sequ
                 key=f"minutes-circulated:{meeting.id}:{reader.user_id}",
                 to=reader.email,
                 subject=_("Minutes of %(day)s: %(title)s", day=meeting_day_text(meeting), title=meeting.shown_title),
-                text=[ready, Facts(facts), silence, *_list_decisions(lines), _tasks_of(own_posts, meeting, lines)],
+                text=[ready, Facts(facts), silence, *_list_decisions(lines), list_own_tasks(tasks[reader.user_id])],
                 button=(_("Read the minutes"), link(f"/meetings/{meeting.id}/minutes", reader.role)),
                 user_id=reader.user_id,
             )
@@ -78,29 +75,6 @@ def _list_decisions(lines: Sequence[ItemLine]) -> tuple[Listing, str]:
     others = len(decisions) - len(items)
     more = ngettext("and %(num)s more", "and %(num)s more", others) if others else ""
     return Listing(items, _("Decided:")), more
-
-
-def _tasks_of(reader: Sequence[Participant], meeting: Meeting, lines: Sequence[ItemLine]) -> Listing:
-    """List, for the mail with the minutes, the tasks of the members that one person represents and of their body.
-
-    ``reader`` holds that person once for each of their posts.
-    """
-    members = {post.member_id for post in reader if post.member_id is not None}
-    bodies = {meeting.body_id for post in reader if post.seat_id is not None}
-    tasks = [row.Task for line in lines for row in line.tasks]
-    if shared_ids := [task.id for task in tasks if task.circle]:
-        # In a body, each person has a part of its own.
-        tasks += [part for part in list_parts(shared_ids) if part.member_id or part.person_id == reader[0].user_id]
-    of_body = {task.id for task in tasks if task.body_id in bodies and task.person_id in {None, reader[0].user_id}}
-    # Leave out the body's tasks that this seat holder may not read.
-    if of_body:
-        of_body -= list_barred_task_ids(seat_holder(reader[0].user_id, meeting.body_id), of_body)
-    task_lines = [
-        _("%(task)s, by %(day)s", task=task.title, day=shown(task.due_on))
-        for task in tasks
-        if task.member_id in members or task.id in of_body
-    ]
-    return Listing([Item(line) for line in task_lines], _("Your tasks:"))
 
 
 def send_correction_asked(meeting: Meeting, correction: Correction) -> None:

@@ -8,6 +8,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions import mails
+from govern.meetings.actions.agreed import announce_tasks
 from govern.meetings.actions.decided import ask_to_confirm
 from govern.meetings.actions.locks import lock_minutable
 from govern.meetings.models import AgendaItem, Meeting, MinutesUpload, MinuteVersion
@@ -102,6 +103,7 @@ def circulate(actor: Actor, meeting: Meeting) -> None:
     audience = split_audience(list_participants(meeting.body, today))
     readers = [*list_attending_voters(meeting, today), *audience.accepted]
     mails.send_circulated(meeting, readers, lines)
+    announce_tasks(actor, meeting, {reader.user_id for reader in readers})
     ask_to_confirm(meeting)
     forget_upload(meeting)
     after = {"corrections_until": meeting.corrections_until, "minutes": {str(i.position): i.minute for i in items}}

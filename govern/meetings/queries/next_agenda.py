@@ -102,8 +102,13 @@ def task_lines(body_id: int) -> list[str]:
 
 def _open_tasks_of(*meetings: ColumnElement[bool]) -> ColumnElement[bool]:
     """Return the condition on Task that it is unfinished and was given in a meeting that fulfils these conditions."""
+    return and_(was_given_in(*meetings), Task.state.in_(WAITING), Task.parent_id.is_(None))
+
+
+def was_given_in(*meetings: ColumnElement[bool]) -> ColumnElement[bool]:
+    """Return the condition on Task that it was given in a meeting that fulfils these conditions."""
     items = select(AgendaItem.id).join(Meeting, Meeting.id == AgendaItem.meeting_id).where(*meetings)
-    return and_(came_from({SOURCE: items}), Task.state.in_(WAITING), Task.parent_id.is_(None))
+    return came_from({SOURCE: items})
 
 
 def list_left_over(meeting: Meeting) -> Sequence[AgendaItem]:

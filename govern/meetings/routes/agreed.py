@@ -5,7 +5,7 @@ from typing import Any
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.meetings.actions.agreed import change_agreed, take_out
+from govern.meetings.actions.agreed import change_agreed, names_owner, take_out
 from govern.meetings.models import ActionItem
 from govern.meetings.queries.minutes import get_agreed
 from govern.meetings.routes.blueprint import bp
@@ -13,7 +13,8 @@ from govern.meetings.routes.writing import back_to_item
 from govern.meetings.rules.access import may_manage_meetings
 from govern.meetings.rules.minutes import check_tasks
 from govern.services.cluster.queries import today_here
-from govern.tasks.forms import OwnersStayForm, TaskForm, key_of
+from govern.tasks.forms import OwnersStayForm, TaskForm, allow_no_date, key_of
+from govern.tasks.queries.goals import needs_date
 from govern.tasks.queries.owners import list_other_owners, list_owners, name_of
 from govern.tasks.queries.tasks import get_task
 from govern.tasks.rules import owner_of
@@ -21,15 +22,21 @@ from govern.web.access import actor, allow
 from govern.web.forms import editing, flash_message, submitted
 from govern.web.pages import page
 
+AS_MINUTED = "minuted"
+"""The choice that keeps an owner who is not in the list, such as somebody outside Govern."""
+
 
 @bp.route("/agreed/<int:agreed_id>/edit", methods=["GET", "POST"])
 @allow(may_manage_meetings, agreed=get_agreed)
 def edit_agreed(agreed: ActionItem) -> Response:
     """Correct title, owner and day of a task as the minutes give them, and the task itself with them."""
     form = _agreed_form(agreed)
+    task = get_task(agreed.task_id)
+    if agreed.due_on is None or not needs_date(task):
+        allow_no_date(form.due_on)
 
     def act() -> None:
-        owner = form.chosen if "owner" in form else None
+        owner = form.chosen if "owner" in form and form.owner.data != AS_MINUTED else None
         given: dict[str, Any] = {"title": form.title.data, "owner": owner, "due_on": form.due_on.data}
         change_agreed(actor(), agreed, **given)
 
@@ -37,7 +44,7 @@ def edit_agreed(agreed: ActionItem) -> Response:
         return back_to_item(agreed.item)
     # Once the minutes are approved, refuse instead of showing the form.
     check_tasks(agreed.item.meeting.state, agreed.item.meeting.minutes_state)
-    return page("meetings/edit_agreed.html", form=form, agreed=agreed, meeting=agreed.item.meeting)
+    return page("meetings/edit_agreed.html", form=form, agreed=agreed, task=task, meeting=agreed.item.meeting)
 
 
 @bp.post("/agreed/<int:agreed_id>/remove")
@@ -62,7 +69,9 @@ def _agreed_form(line: ActionItem) -> TaskForm:
     # secretariat; it is here only for that, because the form offers it by itself.
     owners = {"0": ""} | {str(key): name for key, name in (*list_owners(today_here()), *list_other_owners())}
     owners |= {key_of(present_owner): name_of(present_owner)}
-    owner = next((key for key, name in owners.items() if name == line.owner), key_of(present_owner))
+    owner = next((key for key, name in owners.items() if names_owner(line, name)), AS_MINUTED)
+    if owner == AS_MINUTED:
+        owners[AS_MINUTED] = line.owner
     del owners["0"]
     form = editing(TaskForm, title=line.title, due_on=line.due_on, owner=owner)
     form.offer(list(owners.items()))

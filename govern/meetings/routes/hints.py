@@ -43,7 +43,10 @@ def hints_of(meeting: Meeting, lines: Sequence[ItemLine], people: Sequence[Atten
     )
     items = [
         MinutedItem(
-            line.item.position, line.item.minute, [task.due_on for task in line.agreed], _voters_of(line, voters)
+            line.item.position,
+            line.item.minute,
+            [task.due_on for task in line.agreed if task.due_on],
+            _voters_of(line, voters),
         )
         for line in lines
     ]

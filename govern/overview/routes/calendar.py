@@ -1,7 +1,7 @@
 """A person's calendar: their meetings, the closings of their votes, and the days on which their tasks are due."""
 
 from collections.abc import Iterable, Sequence
-from datetime import UTC, timedelta
+from datetime import UTC, date, timedelta
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
 
@@ -63,7 +63,7 @@ def calendar(token: str) -> Response:
         if owner.active:
             events += [event_of(meeting) for meeting in list_own_meetings(owner.id)]
         events += _closing_events([tuple(row) for row in list_closings(member_ids, seat_ids)])
-        events += [_task_event(task) for task in _open_tasks(owner.id, appointments)]
+        events += [_task_event(task, task.due_on) for task in _open_tasks(owner.id, appointments) if task.due_on]
         return _send_calendar(events, "govern.ics")
 
 
@@ -108,12 +108,12 @@ def _closing_events(votes: Sequence[tuple[Any, ...]]) -> "list[Event]":
     return events
 
 
-def _task_event(task: Task) -> "Event":
+def _task_event(task: Task, due_on: date) -> "Event":
     summary = _("Task due: %(title)s", title=task.title)
     event = _new_event(f"task-{task.id}", url_for("tasks.show", task_id=task.id), summary, task.source_label)
     # In iCalendar a whole day ends on the next one.
-    event.add("dtstart", task.due_on)
-    event.add("dtend", task.due_on + timedelta(days=1))
+    event.add("dtstart", due_on)
+    event.add("dtend", due_on + timedelta(days=1))
     return event
 
 

@@ -11,7 +11,16 @@ from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.tasks.actions.giving import check_person
 from govern.tasks.actions.series import catch_up
-from govern.tasks.actions.tasks import add_history, audit_values, describe_change, lock_task, reset_acceptance
+from govern.tasks.actions.tasks import (
+    add_history,
+    audit_values,
+    check_date,
+    describe_change,
+    describe_previous,
+    lock_task,
+    name_sharers,
+    reset_acceptance,
+)
 from govern.tasks.mails import letters
 from govern.tasks.models import Goal, Task, TaskEvent, TaskSeries
 from govern.tasks.queries.goals import describe_aim, find_goal
@@ -39,7 +48,7 @@ class Wording:
 
     title: str
     detail: str
-    due_on: date
+    due_on: date | None
     person_id: int | None
 
 
@@ -53,6 +62,7 @@ def edit_task(actor: Actor, task: Task, wording: Wording, *, onward: bool = Fals
         raise NotAllowedError(_("Only the secretariat, or the chair who assigned the task, can do this."))
     lock_task(task)
     check_title(wording.title)
+    check_date(task, wording.due_on)
     wording = replace(wording, title=wording.title.strip(), detail=wording.detail.strip())
     # Browsers send line ends as CR LF, which is no change.
     if wording.detail.splitlines() == task.detail.splitlines():
@@ -99,8 +109,7 @@ def _edit_later(actor: Actor, series: TaskSeries, task: Task, wording: Wording) 
     # Only a new day moves the anchor, so a new title on 28 February leaves a series on the 31st.
     moves = wording.due_on != task.due_on
     if moves:
-        check_series_day(wording.due_on, today)
-        series.anchor_on = wording.due_on
+        series.anchor_on = check_series_day(wording.due_on, today)
         series.anchor_number = task.number or 1
     series.title = wording.title
     series.detail = wording.detail
@@ -124,11 +133,13 @@ def _edit_with_parts(actor: Actor, task: Task, wording: Wording) -> None:
     _edit_one(actor, task, wording)
 
 
-def _day_of_part(part: Task, task: Task, wording: Wording) -> date:
+def _day_of_part(part: Task, task: Task, wording: Wording) -> date | None:
     """Return the due day of a part once its shared task is edited. An owner keeps the extra time that it was given."""
     if wording.due_on == task.due_on or part.state in {TaskState.DONE, TaskState.CANCELLED}:
         return part.due_on
-    if part.due_on > task.due_on:
+    if part.due_on is None or wording.due_on is None:
+        return wording.due_on
+    if task.due_on is None or part.due_on > task.due_on:
         return max(part.due_on, wording.due_on)
     return wording.due_on
 
@@ -148,9 +159,11 @@ def _edit_one(actor: Actor, task: Task, wording: Wording) -> None:
 def _describe_edit(task: Task, wording: Wording) -> str:
     lines = []
     if replace(wording, person_id=task.person_id) != wording_of(task):
-        lines.append(in_cluster_language(_("Previously: %(title)s, due %(day)s.", title=task.title, day=task.due_on)))
+        lines.append(in_cluster_language(describe_previous(task)))
     if wording.person_id != task.person_id:
-        lines.append(describe_change(_("Person"), _name_of(task.person_id), _name_of(wording.person_id)))
+        lines.append(
+            describe_change(_("Person"), _name_of(task.person_id) or task.outsider, _name_of(wording.person_id))
+        )
     return "\n".join(lines)
 
 
@@ -171,10 +184,13 @@ def _store_wording(actor: Actor, task: Task, wording: Wording) -> None:
     if wording.due_on != task.due_on and not task.circle:
         task.reminded_on = first_reminded_on(wording.due_on, today_here())
     # The new day answers a request for more time, if it gives as much.
-    if task.asked_until is not None and task.asked_until <= wording.due_on:
+    if task.asked_until and wording.due_on and task.asked_until <= wording.due_on:
         task.asked_until = None
     task.title = wording.title
     task.detail = wording.detail
     task.due_on = wording.due_on
-    task.person_id = wording.person_id
+    if wording.person_id != task.person_id:
+        task.person_id = wording.person_id
+        task.outsider = ""
+        name_sharers(task.parent_id)
     record(actor, "task.edited", "task", task.id, before=before, after=audit_values(task) | {"detail": task.detail})

@@ -11,23 +11,35 @@ from govern.kernel.messages import gettext as _
 from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.tasks.actions.tasks import follow_parts, giver_of, store_task
 from govern.tasks.models import Task, TaskDraft, TaskSeries
-from govern.tasks.queries.access import has_conflict
 from govern.tasks.queries.owners import list_people_of
-from govern.tasks.queries.shared import Share, is_barred, list_circles, list_shares
-from govern.tasks.rules import ONCE, Terms, chaired_body_id, check_giving, check_series_day, check_title, owner_of
-from govern.voting.votes.queries.access import seat_holder
+from govern.tasks.queries.shared import is_barred, list_circles, list_shares
+from govern.tasks.rules import (
+    NAMED_PEOPLE,
+    ONCE,
+    Share,
+    Terms,
+    chaired_body_id,
+    check_giving,
+    check_series_day,
+    check_title,
+    owner_of,
+)
 
 
-def give_task(
+def give_task(  # noqa: PLR0913 - the fields of a source
     actor: Actor,
     terms: Terms = ONCE,
     *,
     source_kind: str = "",
     source_id: int | None = None,
     source_label: str = "",
+    unannounced: bool = False,
     **draft: Unpack[TaskDraft],
 ) -> Task:
-    """Give a task as the secretariat or a chair. For a circle, return the shared task; for a series, its first."""
+    """Give a task as the secretariat or a chair. For a circle, return the shared task; for a series, its first.
+
+    The owner of an ``unannounced`` task gets no email until ``announce_task``.
+    """
     today = today_here()
     task = Task(**draft, source_kind=source_kind, source_id=source_id, source_label=in_cluster_language(source_label))
     check_title(task.title)
@@ -35,6 +47,8 @@ def give_task(
     task.title = task.title.strip()
     task.detail = (task.detail or "").strip()
     task.person_id = terms.person_id
+    task.outsider = terms.outsider
+    task.unannounced = unannounced
     task.given_by = giver_of(actor)
     task.chair_body_id = chaired_body_id(actor)
     check_person(task, terms.person_id)
@@ -45,8 +59,12 @@ def give_task(
             raise RuleBrokenError(_("Nobody would get this task. Choose another owner."))
         task.circle = terms.circle
         task.circle_name = in_cluster_language(dict(list_circles(today))[terms.circle])
+    elif terms.people:
+        shares = list(terms.people)
+        for share in shares:
+            _check_share(task, share)
+        task.circle = NAMED_PEOPLE
     if terms.months:
-        check_series_day(task.due_on, today)
         begin_series(task, terms.months)
     store_with_parts(actor, task, shares)
     return task
@@ -54,11 +72,14 @@ def give_task(
 
 def check_person(task: Task, person_id: int | None) -> None:
     """Refuse to name somebody who does not answer for the owner, or who may not read the task of its body."""
-    if person_id is None:
-        return
-    if person_id not in {person.id for person in list_people_of(owner_of(task), today_here())}:
+    if person_id is not None:
+        _check_share(task, Share(owner_of(task), person_id))
+
+
+def _check_share(task: Task, share: Share) -> None:
+    if share.person_id not in {person.id for person in list_people_of(share.owner, today_here())}:
         raise RuleBrokenError(_("This person does not act for the owner. Choose somebody who does, or choose nobody."))
-    if task.body_id is not None and has_conflict(seat_holder(person_id, task.body_id), task):
+    if is_barred(share, task):
         raise RuleBrokenError(_("This person has a conflict of interest in this matter. Choose somebody else."))
 
 
@@ -71,7 +92,7 @@ def begin_series(task: Task, months: int) -> None:
         given_by=task.given_by,
         chair_body_id=task.chair_body_id,
         months=months,
-        anchor_on=task.due_on,
+        anchor_on=check_series_day(task.due_on, today_here()),
         anchor_number=1,
         last_number=1,
     )
@@ -89,7 +110,7 @@ def store_with_parts(actor: Actor, task: Task, shares: Sequence[Share]) -> None:
     give_parts(actor, task, [share for share in shares if not is_barred(share, task)], task.due_on)
 
 
-def give_parts(actor: Actor, task: Task, shares: Sequence[Share], due_on: date) -> list[Task]:
+def give_parts(actor: Actor, task: Task, shares: Sequence[Share], due_on: date | None) -> list[Task]:
     """Give each of ``shares`` a part of a shared task, and return the parts."""
     parts = []
     for owner, person_id in shares:
@@ -105,6 +126,7 @@ def give_parts(actor: Actor, task: Task, shares: Sequence[Share], due_on: date) 
             source_kind=task.source_kind,
             source_id=task.source_id,
             source_label=task.source_label,
+            unannounced=task.unannounced,
         )
         store_task(actor, part)
         parts.append(part)

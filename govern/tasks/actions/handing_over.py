@@ -13,7 +13,7 @@ from govern.people.accounts.models import User
 from govern.people.accounts.rules.leaving import Belonging
 from govern.services.audit.actions import record
 from govern.tasks.actions.giving import check_person
-from govern.tasks.actions.tasks import add_history, drop_task, lock_task, reset_acceptance
+from govern.tasks.actions.tasks import add_history, drop_task, lock_task, name_sharers, reset_acceptance
 from govern.tasks.models import Task, TaskSeries
 from govern.tasks.queries.access import is_readable_by
 from govern.tasks.queries.shared import find_running_series
@@ -52,6 +52,7 @@ def _pass_on(actor: Actor, task: Task, leaver: User, successor_id: int | None) -
         return False
     if task.state in TO_DO and task.person_id == leaver.id:
         task.person_id = person_id
+        name_sharers(task.parent_id)
         reset_acceptance(actor, task)
     series = find_running_series(task)
     if series is not None and series.person_id == leaver.id:

@@ -8,7 +8,7 @@ from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
-from govern.tasks.actions.tasks import add_history, note_moved_goal
+from govern.tasks.actions.tasks import add_history, announce_task, note_moved_goal
 from govern.tasks.mails import letters
 from govern.tasks.models import Task
 from govern.tasks.queries.goals import find_goal
@@ -29,6 +29,7 @@ def ask_for_time(actor: Actor, task: Task, *, until: date, reason: str) -> None:
     if not may_answer_task(actor, task):
         raise NotAllowedError(_("Only the owner of a task can ask for more time."))
     check_request_for_time(task.state, task.due_on, until, today_here(), reason)
+    announce_task(task, told=[actor.user_id])
     task.asked_until = until
     db.session.flush()
     event = add_history(actor, task, "asked_longer", reason)
@@ -68,6 +69,7 @@ def comment_on_task(actor: Actor, task: Task, text: str) -> None:
     if not may_report_on_task(actor, task):
         raise NotAllowedError(_("Only the owner of a task and the secretariat can comment on it."))
     check_comment(text)
+    announce_task(task, told=[actor.user_id])
     event = add_history(actor, task, PROGRESS if find_goal(task.id) else "comment", text)
     record(actor, "task.commented", "task", task.id, after={"text": event.note})
     if may_manage_task(actor, task):

@@ -5,17 +5,18 @@ from datetime import date
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.services.cluster.queries import find_cluster
+from govern.services.cluster.queries import day_here, find_cluster
 from govern.tasks.actions.leavers import announce_takeovers
 from govern.tasks.actions.series import catch_up
 from govern.tasks.actions.shared import release_leavers
+from govern.tasks.actions.tasks import announce_task, lock_task
 from govern.tasks.mails import letters
 from govern.tasks.mails.readers import Reader, readers_of
 from govern.tasks.models import Task
 from govern.tasks.queries.goals import list_to_judge
 from govern.tasks.queries.shared import list_running_series
-from govern.tasks.queries.tasks import list_pressing
-from govern.tasks.rules import Owner, owner_of, reminder_due
+from govern.tasks.queries.tasks import list_pressing, list_unannounced
+from govern.tasks.rules import Owner, may_wait_for_minutes, owner_of, reminder_due
 
 
 def repeat_tasks(_arguments: object = None) -> None:
@@ -39,6 +40,7 @@ def remind_of_tasks(_arguments: object = None) -> None:
     today = clock.today(cluster.zone)
     # The daily jobs run in no fixed order, and a part that is about to be cancelled is not late.
     release_leavers(today)
+    _announce_without_minutes(today)
     _ask_judges(today)
     tasks_by_owner: defaultdict[Owner, list[Task]] = defaultdict(list)
     for task in list_pressing(today):
@@ -55,6 +57,14 @@ def remind_of_tasks(_arguments: object = None) -> None:
     db.session.flush()
     for reminded in tasks_by_user.values():
         letters.mail_reminder(reminded, today)
+
+
+def _announce_without_minutes(today: date) -> None:
+    """Email the tasks that cannot wait any longer, because minutes may go out late or never."""
+    for task in list_unannounced():
+        if not may_wait_for_minutes(task.due_on, day_here(task.created_at), today):
+            lock_task(task)
+            announce_task(task)
 
 
 def _ask_judges(today: date) -> None:

@@ -16,12 +16,12 @@ from govern.tasks.mails import letters
 from govern.tasks.models import Task, TaskSeries
 from govern.tasks.queries.goals import find_goal
 from govern.tasks.queries.owners import list_people_of, name_of
-from govern.tasks.queries.shared import find_running_series, get_occurrence, list_shares
+from govern.tasks.queries.shared import find_running_series, get_occurrence, list_named_shares, list_shares
 from govern.tasks.rules import (
+    NAMED_PEOPLE,
     Owner,
     TaskState,
     anchor_for,
-    check_series_day,
     is_personal,
     may_manage_task,
     occurrence_due_on,
@@ -72,7 +72,9 @@ def _give_next(series: TaskSeries, today: date) -> Task:
     first = get_occurrence(series, 1)
     number = series.last_number + 1
     shares = []
-    if first.circle:
+    if first.circle == NAMED_PEOPLE:
+        shares = list_named_shares(get_occurrence(series, series.last_number), today)
+    elif first.circle:
         # An occurrence that is given late goes to nobody who joined after its day, or who has left since.
         on_its_day = set(list_shares(first.circle, occurrence_given_on(series, number)))
         shares = [share for share in list_shares(first.circle, today) if share in on_its_day]
@@ -86,6 +88,7 @@ def _give_next(series: TaskSeries, today: date) -> Task:
         person_id=series.person_id,
         given_by=series.given_by,
         chair_body_id=series.chair_body_id,
+        outsider=first.outsider,
         circle=first.circle,
         circle_name=first.circle_name,
         source_kind=first.source_kind,
@@ -124,7 +127,6 @@ def change_repetition(actor: Actor, task: Task, months: int) -> None:
     if months == before:
         return
     if series is None:
-        check_series_day(task.due_on, today)
         begin_series(task, months)
     elif not months:
         stop_series(actor, task)

@@ -8,11 +8,21 @@ from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
 from govern.tasks.actions.giving import give_parts
-from govern.tasks.actions.tasks import add_history, drop_task, lock_task
+from govern.tasks.actions.tasks import add_history, announce_task, drop_task, lock_task
 from govern.tasks.mails import letters
 from govern.tasks.models import Task
-from govern.tasks.queries.shared import Share, list_parts, list_shares, list_unasked, list_unfinished_parts
-from govern.tasks.rules import ALL_MEMBERS, TO_DO, is_near, is_personal, may_manage_task, newcomer_due_on, owner_of
+from govern.tasks.queries.shared import list_parts, list_shares, list_unasked, list_unfinished_parts
+from govern.tasks.rules import (
+    ALL_MEMBERS,
+    SECRETARIAT,
+    TO_DO,
+    Share,
+    is_near,
+    is_personal,
+    may_manage_task,
+    newcomer_due_on,
+    owner_of,
+)
 
 
 def remind_the_rest(actor: Actor, task: Task) -> list[Task]:
@@ -28,6 +38,7 @@ def remind_the_rest(actor: Actor, task: Task) -> list[Task]:
         raise RuleBrokenError(_("They have already been reminded today."))
     task.reminded_on = today
     for part in parts:
+        announce_task(part)
         letters.tell_owner(actor, part, add_history(actor, part, "reminded"), letters.REMINDED)
         # It stands for the daily reminder, but an early one does not replace that before the due day.
         if is_near(part.due_on, today):
@@ -54,6 +65,8 @@ def release_leavers(today: date) -> None:
     """Cancel the unfinished parts of members that have left or merged, and of people who have left their body."""
     shares_of: dict[str, set[Share]] = {}
     for part in list_unfinished_parts():
+        if owner_of(part) == SECRETARIAT:
+            continue
         if is_personal(part):
             circle = f"seats:{part.body_id}"
             share = Share(owner_of(part), part.person_id)

@@ -1,5 +1,6 @@
 """The life of a task. Each action checks, changes the task, adds to its history, and records it in the log."""
 
+from collections.abc import Collection
 from datetime import date
 from typing import Unpack
 
@@ -15,15 +16,18 @@ from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.tasks import signals
 from govern.tasks.mails import letters
 from govern.tasks.models import Goal, Task, TaskDraft, TaskEvent
-from govern.tasks.queries.goals import find_goal
+from govern.tasks.queries.goals import find_goal, needs_date
 from govern.tasks.queries.leavers import names_leaver
-from govern.tasks.queries.shared import find_running_series, list_later_occurrences, list_parts
+from govern.tasks.queries.shared import find_running_series, list_later_occurrences, list_names, list_parts
 from govern.tasks.queries.tasks import get_task
 from govern.tasks.rules import (
+    ASSIGNING_EVENTS,
     GOAL_EDITED,
+    NAMED_PEOPLE,
     TO_DO,
     TRANSITIONS,
     Owner,
+    Share,
     TaskAction,
     TaskState,
     answers_for,
@@ -85,9 +89,28 @@ def store_task(actor: Actor, task: Task, goal: Goal | None = None) -> None:
         db.session.add(goal)
         db.session.flush()
         letters.tell_judge(actor, task, event, letters.TO_JUDGE, judge_of(goal))
+    check_date(task, task.due_on)
     letters.mail_assignment(actor, task, event)
     source = [task.source_kind, task.source_id]
     record(actor, "task.assigned", "task", task.id, after=audit_values(task) | {"source": source})
+
+
+def check_date(task: Task, due_on: date | None) -> None:
+    if due_on is None and needs_date(task):
+        raise RuleBrokenError(_("This task needs a due date."))
+
+
+def announce_task(task: Task, told: Collection[int] = ()) -> None:
+    """Send the email about a new task if it has waited, except to the users who are ``told`` in another way."""
+    if not task.unannounced:
+        return
+    task.unannounced = False
+    if task.circle or task.state is not TaskState.OPEN:
+        return
+    task.reminded_on = first_reminded_on(task.due_on, today_here())
+    events = select(TaskEvent).where(TaskEvent.task_id == task.id, TaskEvent.what.in_(ASSIGNING_EVENTS))
+    assigned = db.session.scalars(events.order_by(TaskEvent.id.desc()).limit(1)).one()
+    letters.mail_announcement(task, assigned, told)
 
 
 def relabel_tasks(source_kind: str, source_id: int, label: str) -> None:
@@ -103,6 +126,7 @@ def accept_task(actor: Actor, task: Task) -> None:
     if answers_for(actor) == owner_of(task) and names_leaver(task, today_here()):
         before = {"person": task.person_id}
         task.person_id = actor.user_id
+        name_sharers(task.parent_id)
         record(actor, "task.edited", "task", task.id, before=before, after={"person": actor.user_id})
 
 
@@ -144,7 +168,7 @@ def cancel_task(actor: Actor, task: Task, *, reason: str, by_mistake: bool = Fal
         signals.given_by_mistake.send(actor, task)
 
 
-def correct_task(actor: Actor, task: Task, *, title: str, due_on: date, owner: Owner) -> None:
+def correct_task(actor: Actor, task: Task, *, title: str, due_on: date | None, owner: Owner) -> None:
     """Correct a task that was written down wrongly, and tell its owners unless it is done or cancelled."""
     db.session.refresh(task, with_for_update=True)
     check_title(title)
@@ -153,8 +177,7 @@ def correct_task(actor: Actor, task: Task, *, title: str, due_on: date, owner: O
         return
     before = audit_values(task)
     is_running = task.state not in {TaskState.DONE, TaskState.CANCELLED}
-    note = _("Previously: %(title)s, due %(day)s.", title=task.title, day=task.due_on)
-    event = add_history(actor, task, "corrected", note)
+    event = add_history(actor, task, "corrected", describe_previous(task))
     if changes_owner and is_running:
         # The old owner is told while the task is still theirs. The new one has not accepted it yet.
         letters.tell_owner(actor, task, event, letters.TAKEN_AWAY)
@@ -218,6 +241,7 @@ def _drop_parts(actor: Actor, task: Task, reason: str) -> None:
 
 def follow_parts(task: Task) -> None:
     """End a shared task once all its parts have ended, or open it again with one of them."""
+    name_sharers(task.id)
     state = shared_state(db.session.scalars(select(Task.state).where(Task.parent_id == task.id)).all())
     before = task.state
     if state is before:
@@ -227,6 +251,16 @@ def follow_parts(task: Task) -> None:
     # Govern signs, so that no owner learns who was the last.
     add_history(SYSTEM, task, event_name)
     record(SYSTEM, f"task.{event_name}", "task", task.id, before={"state": before}, after={"state": state})
+
+
+def name_sharers(task_id: int | None) -> None:
+    """Let a task that named people share say who has a part of it now. Any other task stays as it is."""
+    task = get_task(task_id) if task_id else None
+    if task is None or task.circle != NAMED_PEOPLE:
+        return
+    parts = [part for part in list_parts([task.id]) if part.state is not TaskState.CANCELLED]
+    if names := list_names([Share(owner_of(part), part.person_id) for part in parts]):
+        task.circle_name = ", ".join(names)
 
 
 def end_series(actor: Actor, task: Task, reason: str = "") -> TaskEvent | None:
@@ -252,6 +286,7 @@ def question_task(actor: Actor, task: Task, *, reason: str) -> bool:
     db.session.refresh(task, with_for_update=True)
     if task.state not in TO_DO:
         return False
+    announce_task(task)
     event = add_history(actor, task, "questioned", reason)
     record(actor, "task.questioned", "task", task.id, after={"note": event.note})
     letters.tell_owner(actor, task, event, letters.QUESTIONED)
@@ -264,7 +299,7 @@ def reassign_task(  # noqa: PLR0913 - the fields of an owner
     actor: Actor,
     task: Task,
     *,
-    due_on: date,
+    due_on: date | None,
     member_id: int | None = None,
     body_id: int | None = None,
     department_id: int | None = None,
@@ -289,10 +324,12 @@ def reassign_task(  # noqa: PLR0913 - the fields of an owner
     record(actor, "task.reassigned", "task", task.id, before=before, after=after)
 
 
-def _hand_over(task: Task, owner: Owner, due_on: date) -> None:
+def _hand_over(task: Task, owner: Owner, due_on: date | None) -> None:
     """Set the owner and the due day of a task. A request for more time lapses, and the reminders start again."""
+    check_date(task, due_on)
     if owner != owner_of(task):
         task.person_id = None
+        task.outsider = ""
         goal = find_goal(task.id)
         # The new owner of a goal must not be its judge.
         if goal is not None:
@@ -306,11 +343,17 @@ def _hand_over(task: Task, owner: Owner, due_on: date) -> None:
     db.session.flush()
 
 
-def note_moved_goal(actor: Actor, task: Task, was_due_on: date) -> None:
+def note_moved_goal(actor: Actor, task: Task, was_due_on: date | None) -> None:
     """Show everybody, and tell the judge, that more time or a new owner has moved the due day of a goal."""
     if task.due_on != was_due_on and (goal := find_goal(task.id)):
         event = add_history(actor, task, GOAL_EDITED, describe_change(_("Due"), was_due_on, task.due_on))
         letters.tell_judge(actor, task, event, letters.GOAL_CHANGED, judge_of(goal))
+
+
+def describe_previous(task: Task) -> str:
+    if task.due_on is None:
+        return _("Previously: %(title)s, by the next meeting.", title=task.title)
+    return _("Previously: %(title)s, due %(day)s.", title=task.title, day=task.due_on)
 
 
 def describe_change(name: str, old: object, new: object) -> str:
@@ -334,6 +377,8 @@ def audit_values(task: Task) -> dict[str, object]:
         values["person"] = task.person_id
     if task.circle:
         values["circle"] = task.circle
+    if task.outsider:
+        values["outsider"] = task.outsider
     return values
 
 
@@ -342,6 +387,9 @@ def _change_state(actor: Actor, task: Task, action: TaskAction, note: str = "") 
     lock_task(task)
     before = task.state
     task.state = check_action(actor, task, before, action, note)
+    if action is TaskAction.ACCEPT or not actor.is_staff:
+        # The owner has found the task in Govern, and must hear what becomes of it.
+        announce_task(task, told=[actor.user_id])
     if action is not TaskAction.ACCEPT:
         # Nobody needs more time for what has ended.
         task.asked_until = None

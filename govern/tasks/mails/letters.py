@@ -1,6 +1,6 @@
 """The emails about tasks, each in its reader's language."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date, time
 
 from flask_babel import LazyString, ngettext
@@ -39,7 +39,7 @@ from govern.tasks.rules import (
     Owner,
     TaskAction,
     aim_of,
-    is_personal,
+    has_passed,
     judge_of,
     may_manage_task,
     owner_of,
@@ -73,13 +73,23 @@ OF_ACTIONS: Mapping[TaskAction, LazyString] = {
 
 def mail_assignment(actor: Actor, task: Task, event: TaskEvent) -> None:
     """Email a new task to everybody who answers for its owner, except the person who assigned it."""
+    if not task.unannounced:
+        _mail_new_task(task, event, actor.user_id)
+
+
+def mail_announcement(task: Task, event: TaskEvent, told: Collection[int]) -> None:
+    """Email a task that has waited for the minutes. Those who are ``told`` learn only of what they act for."""
+    _mail_new_task(task, event, task.given_by, told)
+
+
+def _mail_new_task(task: Task, event: TaskEvent, giver_id: int | None, told: Collection[int] = ()) -> None:
     readers = list(readers_of(task).values())
     if any(reader.invitation for reader in readers):
         # The task reaches its owner. Otherwise one task for all members would fill the secretariat's inbox.
         readers = [reader for reader in readers if not reader.stands_in]
     aim = _aim_of_task(task)
     for reader in readers:
-        if reader.user.id == actor.user_id:
+        if reader.user.id == giver_id or (reader.acts and reader.user.id in told):
             continue
         with translated_for(reader.user):
             day = shown(task.due_on)
@@ -87,6 +97,8 @@ def mail_assignment(actor: Actor, task: Task, event: TaskEvent) -> None:
             opening = _("You have a new task: %(title)s", title=title)
             label = _("Accept or decline the task")
             subject = _("Task due %(day)s: %(title)s", day=day, title=title)
+            if task.due_on is None:
+                subject = _("Task for the next meeting: %(title)s", title=title)
             if aim:
                 opening = _("You have a new goal: %(title)s", title=title)
                 label = _("Accept or decline the goal")
@@ -135,14 +147,19 @@ def why_unreached(task: Task) -> str:
     return str(_("Nobody acts for its owner yet."))
 
 
+def _informed_readers(task: Task) -> Readers:
+    """Return who hears of a change for the owner: nobody, while they have not heard of the task."""
+    return {} if task.unannounced else readers_of(task)
+
+
 def tell_owner(actor: Actor, task: Task, event: TaskEvent, subject: LazyString) -> None:
     """Email what happened to a task, with the reason, to everybody who answers for its owner."""
-    _mail_event(actor, task, event, subject, readers_of(task))
+    _mail_event(actor, task, event, subject, _informed_readers(task))
 
 
 def tell_named_person(actor: Actor, task: Task, event: TaskEvent, subject: LazyString) -> None:
     """Email an event to the person whom the task names, if they still answer for its owner."""
-    _mail_event(actor, task, event, subject, only_named(task, readers_of(task)))
+    _mail_event(actor, task, event, subject, only_named(task, _informed_readers(task)))
 
 
 def tell_givers(actor: Actor, task: Task, event: TaskEvent, subject: LazyString) -> None:
@@ -154,7 +171,7 @@ def tell_concerned(actor: Actor, task: Task, event: TaskEvent, subject: LazyStri
     """Email an event to whoever gave the task, and also to its owner if the giver acted on another's task."""
     readers = giver_as_reader(task)
     if may_manage_task(actor, task) and owner_of(task) != SECRETARIAT:
-        readers |= readers_of(task)
+        readers |= _informed_readers(task)
     _mail_event(actor, task, event, subject, readers)
 
 
@@ -163,7 +180,7 @@ def tell_secretariat(actor: Actor, task: Task, event: TaskEvent, subject: LazySt
 
 
 def tell_both_sides(actor: Actor, task: Task, event: TaskEvent, subject: LazyString) -> None:
-    _mail_event(actor, task, event, subject, giver_as_reader(task) | readers_of(task))
+    _mail_event(actor, task, event, subject, giver_as_reader(task) | _informed_readers(task))
 
 
 def tell_judge(actor: Actor, task: Task, event: TaskEvent, subject: LazyString, judge: Owner) -> None:
@@ -177,7 +194,7 @@ def ask_judge(task: Task, goal: Goal) -> None:
         with translated_for(reader.user):
             subject = _("Has this goal been reached? %(title)s", title=task.title)
             queue_mail(
-                key=f"goal-to-judge:{task.id}:{task.due_on.isoformat()}:{reader.user.id}",
+                key=f"goal-to-judge:{task.id}:{task.due_on}:{reader.user.id}",
                 to=reader.user.email,
                 subject=subject,
                 text=[subject, Facts([*_goal_facts(aim, reader), _due_fact(task)])],
@@ -219,7 +236,7 @@ def mail_reminder(tasks: Sequence[tuple[Task, Reader]], today: date) -> None:
         subject = _reminder_subject([task for task, _reader in tasks], today)
         items = []
         for task, reader in tasks:
-            due = _("Due at the end of %(day)s.", day=shown(task.due_on))
+            due = _due_note(task)
             if reader.stands_in:
                 due += " " + why_unreached(task)
             items.append(Item(_title_for(task, reader), note=due, link=_link_to_task(task, reader)))
@@ -251,7 +268,7 @@ def mail_missed(tasks: Sequence[tuple[Task, Reader]]) -> None:
         subject = ngettext("%(num)s task is waiting for you", "%(num)s tasks are waiting for you", len(tasks))
         items = []
         for task, reader in tasks:
-            due = _("Due at the end of %(day)s.", day=shown(task.due_on))
+            due = _due_note(task)
             items.append(Item(_title_for(task, reader), note=due, link=_link_to_task(task, reader)))
         invitation_notes = dict.fromkeys(_link_accepts(reader) for _task, reader in tasks)
         queue_mail(
@@ -265,7 +282,7 @@ def mail_missed(tasks: Sequence[tuple[Task, Reader]]) -> None:
 
 
 def _reminder_subject(tasks: Sequence[Task], today: date) -> str:
-    late = len([task for task in tasks if task.due_on < today])
+    late = len([task for task in tasks if has_passed(task.due_on, today)])
     soon = len(tasks) - late
     counts = []
     if late:
@@ -323,7 +340,7 @@ def _title_for(task: Task, reader: Reader) -> str:
 
 
 def _owner_name(task: Task) -> str:
-    if is_personal(task) and task.person_id is not None:
+    if task.parent_id is not None and task.member_id is None and task.person_id is not None:
         return get_user(task.person_id).name
     return name_of(owner_of(task))
 
@@ -346,12 +363,22 @@ def _goal_facts(aim: Sequence[tuple[str, str]], reader: Reader) -> list[Fact]:
 
 def _part_facts(task: Task) -> list[Fact]:
     """Say whose part this is, because one person may act for several members."""
+    if task.outsider:
+        return [Fact(_("Owner"), task.outsider, wraps=True)]
     if task.parent_id is None:
         return []
     return [Fact(_("Owner"), _owner_name(task), wraps=True)]
 
 
+def _due_note(task: Task) -> str:
+    if task.due_on is None:
+        return str(_("By the next meeting"))
+    return str(_("Due at the end of %(day)s.", day=shown(task.due_on)))
+
+
 def _due_fact(task: Task) -> Fact:
+    if task.due_on is None:
+        return Fact(_("Due"), _("By the next meeting"))
     return Fact(_("Last day"), task.due_on)
 
 
@@ -371,6 +398,6 @@ def _link_to_task(task: Task, reader: Reader) -> str:
     if reader.invitation is None:
         return link(path, reader.role)
     # Also for a task that is late: the link lasts as long beyond its day as an invitation would.
-    last_day = max(task.due_on, today_here()) + INVITATION_LIFETIME
+    last_day = max(task.due_on or date.min, today_here()) + INVITATION_LIFETIME
     expires_at = clock.at_local(last_day, time.max, get_cluster().zone)
     return make_ballot_link(reader.user, reader.invitation, next_url=path, expires_at=expires_at)

@@ -41,6 +41,11 @@ class Reader:
     stands_in: bool = False
     is_giver: bool = False
 
+    @property
+    def acts(self) -> bool:
+        """Whether the task is this person's to do, in a role that they have accepted."""
+        return self.invitation is None and not self.stands_in
+
 
 Readers = dict[int, Reader]
 """Each person once, by key."""
@@ -87,6 +92,9 @@ def readers_of(task: Task) -> Readers:
         for user_id in list(readers):
             if list_barred_task_ids(seat_holder(user_id, task.body_id), [task.id]):
                 del readers[user_id]
+                # The conflict was entered after the task, and the secretariat has to find somebody else.
+                if user_id == task.person_id:
+                    return _list_standing_in(task)
     if is_personal(task):
         return only_named(task, _list_invited(task)) | readers
     everybody = _list_invited(task) | readers

@@ -14,6 +14,7 @@ from govern.services.cluster.queries import today_here
 from govern.tasks import signals
 from govern.tasks.models import Goal, Task
 from govern.tasks.rules import (
+    NAMED_PEOPLE,
     SECRETARIAT,
     Owner,
     answers_for,
@@ -107,6 +108,8 @@ def readable_tasks(actor: Actor, sources: Sources) -> Select[int]:
         return select(Task.id).where(or_(is_owned_by(actor), Task.id.in_(judged)))
     # A conflict of interest keeps a person from a task of its body, but never from one that its member has to do.
     is_of_body = or_(Task.body_id.is_not(None), Task.circle.startswith("seats:"))
+    if stands_for(actor).body_id is not None:
+        is_of_body |= Task.circle == NAMED_PEOPLE
     is_not_barred = or_(~is_of_body, ~came_from(sources.conflicts))
     is_own = and_(or_(is_owned_by(actor), has_part_for(actor)), is_not_barred)
     is_open = and_(Task.parent_id.is_(None), or_(Task.source_kind == "", came_from(sources.open)))

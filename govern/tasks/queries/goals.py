@@ -17,7 +17,7 @@ from govern.tasks.models import Goal, Task
 from govern.tasks.queries.access import shows_goal_to
 from govern.tasks.queries.owners import name_of
 from govern.tasks.queries.tasks import select_with_owner
-from govern.tasks.rules import TO_DO, Aim, TaskState
+from govern.tasks.rules import FROM_MEETING, TO_DO, Aim, TaskState
 
 MOST_GOALS = 200
 
@@ -30,6 +30,14 @@ def get_goal(task_id: int) -> Goal:
 def find_goal(task_id: int) -> Goal | None:
     """Return the goal of this task, or None if it is an ordinary task."""
     return db.session.get(Goal, task_id)
+
+
+def needs_date(task: Task) -> bool:
+    """Tell whether a task must keep a date. Only one from a meeting need not, unless it is a goal or repeats."""
+    if task.source_kind != FROM_MEETING:
+        return True
+    whole = fetch(Task, task.parent_id) if task.parent_id else task
+    return whole.series_id is not None or find_goal(task.id) is not None
 
 
 def list_goals(actor: Actor) -> Sequence[Row[*tuple[Any, ...]]]:

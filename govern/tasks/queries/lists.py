@@ -30,7 +30,7 @@ from govern.tasks.queries.access import (
 )
 from govern.tasks.queries.goals import awaits_judgement
 from govern.tasks.queries.leavers import has_person_left, is_taken_over
-from govern.tasks.queries.tasks import OWNER, Show, conditions_of, matches, select_with_owner, stands_once
+from govern.tasks.queries.tasks import DUE_ORDER, OWNER, Show, conditions_of, matches, select_with_owner, stands_once
 from govern.tasks.rules import SECRETARIAT, TO_DO, Owner, TaskState, answers_for, may_read_all_tasks
 
 MOST_MEETINGS = 50
@@ -96,9 +96,9 @@ def list_tasks(
     if wanted.grouped:
         statement = statement.order_by(needs.desc())
     if wanted.newest_first:
-        statement = statement.order_by(Task.due_on.desc(), Task.id.desc())
+        statement = statement.order_by(DUE_ORDER.desc(), Task.id.desc())
     else:
-        statement = statement.order_by(Task.due_on.asc(), Task.id.asc())
+        statement = statement.order_by(DUE_ORDER.asc(), Task.id.asc())
     if size is not None:
         statement = statement.limit(size + 1)
     return db.session.execute(statement).all()
@@ -114,10 +114,11 @@ def select_rows() -> Select[*tuple[Any, ...]]:
     done = parts.where(PART.state == TaskState.DONE).scalar_subquery()
     given = parts.where(PART.state != TaskState.CANCELLED).scalar_subquery()
     unfinished = parts.where(PART.state.in_(TO_DO)).scalar_subquery()
+    person = func.coalesce(User.name, func.nullif(Task.outsider, ""))
     series_id = func.coalesce(Task.series_id, PARENT.series_id)
     return (
         select_with_owner()
-        .add_columns(User.name.label("person"), TaskSeries.months, done.label("done"), given.label("given"))
+        .add_columns(person.label("person"), TaskSeries.months, done.label("done"), given.label("given"))
         .add_columns(unfinished.label("unfinished"), is_taken_over(today_here()).label("taken_over"))
         .add_columns(has_person_left(today_here()).label("person_left"))
         .outerjoin(User, User.id == Task.person_id)
@@ -191,13 +192,15 @@ def _filter_conditions(
     if wanted.q:
         conditions.append(matches(wanted.q))
     if wanted.year is not None:
-        conditions.append(in_year(Task.due_on, wanted.year, get_cluster().zone))
+        zone = get_cluster().zone
+        was_given_undated = and_(Task.due_on.is_(None), in_year(Task.created_at, wanted.year, zone))
+        conditions.append(or_(in_year(Task.due_on, wanted.year, zone), was_given_undated))
     return conditions
 
 
 def _follows(after: tuple[date, int], wanted: TaskFilter, needs: ColumnElement[bool]) -> ColumnElement[bool]:
     """Return the SQL condition that a row comes after the last one shown."""
-    position = tuple_(Task.due_on, Task.id)
+    position = tuple_(DUE_ORDER, Task.id)
     last_due_on, last_id = after
     last_shown = tuple_(literal(last_due_on), literal(last_id))
     if wanted.newest_first:

@@ -85,11 +85,12 @@ def list_people_of(owner: Owner, day: date) -> list[Person]:
 
 
 def list_open_tasks_of(posts: Sequence[Appointment]) -> Sequence[Task]:
-    """Return the open tasks of the members, bodies and departments that these appointments are for."""
+    """Return the open, announced tasks of the members, bodies and departments that these appointments are for."""
     bodies = select(Seat.body_id).where(Seat.id.in_([post.seat_id for post in posts if post.seat_id]))
     is_theirs = or_(
         Task.member_id.in_([post.member_id for post in posts if post.member_id]),
         Task.body_id.in_(bodies),
         Task.department_id.in_([post.department_id for post in posts if post.department_id]),
     )
-    return db.session.scalars(select(Task).where(is_theirs, Task.state.in_(TO_DO)).order_by(Task.due_on, Task.id)).all()
+    statement = select(Task).where(is_theirs, Task.state.in_(TO_DO), ~Task.unannounced)
+    return db.session.scalars(statement.order_by(Task.due_on.nulls_last(), Task.id)).all()

@@ -2,9 +2,8 @@
 
 from collections.abc import Collection, Sequence
 from datetime import date
-from typing import NamedTuple
 
-from sqlalchemy import literal, select
+from sqlalchemy import case, literal, select
 
 from govern.extensions import db
 from govern.kernel.actor import Actor
@@ -18,15 +17,9 @@ from govern.people.members.models import Category, Member
 from govern.people.members.queries.register import on_the_roll
 from govern.tasks.models import Task, TaskSeries
 from govern.tasks.queries.access import has_conflict, is_owned_by
-from govern.tasks.rules import ALL_MEMBERS, TO_DO, Owner, TaskState, is_personal, owner_of
+from govern.tasks.queries.owners import list_people
+from govern.tasks.rules import ALL_MEMBERS, NAMED_PEOPLE, TO_DO, Owner, Share, TaskState, is_personal, owner_of
 from govern.voting.votes.queries.access import seat_holder
-
-
-class Share(NamedTuple):
-    """Who gets a part of a shared task: a member, or a body with one of its people."""
-
-    owner: Owner
-    person_id: int | None = None
 
 
 def list_circles(day: date) -> list[tuple[str, str]]:
@@ -57,6 +50,13 @@ def list_shares(circle: str, day: date) -> list[Share]:
     return [Share(Owner(member_id=member_id)) for member_id in db.session.scalars(members)]
 
 
+def list_named_shares(task: Task, day: date) -> list[Share]:
+    """Return those of the named people who share a task that still act for the owner of their part on ``day``."""
+    acting = {Share(owner, person.id) for person in list_people(day) for owner in person.owners}
+    shares = dict.fromkeys(Share(owner_of(part), part.person_id) for part in list_parts([task.id]))
+    return [share for share in shares if share in acting]
+
+
 def is_barred(share: Share, task: Task) -> bool:
     """Return whether a conflict of interest keeps a person from a task of its body. It never keeps a member away."""
     if share.person_id is None or share.owner.body_id is None:
@@ -66,7 +66,7 @@ def is_barred(share: Share, task: Task) -> bool:
 
 def list_unasked(task: Task, day: date) -> list[Share]:
     """Return who is in the circle of a shared task on ``day`` and has no part of it. Nobody, if it is cancelled."""
-    if not task.circle or task.state is TaskState.CANCELLED:
+    if task.circle in {"", NAMED_PEOPLE} or task.state is TaskState.CANCELLED:
         return []
     # The person whom a member's part names does not make it another share.
     asked = {Share(owner_of(part), part.person_id if is_personal(part) else None) for part in list_parts([task.id])}
@@ -77,7 +77,8 @@ def list_names(shares: Sequence[Share]) -> list[str]:
     """Return the names of these members or people, in the order of the alphabet."""
     if not shares:
         return []
-    members = select(Member.name).where(Member.id.in_([share.owner.member_id or 0 for share in shares]))
+    member_ids = [share.owner.member_id or 0 for share in shares if share.person_id is None]
+    members = select(Member.name).where(Member.id.in_(member_ids))
     people = select(User.name).where(User.id.in_([share.person_id or 0 for share in shares]))
     return sorted(db.session.scalars(members.union_all(people)), key=fold)
 
@@ -93,7 +94,9 @@ def list_unfinished_parts() -> Sequence[Task]:
 
 
 def find_own_part_id(actor: Actor, task: Task) -> int | None:
-    return db.session.scalar(select(Task.id).where(Task.parent_id == task.id, is_owned_by(actor)))
+    parts = select(Task.id).where(Task.parent_id == task.id, is_owned_by(actor))
+    # Two people of one member may have a part each.
+    return db.session.scalar(parts.order_by(case((Task.person_id == actor.user_id, 0), else_=1)).limit(1))
 
 
 def find_running_series(task: Task) -> TaskSeries | None:

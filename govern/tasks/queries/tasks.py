@@ -1,7 +1,7 @@
 """Finding, listing and counting tasks."""
 
 from collections.abc import Collection, Mapping, Sequence
-from datetime import date
+from datetime import date, time
 from enum import StrEnum
 from typing import Any
 
@@ -9,11 +9,13 @@ from sqlalchemy import ColumnElement, Row, Select, and_, false, func, or_, selec
 
 from govern.database import fetch, holds_text
 from govern.extensions import db
+from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.people.bodies.models import Body
 from govern.people.members.queries.register import member_card
 from govern.services.attachments.queries import PaperVersions, group_versions, with_papers
 from govern.services.cluster.models import Department
+from govern.services.cluster.queries import get_cluster
 from govern.tasks.models import Task, TaskEvent
 from govern.tasks.queries.access import belongs_to, has_part_for, is_followed_by, is_not_of_colleague, is_readable_by
 from govern.tasks.rules import ENDED, SOON, TO_DO, Owner, TaskState, may_read_tasks
@@ -25,6 +27,8 @@ OWNER: ColumnElement[Any] = func.coalesce(
     member_card.c.name, Body.name, Department.name, func.nullif(Task.circle_name, "")
 )
 """Whom a task belongs to or who shares it, None for the secretariat."""
+DUE_ORDER = func.coalesce(Task.due_on, date.max)
+"""Sorts a task without a date last. SQLite and PostgreSQL put NULL at opposite ends."""
 
 
 class Show(StrEnum):
@@ -75,7 +79,7 @@ def tasks_from(sources: Mapping[str, Collection[int]]) -> Sequence[Row[*tuple[An
     if not came:
         return []
     statement = select_with_owner().where(or_(*came), Task.parent_id.is_(None))
-    return db.session.execute(statement.order_by(Task.due_on, Task.id)).all()
+    return db.session.execute(statement.order_by(DUE_ORDER, Task.id)).all()
 
 
 def tasks_of(source_kind: str, *source_ids: int) -> Sequence[Row[*tuple[Any, ...]]]:
@@ -87,7 +91,7 @@ def list_owed(user_id: int, owners: Collection[Owner]) -> Sequence[Task]:
     """Return the tasks that a person who answers for these owners still has to do, by due day."""
     conditions = [belongs_to(owner) for owner in owners]
     statement = select(Task).where(Task.state.in_(TO_DO), or_(false(), *conditions), is_not_of_colleague(user_id))
-    return db.session.scalars(statement.order_by(Task.due_on, Task.id)).all()
+    return db.session.scalars(statement.order_by(DUE_ORDER, Task.id)).all()
 
 
 def read_task(task: Task) -> tuple[list[TaskEvent], Sequence[PaperVersions]]:
@@ -100,7 +104,7 @@ def read_task(task: Task) -> tuple[list[TaskEvent], Sequence[PaperVersions]]:
 
 def list_marked(which: ColumnElement[bool], marked: ColumnElement[bool]) -> Sequence[Row[*tuple[Any, ...]]]:
     """Return (task, name of its owner, whether ``marked`` holds) of the tasks that match ``which``, by due day."""
-    return db.session.execute(select_with_owner().add_columns(marked).where(which).order_by(Task.due_on, Task.id)).all()
+    return db.session.execute(select_with_owner().add_columns(marked).where(which).order_by(DUE_ORDER, Task.id)).all()
 
 
 def list_readable(actor: Actor, which: ColumnElement[bool]) -> Sequence[Row[*tuple[Any, ...]]]:
@@ -108,7 +112,7 @@ def list_readable(actor: Actor, which: ColumnElement[bool]) -> Sequence[Row[*tup
     if not may_read_tasks(actor):
         return []
     return db.session.execute(
-        select_with_owner().where(which, is_readable_by(actor)).order_by(Task.due_on, Task.id)
+        select_with_owner().where(which, is_readable_by(actor)).order_by(DUE_ORDER, Task.id)
     ).all()
 
 
@@ -116,7 +120,12 @@ def list_pressing(today: date) -> Sequence[Task]:
     """Return the tasks that are late or due within three days. Where more time is asked for, that day counts."""
     due = func.coalesce(Task.asked_until, Task.due_on)
     statement = select(Task).where(Task.state.in_(TO_DO), Task.circle == "", due <= today + SOON)
-    return db.session.scalars(statement.order_by(Task.due_on, Task.id)).all()
+    statement = statement.where(Task.due_on.is_not(None), ~Task.unannounced)
+    return db.session.scalars(statement.order_by(DUE_ORDER, Task.id)).all()
+
+
+def list_unannounced(*which: ColumnElement[bool]) -> Sequence[Task]:
+    return db.session.scalars(select(Task).where(Task.unannounced, *which).order_by(Task.id)).all()
 
 
 def select_with_owner() -> Select[*tuple[Any, ...]]:
@@ -141,10 +150,21 @@ def conditions_of(show: Show, today: date) -> Sequence[ColumnElement[bool]]:
     return ()
 
 
+def counts_between(first: date, last: date) -> ColumnElement[bool]:
+    """Return the SQL condition that a task counts in the figures of a period, because it was due then.
+
+    One without a date is never late. So it counts only once it is done, for the day on which it was given.
+    """
+    zone = get_cluster().zone
+    was_given = Task.created_at.between(clock.start_of_day(first, zone), clock.at_local(last, time.max, zone))
+    is_done_undated = and_(Task.due_on.is_(None), Task.state == TaskState.DONE, was_given)
+    return or_(Task.due_on.between(first, last), is_done_undated)
+
+
 def tasks_done(member_id: int, first: date, last: date) -> Select[int, int]:
     """Select one row, (done, given), for a member's tasks due in a period. Declined and cancelled ones are left out."""
     given = Task.state.not_in((TaskState.DECLINED, TaskState.CANCELLED))
     done = Task.state == TaskState.DONE
     return select(func.count().filter(done).label("done"), func.count().filter(given).label("given")).where(
-        Task.member_id == member_id, Task.due_on >= first, Task.due_on <= last
+        Task.member_id == member_id, counts_between(first, last)
     )

@@ -13,10 +13,10 @@ from govern.tasks import rules
 from govern.tasks.actions.editing import Wording, edit_task, wording_of
 from govern.tasks.actions.series import change_repetition, may_repeat, stop_series
 from govern.tasks.actions.shared import give_to_unasked, remind_the_rest
-from govern.tasks.forms import EditGoalForm, EditTaskForm, key_of
+from govern.tasks.forms import EditGoalForm, EditTaskForm, allow_no_date, key_of
 from govern.tasks.mails.readers import count_unreached
 from govern.tasks.models import Task
-from govern.tasks.queries.goals import find_goal
+from govern.tasks.queries.goals import find_goal, needs_date
 from govern.tasks.queries.leavers import names_leaver
 from govern.tasks.queries.owners import list_people_of
 from govern.tasks.queries.shared import find_running_series
@@ -24,16 +24,7 @@ from govern.tasks.queries.tasks import get_task
 from govern.tasks.routes.blueprint import bp
 from govern.tasks.routes.rows import answer_in_row, is_from_row
 from govern.web.access import actor, allow
-from govern.web.forms import (
-    PlainForm,
-    accepted,
-    date_value,
-    flash_message,
-    prefilled,
-    run_and_flash,
-    submitted,
-    text_value,
-)
+from govern.web.forms import PlainForm, accepted, flash_message, prefilled, run_and_flash, submitted, text_value
 from govern.web.pages import page
 
 
@@ -72,7 +63,9 @@ def _edit_form(task: Task) -> EditTaskForm:
     else:
         form = prefilled(EditTaskForm, **stored)
     # A day that has passed needs no question if it is the one that the task has.
-    form.due_on.meant |= form.due_on.data == task.due_on
+    form.due_on.meant |= task.due_on is not None and form.due_on.data == task.due_on
+    if not needs_date(task):
+        allow_no_date(form.due_on)
     if task.parent_id is not None:
         del form.title, form.detail
     if series is None:
@@ -93,11 +86,11 @@ def _people_to_name(task: Task) -> dict[str, str]:
     people = {str(person.id): person.name for person in list_people_of(rules.owner_of(task), today_here())}
     if task.person_id is not None and str(task.person_id) not in people:
         people[str(task.person_id)] = _("%(name)s (has left)", name=get_user(task.person_id).name)
-    return {"": _("Nobody in particular")} | people
+    return {"": task.outsider or _("Nobody in particular")} | people
 
 
 def _read_wording(form: EditTaskForm, task: Task) -> Wording:
-    wording = replace(wording_of(task), due_on=date_value(form.due_on))
+    wording = replace(wording_of(task), due_on=form.due_on.data)
     if "title" in form:
         wording = replace(wording, title=text_value(form.title), detail=text_value(form.detail))
     if "person" in form:

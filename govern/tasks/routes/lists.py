@@ -53,7 +53,7 @@ def index() -> Response:
     today = today_here()
     readable = is_readable_by(reader())
     rows = list_tasks(reader(), wanted, today=today, size=PAGE_SIZE, readable=readable)
-    found = cut(rows, key=lambda row: f"{row.Task.due_on}.{row.Task.id}")
+    found = cut(rows, key=lambda row: f"{row.Task.due_on or date.max}.{row.Task.id}")
     here = _address_values(wanted)
     list_query = urlencode({name: value for name, value in request.args.items() if name != AS})
     return page(
@@ -124,7 +124,8 @@ def export() -> Response:
             person = ""
         elif row.person_left:
             person = _("%(name)s (has left)", name=person)
-        rows.append([task.title, task.source_label, owner, task.due_on, _state_name(task, today), person])
+        due = task.due_on or _("By the next meeting")
+        rows.append([task.title, task.source_label, owner, due, _state_name(task, today), person])
     return send_table(f"tasks-{today}", head, rows)
 
 

@@ -18,10 +18,17 @@ from govern.tasks import rules, signals
 from govern.tasks.actions.editing import edit_task, wording_of
 from govern.tasks.actions.messages import answer_request_for_time, ask_for_time, comment_on_task
 from govern.tasks.actions.tasks import accept_task, cancel_task, complete_task, decline_task, reassign_task, reopen_task
-from govern.tasks.forms import CancelForm, LongerForm, NoteForm, OwnerForm, ReassignForm, key_of
+from govern.tasks.forms import CancelForm, LongerForm, NoteForm, OwnerForm, ReassignForm, allow_no_date, key_of
 from govern.tasks.models import Task, TaskEvent
 from govern.tasks.queries.access import find_reach, list_barred_task_ids
-from govern.tasks.queries.goals import describe_aim, describe_findings, find_goal, is_goal_shown, list_measurements
+from govern.tasks.queries.goals import (
+    describe_aim,
+    describe_findings,
+    find_goal,
+    is_goal_shown,
+    list_measurements,
+    needs_date,
+)
 from govern.tasks.queries.lists import get_row, list_part_rows
 from govern.tasks.queries.owners import list_other_owners, list_owners
 from govern.tasks.queries.shared import find_own_part_id, find_running_series, list_names, list_unasked
@@ -114,7 +121,7 @@ def cancel(task: Task) -> Response:
 @allow(rules.may_assign_tasks, task=get_task)
 def reassign(task: Task) -> Response:
     form = _reassign_form(task)
-    due_on = date_value(form.due_on)
+    due_on = form.due_on.data
     # The same owner has no new task, and keeps what it has accepted.
     if task.state in rules.TO_DO and form.owner.data == key_of(rules.owner_of(task)):
         message = _("Saved. The task has not changed hands.")
@@ -124,7 +131,7 @@ def reassign(task: Task) -> Response:
     return submit_note(task, TaskAction.REASSIGN, lambda note: give(**form.chosen._asdict(), note=note), message, form)
 
 
-def _move_day(task: Task, due_on: date, note: str) -> None:
+def _move_day(task: Task, due_on: date | None, note: str) -> None:
     edit_task(actor(), task, replace(wording_of(task), due_on=due_on))
     if note.strip():
         comment_on_task(actor(), task, note)
@@ -300,7 +307,10 @@ def _source_href(task: Task) -> str | None:
 def _reassign_form(task: Task, **sent: Any) -> ReassignForm:
     """Return the form with the present owner and day, which it does not replace unseen."""
     stored = {"prefix": "reassign", "owner": key_of(rules.owner_of(task)), "due_on": task.due_on}
-    return offer_owners(ReassignForm(**stored, **sent)).guard(ReassignForm(formdata=None, **stored))
+    form = offer_owners(ReassignForm(**stored, **sent))
+    if not needs_date(task):
+        allow_no_date(form.due_on)
+    return form.guard(ReassignForm(formdata=None, **stored))
 
 
 def offer_owners(form: F) -> F:
