@@ -147,6 +147,19 @@ def is_overdue(state: TaskState, due_on: date | None, today: date) -> bool:
     return state in TO_DO and has_passed(due_on, today)
 
 
+def state_words(state: TaskState, due_on: date | None, today: date) -> str:
+    if is_overdue(state, due_on, today):
+        return _("Overdue")
+    words = {
+        TaskState.OPEN: _("Open"),
+        TaskState.ACCEPTED: _("Accepted"),
+        TaskState.DONE: _("Done"),
+        TaskState.DECLINED: _("Declined"),
+        TaskState.CANCELLED: _("Cancelled"),
+    }
+    return words[state]
+
+
 def answers_for(actor: Actor) -> Owner:
     """Return the member, body or department whose tasks the actor answers for in its present role.
 

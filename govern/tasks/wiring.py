@@ -4,12 +4,12 @@ from flask import Flask
 
 from govern.holdings import member_holdings
 from govern.pending import pending_items
-from govern.people.accounts.signals import became_reachable, belongings, merged
+from govern.people.accounts.signals import became_reachable, belongings, merged, renamed
 from govern.people.bodies.signals import body_renamed
 from govern.people.members.signals import category_renamed
 from govern.reviews.signals import objected
 from govern.services.jobs.signals import daily_jobs
-from govern.tasks.actions.following import follow_circle_name, follow_merged_person
+from govern.tasks.actions.following import follow_circle_name, follow_merged_person, follow_person_name
 from govern.tasks.actions.handing_over import list_named_tasks
 from govern.tasks.actions.reminders import remind_of_tasks, repeat_tasks
 from govern.tasks.handlers import meet_objections, send_missed_tasks, task_of_objection, task_of_vacancy
@@ -27,6 +27,7 @@ def register(app: Flask) -> None:
     declared.connect(app, task_of_vacancy, meet_objections)
     became_reachable.connect(app, send_missed_tasks)
     merged.connect(app, follow_merged_person)
+    renamed.connect(app, follow_person_name)
     body_renamed.connect(app, follow_circle_name)
     category_renamed.connect(app, follow_circle_name)
     objected.connect(app, task_of_objection)

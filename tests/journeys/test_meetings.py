@@ -101,6 +101,7 @@ def write(petra, due):
     item(petra, 1).get_by_text(re.compile(r"^Saved \d\d:\d\d")).wait_for()
     item(petra, 1).get_by_text("Add a task").click()
     item(petra, 1).get_by_label("What has to be done").fill(TASK)
+    item(petra, 1).get_by_text("Another owner").click()
     item(petra, 1).get_by_label("Owner").select_option(label="Sorriso Dental Centre")
     item(petra, 1).get_by_label("Due").fill(due.isoformat())
     item(petra, 1).get_by_role("button", name="Assign the task").click()

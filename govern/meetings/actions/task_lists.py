@@ -10,6 +10,8 @@ from govern.extensions import db
 from govern.kernel.messages import shown
 from govern.meetings.models import Meeting
 from govern.meetings.queries.next_agenda import was_given_in
+from govern.meetings.queries.open_tasks import OpenTask
+from govern.services.cluster.queries import today_here
 from govern.services.notifications.actions.formats import link
 from govern.services.notifications.rules.shape import Item, Listing
 from govern.tasks.mails.readers import Reader, readers_of
@@ -43,3 +45,8 @@ def list_own_tasks(tasks: Sequence[tuple[Task, Reader]]) -> Listing:
             owner = name_of(owner_of(task))
         items.append(Item(line, note=owner, link=link(f"/tasks/{task.id}", reader.role)))
     return Listing(items, _("Your tasks:"))
+
+
+def list_for_notice(tasks: Sequence[OpenTask]) -> Listing:
+    items = [Item(task.title, note=task.summary) for task in tasks]
+    return Listing(items, _("Open tasks on %(day)s", day=shown(today_here())))

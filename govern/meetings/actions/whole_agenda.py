@@ -17,7 +17,7 @@ from govern.meetings.actions.locks import lock_prepared
 from govern.meetings.actions.missed_goals import update_missed_goals_item
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.meetings import list_items
-from govern.meetings.queries.next_agenda import is_about_tasks, list_left_over, task_lines
+from govern.meetings.queries.next_agenda import list_left_over
 from govern.meetings.queries.votes import is_confidential, list_votes
 from govern.meetings.rules.agenda_text import ItemText
 from govern.meetings.rules.lifecycle import ItemKind
@@ -185,7 +185,7 @@ def _drop_items(dropped: Sequence[AgendaItem]) -> list[str]:
 
 
 def carry_over(actor: Actor, meeting: Meeting, last: Meeting) -> list[AgendaItem]:
-    """Bring from the last meeting what a typed agenda cannot carry: votes, papers, readers, and the open tasks.
+    """Bring from the last meeting what a typed agenda cannot carry: votes, papers and readers.
 
     Return the items left over by the last meeting whose papers stay behind, because no new item is like them.
     """
@@ -214,9 +214,6 @@ def carry_over(actor: Actor, meeting: Meeting, last: Meeting) -> list[AgendaItem
             # Through that vote the item inherits the conflicts of interest of the matter.
             item.earlier_vote_id = matter_of(old_item)
             recognised.add(old_item)
-        if is_about_tasks(item):
-            # The minutes of the item that follows up tasks begin with a line for each open one.
-            item.minute = "\n\n".join(f"{line}:" for line in task_lines(meeting.body_id))
 
     # Refuse if a confidential item has no successor: reworded, it would be open to everybody.
     _check_recognised([old for old in left_over if old not in recognised])

@@ -1,17 +1,16 @@
 """What the next agenda begins with: the last minutes, open tasks, and items that were left over."""
 
 from collections.abc import Sequence
-from typing import Any
 
 from flask_babel import gettext as _
-from sqlalchemy import ColumnElement, Row, and_, or_, select
+from sqlalchemy import ColumnElement, and_, or_, select
 
+from govern.database.statements import has_rows
 from govern.extensions import db
-from govern.kernel.actor import Actor
 from govern.kernel.messages import shown
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.decided import IS_SETTLED
-from govern.meetings.queries.hidden_items import SOURCE, guarded_tasks
+from govern.meetings.queries.hidden_items import SOURCE
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.votes import is_confidential, select_votes
 from govern.meetings.rules.agenda_text import ItemText
@@ -19,7 +18,6 @@ from govern.meetings.rules.lifecycle import ItemKind, MeetingState, MinutesState
 from govern.services.cluster.queries import translated_for
 from govern.tasks.models import Task
 from govern.tasks.queries.access import came_from
-from govern.tasks.queries.tasks import list_marked, list_readable
 from govern.tasks.rules import TaskState
 from govern.voting.votes.queries.calls import is_to_repeat
 from govern.voting.votes.queries.lists import in_state
@@ -37,8 +35,11 @@ def first_items(last: Meeting) -> list[ItemText]:
         if last.state is MeetingState.HELD and last.minutes_state is not MinutesState.APPROVED:
             question = _("Do they reflect what was said and agreed?")
             items.append(ItemText(approval_title(last), question, minutes_planned=5, kind=ItemKind.DECISION))
-        if last.state is not MeetingState.CANCELLED and task_lines(last.body_id):
-            items.append(ItemText(tasks_title(), _tasks_purpose(), minutes_planned=10, kind=ItemKind.INFORMATION))
+        open_tasks = select(Task.id).where(is_open_from(Meeting.body_id == last.body_id))
+        if last.state is not MeetingState.CANCELLED and has_rows(open_tasks):
+            title = _("What became of the tasks")
+            purpose = _("Go through the open tasks from earlier meetings.")
+            items.append(ItemText(title, purpose, minutes_planned=10, kind=ItemKind.INFORMATION))
     for item in list_left_over(last):
         again = ItemText(
             title=item.shown_title,
@@ -61,46 +62,7 @@ def meeting_day_text(meeting: Meeting) -> str:
     return shown(day_of_meeting(meeting))
 
 
-def tasks_title() -> str:
-    """Return the title of the item under which open tasks are followed up, in the cluster's language."""
-    with translated_for():
-        return str(_("What became of the tasks"))
-
-
-def _tasks_purpose() -> str:
-    with translated_for():
-        return str(_("Go through the open tasks from earlier meetings."))
-
-
-def is_about_tasks(item: AgendaItem) -> bool:
-    """Return whether open tasks are followed up under this item, which is known by its proposed title or purpose."""
-    return item.title == tasks_title() or item.purpose == _tasks_purpose()
-
-
-def list_followed_up(actor: Actor, meeting: Meeting) -> Sequence[Row[*tuple[Any, ...]]]:
-    """Return rows (task, owner) for the open tasks from earlier meetings of the body that the actor may read."""
-    return list_readable(
-        actor, _open_tasks_of(Meeting.body_id == meeting.body_id, Meeting.starts_at < meeting.starts_at)
-    )
-
-
-def task_lines(body_id: int) -> list[str]:
-    """Return a line for each open task from this body's meetings, worded so that every reader of minutes may see it."""
-    lines = []
-    with translated_for():
-        for task, owner, is_guarded in list_marked(_open_tasks_of(Meeting.body_id == body_id), guarded_tasks()):
-            # The task comes from a matter that somebody may not read, so only its number is given.
-            if is_guarded:
-                lines.append(_("Task %(number)s", number=task.id))
-            else:
-                owner_name = owner or _("Secretariat")
-                lines.append(
-                    _("%(task)s (%(owner)s, %(day)s)", task=task.title, owner=owner_name, day=shown(task.due_on))
-                )
-    return lines
-
-
-def _open_tasks_of(*meetings: ColumnElement[bool]) -> ColumnElement[bool]:
+def is_open_from(*meetings: ColumnElement[bool]) -> ColumnElement[bool]:
     """Return the condition on Task that it is unfinished and was given in a meeting that fulfils these conditions."""
     return and_(was_given_in(*meetings), Task.state.in_(WAITING), Task.parent_id.is_(None))
 

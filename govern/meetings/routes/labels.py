@@ -3,12 +3,10 @@
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
-from typing import Any
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 from flask_login import current_user
-from sqlalchemy import Row
 
 from govern.counting.parameters import COLLEGE
 from govern.kernel import clock
@@ -18,7 +16,6 @@ from govern.meetings.models import Attendance, Meeting, Movement
 from govern.meetings.queries.attendance import vote_of
 from govern.meetings.queries.item_lines import ItemLine
 from govern.meetings.queries.minutes import Minutes
-from govern.meetings.queries.next_agenda import is_about_tasks, list_followed_up
 from govern.meetings.queries.presence import count_expected
 from govern.meetings.routes.ballots import is_open_to_floor, takes_votes
 from govern.meetings.rules.competition import blocking_sentences, is_own_purchase, names_no_subject, words_to_release
@@ -39,7 +36,6 @@ from govern.meetings.rules.presence import Quorum
 from govern.voting.bylaws.rules.roll import BY_WEIGHT
 from govern.voting.votes.rules.lifecycle import VoteState
 from govern.web import formats
-from govern.web.access import actor
 
 # Templates get this module as ``labels``, and take these from it too.
 __all__ = ["KINDS", "is_open_to_floor", "is_own_purchase", "names_no_subject", "takes_votes", "vote_of"]
@@ -137,14 +133,6 @@ def expected_of(meeting: Meeting, attendance: Sequence[Attendance]) -> tuple[str
     said = _("%(here)s of %(entitled)s said yes", here=needed.here, entitled=needed.entitled)
     least = _("%(least)s needed", least=needed.least)
     return (f"{said}, {least}" if needed.least else str(said)), needed.holds
-
-
-def followed_up(meeting: Meeting, lines: Sequence[ItemLine]) -> dict[int, Sequence[Row[Any]]]:
-    """Return the open tasks that the reader may see, under the item that follows them up, until the minutes go out."""
-    if meeting.minutes_state is not MinutesState.DRAFT:
-        return {}
-    item = next((line.item for line in lines if not line.hidden and is_about_tasks(line.item)), None)
-    return {item.id: list_followed_up(actor(), meeting)} if item else {}
 
 
 def waiting_words(line: ItemLine) -> tuple[str, ...]:

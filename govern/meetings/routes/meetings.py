@@ -18,6 +18,7 @@ from govern.meetings.queries.lists import count_views, list_meetings
 from govern.meetings.queries.meetings import get_item, get_meeting
 from govern.meetings.queries.objections import objections_of
 from govern.meetings.queries.old_minutes import count_old_minutes
+from govern.meetings.queries.open_tasks import list_open_for
 from govern.meetings.queries.proposals import count_proposals
 from govern.meetings.routes import labels
 from govern.meetings.routes.ballots import steps_of
@@ -89,7 +90,7 @@ def show(meeting: Meeting) -> Response:
         "meetings/show.html",
         fragment="items",
         lines=lines,
-        followed_up=labels.followed_up(meeting, lines),
+        open_tasks=list_open_for(actor(), meeting),
         steps=steps_of(meeting, lines, in_room=False),
         **describe_now(get_glance(meeting.id)) | {"meeting": meeting},
         second_call=meeting.second_call_after and meeting.starts_at + timedelta(minutes=meeting.second_call_after),

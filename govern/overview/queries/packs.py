@@ -13,12 +13,14 @@ from govern.kernel.writing import MEGABYTE
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.item_lines import list_item_lines
 from govern.meetings.queries.meetings import get_meeting, list_items
+from govern.meetings.queries.open_tasks import list_open_for_all
 from govern.services.attachments.models import Attachment
 from govern.services.attachments.queries import get_papers, papers_of
 from govern.services.attachments.rules.renderer import Joined, Renderer
-from govern.services.cluster.queries import get_cluster
+from govern.services.cluster.queries import get_cluster, translated_for
 from govern.services.files.queries import content_of, get_file
 from govern.services.files.rules.uploads import JPEG, PDF, PNG
+from govern.tasks.rules import may_read_tasks_of_others
 from govern.voting.votes.queries.embedded import Embedded, list_embedded
 from govern.voting.votes.rules.access import may_see_vote
 
@@ -70,13 +72,17 @@ def describe_pack(actor: Actor, meeting: Meeting) -> dict[str, Any]:
         vote_words += [[vote.detail.motion.title, vote.detail.text, list(vote.options)] for vote in votes]
 
     heading = [meeting.title, meeting.starts_at, meeting.ends_at, meeting.shown_place, get_cluster().locale]
-    return {
+    arguments: dict[str, Any] = {
         "meeting": meeting.id,
         "items": items,
         "votes": vote_ids_by_item,
         "told": digest([*heading, *item_words, *vote_words]),
         "drawing": DRAWING,
     }
+    if may_read_tasks_of_others(actor) and (tasks := list_open_for_all(meeting)):
+        with translated_for():
+            arguments["tasks"] = digest([[task.title, task.summary] for task in tasks])
+    return arguments
 
 
 def read_pack(arguments: Mapping[str, Any]) -> tuple[Meeting, list[Chapter]]:

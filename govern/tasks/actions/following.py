@@ -7,7 +7,7 @@ from govern.kernel.actor import Actor
 from govern.people.accounts.models import User
 from govern.people.bodies.models import Body
 from govern.people.members.models import Category
-from govern.tasks.actions.tasks import drop_task
+from govern.tasks.actions.tasks import drop_task, name_sharers
 from govern.tasks.models import Task, TaskSeries
 from govern.tasks.rules import TO_DO
 
@@ -19,12 +19,19 @@ def follow_circle_name(group: Body | Category, old_name: str) -> None:
         task.circle_name = group.name.join(task.circle_name.rsplit(old_name, 1))
 
 
+def follow_person_name(person: User, _old_name: str) -> None:
+    """Rename a person in the tasks that they share with other named people."""
+    for task_id in db.session.scalars(select(Task.parent_id).filter_by(person_id=person.id).distinct()).all():
+        name_sharers(task_id)
+
+
 def follow_merged_person(duplicate: User, person: User) -> None:
     """Give the person the tasks that name their second entry, except a second part of the same shared task."""
     has_part_in = set(db.session.scalars(select(Task.parent_id).filter_by(person_id=person.id))) - {None}
     for task in db.session.scalars(select(Task).filter_by(person_id=duplicate.id)).all():
         if task.parent_id not in has_part_in:
             task.person_id = person.id
+            name_sharers(task.parent_id)
     for series in db.session.scalars(select(TaskSeries).filter_by(person_id=duplicate.id)).all():
         series.person_id = person.id
 

@@ -102,11 +102,6 @@ def read_task(task: Task) -> tuple[list[TaskEvent], Sequence[PaperVersions]]:
     return list(dict.fromkeys(event for event, _paper in rows)), papers.get(task.id, ())
 
 
-def list_marked(which: ColumnElement[bool], marked: ColumnElement[bool]) -> Sequence[Row[*tuple[Any, ...]]]:
-    """Return (task, name of its owner, whether ``marked`` holds) of the tasks that match ``which``, by due day."""
-    return db.session.execute(select_with_owner().add_columns(marked).where(which).order_by(DUE_ORDER, Task.id)).all()
-
-
 def list_readable(actor: Actor, which: ColumnElement[bool]) -> Sequence[Row[*tuple[Any, ...]]]:
     """Return (task, name of its owner) of the tasks that match ``which`` and that the actor may open, by due day."""
     if not may_read_tasks(actor):

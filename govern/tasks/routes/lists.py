@@ -8,7 +8,6 @@ from urllib.parse import urlencode
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
-from flask_babel import lazy_gettext as _l
 from sqlalchemy import ColumnElement
 from werkzeug.wrappers import Response
 
@@ -29,20 +28,12 @@ from govern.tasks.queries.shared import list_parts
 from govern.tasks.routes.blueprint import bp
 from govern.tasks.routes.editing import nobody_acts
 from govern.tasks.routes.rows import row_context
-from govern.tasks.rules import TaskHeading, TaskState
+from govern.tasks.rules import TaskHeading
 from govern.web.access import actor, allow, any_role, reader
 from govern.web.forms import attempt, flash_message, prefilled
 from govern.web.pages import page
 from govern.web.paging import PAGE_SIZE, cut
 from govern.web.sheets import Cell
-
-STATES = {
-    TaskState.OPEN: _l("Open"),
-    TaskState.ACCEPTED: _l("Accepted"),
-    TaskState.DONE: _l("Done"),
-    TaskState.DECLINED: _l("Declined"),
-    TaskState.CANCELLED: _l("Cancelled"),
-}
 
 
 @bp.get("/")
@@ -125,14 +116,9 @@ def export() -> Response:
         elif row.person_left:
             person = _("%(name)s (has left)", name=person)
         due = task.due_on or _("By the next meeting")
-        rows.append([task.title, task.source_label, owner, due, _state_name(task, today), person])
+        state = str(rules.state_words(task.state, task.due_on, today))
+        rows.append([task.title, task.source_label, owner, due, state, person])
     return send_table(f"tasks-{today}", head, rows)
-
-
-def _state_name(task: Task, today: date) -> str:
-    if rules.is_overdue(task.state, task.due_on, today):
-        return str(_("Overdue"))
-    return str(STATES[task.state])
 
 
 @bp.route("/new", methods=["GET", "POST"])
