@@ -31,6 +31,7 @@ def test_meetings_and_tasks_stand_in_the_calendar_of_those_concerned(app, at_d):
         meeting = story.plan(house)
         call_meeting(house["staff"], meeting)
         assign_task(SYSTEM, title="Book the room", due_on=date(2026, 11, 25), member_id=house.members["M01"])
+        assign_task(SYSTEM, title="No date", due_on=None, member_id=house.members["M01"], source_kind="agenda_item")
         hana, grace = house.people["hana"], house.people["grace"]
         renew_feed(hana)
         renew_feed(grace)

@@ -239,7 +239,8 @@ def test_the_mail_about_minutes_says_what_was_decided_and_what_its_reader_has_to
     sent = db.session.scalars(select(Mail).where(Mail.key.startswith("minutes-circulated"))).all()
     hana, irene = (next(m.text for m in sent if m.user_id == house.people[name]) for name in ("hana", "irene"))
     assert {mail.subject for mail in sent} == {"Minutes of Mon 30 Nov 2026: Board meeting"}
-    assert "Your tasks:\n- Sign the lease, by Fri 18 Dec 2026\n- Publish the dates, by Fri 18 Dec 2026" in hana
+    assert "Your tasks:\n- Sign the lease, by Fri 18 Dec 2026" in hana
+    assert "- Publish the dates, by Fri 18 Dec 2026" in hana
     assert "Your tasks:\n- Publish the dates, by Fri 18 Dec 2026" in irene
     assert "Decided:\n- 2026-001 Admit X: adopted" in irene
     assert "Read the minutes:\n" in hana

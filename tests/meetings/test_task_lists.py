@@ -14,6 +14,7 @@ from govern.insights.queries.activity import list_done_tasks, list_planned_tasks
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.meetings.actions.approval import approve
+from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.actions.minutes import circulate
 from govern.meetings.models import ActionItem
 from govern.meetings.queries.meetings import get_item, get_meeting
@@ -29,7 +30,7 @@ from govern.tasks.queries.shared import list_parts
 from govern.tasks.queries.tasks import get_task
 from govern.tasks.rules import TaskState
 from tests.support import factories as make
-from tests.support.meetings import START, found, hold, mails, minute
+from tests.support.meetings import START, found, hold, mails, minute, vote_on
 
 pytestmark = pytest.mark.slow
 AFTER = START + timedelta(hours=3)
@@ -157,6 +158,7 @@ def test_somebody_who_has_not_accepted_their_seat_can_be_ticked(small_cluster):
 
 def test_an_outsider_stays_the_owner_when_the_title_is_corrected(house, petra):
     give(petra, outsider="Joe Marsh", people=house.people["hana"], status=422)
+    give(petra, outsider="Joe Marsh", months="1", due_on="2027-01-15", status=422)
     give(petra, outsider="Joe Marsh")
     forms = html.fromstring(petra.get("/meetings/agreed/1/edit").text).forms
     sent = next(dict(form.form_values()) for form in forms if "title" in form.fields)
@@ -216,3 +218,31 @@ def test_the_next_meeting_lists_open_tasks_and_keeps_closed_ones_out_of_email_an
         for page in (*pages, seated(app, house, "owen").get("/meetings/2")):
             assert line in page.text
             assert "Owen · for this meeting · Open" in page.text
+
+
+def test_a_later_conflict_keeps_a_task_from_the_person_it_names(app, house, petra):
+    give(petra, people=[house.people["hana"], house.people["owen"]])
+    house.board = get_meeting(1).body
+    vote = vote_on(house, recusals={f"S{house.seats['hana_seat']}": "landlord"})
+    attach_vote(house["staff"], get_item(1), vote.id)
+    send_minutes(house)
+    hold(house, start=START + timedelta(days=30))
+    assert told(house, "") == ["owen"]
+    assert TITLE in seated(app, house, "owen").get("/meetings/2").text
+    for path in ("/", "/meetings/2", "/tasks/1", "/tasks/2", "/tasks/?owner=all"):
+        assert TITLE not in seated(app, house, "hana").get(path).text, path
+
+
+def test_a_running_meeting_with_a_vote_and_closed_tasks_stays_within_the_statements_of_a_page(app, house, petra):
+    give(petra, people=house.people["owen"])
+    get_item(1).confidential = True
+    house.board = get_meeting(1).body
+    with clock.frozen_at(AFTER + timedelta(minutes=5)):
+        hold(house, start=AFTER)
+        vote = vote_on(house, recusals={f"S{house.seats['hana_seat']}": "landlord"})
+        attach_vote(house["staff"], get_item(3), vote.id)
+        give(petra, item=4, title="Another")
+        chair = app.test_client().as_user(house.people["irene"])
+        for client in (petra, chair, seated(app, house, "hana"), seated(app, house, "owen")):
+            assert TITLE in client.get("/meetings/2").text
+        assert TITLE in petra.get("/meetings/2/minutes/edit").text

@@ -10,6 +10,7 @@ import pytest
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Role
+from govern.meetings.actions.agreed import announce_tasks
 from govern.meetings.actions.agreed import assign_task as assign_under_item
 from govern.meetings.queries.meetings import list_items
 from govern.overview.mails import tell_results
@@ -356,9 +357,11 @@ def test_a_task_from_a_closed_item_reaches_the_invited_without_its_words(lite_ap
     with clock.frozen_at(meetings.START + timedelta(hours=1)):
         given = {"member_id": house.members["M03"], "due_on": D.date() + timedelta(days=40), "detail": "By post."}
         assign_under_item(house["staff"], open_item, title="Publish the dates", **given)
+        announce_tasks(house["staff"], meeting, told=())
         box.one("task-assigned", to=NIA).says("Publish the dates", "By post.")
         box.take()
         assign_under_item(house["staff"], closed, title="Dismiss the director", **given)
+        announce_tasks(house["staff"], meeting, told=())
         box.one("task-assigned", to=grace).says("Dismiss the director", "By post.")
         mail = box.one("task-assigned", to=NIA)
     mail.never_says("Dismiss the director", "By post.", closed.title)

@@ -84,6 +84,8 @@ def _check_share(task: Task, share: Share) -> None:
 
 
 def begin_series(task: Task, months: int) -> None:
+    if task.outsider:
+        raise RuleBrokenError(_("A task for somebody who is not in Govern cannot repeat."))
     series = TaskSeries(
         title=task.title,
         detail=task.detail,

@@ -88,7 +88,6 @@ def _give_next(series: TaskSeries, today: date) -> Task:
         person_id=series.person_id,
         given_by=series.given_by,
         chair_body_id=series.chair_body_id,
-        outsider=first.outsider,
         circle=first.circle,
         circle_name=first.circle_name,
         source_kind=first.source_kind,
