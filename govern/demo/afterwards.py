@@ -4,11 +4,11 @@ from functools import partial
 
 from govern.demo.founding import World
 from govern.demo.people import RECORDS
+from govern.meetings.actions.agenda import add_minuted_item
 from govern.meetings.actions.attendance import record_attendance
 from govern.meetings.actions.decided import DecidedDraft, add_decided, ask_to_confirm
-from govern.meetings.actions.document import add_minuted_item
-from govern.meetings.actions.minutes import write_minute
-from govern.meetings.actions.recording import list_body_for_ticks, record_held
+from govern.meetings.actions.document import add_document, read_document
+from govern.meetings.actions.recording import record_held
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.rules.lifecycle import Presence
 from govern.voting.votes.rules.minuted import StatedOutcome, StatedResult
@@ -18,6 +18,7 @@ PRESENT = 7
 OFFICE = "The secretariat reported on the move to room 2.10. The university will not charge rent for the first month."
 FAIR = "Two offers for the stand were compared. The cheaper one includes the furniture."
 DECIDED = "The secretariat orders the stand from the supplier that made the cheaper offer."
+MINUTES = f"# The new office\n\n{OFFICE}\n\n# Stand at the spring fair\n\n{FAIR}\n\n{DECIDED}"
 
 
 def plan(world: World) -> None:
@@ -36,15 +37,15 @@ def _write_up(world: World) -> None:
         place="Video call",
         people=[],
     )
-    list_body_for_ticks(meeting)
+    add_document(clerk, meeting, read_document(None, MINUTES))
     presence = {}
     for place, person in enumerate(list_attendance(meeting.id)):
         presence[person.id] = Presence.ONLINE if place < PRESENT else Presence.EXCUSED
     record_attendance(clerk, meeting, presence)
 
-    office = add_minuted_item(clerk, meeting, "The new office")
-    write_minute(clerk, office, OFFICE)
     fair = add_minuted_item(clerk, meeting, "Stand at the spring fair")
-    write_minute(clerk, fair, FAIR)
-    add_decided(clerk, fair, DecidedDraft(StatedResult(StatedOutcome.UNANIMOUS), text=DECIDED, title=fair.title))
+    decided = add_decided(
+        clerk, fair, DecidedDraft(StatedResult(StatedOutcome.UNANIMOUS), text=DECIDED, title=fair.title)
+    )
+    decided.paragraphs = DECIDED
     ask_to_confirm(meeting)

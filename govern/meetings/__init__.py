@@ -13,9 +13,12 @@ Words about prices, market shares or customers of competitors block an item unti
 *releases* them. A *confidential* item (pages say "closed") stays within the body: see ``queries.hidden_items``.
 
 The state of a meeting follows from its dates: prepared > called > held, or cancelled. *Minutes* go from draft to
-circulated (ten days for *corrections*; silence is consent) to approved, by silence or by a later meeting. Then nothing
+circulated (open to *corrections*) to approved, by ten days of silence or by a later meeting. Then nothing
 changes them, and their hash proves it, also for an *extract* of some items. Whoever presided signs them, and so does
 their *writer*. What turns up later becomes an *addendum* beside the sealed text.
+
+Minutes are typed under the items, or are the secretary's own *document*, kept whole, with a sheet of Govern's facts.
+She *marks* its paragraphs as decisions and tasks. Each change to circulated minutes is a *revision*.
 
 The secretariat writes the minutes and answers corrections; people of the body read them and ask for corrections; the
 chair or the secretariat approves. Only the secretariat and the chair read drafts.

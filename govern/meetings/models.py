@@ -1,6 +1,7 @@
 """Meetings, agenda, attendance, minutes."""
 
 from datetime import date, datetime
+from functools import cached_property
 from json import loads
 
 from sqlalchemy import CheckConstraint, ForeignKey, Index, UniqueConstraint, false
@@ -10,7 +11,6 @@ from govern.database import Instant, choice_type
 from govern.database.titles import CorrectableTitle
 from govern.extensions import Model
 from govern.kernel import clock
-from govern.meetings.rules.document import repeats_title
 from govern.meetings.rules.lifecycle import (
     CAME,
     Answer,
@@ -24,11 +24,14 @@ from govern.meetings.rules.lifecycle import (
     is_running,
     state_of,
 )
+from govern.meetings.rules.minutes import repeats_title
 from govern.meetings.rules.old_minutes import Readers
 from govern.meetings.rules.place import without_access
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.services.audit.models import certified
+from govern.services.files.models import StoredFile
+from govern.texts.layout import Layout
 from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.rules.minuted import StatedResult, read_stated_result
 
@@ -77,7 +80,7 @@ class Meeting(CorrectableTitle, Model):
     cancel_reason: Mapped[str] = mapped_column(default="")
     minutes_state: Mapped[MinutesState] = mapped_column(choice_type(MinutesState), default=MinutesState.DRAFT)
     circulated_at: Mapped[datetime | None] = mapped_column(Instant)
-    # The last day for corrections, in the cluster's time zone.
+    # After this day, in the cluster's time zone, silence approves the minutes. Each change to them moves it.
     corrections_until: Mapped[date | None]
     approved_at: Mapped[datetime | None] = mapped_column(Instant)
     approved_by: Mapped[str] = mapped_column(default="")
@@ -104,8 +107,16 @@ class Meeting(CorrectableTitle, Model):
     current_item_id: Mapped[int | None]
     # What approved minutes of version 2 say beside the rows (``queries.seal.facts_of``); None in version 1.
     sealed_facts: Mapped[str | None]
-    # What an uploaded document says outside the items; None if the minutes come from no document.
+    # What a document that was taken apart by its headings says outside the items; None for all other minutes.
     other_text: Mapped[str | None]
+    # Its minutes are a ``MinutesDocument``. This stays when a circulated one is removed, until another replaces it.
+    has_document: Mapped[bool] = mapped_column(default=False, server_default=false())
+    # How often changes to the circulated minutes were announced, when the last was made, and (JSON) who made any.
+    revision: Mapped[int] = mapped_column(default=0, server_default="0")
+    revised_at: Mapped[datetime | None] = mapped_column(Instant)
+    revisers: Mapped[str] = mapped_column(default="[]", server_default="[]")
+    # The later meeting that approved them "as corrected". Until ``approved_at`` its chair has yet to confirm that.
+    corrected_for_id: Mapped[int | None]
 
     body: Mapped[Body] = relationship(viewonly=True)
     approved_in: Mapped["Meeting | None"] = relationship(remote_side="Meeting.id", viewonly=True)
@@ -131,6 +142,10 @@ class Meeting(CorrectableTitle, Model):
         # Such minutes get no time for corrections, where all others get ten days. Their last day is the cluster's
         # yesterday, which in no zone is later than the day in UTC.
         return self.corrections_until <= self.circulated_at.date()
+
+    @property
+    def reviser_ids(self) -> list[int]:
+        return list(loads(self.revisers))
 
     @property
     def body_kind(self) -> BodyKind:
@@ -198,8 +213,15 @@ class AgendaItem(CorrectableTitle, Model):
     released_words: Mapped[str] = mapped_column(default="", server_default="")
     confidential: Mapped[bool] = mapped_column(default=False, server_default=false())
     earlier_vote_id: Mapped[int | None] = mapped_column(ForeignKey("vote.id"))
+    # The notice lacked it, and it was added with the minutes, so Govern does not know who agreed to take it up.
+    unannounced: Mapped[bool] = mapped_column(default=False, server_default=false())
 
     meeting: Mapped[Meeting] = relationship(viewonly=True)
+
+    @property
+    def is_late(self) -> bool:
+        """Whether the notice went out without it."""
+        return bool(self.agreed_by) or self.unannounced
 
     @property
     def shown_minute(self) -> str:
@@ -226,6 +248,33 @@ class AgendaItem(CorrectableTitle, Model):
     @property
     def minutes_state(self) -> MinutesState:
         return self.meeting.minutes_state
+
+
+@certified()
+class ItemConflict(Model):
+    """A person, a member with all its people, or both have a conflict of interest in an agenda item.
+
+    ``lifted`` is the chair's ruling on the ``objection``, and None until there is one.
+    """
+
+    __tablename__ = "item_conflict"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    item_id: Mapped[int] = mapped_column(ForeignKey("agenda_item.id"), index=True)
+    user_id: Mapped[int | None] = mapped_column(ForeignKey("user.id"))
+    member_id: Mapped[int | None] = mapped_column(ForeignKey("member.id"))
+    name: Mapped[str]
+    ground: Mapped[str]
+    at: Mapped[datetime] = mapped_column(Instant)
+    objection: Mapped[str] = mapped_column(default="")
+    lifted: Mapped[bool | None]
+    ruling: Mapped[str] = mapped_column(default="")
+
+    item: Mapped[AgendaItem] = relationship(viewonly=True)
+
+    @property
+    def awaits_ruling(self) -> bool:
+        return bool(self.objection) and self.lifted is None
 
 
 @certified()
@@ -400,7 +449,7 @@ class SecrecyDemand(Model):
     organisation: Mapped[str]
 
 
-@certified()
+@certified(without=("paragraphs",))
 class ActionItem(Model):
     """What was agreed under an item: the task as it stood when it was minuted, whatever becomes of it later.
 
@@ -415,13 +464,15 @@ class ActionItem(Model):
     title: Mapped[str]
     owner: Mapped[str] = mapped_column(default="")
     due_on: Mapped[date | None]
-    # The paragraph of an uploaded document that left the text to become this.
+    # The paragraph that left the item's text to become this, where a document was taken apart.
     source: Mapped[str | None]
+    # The paragraphs of the secretary's document that state it, one a line.
+    paragraphs: Mapped[str] = mapped_column(default="", server_default="")
 
     item: Mapped[AgendaItem] = relationship(viewonly=True)
 
 
-@certified(without=("asked",))
+@certified(without=("asked", "paragraphs"))
 class ItemDecision(Model):
     """A decision as it is written under an item: a draft until it is confirmed, and has its ``decision``."""
 
@@ -432,8 +483,10 @@ class ItemDecision(Model):
     title: Mapped[str]
     text: Mapped[str]
     mover: Mapped[str]
-    # The paragraph of an uploaded document that left the text to become this.
+    # The paragraph that left the item's text to become this, where a document was taken apart.
     source: Mapped[str | None]
+    # The paragraphs of the secretary's document that state it, one a line.
+    paragraphs: Mapped[str] = mapped_column(default="", server_default="")
     # JSON: a ``StatedResult``.
     stated: Mapped[str]
     # The writer says that the quorum was lacking at that point, whoever attended on the whole.
@@ -485,7 +538,8 @@ class Correction(Model):
 
     An ``addendum`` was written beside the sealed text after its approval; nobody answers it.
 
-    Without an item it is about the attendance. ``user_id`` asked in the role ``role`` and hears how it was answered.
+    Without an item it is about the attendance, unless it is ``of_document``. ``user_id`` asked in the role ``role`` and
+    hears how it was answered. ``revision``: the one of the meeting with which the change was announced.
     """
 
     __tablename__ = "correction"
@@ -506,6 +560,8 @@ class Correction(Model):
     text_before: Mapped[str] = mapped_column(default="")
     text_after: Mapped[str] = mapped_column(default="")
     addendum: Mapped[bool] = mapped_column(default=False, server_default=false())
+    of_document: Mapped[bool] = mapped_column(default=False, server_default=false())
+    revision: Mapped[int | None]
 
     meeting: Mapped[Meeting] = relationship(viewonly=True)
     item: Mapped[AgendaItem | None] = relationship(viewonly=True)
@@ -528,8 +584,65 @@ class OldMinutes(Model):
     body: Mapped[Body] = relationship(viewonly=True)
 
 
+# A wrong upload must leave none of its words behind, so the log holds only the hash of the rendering.
+@certified(without=("rendering", "touched"))
+class MinutesDocument(Model):
+    """One version of the secretary's own document: of the minutes, or of one item that fewer people may read.
+
+    ``sent_at``: when she said that all its readers may read it, and sent it out with the meeting's ``revision``.
+    """
+
+    __tablename__ = "minutes_document"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), index=True)
+    item_id: Mapped[int | None] = mapped_column(ForeignKey("agenda_item.id"))
+    file_id: Mapped[int] = mapped_column(ForeignKey("stored_file.id"))
+    # JSON: the ``Layout`` that was read at the upload. A later release may read the file differently.
+    rendering: Mapped[str]
+    rendering_sha256: Mapped[str]
+    uploaded_at: Mapped[datetime] = mapped_column(Instant)
+    sent_at: Mapped[datetime | None] = mapped_column(Instant)
+    revision: Mapped[int | None]
+    # The titles of the decisions and tasks whose paragraph it changed, one a line.
+    touched: Mapped[str] = mapped_column(default="")
+
+    meeting: Mapped[Meeting] = relationship(viewonly=True)
+    item: Mapped[AgendaItem | None] = relationship(viewonly=True)
+    file: Mapped[StoredFile] = relationship(lazy="joined", viewonly=True)
+
+    @cached_property
+    def layout(self) -> Layout:
+        return Layout.from_text(self.rendering)
+
+    @cached_property
+    def paragraphs(self) -> list[str]:
+        """The words of each piece that can be marked."""
+        return [piece.words for piece in self.layout.pieces]
+
+
+@certified()
+class MinutesPage(Model):
+    """The picture of one page of a document that is a PDF."""
+
+    __tablename__ = "minutes_page"
+
+    document_id: Mapped[int] = mapped_column(ForeignKey("minutes_document.id"), primary_key=True, autoincrement=False)
+    number: Mapped[int] = mapped_column(primary_key=True, autoincrement=False)
+    file_id: Mapped[int] = mapped_column(ForeignKey("stored_file.id"))
+
+
+class MinutesNotes(Model):
+    """What the secretary has entered beside her document and not yet sent. JSON: a ``rules.marks.Notes``."""
+
+    __tablename__ = "minutes_notes"
+
+    meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), primary_key=True, autoincrement=False)
+    content: Mapped[str]
+
+
 class MinutesUpload(Model):
-    """A document that waits for its preview. ``content`` is None if it was pasted; ``asides``: words left out."""
+    """A text that waits for the released preview (``routes.released_preview``). ``content`` is None if pasted."""
 
     __tablename__ = "minutes_upload"
 

@@ -14,7 +14,9 @@ from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.meetings.models import AgendaItem, Attendance, Correction, Meeting, Proposal
 from govern.meetings.queries.access import is_attended_by, is_of_own_body
+from govern.meetings.queries.confirmers import list_approval_confirmers
 from govern.meetings.queries.lists import is_called
+from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.rules.access import CORRECTING_ROLES, may_release_items
 from govern.meetings.rules.lifecycle import SOON_DAYS, Duty, MinutesState
 from govern.pending import PendingItem, PendingKind, Timing
@@ -78,7 +80,15 @@ def list_pending_items(actor: Actor, today: date) -> Iterator[PendingItem]:
         yield from _proposals()
     elif actor.has(*CORRECTING_ROLES):
         for meeting in fetch_rows(_select_open_for_corrections(actor, today)):
-            yield _minutes_to_read(meeting)
+            if _waits_for_confirmation(actor, meeting):
+                yield PendingItem(
+                    MINUTES_TO_APPROVE,
+                    headline=_("Confirm the corrected minutes: %(title)s", title=meeting.title),
+                    link=link_to("meetings.minutes", meeting_id=meeting.id),
+                    detail=meeting.body_name,
+                )
+            elif meeting.corrections_until >= today:
+                yield _minutes_to_read(meeting)
     if actor.capacity in {Capacity.STAFF, Capacity.SEAT, Capacity.MEMBER}:
         yield from _minutes_to_sign(actor)
     if may_release_items(actor):
@@ -136,12 +146,19 @@ def _select_circulated() -> Select[*tuple[Any, ...]]:
 
 @build_once
 def _select_open_for_corrections(actor: Actor, today: date) -> Select[*tuple[Any, ...]]:
-    """Select the meetings of the actor's body whose circulated minutes can still be corrected today."""
+    """Select the meetings of the actor's body whose circulated minutes are new, or wait to be confirmed."""
     return _select_meetings().where(
         Meeting.minutes_state == MinutesState.CIRCULATED,
-        Meeting.corrections_until >= today,
+        or_(Meeting.corrections_until >= today, Meeting.corrected_for_id.is_not(None)),
         is_of_own_body(actor),
     )
+
+
+def _waits_for_confirmation(actor: Actor, meeting: Row[*tuple[Any, ...]]) -> bool:
+    if meeting.corrected_for_id is None:
+        return False
+    confirmers = list_approval_confirmers(get_meeting(meeting.id), get_meeting(meeting.corrected_for_id))
+    return any(user.id == actor.user_id for user, _role in confirmers)
 
 
 def _minutes_to_read(meeting: Row[*tuple[Any, ...]]) -> PendingItem:
@@ -237,6 +254,7 @@ def _select_meetings() -> Select[*tuple[Any, ...]]:
             Meeting.shown_title.label("title"),
             Meeting.starts_at,
             Meeting.corrections_until,
+            Meeting.corrected_for_id,
             Body.name.label("body_name"),
         )
         .join_from(Meeting, Body, Body.id == Meeting.body_id)

@@ -5,6 +5,7 @@ from flask import Flask
 from govern.holdings import member_holdings
 from govern.meetings.actions.agreed import forget_mistake
 from govern.meetings.actions.calendar import INVITED, NOT_AWAITED, invitation, not_awaited
+from govern.meetings.actions.conflicts import lift_with_recusal
 from govern.meetings.actions.decided import ask_again
 from govern.meetings.actions.handovers import follow_handover
 from govern.meetings.actions.invited import follow_appointments, follow_name, follow_register, send_missed_notices
@@ -14,6 +15,7 @@ from govern.meetings.actions.past_lists import follow_corrected_term
 from govern.meetings.actions.replies import warn_of_quorum
 from govern.meetings.holdings import list_holdings
 from govern.meetings.pending import list_pending_items
+from govern.meetings.queries.conflicts import ITEM_CONFLICTS, check_vote_objections_ruled
 from govern.meetings.queries.presence import PEOPLE_HERE
 from govern.meetings.queries.schedule import SCHEDULE
 from govern.meetings.queries.seal import check_minutes
@@ -22,9 +24,10 @@ from govern.meetings.routes.ballots import describe_sensitive_words
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.routes.document import ORIGINALS
 from govern.meetings.routes.documents import KINDS
+from govern.meetings.routes.enclosure import enclose_minutes
 from govern.meetings.routes.item_papers import PAPERS
 from govern.meetings.routes.old_minutes import OLD_PAPERS
-from govern.meetings.rules.document import MINUTES_FILE
+from govern.meetings.rules.document import ENCLOSED_MINUTES, MINUTES_FILE
 from govern.meetings.rules.old_minutes import OLD_MINUTES
 from govern.pending import pending_items
 from govern.people.accounts.signals import (
@@ -48,9 +51,11 @@ from govern.voting.votes.signals import (
     before_opening,
     closed_to_others,
     followed,
+    item_conflicts,
     meeting_schedule,
     opening_parts,
     people_here,
+    recusal_lifted,
     withdrawn,
 )
 
@@ -68,10 +73,13 @@ def register(app: Flask) -> None:
             "meetings.ask_again": ask_again,
         },
     )
-    enclosures.fill(app, {INVITED: invitation, NOT_AWAITED: not_awaited})
+    enclosures.fill(app, {INVITED: invitation, NOT_AWAITED: not_awaited, ENCLOSED_MINUTES: enclose_minutes})
     holders.fill(app, {"agenda_item": PAPERS, OLD_MINUTES: OLD_PAPERS, MINUTES_FILE: ORIGINALS})
     kinds.fill(app, KINDS)
     people_here.fill(app, PEOPLE_HERE)
+    item_conflicts.fill(app, ITEM_CONFLICTS)
+    recusal_lifted.connect(app, lift_with_recusal)
+    before_opening.connect(app, check_vote_objections_ruled)
     meeting_schedule.fill(app, SCHEDULE)
     became_reachable.connect(app, send_missed_notices)
     accepted_early.connect(app, send_missed_notices)

@@ -41,7 +41,8 @@ class Paragraph:
 
     @cached_property
     def words(self) -> str:
-        return " ".join("".join(run.text for run in self.runs).split())
+        """What it says. Words that are struck through are shown, but no longer said."""
+        return " ".join("".join(run.text for run in self.runs if "strike" not in run.marks).split())
 
     @property
     def is_point(self) -> bool:

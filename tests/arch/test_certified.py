@@ -47,7 +47,7 @@ their commitments."""
 NOT_CERTIFIED = {
     "secrets and counters of signing in": "sign_in_session sign_in_link recovery_code rate_window rescue",
     "work under way": "job submission stuck_work making making_part import_progress mail vote_reminder untold_result",
-    "waits for its preview": "minutes_upload",
+    "waits for its preview": "minutes_upload minutes_notes",
     "what a waiting mail is worded from": "account_notice",
     "only keeps an id from being given twice": "deleted_key",
     "whom a mail has told already": "told_vote",

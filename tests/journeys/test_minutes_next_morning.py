@@ -33,24 +33,35 @@ def met_yesterday(house):
 
 
 @pytest.mark.ci
-def test_ten_presses_and_one_by_the_chair(house, visitor):
+def test_fifteen_presses_and_one_by_the_chair(house, visitor):
     meeting, names = met_yesterday(house)
-    text = MINUTES.replace("Irene (chair), Hana", ", ".join(names))
     petra = visitor().sign_in("Petra Lund")
-    page = petra.goto(f"/meetings/{meeting}")
-    petra.press("Upload the minutes", role="link")
+    page = petra.goto(f"/meetings/{meeting}/minutes/upload")
     page.get_by_label("File").set_input_files(
-        {"name": "board.markdown", "mimeType": "text/plain", "buffer": text.encode()}
+        {"name": "board.markdown", "mimeType": "text/plain", "buffer": MINUTES.encode()}
     )
     petra.press("Continue")
-    for words in ("liability", "Vine"):
-        page.get_by_role("radiogroup", name=words).get_by_text("Decision").click()
-    for place, words in enumerate(("chase", "sign it", "update")):
-        page.get_by_role("radiogroup", name=words).get_by_text("Task").click()
-        page.locator("[name$=due_on]").nth(place).fill(str(clock.now().date() + timedelta(days=30)))
-    page.get_by_label("What was decided").nth(1).wait_for()
+    petra.press("All present")
+    marks = {
+        "Decision: Decided, u": 3,
+        "Decision: Decided, 2": 4,
+        "Task: The balance": 2,
+        "Task: Decided, u": 3,
+        "Task: Action": 5,
+    }
+    for name, item in marks.items():
+        page.get_by_role("button", name=name).click()
+        choice = page.get_by_role("group", name=name).get_by_label("Agenda item")
+        choice.wait_for()
+        page.wait_for_load_state()
+        with page.expect_response(lambda answer: answer.status == 204):
+            choice.select_option(index=item)
+
+    # The last choice was sent by no button.
+    petra.goto("/")
+    petra.goto(f"/meetings/{meeting}/minutes/preview")
     petra.check()
-    petra.press("Save the minutes")
+    page.get_by_label("All of these readers may read it").check()
     petra.press("Circulate the minutes")
     assert page.locator("article").first.inner_text().count("Agreed:") == 3
 

@@ -75,8 +75,8 @@ def test_taking_a_correction_to_the_attendance_over_changes_the_list(house, petr
     line = db.session.get(Attendance, owen)
     assert (line.name, line.organisation, line.presence) == ("Owain", "Clinic M02", Presence.ONLINE)
     shown = petra.get(f"/meetings/{meeting}/minutes").text
-    assert "Owen (Clinic M02): Present" in shown
-    assert "Owain (Clinic M02): Online" in shown
+    changed = html.fromstring(shown).xpath("//del/text() | //ins/text()")
+    assert [words.strip() for words in changed] == ["Owen", "Owain", "Present", "Online"]
 
 
 def test_a_name_on_the_list_can_be_edited_while_the_minutes_are_written(house, petra):

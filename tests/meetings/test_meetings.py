@@ -165,7 +165,7 @@ def test_minutes_wait_for_the_meeting_and_for_everything_to_be_there(house):
     with pytest.raises(RuleBrokenError, match="once the meeting has started"):
         write_minute(house["staff"], item, "Too early.")
     with clock.frozen_at(AFTER):
-        with pytest.raises(RuleBrokenError, match=r"Still empty: no\. 1 and 2"):
+        with pytest.raises(RuleBrokenError, match="Record the attendance first"):
             circulate(house["staff"], meeting)
         minute(house, meeting)
         task = {"title": "Order the signs", "due_on": date(2027, 1, 15), "member_id": house.members["M01"]}
@@ -203,7 +203,7 @@ def test_a_correction_changes_the_text_and_keeps_both(house):
             ask_correction(house["grace"], meeting, text="I was not there", item=item)
         asked = ask_correction(house["hana_seat"], meeting, text="Offer B, not A.", item=item)
         assert len(mails("correction-asked")) == 1
-        with pytest.raises(RuleBrokenError, match="answer a correction request"):
+        with pytest.raises(RuleBrokenError, match="make a correction"):
             write_minute(house["staff"], item, "Behind their backs.")
         with pytest.raises(RuleBrokenError, match="corrected text"):
             answer_correction(house["staff"], asked, accepted=True)

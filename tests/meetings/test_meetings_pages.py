@@ -302,7 +302,7 @@ def test_corrections_and_approval(house, sign_in):
         assert staff.post(f"/meetings/{meeting}/approve").status_code == 422
     with clock.frozen_at(AFTER + timedelta(days=11)):
         chair = sign_in("irene", seat(house, "chair"))
-        assert not has(chair.get(page), "ask")
+        assert has(chair.get(page), "ask")
         assert has(chair.get(f"/meetings/{meeting}/approve"), "confirm")
         assert chair.post(f"/meetings/{meeting}/approve").status_code == 303
         approved = db.session.get(Meeting, meeting)

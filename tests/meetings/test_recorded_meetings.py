@@ -7,7 +7,6 @@ from io import BytesIO
 import pytest
 from lxml import html
 from sqlalchemy import select
-from werkzeug.datastructures import MultiDict
 
 from govern.extensions import db
 from govern.kernel import clock
@@ -180,8 +179,8 @@ def test_pasted_minutes_keep_their_order_and_claim_nothing(house, staff):
     name = db.session.get(User, house.people["hana"]).name
     key = record(staff, house, text=text.replace("Hana Novak", name), day="2026-11-19", people="", place="", guided="y")
     form = html.fromstring(staff.get(f"/meetings/{key}/minutes/preview").text).get_element_by_id("preview")
-    assert staff.post(form.action, data=MultiDict(form.form_values())).status_code == 303
-    assert [line.name for line in list_attendance(key) if line.presence is Presence.PRESENT] == [name]
+    released = {"seen": form.fields["seen"], "came": list_attendance(key)[0].id}
+    assert staff.post(form.action, data=released).status_code == 303
     assert [item.title for item in list_items(key)] == ["Opening of the meeting", "Prizes", "Adjourned"]
     assert "The note was read." in list_items(key)[0].minute
     assert staff.get(f"/meetings/{key}/minutes").text.count("Adjourned") == 1

@@ -91,7 +91,7 @@ def test_what_is_put_right_in_circulated_minutes(house):
         asked = ask_correction(house["chair"], meeting, text="Not there.")
         absent = ListChange(line_id=list_attendance(meeting.id)[0].id, presence=Presence.ABSENT)
         answer_correction(staff, asked, accepted=True, change=absent)
-    owed, there = (correction.text_after for correction in list_corrections(meeting.id))
+    _added, owed, there = (correction.text_after for correction in list_corrections(meeting.id))
     assert owed.startswith("Brochures. Responsável: Secretariado, prazo ")
     assert there.endswith(": Ausente")
 

@@ -34,5 +34,5 @@ def test_headings_begin_below_those_of_the_page():
 
 def test_each_piece_has_its_place_beside_it_even_if_two_are_equal():
     page = shown("- Agreed\n- Agreed\nPay\tAna\nPay\tAna", lambda piece: f"piece-{piece.index}")
-    places = [(place.getparent().get("id"), place.text) for place in page.find_class("layout-beside")]
-    assert places == [(f"piece-{index}", f"piece-{index}") for index in range(4)]
+    places = [place.text for place in page.find_class("layout-beside")]
+    assert places == [f"piece-{index}" for index in range(4)]

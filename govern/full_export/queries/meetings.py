@@ -15,7 +15,7 @@ from govern.full_export.rules.contents import Download, KeptFile, short_name
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
-from govern.meetings.models import AgendaItem, Meeting, OldMinutes
+from govern.meetings.models import AgendaItem, Meeting, MinutesDocument, OldMinutes
 from govern.meetings.rules.document import MINUTES_FILE
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.meetings.rules.old_minutes import OLD_MINUTES
@@ -65,6 +65,7 @@ def list_meeting_files(actor: Actor) -> list[Download | KeptFile]:
     for row in db.session.execute(statement):
         sittings[row.id] = Sitting(row.name, day_here(row.starts_at), row.title)
     parts: list[Download | KeptFile] = [*_list_minutes(sittings), *_list_old_minutes(), *_list_papers(sittings)]
+    parts += _list_documents(sittings)
     if is_record_keeper(actor):
         parts += _list_signed_files(sittings)
     return sorted(parts, key=lambda part: (part.folder.split("/")[1], str(part.title)))
@@ -77,6 +78,17 @@ def _list_minutes(sittings: dict[int, Sitting]) -> Iterator[Download]:
     for meeting_id in db.session.scalars(statement.order_by(Meeting.starts_at, Meeting.id)):
         sitting = sittings[meeting_id]
         yield Download(sitting.folder, sitting.name, "meetings.minutes_pdf", {"meeting_id": meeting_id}, sitting.name)
+
+
+def _list_documents(sittings: dict[int, Sitting]) -> Iterator[Download]:
+    """Yield each version of the secretary's own files, named with the day of its upload."""
+    statement = select(MinutesDocument.id, MinutesDocument.meeting_id, MinutesDocument.uploaded_at, StoredFile.name)
+    for row in db.session.execute(statement.join(MinutesDocument.file).order_by(MinutesDocument.id)):
+        sitting = sittings[row.meeting_id]
+        name = f"{short_name(PurePosixPath(row.name).stem)} ({day_here(row.uploaded_at)})"
+        yield Download(
+            sitting.own_folder, f"{sitting.name}: {name}", "meetings.download_document", {"document_id": row.id}, name
+        )
 
 
 def _list_old_minutes() -> Iterator[Download]:

@@ -54,7 +54,7 @@ AREAS = (
         "meetings",
         may_manage_meetings,
         """meeting agenda_item item_vote item_proposal demand action_item attendance movement objection correction
-        item_decision minute_version old_minutes roll_call secrecy_demand""",
+        item_decision item_conflict minutes_document minute_version old_minutes roll_call secrecy_demand""",
     ),
     Area("tasks", may_read_all_tasks, "task task_series task_event goal"),
     Area(
@@ -117,7 +117,7 @@ LEFT_OUT = {
         minutes_upload table_import import_run import_change import_progress saved_mapping past_import past_payment""",
     _("Data that Govern keeps only for internal use, such as the search index."): """
         job submission stuck_work making making_part search_document server_event setup_skip seal_failure roll_block
-        standard_waiting standard_gap account_memory system_task last_check deleted_key""",
+        standard_waiting standard_gap account_memory system_task last_check deleted_key minutes_notes minutes_page""",
 }
 """What the index says was left out, with the tables that it means."""
 AS_FILES = ("stored_file", "file_content", "issued_document", "signed_file", "certificate", "cluster_logo")
@@ -127,6 +127,8 @@ _SECRET_COLUMN = re.compile(r"salt|token|secret_|_secret|password|totp|receipt|(
 _WITHHELD_COLUMNS = {
     # The password of the call, and the salts of the seal on the minutes.
     "meeting": {"dial_in", "sealed_facts"},
+    # The document itself is among the files.
+    "minutes_document": {"rendering"},
     # The hash of a private link.
     "conduct_entry": {"ended_link"},
     # The text of an email.

@@ -8,14 +8,17 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions.competition import reset_competition_release
 from govern.meetings.actions.item_votes import align_confidentiality, attach_vote, source_label, take_votes_off
-from govern.meetings.actions.locks import lock_minutable, lock_prepared
-from govern.meetings.models import AgendaItem, Meeting, MinuteVersion, Proposal
+from govern.meetings.actions.locks import lock_prepared, lock_unapproved
+from govern.meetings.actions.revisions import note_revision
+from govern.meetings.models import AgendaItem, ItemConflict, Meeting, MinuteVersion, Proposal
 from govern.meetings.queries.decided import decided_by_item, select_items_with_entries
+from govern.meetings.queries.document import list_minutes_documents
 from govern.meetings.queries.hidden_items import SOURCE
 from govern.meetings.queries.meetings import list_items
 from govern.meetings.queries.objections import objections_of
 from govern.meetings.queries.votes import is_confidential, list_votes
 from govern.meetings.rules.competition import blocking_words
+from govern.meetings.rules.document import read_closed_title
 from govern.meetings.rules.lifecycle import ItemKind, MinutesState, Outcome
 from govern.meetings.rules.planning import check_late_item
 from govern.meetings.rules.voting import check_decidable
@@ -65,6 +68,28 @@ def add_item(  # noqa: PLR0913 - the fields of an item
     record(actor, "agenda_item.added", "agenda_item", item.id, after=after)
     if vote_id is not None:
         attach_vote(actor, item, vote_id)
+    return item
+
+
+def add_minuted_item(actor: Actor, meeting: Meeting, heading: str) -> AgendaItem:
+    """Add an item that only the minutes know. As in an agenda, "(closed)" after its title closes it."""
+    lock_unapproved(meeting)
+    title, is_closed = read_closed_title(heading)
+    item = AgendaItem(
+        meeting_id=meeting.id,
+        position=len(list_items(meeting.id)) + 1,
+        title=title,
+        purpose="",
+        kind=ItemKind.DISCUSSION,
+        confidential=is_closed,
+        # Govern knows no notice of a meeting that was recorded afterwards.
+        unannounced=not meeting.recorded,
+    )
+    item.held = bool(blocking_words(item))
+    db.session.add(item)
+    db.session.flush()
+    note_revision(actor, meeting)
+    record(actor, "agenda_item.added", "agenda_item", item.id, after=_item_values(item) | {"meeting": meeting.id})
     return item
 
 
@@ -145,7 +170,9 @@ def remove_item(actor: Actor, item: AgendaItem) -> None:
 
 def is_spare_item(item: AgendaItem) -> bool:
     """Return whether an item of draft minutes was in no notice, and holds nothing."""
-    if item.minutes_state is not MinutesState.DRAFT or not (item.meeting.recorded or item.agreed_by):
+    if item.minutes_state is not MinutesState.DRAFT or not (item.meeting.recorded or item.is_late):
+        return False
+    if any(document.item_id == item.id for document in list_minutes_documents(item.meeting)):
         return False
     has_entries = item.id in set(db.session.scalars(select_items_with_entries(item.meeting_id)))
     return not (
@@ -162,6 +189,7 @@ def delete_item(item: AgendaItem) -> None:
     # Earlier versions of its papers go too: the item's key may be reused, and must come without them.
     forget_place("agenda_item", item.id)
     take_votes_off(item)
+    db.session.execute(delete(ItemConflict).where(ItemConflict.item_id == item.id))
     # A proposal that had become this item waits for the secretariat's answer again.
     unanswered = {"item_id": None, "answered_at": None}
     db.session.execute(update(Proposal).where(Proposal.item_id == item.id).values(**unanswered))
@@ -186,7 +214,7 @@ def note_outcome(actor: Actor, item: AgendaItem, outcome: Outcome | None) -> Non
 
     The next agenda takes up what was not reached.
     """
-    lock_minutable(item.meeting)
+    lock_unapproved(item.meeting)
     db.session.refresh(item)
     if item.outcome is outcome:
         return
@@ -200,6 +228,7 @@ def note_outcome(actor: Actor, item: AgendaItem, outcome: Outcome | None) -> Non
         )
     before = item.outcome
     item.outcome = outcome
+    note_revision(actor, item.meeting)
     db.session.flush()
     record(actor, "agenda_item.outcome", "agenda_item", item.id, before={"outcome": before}, after={"outcome": outcome})
 

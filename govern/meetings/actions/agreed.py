@@ -39,7 +39,9 @@ def assign_task(actor: Actor, item: AgendaItem, terms: Terms = ONCE, **draft: Un
     )
     name = _minuted_owner(task, terms.months)
     # The minutes get their own copy of title, owner and day.
-    db.session.add(ActionItem(item_id=item.id, task_id=task.id, title=task.title, owner=name, due_on=task.due_on))
+    line = ActionItem(item_id=item.id, task_id=task.id, title=task.title, owner=name, due_on=task.due_on)
+    db.session.add(line)
+    list_as_correction(actor, item, _("What was agreed"), "", _agreed_text(line))
     db.session.flush()
     return task
 

@@ -9,13 +9,23 @@ from govern.kernel.canonical import canonical_text
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions import mails
+from govern.meetings.actions.decided import MOST_ASKED
 from govern.meetings.actions.decided_attendance import recheck_decisions
 from govern.meetings.actions.minutes import write_minute
 from govern.meetings.models import AgendaItem, Correction, Meeting
-from govern.meetings.queries.approval import count_unanswered, find_writer, get_signing, list_undeclared_items
+from govern.meetings.queries.approval import (
+    count_unanswered,
+    find_writer,
+    get_signing,
+    list_undeclared_items,
+    revision_mark,
+)
 from govern.meetings.queries.attendance import list_attendance
+from govern.meetings.queries.confirmers import list_approval_confirmers
+from govern.meetings.queries.conflicts import check_objections_ruled
 from govern.meetings.queries.decided_checks import check_decisions_confirmed
-from govern.meetings.queries.meetings import list_items
+from govern.meetings.queries.document import check_documents_sent, get_notes
+from govern.meetings.queries.meetings import get_meeting, list_items
 from govern.meetings.queries.next_agenda import approval_title, meeting_day_text
 from govern.meetings.queries.presence import count_came
 from govern.meetings.queries.seal import facts_of, hash_of, parts_of, read_whole
@@ -40,11 +50,52 @@ from govern.services.documents.actions.signatures import ask_for_seals
 
 
 def approve(actor: Actor, meeting: Meeting, *, decided_in: Meeting | None = None) -> None:
-    """Seal the minutes for good, log their hash, and issue their documents.
+    """Approve the minutes: by the later meeting ``decided_in`` or, without one, by ten days of silence.
 
-    ``decided_in`` is the later meeting that approves them; without one, silence during the time for corrections
-    does. If the actor presided or wrote them, this also signs them; otherwise whoever did is asked to sign.
+    Minutes that have changed since that meeting began are not sealed yet. Whoever chaired it is asked to confirm them.
     """
+    _check_approvable(meeting, decided_in)
+    if decided_in is not None and meeting.revised_at is not None and meeting.revised_at >= decided_in.starts_at:
+        _ask_to_confirm_corrections(actor, meeting, decided_in)
+    else:
+        meeting.corrected_for_id = None
+        _seal(actor, meeting, decided_in)
+
+
+def _ask_to_confirm_corrections(actor: Actor, meeting: Meeting, decided_in: Meeting) -> None:
+    confirmers = list_approval_confirmers(meeting, decided_in)
+    if not confirmers:
+        raise RuleBrokenError(
+            _(
+                "The minutes have changed since that meeting, and nobody else who attended it can confirm them in "
+                "Govern. Approve them after %(day)s instead.",
+                day=meeting.corrections_until,
+            )
+        )
+    meeting.corrected_for_id = decided_in.id
+    db.session.flush()
+    for user, role in confirmers[:MOST_ASKED]:
+        if user.id != actor.user_id:
+            mails.send_request_to_confirm_minutes(meeting, decided_in, user, role)
+    record(actor, "minutes.confirmation_asked", "meeting", meeting.id, after={"meeting": decided_in.id})
+
+
+def confirm_corrected(actor: Actor, meeting: Meeting, seen: str) -> None:
+    """Confirm that the corrected minutes are what the later meeting approved, and seal them.
+
+    ``seen`` is the ``revision_mark`` of the minutes that the actor has read.
+    """
+    db.session.refresh(meeting, with_for_update=True)
+    if meeting.corrected_for_id is None or seen != revision_mark(meeting):
+        raise RuleBrokenError(_("The minutes have changed since you opened this page. Compare them again."))
+    decided_in = get_meeting(meeting.corrected_for_id)
+    _check_approvable(meeting, decided_in)
+    if all(user.id != actor.user_id for user, _role in list_approval_confirmers(meeting, decided_in)):
+        raise RuleBrokenError(_("Somebody else must confirm these minutes."))
+    _seal(actor, meeting, decided_in)
+
+
+def _check_approvable(meeting: Meeting, decided_in: Meeting | None) -> None:
     db.session.refresh(meeting, with_for_update=True)
     if decided_in is not None:
         check_deciding(meeting, decided_in, clock.now())
@@ -57,8 +108,21 @@ def approve(actor: Actor, meeting: Meeting, *, decided_in: Meeting | None = None
         unanswered=count_unanswered(meeting.id),
         undeclared=list_undeclared_items(meeting.id),
     )
+    check_documents_sent(meeting)
+    if get_notes(meeting.id).marks:
+        raise RuleBrokenError(
+            _("Decisions or tasks are marked in the document and have not been sent. Send or remove them first.")
+        )
+    check_objections_ruled(AgendaItem.meeting_id == meeting.id)
     recheck_decisions(meeting)
     check_decisions_confirmed(meeting)
+
+
+def _seal(actor: Actor, meeting: Meeting, decided_in: Meeting | None) -> None:
+    """Seal the minutes for good, log their hash, and issue their documents.
+
+    If the actor presided or wrote them, this also signs them; otherwise whoever did is asked to sign.
+    """
     attendance = list_attendance(meeting.id)
     presided = find_chair(attendance)
     if presided is not None and presided.duty is None:
@@ -107,6 +171,9 @@ def _check_quorate(deciding: Meeting) -> None:
 
 def _minute_approval(actor: Actor, meeting: Meeting, decided_in: Meeting) -> None:
     """Write the approval into the minutes of the approving meeting, if its agenda has the item for that."""
+    if decided_in.has_document:
+        # Its sheet of facts says so, and the words are the secretary's alone.
+        return
     title = approval_title(meeting)
     item = next((item for item in list_items(decided_in.id) if title in {item.title, item.shown_title}), None)
     if item is not None and decided_in.minutes_state is MinutesState.DRAFT:

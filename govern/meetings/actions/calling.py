@@ -9,6 +9,7 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions import invitations
 from govern.meetings.actions.competition import competition_statement
+from govern.meetings.actions.conflict_mails import send_all_entered
 from govern.meetings.actions.holder_lines import put_on_list
 from govern.meetings.actions.invited import update_list
 from govern.meetings.actions.locks import lock_prepared
@@ -77,6 +78,7 @@ def call_meeting(
         put_on_list(meeting, person)
     db.session.flush()
     invitations.send_notice(meeting, notice.participants, notice.others)
+    send_all_entered(meeting)
     after = {
         "called_at": meeting.called_at,
         "short_notice": meeting.short_notice,

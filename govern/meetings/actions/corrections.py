@@ -3,7 +3,7 @@
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
-from govern.kernel.errors import InputError
+from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions import mails
 from govern.meetings.actions.attendance import (
@@ -13,8 +13,10 @@ from govern.meetings.actions.attendance import (
     remove_attendee,
     rename_attendee,
 )
+from govern.meetings.actions.revisions import announce_change
 from govern.meetings.models import AgendaItem, Attendance, Correction, Meeting
 from govern.meetings.queries.attendance import list_attendance
+from govern.meetings.queries.document import list_minutes_documents
 from govern.meetings.rules.access import check_may_ask_correction
 from govern.meetings.rules.corrections import (
     ListChange,
@@ -28,17 +30,19 @@ from govern.meetings.rules.corrections import (
 from govern.meetings.rules.lifecycle import PRESENCES, MinutesState, Presence
 from govern.people.accounts.queries.people import get_user
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import in_cluster_language, today_here
+from govern.services.cluster.queries import in_cluster_language
 
 
-def ask_correction(actor: Actor, meeting: Meeting, *, text: str, item: AgendaItem | None = None) -> Correction:
-    """Ask for a correction to an item, or without one to the attendance; the secretariat is told.
+def ask_correction(
+    actor: Actor, meeting: Meeting, *, text: str, item: AgendaItem | None = None, of_document: bool = False
+) -> Correction:
+    """Ask for a correction to an item, to a document, or else to the attendance; the secretariat is told.
 
-    NotAllowedError for whoever is not of the body, RuleBrokenError outside the window.
+    NotAllowedError for whoever is not of the body, RuleBrokenError unless the minutes are circulated.
     """
     db.session.refresh(meeting, with_for_update=True)
     check_may_ask_correction(actor, meeting)
-    check_asking(meeting.minutes_state, meeting.corrections_until, today_here(), text)
+    check_asking(meeting.minutes_state, text)
     correction = Correction(
         meeting_id=meeting.id,
         item_id=item.id if item else None,
@@ -46,6 +50,7 @@ def ask_correction(actor: Actor, meeting: Meeting, *, text: str, item: AgendaIte
         user_id=actor.user_id,
         role=actor.capacity_key,
         member_id=actor.member_id,
+        of_document=of_document,
         text=text.strip(),
         at=clock.now(),
     )
@@ -82,13 +87,15 @@ def answer_correction(  # noqa: PLR0913 - the parts of an answer
         answered=correction.answered_at is not None,
         accepted=accepted,
         answer=answer,
-        lacks_text=item is not None and not new_text.strip(),
+        lacks_text=item is not None and bool(item.minute) and not correction.of_document and not new_text.strip(),
     )
     correction.accepted = accepted
     correction.answer = answer.strip()
     correction.answered_by = actor.signature
     correction.answered_at = clock.now()
-    if accepted and item is not None:
+    if accepted and correction.of_document:
+        _check_new_version(correction)
+    elif accepted and item is not None:
         db.session.refresh(item)
         check_unchanged(seen_mark, item.minute)
         # Whoever asked must not be told of a correction that changed nothing.
@@ -101,6 +108,8 @@ def answer_correction(  # noqa: PLR0913 - the parts of an answer
         db.session.flush()
         correction.text_before, correction.text_after = _change_list(actor, meeting, change)
     db.session.flush()
+    if correction.text_before != correction.text_after:
+        announce_change(actor, meeting, correction)
     if correction.user_id is not None and correction.user_id != actor.user_id:
         mails.send_correction_answered(meeting, correction, get_user(correction.user_id))
     after = {"accepted": accepted, "answer": correction.answer, "text": correction.text_after}
@@ -108,23 +117,36 @@ def answer_correction(  # noqa: PLR0913 - the parts of an answer
     record(actor, "correction.answered", "correction", correction.id, before=before, after=after)
 
 
+def _check_new_version(correction: Correction) -> None:
+    """Refuse to accept a correction to a document that is as it was, unless the answer says what changed instead."""
+    for document in list_minutes_documents(correction.meeting):
+        if document.revision and document.sent_at and document.sent_at >= correction.at:
+            return
+    if not correction.answer:
+        raise RuleBrokenError(
+            _("Upload and send the corrected document first. If you corrected something else, say so in the answer.")
+        )
+
+
+def correct_minute(actor: Actor, item: AgendaItem, text: str) -> None:
+    """Carry out the secretariat's own correction of the text of an item."""
+    db.session.refresh(item.meeting, with_for_update=True)
+    check_circulated(item.minutes_state)
+    db.session.refresh(item)
+    before = item.minute
+    if text.split() == before.split():
+        raise InputError(_("The text has not changed."))
+    item.minute = text.strip()
+    list_as_correction(actor, item, _("The secretariat has corrected the text."), before, item.minute)
+    record(actor, "minute.written", "agenda_item", item.id, before={"minute": before}, after={"minute": item.minute})
+
+
 def correct_attendance(actor: Actor, meeting: Meeting, change: ListChange | None) -> None:
     """Carry out the secretariat's own correction of a circulated list, and list it where the readers find it."""
     db.session.refresh(meeting, with_for_update=True)
     check_circulated(meeting.minutes_state)
-    now = clock.now()
-    correction = Correction(
-        meeting_id=meeting.id,
-        by=actor.signature,
-        text=in_cluster_language(_("The secretariat has corrected the list.")),
-        at=now,
-        accepted=True,
-        answered_by=actor.signature,
-        answered_at=now,
-    )
-    db.session.add(correction)
     # The register of circulated minutes opens only once it finds the accepted correction in the database.
-    db.session.flush()
+    correction = add_own_correction(actor, meeting, _("The secretariat has corrected the list."))
     correction.text_before, correction.text_after = _change_list(actor, meeting, change)
     if correction.text_before == correction.text_after:
         raise InputError(_("The list already says this."))
@@ -173,24 +195,27 @@ def _attendee_text(line: Attendance) -> str:
 
 
 def list_as_correction(actor: Actor, item: AgendaItem, what: str, before: str, after: str) -> None:
-    """Once minutes are circulated, list a change to a task or a decision where their readers find it."""
-    if item.minutes_state is not MinutesState.CIRCULATED:
-        return
+    """Once minutes are circulated, list a change under an item where their readers find it."""
+    if item.minutes_state is MinutesState.CIRCULATED:
+        add_own_correction(actor, item.meeting, what, item_id=item.id, text_before=before, text_after=after)
+
+
+def add_own_correction(actor: Actor, meeting: Meeting, what: str, **columns: object) -> Correction:
+    """List and announce a change to circulated minutes for which nobody asked."""
     now = clock.now()
     correction = Correction(
-        meeting_id=item.meeting_id,
-        item_id=item.id,
+        meeting_id=meeting.id,
         by=actor.signature,
         text=in_cluster_language(what),
         at=now,
         accepted=True,
         answered_by=actor.signature,
         answered_at=now,
-        text_before=before,
-        text_after=after,
+        **columns,
     )
     db.session.add(correction)
-    db.session.flush()
+    announce_change(actor, meeting, correction)
+    return correction
 
 
 def return_to_text(actor: Actor, item: AgendaItem, paragraph: str | None) -> None:

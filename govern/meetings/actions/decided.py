@@ -16,13 +16,13 @@ from govern.meetings.actions.agenda import note_outcome
 from govern.meetings.actions.corrections import list_as_correction, return_to_text
 from govern.meetings.actions.decided_attendance import recheck_decisions
 from govern.meetings.actions.item_votes import align_confidentiality, link_vote
+from govern.meetings.actions.locks import lock_unapproved, lock_unsealed
 from govern.meetings.models import AgendaItem, ItemDecision, Meeting
 from govern.meetings.queries.confirmers import list_waiting_decisions
 from govern.meetings.queries.decided import IS_DRAFT, list_decided
 from govern.meetings.queries.decided_checks import DecisionChecker, check_settleable
 from govern.meetings.queries.votes import is_taken, list_votes
 from govern.meetings.rules.lifecycle import Outcome, is_running
-from govern.meetings.rules.minutes import check_unapproved
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here, translated_for
 from govern.voting.votes.actions.preparing import follow
@@ -50,7 +50,7 @@ class DecidedDraft:
 
 
 def add_decided(actor: Actor, item: AgendaItem, draft: DecidedDraft) -> ItemDecision:
-    _lock(item)
+    lock_unapproved(item.meeting)
     if item.outcome is Outcome.NOT_REACHED:
         note_outcome(actor, item, None)
     decided = ItemDecision(item_id=item.id, writers="[]")
@@ -76,7 +76,7 @@ def delete_decided(actor: Actor, decided: ItemDecision) -> None:
 
 def correct_figures(actor: Actor, decided: ItemDecision, figures: Numbers | None) -> None:
     """Correct a slip in the figures of a confirmed decision, as long as its outcome stays."""
-    _lock(decided.item)
+    lock_unapproved(decided.item.meeting)
     db.session.refresh(decided)
     if decided.decision is None or decided.annulled_at:
         raise RuleBrokenError(_("This decision is not confirmed, or has been undone."))
@@ -103,7 +103,7 @@ def correct_figures(actor: Actor, decided: ItemDecision, figures: Numbers | None
 
 def close_item(actor: Actor, item: AgendaItem, *, closed: bool) -> None:
     """Keep an item and its decisions to the body or, as long as it has no vote, undo that."""
-    _lock(item)
+    lock_unsealed(item.meeting)
     if item.confidential == closed:
         return
     if not closed and list_votes(item):
@@ -200,13 +200,8 @@ def _in_words(decided: ItemDecision) -> str:
     return "\n".join(filter(None, lines))
 
 
-def _lock(item: AgendaItem) -> None:
-    db.session.refresh(item.meeting, with_for_update=True)
-    check_unapproved(item.state, item.minutes_state)
-
-
 def _lock_draft(decided: ItemDecision) -> None:
-    _lock(decided.item)
+    lock_unapproved(decided.item.meeting)
     db.session.refresh(decided)
     check_unconfirmed(decided)
 

@@ -7,6 +7,7 @@ from sqlalchemy import exists, or_, select, update
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
+from govern.meetings.actions.document import drop_documents
 from govern.meetings.models import AgendaItem, ItemDecision, Meeting, Proposal
 from govern.meetings.queries.decided import IS_DRAFT
 from govern.meetings.rules.document import MINUTES_FILE
@@ -32,6 +33,10 @@ PARTS = (
     "demand",
     "minutes_upload",
     "item_decision",
+    "item_conflict",
+    "minutes_document",
+    "minutes_page",
+    "minutes_notes",
 )
 """Proposals and their demands are in nobody's way, but do not go: they are handed back beforehand."""
 DOCUMENTS = (MINUTES_DOCUMENT, EXTRACT_DOCUMENT)
@@ -70,6 +75,7 @@ def delete_meeting(actor: Actor, meeting: Meeting) -> None:
         forget_place("agenda_item", item_id)
     _remove_files(actor, papers_of(MINUTES_FILE, meeting.id))
     forget_place(MINUTES_FILE, meeting.id)
+    drop_documents(actor, meeting)
     delete_unused(deletion)
     record(actor, "meeting.deleted", "meeting", meeting.id, before={"title": meeting.title})
 

@@ -1,245 +1,235 @@
-"""Take the secretary's own document into the minutes of a meeting. Nothing changes until she has seen the preview."""
+"""Keep the secretary's own document as the minutes: upload a version, send it, or remove a wrong one."""
 
-from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
-from textwrap import shorten
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import delete, insert
 
 from govern.extensions import db
+from govern.kernel import clock
 from govern.kernel.actor import Actor
-from govern.kernel.errors import InputError, RuleBrokenError
+from govern.kernel.canonical import sha256_hex
+from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import printable
-from govern.meetings.actions.agenda import add_item, is_spare_item, note_outcome, remove_item
-from govern.meetings.actions.agreed import assign_task
-from govern.meetings.actions.attendance import give_duty, record_attendance
-from govern.meetings.actions.decided import DecidedDraft, add_decided, ask_to_confirm, close_item
-from govern.meetings.actions.locks import lock_minutable
-from govern.meetings.actions.minutes import forget_upload, write_minute
+from govern.kernel.writing import MEGABYTE
+from govern.meetings.actions.corrections import add_own_correction
+from govern.meetings.actions.locks import lock_unapproved
+from govern.meetings.actions.minutes import forget_upload
 from govern.meetings.actions.recording import list_body_for_ticks
-from govern.meetings.models import ActionItem, AgendaItem, Attendance, ItemDecision, Meeting, MinutesUpload
-from govern.meetings.queries.decided import list_decided
-from govern.meetings.queries.item_lines import agreed_by_item
-from govern.meetings.queries.meetings import list_items
-from govern.meetings.rules.document import (
-    LONGEST_DOCUMENT,
-    LONGEST_HEADING,
-    MINUTES_FILE,
-    Look,
-    MinutesParagraph,
-    MinutesSection,
-    join_paragraphs,
-    lay_out,
+from govern.meetings.actions.revisions import announce_change, erase_announcement
+from govern.meetings.models import (
+    ActionItem,
+    AgendaItem,
+    ItemDecision,
+    Meeting,
+    MinutesDocument,
+    MinutesNotes,
+    MinutesPage,
 )
-from govern.meetings.rules.document_cues import has_label, suggest_decision, suggest_task
-from govern.meetings.rules.lifecycle import CAME, Duty, ItemKind, MinutesState, Presence
+from govern.meetings.queries.document import (
+    DocumentVersion,
+    get_notes,
+    latest_by_item,
+    list_marked_entries,
+    list_minutes_documents,
+    list_page_files,
+    list_touched_entries,
+    pair_versions,
+)
+from govern.meetings.queries.hidden_items import list_guarded_item_ids
+from govern.meetings.queries.item_lines import list_item_lines
+from govern.meetings.queries.minutes import list_corrections
+from govern.meetings.rules.differences import follow_paragraph
+from govern.meetings.rules.document import LONGEST_DOCUMENT, MOST_PDF_PAGES, MOST_PIECES, SEARCHED_AS
+from govern.meetings.rules.lifecycle import MinutesState
+from govern.meetings.rules.marks import Notes
 from govern.meetings.rules.minutes import check_unapproved
-from govern.services.attachments.actions import Upload, add_papers, take_away
-from govern.services.attachments.queries import find_place, get_paper, papers_of
+from govern.services.attachments.actions import Upload
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import country_here, in_cluster_language, today_here
-from govern.tasks.models import TaskDraft
-from govern.tasks.rules import Terms
-from govern.texts.asides import Why
-from govern.texts.files import read_file
-
-NO_ITEM = "none"
-NEW_ITEM = "new"
-AS_ABOVE = "above"
-
-
-@dataclass(frozen=True, slots=True)
-class DocumentChoices:
-    """What was chosen in the preview. Sections and paragraphs go by their index."""
-
-    places: Mapping[int, str]
-    """The id of an item, or one of the three words above."""
-    decisions: Mapping[int, DecidedDraft]
-    closed: Collection[int]
-    """The decisions whose items are to be closed to others."""
-    tasks: Mapping[int, tuple[Terms, TaskDraft]]
-    attendance: Mapping[int, Presence]
-    chair: Attendance | None
+from govern.services.cluster.queries import country_here, day_here, in_cluster_language
+from govern.services.deletions.actions import retire_keys
+from govern.services.files.actions.storage import drop_file, put_file, store_generated_file
+from govern.services.files.rules.uploads import CheckedUpload
+from govern.services.files.signals import content_erased
+from govern.services.search.actions import index_pending
+from govern.services.search.models import SearchDocument
+from govern.texts.files import LARGEST_DOCUMENT, read_layout
+from govern.texts.layout import Layout
+from govern.texts.pdf_pages import draw_pages
 
 
-def read_document(file: Upload | None, pasted: str) -> MinutesUpload:
+class ReadDocument(NamedTuple):
+    """A file with its rendering and, for a PDF, the pictures of its pages."""
+
+    file: CheckedUpload
+    layout: Layout
+    pages: Sequence[bytes] = ()
+
+
+def read_document(file: Upload | None, pasted: str) -> ReadDocument:
     """Read a file, or else pasted text. This is slow, so it comes before the write lock."""
     if file is not None and pasted.strip():
         raise InputError(_("Choose a file or paste the minutes, but not both."))
     if file is None:
-        upload = MinutesUpload(text=_tidy(pasted))
-    else:
-        brought = read_file(file.content, LONGEST_DOCUMENT, country_here())
-        file.checked()
-        left_out = [aside for aside in brought.asides if aside.why not in {Why.INSERTED, Why.HYPHEN}]
-        asides = "\n".join(aside.words for aside in left_out if aside.words)
-        upload = MinutesUpload(
-            text=_tidy(brought.text), asides=asides[:LONGEST_DOCUMENT], file_name=file.name, content=file.content
+        file = _as_file(pasted)
+    if len(file.content) > LARGEST_DOCUMENT:
+        raise InputError(
+            _(
+                "The file is larger than %(most)s MB. Leave out any annexes or pictures.",
+                most=LARGEST_DOCUMENT // MEGABYTE,
+            )
         )
-    return upload
+
+    layout = read_layout(file.content, LONGEST_DOCUMENT, country_here())
+    if len(layout.pieces) > MOST_PIECES:
+        raise InputError(_("The minutes have more than %(most)s paragraphs. Leave out any annexes.", most=MOST_PIECES))
+    if layout.pages > MOST_PDF_PAGES:
+        raise InputError(_("The minutes have more than %(most)s pages. Leave out any annexes.", most=MOST_PDF_PAGES))
+    if not layout.pages:
+        return ReadDocument(file.checked(), layout)
+    return ReadDocument(file.checked(), layout, draw_pages(file.content, range(1, layout.pages + 1)))
 
 
-def _tidy(text: str) -> str:
-    """Return the text with plain line ends; InputError if it is empty, or too long to lay out."""
-    text = "\n".join(printable(text).splitlines()).strip()
-    if not text:
+def _as_file(pasted: str) -> Upload:
+    text = "\n".join(printable(pasted).splitlines())
+    if not text.strip():
         raise InputError(_("Paste the minutes or choose a file."))
-    lay_out(text, [])
-    return text
+    return Upload(f"{in_cluster_language(_('Minutes'))}.txt", text.encode())
 
 
-def hold_for_preview(meeting: Meeting, upload: MinutesUpload) -> None:
-    lock_minutable(meeting)
-    forget_upload(meeting)
-    if meeting.recorded and meeting.other_text is None:
+def add_document(actor: Actor, meeting: Meeting, read: ReadDocument, item: AgendaItem | None = None) -> MinutesDocument:
+    """Store a version of the main document, or of an item's own. It takes the place of one that was never sent."""
+    lock_unapproved(meeting)
+    item_id = item.id if item else None
+    earlier = [document for document in list_minutes_documents(meeting) if document.item_id == item_id]
+    sent = [document for document in earlier if document.sent_at]
+    if sent and sent[-1].file.sha256 == sha256_hex(read.file.content):
+        raise InputError(_("This is the file that was sent. Choose the corrected one."))
+    for document in earlier:
+        if document.sent_at is None:
+            _erase(actor, document)
+
+    if meeting.recorded and meeting.circulated_at is None and not meeting.has_document and meeting.other_text is None:
         list_body_for_ticks(meeting)
-    upload.meeting_id = meeting.id
-    db.session.add(upload)
-    db.session.flush()
-
-
-def edit_upload(upload: MinutesUpload, text: str) -> None:
-    upload.text = _tidy(text)
-    db.session.flush()
-
-
-def take_in(
-    actor: Actor, meeting: Meeting, upload: MinutesUpload, sections: Sequence[MinutesSection], choices: DocumentChoices
-) -> None:
-    """Write text, attendance, decisions and tasks into the minutes, all or nothing."""
-    lock_minutable(meeting)
-    record_attendance(actor, meeting, choices.attendance)
-    if choices.chair is not None:
-        if choices.chair.presence not in CAME:
-            raise InputError(_("Tick %(name)s as present, or choose who chaired instead.", name=choices.chair.name))
-        give_duty(actor, choices.chair, Duty.CHAIR)
-
-    placed = _place(actor, meeting, sections, choices.places)
-    for item, paragraphs in placed.items():
-        for paragraph in paragraphs:
-            entry = _apply_mark(actor, item, paragraph, choices)
-            if entry is not None and _is_taken_whole(paragraph, paragraphs, entry):
-                entry.source = paragraph.words
-    is_replacement = meeting.other_text is not None
-    for item in list_items(meeting.id):
-        if item in placed:
-            note_outcome(actor, item, None)
-            _write_item(actor, item, placed[item])
-        elif is_replacement:
-            _write_item(actor, item, [])
-            if is_spare_item(item):
-                remove_item(actor, item)
-    write_other_text(actor, meeting, join_paragraphs(placed.get(None, [])))
-    _keep_original(actor, meeting, upload)
+    meeting.has_document = True
     forget_upload(meeting)
-    ask_to_confirm(meeting)
+    return _store(actor, meeting, read, item_id)
 
 
-def _place(
-    actor: Actor, meeting: Meeting, sections: Sequence[MinutesSection], places: Mapping[int, str]
-) -> dict[AgendaItem | None, list[MinutesParagraph]]:
-    """Return the paragraphs of each item, and under None those that belong to no item."""
-    items = {str(item.id): item for item in list_items(meeting.id)}
-    placed: dict[AgendaItem | None, list[MinutesParagraph]] = {}
-    item = None
-    for section in sections:
-        place = places[section.index]
-        if place == NEW_ITEM:
-            item = add_minuted_item(actor, meeting, title_of_section(meeting, section))
-        elif place != AS_ABOVE:
-            item = items.get(place)
-        placed.setdefault(item, []).extend(section.list_under(item.shown_title if item else ""))
-    return placed
-
-
-def title_of_section(meeting: Meeting, section: MinutesSection) -> str:
-    if section.is_opening:
-        return in_cluster_language(_("Opening of the meeting"))
-    if section.heading is None or not section.heading.title:
-        return meeting.shown_title
-    return shorten(section.heading.title, LONGEST_HEADING, placeholder=" …")
-
-
-def add_minuted_item(actor: Actor, meeting: Meeting, title: str) -> AgendaItem:
-    item = add_item(actor, meeting, title=title, kind=ItemKind.DISCUSSION, agreed_by=meeting.body.name)
-    if meeting.recorded:
-        # Govern knows no notice from which it could have been missing.
-        item.agreed_by = ""
-    return item
-
-
-def _write_item(actor: Actor, item: AgendaItem, paragraphs: Sequence[MinutesParagraph]) -> None:
-    """Write the text, without what has become a decision or task: two copies could drift apart."""
-    entries: list[ItemDecision | ActionItem] = [*list_decided(item.meeting_id, ItemDecision.item_id == item.id)]
-    entries += agreed_by_item([item.id]).get(item.id, [])
-    taken: set[int] = set()
-    for entry in entries:
-        same = [each.index for each in paragraphs if each.words == entry.source and each.index not in taken]
-        taken.update(same[:1])
-        if not same:
-            # It comes from a document that is being replaced.
-            entry.source = None
-    write_minute(actor, item, join_paragraphs(paragraphs, without=taken))
-
-
-def _is_taken_whole(
-    paragraph: MinutesParagraph, others: Sequence[MinutesParagraph], entry: ItemDecision | ActionItem
-) -> bool:
-    """Return whether the entry says all that the paragraph says, and the text can do without it."""
-    depths = {other.rank.depth for other in others if other.rank.look is not Look.HEADING}
-    # In a nested list or a running account, its place is part of its meaning.
-    if len(depths) != 1 or not has_label(paragraph.words):
-        return False
-    if isinstance(entry, ActionItem):
-        return entry.title.split() == suggest_task(paragraph.words).split()
-    return entry.text.split() == suggest_decision(paragraph.words).text.split()
-
-
-def _apply_mark(
-    actor: Actor, item: AgendaItem | None, paragraph: MinutesParagraph, choices: DocumentChoices
-) -> ItemDecision | ActionItem | None:
-    index = paragraph.index
-    if index not in choices.decisions and index not in choices.tasks:
-        return None
-    where = f"“{shorten(paragraph.title, 60, placeholder=' …')}”"
-    if item is None:
-        raise InputError(_("%(where)s: choose the item that this belongs to.", where=where))
-    try:
-        if index in choices.closed:
-            close_item(actor, item, closed=True)
-        if index in choices.decisions:
-            return add_decided(actor, item, choices.decisions[index])
-        terms, draft = choices.tasks[index]
-        task = assign_task(actor, item, terms, **draft)
-        return db.session.scalar(select(ActionItem).filter_by(task_id=task.id))
-    except InputError as refused:
-        raise InputError([f"{where}: {fault}" for fault in refused.faults]) from refused
-    except RuleBrokenError as refused:
-        raise InputError([f"{where}: {refused}"]) from refused
-
-
-def _keep_original(actor: Actor, meeting: Meeting, upload: MinutesUpload) -> None:
-    """Attach the document. An earlier one goes for good, because it may have been the wrong file."""
-    for earlier in papers_of(MINUTES_FILE, meeting.id):
-        take_away(actor, get_paper(earlier.id), reason=in_cluster_language(_("Another document was uploaded.")))
-    if upload.content is None:
-        file = Upload(f"{in_cluster_language(_('Minutes'))}.txt", upload.text.encode())
-    else:
-        file = Upload(upload.file_name, upload.content)
-    add_papers(actor, find_place(MINUTES_FILE, meeting.id), [file])
-
-
-def write_other_text(actor: Actor, meeting: Meeting, text: str) -> None:
-    """Store the text that belongs to no item. A change to circulated minutes is dated in the text itself."""
-    db.session.refresh(meeting, with_for_update=True)
-    check_unapproved(meeting.state, meeting.minutes_state)
-    before = meeting.other_text
-    text = text.replace("\r\n", "\n").strip()
-    if text == before:
-        return
-    if meeting.minutes_state is MinutesState.CIRCULATED:
-        text += "\n\n" + in_cluster_language(_("This text was corrected on %(day)s.", day=today_here()))
-    meeting.other_text = text
+def _store(actor: Actor, meeting: Meeting, read: ReadDocument, item_id: int | None) -> MinutesDocument:
+    rendering = read.layout.to_text()
+    file = put_file(actor, read.file)
+    document = MinutesDocument(
+        meeting_id=meeting.id,
+        item_id=item_id,
+        file_id=file.id,
+        rendering=rendering,
+        rendering_sha256=sha256_hex(rendering.encode()),
+        uploaded_at=clock.now(),
+    )
+    db.session.add(document)
     db.session.flush()
-    record(actor, "minute.written", "meeting", meeting.id, before={"minute": before}, after={"minute": text})
+    for number, picture in enumerate(read.pages, 1):
+        stored = store_generated_file(f"page-{number}.jpg", "image/jpeg", picture)
+        db.session.add(MinutesPage(document_id=document.id, number=number, file_id=stored.id))
+
+    searched = {"title": meeting.title, "body": read.layout.words}
+    db.session.execute(
+        insert(SearchDocument).values(kind=SEARCHED_AS, source_id=document.id, meeting_id=meeting.id, **searched)
+    )
+    index_pending()
+    record(actor, "minutes.uploaded", "meeting", meeting.id, after={"item": item_id, "sha256": file.sha256})
+    return document
+
+
+def send_documents(actor: Actor, meeting: Meeting) -> None:
+    """Open the waiting versions to their readers. Those of circulated minutes are announced as corrections."""
+    documents = list_minutes_documents(meeting)
+    latest = latest_by_item(documents)
+    touched = list_touched_entries(list_marked_entries(list_item_lines(actor, meeting.id)), latest.values())
+    guarded = list_guarded_item_ids(meeting.id)
+    for version in pair_versions(documents):
+        document = version.document
+        if document.sent_at is not None:
+            continue
+        document.sent_at = clock.now()
+        own = [entry for entry in touched if latest.get(entry.item_id, latest.get(None)) is document]
+        _follow_paragraphs(own, version)
+        if meeting.minutes_state is MinutesState.CIRCULATED:
+            named = [entry for entry in own if document.item_id or entry.item_id not in guarded]
+            document.touched = "\n".join(entry.title for entry in named)
+            announce_change(actor, meeting, document)
+        after = {"item": document.item_id, "sha256": document.file.sha256}
+        record(actor, "minutes.document_sent", "meeting", meeting.id, after=after)
+
+
+def _follow_paragraphs(entries: Iterable[ItemDecision | ActionItem], version: DocumentVersion) -> None:
+    """Tie decisions and tasks to their reworded paragraphs, so that the next change to these is noticed too."""
+    present = set(version.document.paragraphs)
+    new = present.difference(version.earlier.paragraphs if version.earlier else ())
+    for entry in entries:
+        followed = [each if each in present else follow_paragraph(each, new) for each in entry.paragraphs.splitlines()]
+        entry.paragraphs = "\n".join(filter(None, followed))
+
+
+def remove_document(actor: Actor, document: MinutesDocument) -> None:
+    """Delete a wrong upload for good, with its differences and its unsent marks. Readers see that one was removed."""
+    meeting = document.meeting
+    db.session.refresh(meeting, with_for_update=True)
+    documents = list_minutes_documents(meeting)
+    others = [other for other in documents if other is not document]
+    later = [other for other in others if other.item_id == document.item_id and other.id > document.id]
+    if not later:
+        # The seal covers the latest version alone, so an earlier one can go even after the approval.
+        check_unapproved(meeting.state, meeting.minutes_state)
+        notes = get_notes(meeting.id)
+        notes.marks = [mark for mark in notes.marks if mark.item_id != document.item_id]
+        store_notes(meeting, notes)
+
+    # Its words are quoted in the emails that announced it and the version after it.
+    for version in (document, *later[:1]):
+        if version.revision is not None:
+            erase_announcement(meeting, version.revision)
+    if document.sent_at and meeting.minutes_state is MinutesState.CIRCULATED:
+        what = _("The secretariat has removed the document that was sent on %(day)s.", day=day_here(document.sent_at))
+        add_own_correction(actor, meeting, what, item_id=document.item_id, of_document=True)
+    _erase(actor, document)
+
+    if not others:
+        # Circulated minutes whose document has gone wait for the right one. Others are typed minutes again.
+        meeting.has_document = any(correction.of_document for correction in list_corrections(meeting.id))
+    db.session.flush()
+
+
+def drop_documents(actor: Actor, meeting: Meeting) -> None:
+    """Delete all documents of draft minutes, and what was entered beside them."""
+    for document in list_minutes_documents(meeting):
+        _erase(actor, document)
+    store_notes(meeting, Notes())
+    meeting.has_document = False
+    db.session.flush()
+
+
+def _erase(actor: Actor, document: MinutesDocument) -> None:
+    files = [document.file, *list_page_files(document)]
+    before = {"item": document.item_id, "sha256": document.file.sha256}
+    record(actor, "minutes.document_removed", "meeting", document.meeting_id, before=before)
+    db.session.execute(delete(SearchDocument).filter_by(kind=SEARCHED_AS, source_id=document.id))
+    index_pending()
+    db.session.execute(delete(MinutesPage).filter_by(document_id=document.id))
+    # A link to it must not lead to the next upload.
+    retire_keys(db.metadata.tables[MinutesDocument.__tablename__], MinutesDocument.id == document.id)
+    db.session.delete(document)
+    db.session.flush()
+    for file in files:
+        drop_file(file)
+    content_erased.send()
+
+
+def store_notes(meeting: Meeting, notes: Notes) -> None:
+    if notes == Notes():
+        db.session.execute(delete(MinutesNotes).filter_by(meeting_id=meeting.id))
+    else:
+        db.session.merge(MinutesNotes(meeting_id=meeting.id, content=notes.to_text()))
+    db.session.flush()

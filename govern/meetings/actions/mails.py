@@ -9,8 +9,11 @@ from flask_babel import ngettext
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings.actions.task_lists import list_own_tasks, tasks_by_reader
 from govern.meetings.models import Correction, Meeting
+from govern.meetings.queries.approval import revision_mark
 from govern.meetings.queries.item_lines import ItemLine
 from govern.meetings.queries.next_agenda import meeting_day_text
+from govern.meetings.rules.corrections import describe_silence
+from govern.meetings.rules.document import ENCLOSED_MINUTES
 from govern.meetings.rules.lifecycle import Participant
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.people import list_holders
@@ -25,7 +28,7 @@ MOST_DECISIONS = 20
 
 
 def send_circulated(meeting: Meeting, people: Sequence[Participant], lines: Sequence[ItemLine]) -> None:
-    """Tell each person what was decided, which tasks they have, and until when they can ask for corrections."""
+    """Tell each person what was decided, which tasks they have, and when silence approves the minutes."""
     until = meeting.corrections_until
     if until is None:
         raise AssertionError("circulated minutes have a last day for corrections")
@@ -34,18 +37,21 @@ def send_circulated(meeting: Meeting, people: Sequence[Participant], lines: Sequ
     for reader in {person.user_id: person for person in people}.values():
         with translated_for(reader):
             ready = _("The minutes of the %(body)s are ready.", body=meeting.body.name)
-            facts = [Fact(_("Meeting"), meeting.shown_title, wraps=True), Fact(_("Deadline for corrections"), until)]
-            silence = _(
-                "You can ask for corrections until the end of that day. If you do not respond, you will "
-                "be taken to agree."
-            )
+            facts = [Fact(_("Meeting"), meeting.shown_title, wraps=True)]
             queue_mail(
                 key=f"minutes-circulated:{meeting.id}:{reader.user_id}",
                 to=reader.email,
                 subject=_("Minutes of %(day)s: %(title)s", day=meeting_day_text(meeting), title=meeting.shown_title),
-                text=[ready, Facts(facts), silence, *_list_decisions(lines), list_own_tasks(tasks[reader.user_id])],
+                text=[
+                    ready,
+                    Facts(facts),
+                    describe_silence(until),
+                    *_list_decisions(lines),
+                    list_own_tasks(tasks[reader.user_id]),
+                ],
                 button=(_("Read the minutes"), link(f"/meetings/{meeting.id}/minutes", reader.role)),
                 user_id=reader.user_id,
+                enclosure=f"{ENCLOSED_MINUTES}:{meeting.id}",
             )
 
 
@@ -66,15 +72,20 @@ def _list_decisions(lines: Sequence[ItemLine]) -> tuple[Listing, str]:
         decisions += [decided.decision for decided in line.decided if decided.decision and not decided.annulled_at]
 
     items = []
-    for decision in decisions[:MOST_DECISIONS]:
+    for decision in decisions:
         result = outcomes.get(decision.outcome)
         if not result:
             # Any other outcome is that of an election.
             result = "; ".join(winners_of(loads(decision.result))) or _("vacant")
         items.append(Item(f"{decision.number} {decision.title}: {result}"))
-    others = len(decisions) - len(items)
+    for line in lines:
+        for decided in line.decided:
+            if decided.decision is None:
+                result = outcomes["adopted" if decided.result.is_adopted else "rejected"]
+                items.append(Item(f"{decided.title}: {result}", note=_("It has no effect until it is confirmed.")))
+    others = len(items[MOST_DECISIONS:])
     more = ngettext("and %(num)s more", "and %(num)s more", others) if others else ""
-    return Listing(items, _("Decided:")), more
+    return Listing(items[:MOST_DECISIONS], _("Decided:")), more
 
 
 def send_correction_asked(meeting: Meeting, correction: Correction) -> None:
@@ -125,6 +136,25 @@ def send_request_to_confirm(meeting: Meeting, reader: User, role: Actor, *, firs
                 Facts([Fact(_("Meeting"), meeting.shown_title, wraps=True), Fact(_("Day"), meeting_day_text(meeting))]),
             ],
             button=(_("See the decisions"), link(f"/meetings/{meeting.id}/decisions", role.capacity_key)),
+            user_id=reader.id,
+        )
+
+
+def send_request_to_confirm_minutes(meeting: Meeting, decided_in: Meeting, reader: User, role: Actor) -> None:
+    with translated_for(reader):
+        queue_mail(
+            key=f"minutes-to-confirm:{meeting.id}:{revision_mark(meeting)}:{reader.id}",
+            to=reader.email,
+            subject=_("Confirm the corrected minutes: %(title)s", title=meeting.shown_title),
+            text=[
+                _(
+                    "These minutes were corrected after the meeting of %(day)s began. Check that they say what it "
+                    "approved.",
+                    day=meeting_day_text(decided_in),
+                ),
+                Facts([Fact(_("Meeting"), meeting.shown_title, wraps=True), Fact(_("Day"), meeting_day_text(meeting))]),
+            ],
+            button=(_("Read the minutes"), link(f"/meetings/{meeting.id}/minutes", role.capacity_key)),
             user_id=reader.id,
         )
 

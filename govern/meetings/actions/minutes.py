@@ -9,20 +9,19 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions import mails
 from govern.meetings.actions.agreed import announce_tasks
+from govern.meetings.actions.corrections import add_own_correction
 from govern.meetings.actions.decided import ask_to_confirm
 from govern.meetings.actions.locks import lock_minutable
 from govern.meetings.models import AgendaItem, Meeting, MinutesUpload, MinuteVersion
-from govern.meetings.queries.attendance import list_attendance, list_attending_voters
-from govern.meetings.queries.decided import select_items_with_entries
+from govern.meetings.queries.attendance import list_attendance, list_minutes_recipients
+from govern.meetings.queries.document import check_documents_sent
 from govern.meetings.queries.item_lines import list_item_lines
 from govern.meetings.queries.meetings import list_items
-from govern.meetings.queries.participants import list_participants, split_audience
-from govern.meetings.queries.votes import list_meeting_votes
 from govern.meetings.rules.corrections import last_day_for_corrections
 from govern.meetings.rules.lifecycle import MinutesState, Presence
-from govern.meetings.rules.minutes import check_circulating, text_mark
+from govern.meetings.rules.minutes import check_circulating, check_unapproved, text_mark
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import today_here
+from govern.services.cluster.queries import in_cluster_language, today_here
 
 
 def write_minute(actor: Actor, item: AgendaItem, text: str, *, seen: str | None = None) -> None:
@@ -86,9 +85,9 @@ def _keep_present_text(item: AgendaItem) -> None:
 
 
 def circulate(actor: Actor, meeting: Meeting) -> None:
-    """Send the minutes to the people of the body; corrections are taken for the next ten days."""
+    """Send the minutes to the people of the body, who can ask for corrections until they are approved."""
     db.session.refresh(meeting, with_for_update=True)
-    # Refuse while the meeting runs, or an item or a person's attendance is not accounted for.
+    # Refuse while the meeting runs, or a person's attendance is not accounted for.
     check_complete(meeting)
     items = list_items(meeting.id)
     today = today_here()
@@ -99,9 +98,7 @@ def circulate(actor: Actor, meeting: Meeting) -> None:
     meeting.writer_id = actor.user_id
     db.session.flush()
     lines = list_item_lines(actor, meeting.id, with_tasks=True)
-    # A deputy who came can tell whether the minutes are right, which the delegate who stayed away cannot.
-    audience = split_audience(list_participants(meeting.body, today))
-    readers = [*list_attending_voters(meeting, today), *audience.accepted]
+    readers = list_minutes_recipients(meeting)
     mails.send_circulated(meeting, readers, lines)
     announce_tasks(actor, meeting, {reader.user_id for reader in readers})
     ask_to_confirm(meeting)
@@ -111,18 +108,30 @@ def circulate(actor: Actor, meeting: Meeting) -> None:
 
 
 def check_complete(meeting: Meeting) -> None:
-    """Refuse minutes that cannot go out yet. A vote, a decision or a task speaks for an item without text."""
-    agenda = list_items(meeting.id)
-    if not agenda:
+    """Refuse minutes that cannot go out yet."""
+    if not meeting.has_document and not list_items(meeting.id):
         raise RuleBrokenError(_("These minutes have no items yet. Upload the minutes first."))
-    with_result = {row.AgendaItem.id for row in list_meeting_votes(meeting.id)}
-    items = [item for item in agenda if item.id not in with_result and not item.minute]
-    if items:
-        with_result = set(db.session.scalars(select_items_with_entries(meeting.id)))
-        items = [item for item in items if item.id not in with_result]
+    check_documents_sent(meeting)
     unmarked = [line.name for line in list_attendance(meeting.id) if line.presence is Presence.INVITED]
-    check_circulating(meeting, clock.now(), items, unmarked)
+    check_circulating(meeting, clock.now(), unmarked)
 
 
 def forget_upload(meeting: Meeting) -> None:
     db.session.execute(delete(MinutesUpload).where(MinutesUpload.meeting_id == meeting.id))
+
+
+def write_other_text(actor: Actor, meeting: Meeting, text: str) -> None:
+    """Store the text that belongs to no item. A change to circulated minutes is dated in the text itself."""
+    db.session.refresh(meeting, with_for_update=True)
+    check_unapproved(meeting.state, meeting.minutes_state)
+    before = meeting.other_text
+    text = text.replace("\r\n", "\n").strip()
+    if text == before:
+        return
+    if meeting.minutes_state is MinutesState.CIRCULATED:
+        text += "\n\n" + in_cluster_language(_("This text was corrected on %(day)s.", day=today_here()))
+        # Not every reader may read this text, so its words are not listed.
+        add_own_correction(actor, meeting, _("The secretariat has corrected the text."), of_document=True)
+    meeting.other_text = text
+    db.session.flush()
+    record(actor, "minute.written", "meeting", meeting.id, before={"minute": before}, after={"minute": text})

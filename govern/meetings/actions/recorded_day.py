@@ -10,6 +10,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions.past_lists import update_past_list
+from govern.meetings.actions.revisions import note_revision
 from govern.meetings.actions.titles import correct_item_title
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.decided import IS_DRAFT, list_decided
@@ -43,6 +44,7 @@ def correct_day(actor: Actor, meeting: Meeting, day: date) -> None:
         meeting.ended_at = _shifted(meeting.ended_at, shift)
     if meeting.minutes_state is MinutesState.CIRCULATED:
         meeting.times_corrected_on = today_here()
+        note_revision(actor, meeting)
     meeting.changes += 1
     _rename_approvals(actor, meeting, old_title)
     if meeting.circulated_at is None:

@@ -9,6 +9,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.meetings.actions.revisions import note_revision
 from govern.meetings.models import Meeting, RollCall
 from govern.meetings.queries.attendance import vote_of
 from govern.meetings.queries.presence import get_electorate, list_here
@@ -58,6 +59,7 @@ def state_times(actor: Actor, meeting: Meeting, *, opened_at: datetime, ended_at
     meeting.ended_at = ended_at
     if meeting.minutes_state is MinutesState.CIRCULATED:
         meeting.times_corrected_on = today_here()
+        note_revision(actor, meeting)
     meeting.changes += 1
     update_opening(meeting)
     if opening := find_opening(meeting.id):

@@ -142,7 +142,7 @@ def _is_covered_by_call(item: AgendaItem, vote: Vote) -> bool:
 
     A vote that was prepared before the call has its own notice, until its words change.
     """
-    if item.agreed_by:
+    if item.is_late:
         # It was added in the meeting.
         return False
     if vote.amends_id is not None:

@@ -12,10 +12,12 @@ from govern.kernel.messages import gettext as _
 from govern.kernel.texts import caseless
 from govern.meetings.actions.agenda import delete_item
 from govern.meetings.actions.competition import reset_competition_release
+from govern.meetings.actions.conflicts import carry_conflicts
 from govern.meetings.actions.item_votes import align_confidentiality, carry_votes, matter_of
 from govern.meetings.actions.locks import lock_prepared
 from govern.meetings.actions.missed_goals import update_missed_goals_item
 from govern.meetings.models import AgendaItem, Meeting
+from govern.meetings.queries.conflicts import conflicts_of_meeting
 from govern.meetings.queries.meetings import list_items
 from govern.meetings.queries.next_agenda import list_left_over
 from govern.meetings.queries.votes import is_confidential, list_votes
@@ -213,6 +215,7 @@ def carry_over(actor: Actor, meeting: Meeting, last: Meeting) -> list[AgendaItem
                 item.confidential = True
             # Through that vote the item inherits the conflicts of interest of the matter.
             item.earlier_vote_id = matter_of(old_item)
+            carry_conflicts(old_item, item)
             recognised.add(old_item)
 
     # Refuse if a confidential item has no successor: reworded, it would be open to everybody.
@@ -231,10 +234,11 @@ def _check_recognised(lost: Sequence[AgendaItem]) -> None:
     if not lost:
         return
     guarded = set(db.session.scalars(guarded_votes().where(Vote.opens_at.is_not(None))))
+    with_conflict = conflicts_of_meeting(lost[0].meeting_id)
     faults = []
     for item in lost:
         vote_ids = [vote.id for vote in list_votes(item)]
-        if item.confidential or not guarded.isdisjoint([item.earlier_vote_id, *vote_ids]):
+        if item.confidential or item.id in with_conflict or not guarded.isdisjoint([item.earlier_vote_id, *vote_ids]):
             faults.append(
                 _(
                     "The item “%(title)s” is closed or involves a conflict of interest, and is missing from "

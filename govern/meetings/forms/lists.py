@@ -20,3 +20,9 @@ def meeting_filter(args: "MultiDict[str, str]") -> MeetingFilter:
         before=before if before and before[0].tzinfo else None,
         year=asked_year(),
     )
+
+
+def read_names(text: str) -> list[tuple[str, str]]:
+    """Return (name, organisation) from lines such as "Ana Reis, Alder Clinic"."""
+    lines = [line.partition(",") for line in text.splitlines() if line.strip(" ,")]
+    return [(name.strip(), organisation.strip()) for name, _comma, organisation in lines]

@@ -13,7 +13,7 @@ from govern.meetings.models import Attendance
 from govern.meetings.rules.corrections import ListChange
 from govern.meetings.rules.lifecycle import PRESENCES, Presence
 from govern.meetings.rules.minutes import text_mark
-from govern.web.forms import Required, text_value
+from govern.web.forms import EditForm, Required, text_value
 
 
 class MinuteForm(FlaskForm):
@@ -33,6 +33,12 @@ class MinuteForm(FlaskForm):
 
 YES = "yes"
 NO = "no"
+THE_DOCUMENT = -1
+"""The choice of a correction that is about the secretary's main document."""
+
+
+class CorrectedMinuteForm(EditForm):
+    minute = TextAreaField(_l("The item as corrected"), validators=[Length(max=LONGEST_TEXT)])
 
 
 class CorrectionForm(FlaskForm):

@@ -22,6 +22,7 @@ from wtforms.validators import InputRequired, Length, NumberRange, ValidationErr
 
 from govern.kernel import clock
 from govern.meetings.forms.limits import LONGEST_NOTE, LONGEST_TEXT, LONGEST_TITLE
+from govern.meetings.forms.lists import read_names
 from govern.meetings.rules.lifecycle import ItemKind, Mode
 from govern.services.cluster.forms import DayToCome
 from govern.voting.votes.forms.competition import CompetitionForm
@@ -125,8 +126,7 @@ class RecordForm(TimeForm):
 
     def names(self) -> list[tuple[str, str]]:
         """(name, organisation) of everybody who came."""
-        lines = [line.partition(",") for line in (self.people.data or "").splitlines() if line.strip(" ,")]
-        return [(name.strip(), organisation.strip()) for name, _comma, organisation in lines]
+        return read_names(self.people.data or "")
 
 
 class LateItemForm(ItemForm):

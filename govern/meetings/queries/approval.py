@@ -4,11 +4,12 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from sqlalchemy import func, select
+from sqlalchemy import func, or_, select
 
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Role
+from govern.kernel.canonical import digest
 from govern.meetings.models import Attendance, Correction, Meeting
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.meetings import get_meeting
@@ -117,5 +118,18 @@ def list_to_approve(meeting: Meeting) -> Sequence[Meeting]:
         Meeting.body_id == meeting.body_id,
         Meeting.starts_at < meeting.starts_at,
         Meeting.minutes_state == MinutesState.CIRCULATED,
+        Meeting.corrected_for_id.is_distinct_from(meeting.id),
     )
+    return db.session.scalars(statement.order_by(Meeting.starts_at)).all()
+
+
+def revision_mark(meeting: Meeting) -> str:
+    """Return a short hash that changes with every change to circulated minutes."""
+    return digest([meeting.revision, meeting.revised_at, meeting.corrected_for_id])[:16]
+
+
+def list_approved_by(meeting: Meeting) -> Sequence[Meeting]:
+    """Return the earlier meetings whose minutes this one approved, even if their corrections are not confirmed yet."""
+    is_approved = or_(Meeting.approved_in_id == meeting.id, Meeting.corrected_for_id == meeting.id)
+    statement = select(Meeting).where(Meeting.body_id == meeting.body_id, is_approved)
     return db.session.scalars(statement.order_by(Meeting.starts_at)).all()

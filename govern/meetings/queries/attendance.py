@@ -17,7 +17,7 @@ from govern.kernel.errors import NotFoundError
 from govern.kernel.texts import fold
 from govern.meetings.models import Attendance, Meeting
 from govern.meetings.queries.meetings import day_of_meeting, roll_time
-from govern.meetings.queries.participants import list_participants
+from govern.meetings.queries.participants import list_participants, split_audience
 from govern.meetings.rules.lifecycle import CAME, Participant, Presence, is_running
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.acting import list_voting_appointments
@@ -57,6 +57,14 @@ def list_attending_voters(meeting: Meeting, day: date) -> list[Participant]:
         if line := came.get((appointment.member_id, user.id)):
             voters.append(participant_of(line, user))
     return voters
+
+
+def list_minutes_recipients(meeting: Meeting) -> list[Participant]:
+    """Return who is emailed the minutes today, once for each of their posts."""
+    today = today_here()
+    audience = split_audience(list_participants(meeting.body, today))
+    # A deputy who came can tell whether the minutes are right, which the delegate who stayed away cannot.
+    return [*list_attending_voters(meeting, today), *audience.accepted]
 
 
 def participant_of(line: Attendance, user: User) -> Participant:

@@ -15,9 +15,10 @@ from govern.kernel import clock
 from govern.kernel.canonical import digest
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings.models import ItemDecision, Meeting
+from govern.meetings.models import AgendaItem, ItemConflict, ItemDecision, Meeting
 from govern.meetings.queries.attendance import list_attendance, vote_of
 from govern.meetings.queries.bylaws import ORDINARY, list_rules
+from govern.meetings.queries.conflicts import check_objections_ruled, conflicts_of_meeting
 from govern.meetings.queries.decided import list_decided
 from govern.meetings.queries.meetings import day_of_meeting, roll_time
 from govern.meetings.queries.presence import list_proxies
@@ -40,7 +41,7 @@ from govern.voting.votes.models import Decision, Subject, Vote
 from govern.voting.votes.queries.decisions import check_not_older
 from govern.voting.votes.queries.documents import list_documents
 from govern.voting.votes.queries.proposals import check_proposal
-from govern.voting.votes.queries.recusals import inherit_conflicts, list_proposals
+from govern.voting.votes.queries.recusals import inherit_conflicts, list_proposals, read_item_grounds
 from govern.voting.votes.queries.register import took_effect
 from govern.voting.votes.queries.roll import Opening, holidays_between
 from govern.voting.votes.queries.rule_choice import check_rule
@@ -100,6 +101,10 @@ class DecisionChecker:
         self._votes = list_meeting_votes(meeting.id)
         self._rolls: dict[int, list[RollLine]] = {}
 
+    @cached_property
+    def item_conflicts(self) -> dict[int, list[ItemConflict]]:
+        return conflicts_of_meeting(self.meeting.id)
+
     @property
     def lacks_attendance(self) -> bool:
         if is_running(self.meeting, clock.now()):
@@ -129,7 +134,10 @@ class DecisionChecker:
             rule = rule_of_call(rule, terms, call=2)
 
         item_votes = [row.Vote for row in self._votes if row.AgendaItem.id == decided.item_id]
-        roll, conflicts = inherit_conflicts(_list_matters(decided, item_votes), self._get_roll(profile), self.day)
+        # A confirmed decision keeps the conflicts with which it was confirmed.
+        of_item = {} if decided.decision_id else read_item_grounds(self.item_conflicts.get(decided.item_id, ()))
+        matters = _list_matters(decided, item_votes)
+        roll, conflicts = inherit_conflicts(matters, self._get_roll(profile), self.day, of_item)
         voters = self._list_voters(roll, terms.proxies)
         binds_members = _binds_members(vote, profile)
         shortfalls = [
@@ -188,7 +196,7 @@ class DecisionChecker:
     def _judge_notice(self, decided: ItemDecision, profile: RuleProfile, *, binds_members: bool) -> Shortfall | None:
         meeting = self.meeting
         item = decided.item
-        if item.agreed_by or names_no_subject(item.title):
+        if item.is_late or names_no_subject(item.title):
             return Shortfall.NOTICE
         called_at = None if meeting.recorded else meeting.called_at
         if called_at is None and not (decided.vote and decided.vote.announced_at):
@@ -246,6 +254,8 @@ class DecisionChecker:
         if self.lacks_attendance or not (checked.attended or may_be_unknown):
             raise RuleBrokenError(_("The secretariat must first record which voters attended."))
         check_stated_result(result, checked.rule, checked.voters)
+        if decided.item_id in self.item_conflicts:
+            check_objections_ruled(AgendaItem.id == decided.item_id)
         check_released(decided.item, decided.title, decided.text)
         terms = terms_of(checked.profile)
         check_binding(self._stage, binding=terms.binding)

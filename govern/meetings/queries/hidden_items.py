@@ -8,8 +8,10 @@ from collections.abc import Collection
 
 from sqlalchemy import ColumnElement, Select, and_, func, or_, select
 
+from govern.extensions import db
 from govern.kernel.actor import Actor
-from govern.meetings.models import AgendaItem, ItemVote, Meeting
+from govern.meetings.models import AgendaItem, ItemConflict, ItemVote, Meeting
+from govern.meetings.queries.conflicts import CONFLICT_STANDS
 from govern.tasks.queries.access import came_from
 from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.queries.access import Barred, guarded_votes
@@ -28,7 +30,7 @@ def closed_items(actor: Actor, barred: Barred) -> ColumnElement[bool]:
 
 def conflicted_items(barred: Barred) -> ColumnElement[bool]:
     """Return the condition on AgendaItem that the reader has a conflict of interest in its matter."""
-    return _about(sorted(barred.grounds))
+    return or_(AgendaItem.id.in_(sorted(barred.items)), _about(sorted(barred.grounds)))
 
 
 def hidden_items(actor: Actor, barred: Barred) -> ColumnElement[bool]:
@@ -36,12 +38,22 @@ def hidden_items(actor: Actor, barred: Barred) -> ColumnElement[bool]:
     return or_(closed_items(actor, barred), conflicted_items(barred))
 
 
+def guarded_items() -> ColumnElement[bool]:
+    """Return the condition on AgendaItem that it is, or may yet be, hidden from somebody. Emails do not quote it."""
+    with_conflict = select(ItemConflict.item_id).where(CONFLICT_STANDS).correlate(None)
+    return or_(AgendaItem.confidential, AgendaItem.id.in_(with_conflict), _about(guarded_votes()))
+
+
+def list_guarded_item_ids(meeting_id: int) -> set[int]:
+    return set(db.session.scalars(select(AgendaItem.id).where(AgendaItem.meeting_id == meeting_id, guarded_items())))
+
+
 def guarded_tasks() -> ColumnElement[bool]:
     """Return the condition on Task that it came from a matter which somebody may not read.
 
     Texts that everybody reads name such a task by its number only.
     """
-    items = select(AgendaItem.id).where(or_(AgendaItem.confidential, _about(guarded_votes())))
+    items = select(AgendaItem.id).where(guarded_items())
     decisions = select(Decision.id).where(Decision.vote_id.in_(guarded_votes()))
     return came_from({SOURCE: items, "vote": guarded_votes(), "decision": decisions})
 

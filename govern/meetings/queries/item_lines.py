@@ -10,7 +10,8 @@ from sqlalchemy import ColumnElement, Row, Select, bindparam, exists, select
 from govern.database.statements import build_once
 from govern.extensions import db
 from govern.kernel.actor import Actor
-from govern.meetings.models import ActionItem, AgendaItem, ItemDecision, ItemVote
+from govern.meetings.models import ActionItem, AgendaItem, ItemConflict, ItemDecision, ItemVote
+from govern.meetings.queries.conflicts import conflicts_of_meeting
 from govern.meetings.queries.decided import IS_SETTLED, decided_by_item
 from govern.meetings.queries.hidden_items import SOURCE, closed_items, hidden_items
 from govern.services.attachments.queries import PaperVersions as PaperLine
@@ -70,6 +71,7 @@ class ItemLine:
     papers: Sequence[PaperLine] = ()
     closed: bool = False
     decided: Sequence[ItemDecision] = ()
+    conflicts: Sequence[ItemConflict] = ()
 
     @property
     def title(self) -> str:
@@ -88,6 +90,12 @@ class ItemLine:
     @property
     def has_draft_decision(self) -> bool:
         return any(decided.decision is None for decided in self.decided)
+
+    @property
+    def has_facts(self) -> bool:
+        """Whether Govern knows more of the item than its title. Only such items are listed beside a document."""
+        has_result = self.votes or self.decided or self.agreed or self.item.outcome
+        return bool(has_result or self.item.minute or self.papers or self.confidential or self.conflicts)
 
     @property
     def voted(self) -> bool:
@@ -112,11 +120,13 @@ def _read_lines(actor: Actor, which: ColumnElement[bool], key: int, *, with_task
     tasks = tasks_by_item(item_ids) if with_tasks else {}
     deciding = next((item for item, details in details_of.items() if details.has_decided), None)
     decided = decided_by_item(deciding.meeting_id) if deciding else {}
+    conflicted = next((item for item, details in details_of.items() if details.has_conflict), None)
+    conflicts = conflicts_of_meeting(conflicted.meeting_id) if conflicted else {}
     lines = []
     for item, details in details_of.items():
         own_votes = [_for_reader(actor, barred, vote) for vote in votes.get(item.id, ())]
         line = _build_line(item, own_votes, tasks.get(item.id, ()), details)
-        lines.append(replace(line, decided=decided.get(item.id, ())))
+        lines.append(replace(line, decided=decided.get(item.id, ()), conflicts=conflicts.get(item.id, ())))
     return lines
 
 
@@ -155,6 +165,7 @@ class ItemDetails(NamedTuple):
     hidden: bool
     closed: bool
     has_decided: bool
+    has_conflict: bool
 
 
 def _read_items(actor: Actor, barred: Barred, which: ColumnElement[bool], key: int) -> dict[AgendaItem, ItemDetails]:
@@ -167,11 +178,11 @@ def _read_items(actor: Actor, barred: Barred, which: ColumnElement[bool], key: i
     """
     # Who the reader is does not matter beyond this, so the delegates in a hall share one statement.
     any_such_reader = Actor(user_id=0, name="", capacity=actor.capacity, roles=actor.roles, body_id=actor.body_id)
-    statement = _select_items(which, any_such_reader, frozenset(barred.grounds), barred.closed)
+    statement = _select_items(which, any_such_reader, frozenset(barred.grounds), barred.closed, barred.items)
     rows = db.session.execute(statement, {"key": key}).all()
     papers = group_versions(dict.fromkeys(paper for *_others, paper in rows))
     found: dict[AgendaItem, ItemDetails] = {}
-    for item, agreed, state, hidden, closed, has_decided, _paper in rows:
+    for item, agreed, state, hidden, closed, has_decided, has_conflict, _paper in rows:
         if item not in found:
             found[item] = ItemDetails(
                 agreed={},
@@ -179,6 +190,7 @@ def _read_items(actor: Actor, barred: Barred, which: ColumnElement[bool], key: i
                 hidden=bool(hidden),
                 closed=bool(closed),
                 has_decided=has_decided,
+                has_conflict=has_conflict,
             )
         if agreed is not None:
             found[item].agreed[agreed] = state
@@ -187,12 +199,13 @@ def _read_items(actor: Actor, barred: Barred, which: ColumnElement[bool], key: i
 
 @build_once
 def _select_items(
-    which: ColumnElement[bool], reader: Actor, conflicts: frozenset[int], closed: frozenset[int]
+    which: ColumnElement[bool], reader: Actor, conflicts: frozenset[int], closed: frozenset[int], items: frozenset[int]
 ) -> Select[*tuple[Any, ...]]:
-    barred = Barred(dict.fromkeys(conflicts, ""), closed)
+    barred = Barred(dict.fromkeys(conflicts, ""), closed, items)
     statement = (
         select(AgendaItem, ActionItem, STATES.c.state, hidden_items(reader, barred), closed_items(reader, barred))
         .add_columns(exists().where(ItemDecision.item_id == AgendaItem.id))
+        .add_columns(exists().where(ItemConflict.item_id == AgendaItem.id))
         .select_from(AgendaItem)
         .outerjoin(ActionItem, ActionItem.item_id == AgendaItem.id)
         .outerjoin(STATES, STATES.c.id == ActionItem.task_id)

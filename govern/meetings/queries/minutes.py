@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
+from datetime import datetime
 
 from sqlalchemy import select
 
@@ -9,8 +10,19 @@ from govern.database import fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
-from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, Meeting, MinuteVersion, Objection
+from govern.meetings.models import (
+    ActionItem,
+    AgendaItem,
+    Attendance,
+    Correction,
+    Meeting,
+    MinutesDocument,
+    MinuteVersion,
+    Objection,
+)
 from govern.meetings.queries.attendance import list_with_movements
+from govern.meetings.queries.document import latest_by_item, list_minuted_documents, may_see_document
+from govern.meetings.queries.hidden_items import guarded_items
 from govern.meetings.queries.item_lines import ItemLine, list_item_lines
 from govern.meetings.queries.objections import objections_of
 from govern.meetings.rules.lifecycle import MinutesState
@@ -57,6 +69,18 @@ class Minutes:
     attendance: Sequence[Attendance]
     corrections: Sequence[Correction] = field(default=())
     objections: Mapping[int, Sequence[Objection]] = field(default_factory=dict)
+    documents: Sequence[MinutesDocument] = ()
+    """Every version, the oldest first. The hash needs them all; pages show only those that are ``readable``."""
+    readable: Sequence[MinutesDocument] = ()
+
+    @property
+    def current(self) -> dict[int | None, MinutesDocument]:
+        """The latest readable version of each item's own document and, under None, of the main one."""
+        return latest_by_item(self.readable)
+
+    @property
+    def document(self) -> MinutesDocument | None:
+        return self.current.get(None)
 
     @property
     def is_whole(self) -> bool:
@@ -81,7 +105,10 @@ def list_corrections(meeting_id: int) -> Sequence[Correction]:
 def has_attendance_correction(meeting_id: int) -> bool:
     """Return whether a correction to the attendance was accepted, which opens the register again."""
     statement = select(Correction.id).where(
-        Correction.meeting_id == meeting_id, Correction.item_id.is_(None), Correction.accepted.is_(True)
+        Correction.meeting_id == meeting_id,
+        Correction.item_id.is_(None),
+        ~Correction.of_document,
+        Correction.accepted.is_(True),
     )
     return db.session.scalar(statement.limit(1)) is not None
 
@@ -94,4 +121,19 @@ def get_minutes(actor: Actor, meeting: Meeting) -> Minutes:
     corrections: Sequence[Correction] = ()
     if meeting.minutes_state is not MinutesState.DRAFT:
         corrections = list_corrections(meeting.id)
-    return Minutes(meeting=meeting, lines=lines, attendance=attendance, corrections=corrections, objections=objections)
+    hidden = {line.item.id for line in lines if line.hidden}
+    documents = list_minuted_documents(meeting)
+    readable = [each for each in documents if may_see_document(actor, each, hidden)]
+    return Minutes(meeting, lines, attendance, corrections, objections, documents, readable)
+
+
+def list_changed_guarded_items(meeting: Meeting, since: datetime) -> set[int]:
+    """Return the keys of the items that somebody may not read, and whose minutes have changed since then."""
+    corrected = select(Correction.item_id).where(
+        Correction.meeting_id == meeting.id, Correction.accepted.is_(True), Correction.answered_at >= since
+    )
+    replaced = select(MinutesDocument.item_id).where(
+        MinutesDocument.meeting_id == meeting.id, MinutesDocument.sent_at >= since
+    )
+    statement = select(AgendaItem.id).where(AgendaItem.id.in_(corrected.union(replaced)), guarded_items())
+    return set(db.session.scalars(statement))

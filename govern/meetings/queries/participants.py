@@ -157,12 +157,14 @@ def list_without_delegate(body: Body, day: date, invited: Collection[int | None]
     return addressees
 
 
-def list_left_out(meeting: Meeting, attendance: Sequence[Attendance], day: date) -> list[str]:
-    """Name those who get no minutes: members without a delegate, and holders who have not accepted or have left."""
-    people = list_participants(meeting.body, day)
+def list_left_out(meeting: Meeting, attendance: Sequence[Attendance], people: Sequence[Participant]) -> list[str]:
+    """Name those who get no minutes: members without a delegate, and holders who have not accepted or have left.
+
+    ``people`` are today's participants.
+    """
     if meeting.body_kind is BodyKind.ASSEMBLY:
         reached = {person.member_id for person in people}
-        return [member.name for member in list_roll(day) if member.id not in reached]
+        return [member.name for member in list_roll(today_here()) if member.id not in reached]
     accepted = split_audience(people).accepted
     names = [f"{holder.name}, {holder.organisation}" for holder in people if holder not in accepted]
     sitting_ids = {holder.user_id for holder in people}

@@ -8,22 +8,34 @@ from typing import Any
 from sqlalchemy import select
 
 from govern.extensions import db
+from govern.kernel.canonical import sha256_hex
 from govern.kernel.findings import Finding, of_certified_rows
-from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, ItemDecision, Meeting
-from govern.meetings.queries.approval import find_writer
-from govern.meetings.queries.attendance import list_handovers, list_with_movements
+from govern.meetings.models import (
+    ActionItem,
+    AgendaItem,
+    Attendance,
+    Correction,
+    ItemDecision,
+    Meeting,
+    MinutesDocument,
+)
+from govern.meetings.queries.approval import find_writer, list_approved_by
+from govern.meetings.queries.attendance import list_handovers, list_with_movements, vote_of
+from govern.meetings.queries.conflicts import conflicts_of_meeting
 from govern.meetings.queries.decided import decided_by_item
+from govern.meetings.queries.document import latest_by_item, list_minuted_documents
 from govern.meetings.queries.item_lines import ItemLine, VoteLine, agreed_by_item, votes_by_item
-from govern.meetings.queries.meetings import list_items
+from govern.meetings.queries.meetings import day_of_meeting, list_items
 from govern.meetings.queries.minutes import Minutes, list_corrections
 from govern.meetings.queries.objections import objections_of
 from govern.meetings.queries.particulars import list_particulars
 from govern.meetings.queries.presence import count_came
 from govern.meetings.queries.roll_calls import count_everybody, count_roll_call, list_roll_calls, name_unlisted, time_of
 from govern.meetings.rules import seal
-from govern.meetings.rules.lifecycle import MinutesState, Outcome
+from govern.meetings.rules.lifecycle import CAME, MinutesState, Outcome
 from govern.meetings.rules.presence import list_voters
 from govern.meetings.rules.roll_calls import end_of_minute, read_electorate
+from govern.people.bodies.rules import BodyKind
 from govern.services.audit.queries.payloads import compare_with_entries, read_afterwards
 from govern.services.cluster.queries import get_cluster
 from govern.voting.bylaws.rules.calls import NO_QUORUM
@@ -55,6 +67,7 @@ def read_whole(meeting: Meeting) -> Minutes:
     agreed = agreed_by_item(item_ids)
     votes = votes_by_item(item_ids)
     decided = decided_by_item(meeting.id)
+    conflicts = conflicts_of_meeting(meeting.id)
     return Minutes(
         meeting=meeting,
         lines=[
@@ -64,12 +77,14 @@ def read_whole(meeting: Meeting) -> Minutes:
                 hidden=False,
                 agreed=agreed.get(item.id, ()),
                 decided=decided.get(item.id, ()),
+                conflicts=conflicts.get(item.id, ()),
             )
             for item in items
         ],
         attendance=list_with_movements(meeting.id),
         corrections=list_corrections(meeting.id),
         objections=objections_of(item_ids),
+        documents=list_minuted_documents(meeting),
     )
 
 
@@ -99,8 +114,14 @@ def facts_of(minutes: Minutes) -> dict[str, Any]:
     if closed := [line.item.position for line in minutes.lines if line.confidential]:
         # Whoever passes the minutes on must see this. Minutes that were sealed without the key keep their words.
         facts["closed_items"] = closed
-    # Nobody counted a meeting that was recorded afterwards.
-    if not meeting.recorded:
+    # Names get no brackets inside brackets, and the day of approval is that of the approving meeting.
+    facts["plain_head"] = True
+    if meeting.has_document and (approved := list_approved_by(meeting)):
+        facts["approved_minutes"] = [day_of_meeting(earlier).isoformat() for earlier in approved]
+
+    # The list of a meeting that was recorded afterwards may be names alone, of which no quorum can be counted.
+    names_voters = any(vote_of(meeting.body_kind, line) for line in minutes.attendance)
+    if not meeting.recorded or (meeting.has_document and names_voters):
         facts |= _count_attendance(meeting, minutes.attendance)
     ended = [vote.vote for line in minutes.lines for vote in line.votes if is_minuted(meeting, line, vote)]
     facts["votes"] = list_particulars(meeting, ended)
@@ -129,6 +150,10 @@ def _count_attendance(meeting: Meeting, attendance: Sequence[Attendance]) -> dic
     represented = [[proxy.member_id, proxy.member, proxy.holder] for proxy in proxies if proxy.in_use]
     # Late is whoever the first count missed. Minutes that were sealed without this key keep their words.
     facts: dict[str, Any] = {"quorum": [], "represented": represented, "roll_calls": moments, "late_after": None}
+    if meeting.body_kind is not BodyKind.ASSEMBLY:
+        seated = [line for line in attendance if line.seat_id and line.presence in CAME]
+        if without_vote := [line.name for line in seated if voters.isdisjoint({line.seat_id, line.voting_seat_id})]:
+            facts["without_vote"] = without_vote
     voters -= {proxy.member_id for proxy in proxies if proxy.in_use}
     if unlisted := name_unlisted(meeting, voters, attendance):
         facts["unlisted"] = unlisted
@@ -172,6 +197,11 @@ def check_minutes() -> Finding:
         for meeting in meetings
         if is_altered(read_whole(meeting))
     ]
+    for document in db.session.scalars(select(MinutesDocument).execution_options(yield_per=20)):
+        if sha256_hex(document.rendering.encode()) != document.rendering_sha256:
+            faults.append(
+                f"Document {document.id} of meeting {document.meeting_id} no longer reads as it was uploaded."
+            )
     sealed = {meeting.id: {"minutes_hash": meeting.minutes_hash} for meeting in meetings}
     # Minutes that were recorded by mistake are rightly missing, if the log has undone the very ones that it sealed.
     undone = {int(key): after for key, after in read_afterwards(["minutes.undone"])}
@@ -185,7 +215,9 @@ def parts_of(minutes: Minutes) -> seal.Parts:
     facts = facts_of(minutes)
     salt = facts.pop("salt")
     represented = facts.pop("represented")
-    where_set: dict[str, Any] = {key: facts.pop(key) for key in ("unlisted", "handovers") if key in facts}
+    where_set: dict[str, Any] = {
+        key: facts.pop(key) for key in ("unlisted", "handovers", "without_vote") if key in facts
+    }
     # Every extract shows the head, so what is known of a vote goes with its own item.
     particulars = facts.pop("votes", {})
     duties = {row.duty.value: row.name for row in minutes.attendance if row.duty}
@@ -200,6 +232,13 @@ def parts_of(minutes: Minutes) -> seal.Parts:
         parts[seal.item_part(line.item.position)] = _item(minutes, line) | {"votes": votes}
     if meeting.other_text:
         parts[seal.OTHER_TEXT] = {"text": meeting.other_text}
+    positions: dict[int | None, int] = {line.item.id: line.item.position for line in minutes.lines}
+    for item_id, document in latest_by_item(minutes.documents).items():
+        rendering_sha256 = sha256_hex(document.rendering.encode())
+        parts[seal.document_part(positions.get(item_id))] = {
+            "file": document.file.sha256,
+            "rendering": rendering_sha256,
+        }
     return seal.salt_parts(parts, salt)
 
 
@@ -286,6 +325,8 @@ def _head(meeting: Meeting) -> dict[str, object]:
         head["ended_at"] = meeting.ended_at
     if meeting.approved_in_id is not None:
         head["approved_in"] = meeting.approved_in_id
+    if meeting.corrected_for_id is not None:
+        head["as_corrected"] = True
     if meeting.recorded:
         head["recorded"] = True
     return head
@@ -312,6 +353,10 @@ def _item(minutes: Minutes, line: ItemLine) -> dict[str, object]:
         sealed["objections"] = [{"by": objection.by, "at": objection.at} for objection in objections]
     if item.agreed_by:
         sealed["agreed_by"] = item.agreed_by
+    if item.unannounced:
+        sealed["unannounced"] = True
+    if line.conflicts:
+        sealed["conflicts"] = [conflict.name for conflict in line.conflicts]
     if item.outcome:
         sealed["outcome"] = item.outcome
     if line.decided:

@@ -2,6 +2,7 @@
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
+from flask_babel import lazy_gettext as lazy
 from werkzeug.wrappers import Response
 
 from govern.meetings.actions import approval as approval_actions
@@ -14,11 +15,15 @@ from govern.meetings.routes import labels
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.routes.minutes import show_minutes
 from govern.meetings.rules import approval
-from govern.meetings.rules.access import may_manage_meetings, may_oversee_meeting
+from govern.meetings.rules.access import may_ask_correction, may_manage_meetings, may_oversee_meeting
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, accepted, flash_message, submitted
+from govern.web.forms import PlainForm, accepted, flash_message, run_and_flash, submitted
 from govern.web.pages import page
+
+AWAITS_CONFIRMATION = lazy(
+    "The approved minutes were corrected after the meeting began. They will be sealed once its chair confirms them."
+)
 
 
 @bp.route("/<int:meeting_id>/approve", methods=["GET", "POST"])
@@ -41,6 +46,8 @@ def approve(meeting: Meeting) -> Response:
             unanswered=count_unanswered(meeting.id),
         )
     message = _("The minutes have been approved and can no longer be changed.")
+    if meeting.approved_at is None:
+        message = str(AWAITS_CONFIRMATION)
     minutes_href = url_for(".minutes", meeting_id=meeting.id)
     if decided_in is None or decided_in.minutes_state is not MinutesState.DRAFT or not may_manage_meetings(actor()):
         flash_message(message)
@@ -48,6 +55,15 @@ def approve(meeting: Meeting) -> Response:
     # The secretariat is writing the minutes of the approving meeting, so it is led back there.
     flash_message(message, href=minutes_href, href_text=_("Read them"))
     return redirect(url_for(".edit_minutes", meeting_id=decided_in.id), code=303)
+
+
+@bp.post("/<int:meeting_id>/approve/confirmation")
+@allow(may_ask_correction, meeting=get_meeting)
+def confirm_corrected(meeting: Meeting) -> Response:
+    """Confirm that corrected minutes say what the later meeting approved, which seals them."""
+    done = _("The minutes have been approved and can no longer be changed.")
+    run_and_flash(lambda: approval_actions.confirm_corrected(actor(), meeting, request.form.get("seen", "")), done)
+    return redirect(url_for(".minutes", meeting_id=meeting.id), code=303)
 
 
 @bp.post("/<int:meeting_id>/signature")

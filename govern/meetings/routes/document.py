@@ -1,6 +1,7 @@
-"""Uploading or pasting minutes, their preview, and what remains of the document beside the items."""
+"""Uploading, reading and removing the secretary's documents, and what remains of those that were taken apart."""
 
 from flask import redirect, request, url_for
+from flask_babel import format_decimal
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
@@ -8,24 +9,34 @@ from govern.database import start_writing
 from govern.extensions import db
 from govern.kernel import messages
 from govern.kernel.actor import Actor
-from govern.meetings.actions import document
-from govern.meetings.forms.document import DECISION, TASK, DocumentForm, MarkFields, OtherTextForm, PreviewForm
-from govern.meetings.models import Meeting, MinutesUpload
+from govern.kernel.errors import NotFoundError
+from govern.kernel.writing import MEGABYTE
+from govern.meetings.actions.document import add_document, read_document, remove_document
+from govern.meetings.actions.minutes import write_other_text
+from govern.meetings.forms.document import DocumentForm, OtherTextForm
+from govern.meetings.models import Meeting, MinutesDocument, MinutesUpload
 from govern.meetings.queries.access import wholly_readable_minutes
-from govern.meetings.queries.decided import select_items_with_entries
+from govern.meetings.queries.document import (
+    get_minutes_document,
+    list_minutes_documents,
+    list_page_files,
+    may_download_minutes_document,
+    may_read_minutes_document,
+)
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.rules.access import may_manage_meetings
-from govern.meetings.rules.document import lay_out
+from govern.meetings.rules.document import LONGEST_DOCUMENT, MOST_PDF_PAGES
 from govern.meetings.rules.lifecycle import MinutesState
-from govern.meetings.rules.minutes import check_minutable, check_unapproved
-from govern.services.attachments.forms import uploads
+from govern.meetings.rules.minutes import check_unapproved
+from govern.services.attachments.actions import Upload
 from govern.services.attachments.rules.places import Holder
+from govern.services.files.routes import send_file
+from govern.texts.files import LARGEST_DOCUMENT
 from govern.voting.votes.queries.access import barred_for
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, editing, submitted, text_value
+from govern.web.forms import PlainForm, accepted, editing, submitted, text_value
 from govern.web.pages import page
-from govern.web.shell import wants_fragment
 from govern.web.transaction import reads_first
 
 
@@ -55,73 +66,88 @@ ORIGINALS = Holder(
 @allow(may_manage_meetings, meeting=get_meeting)
 @reads_first
 def upload_minutes(meeting: Meeting) -> Response:
+    """Take a document. With ``waiting`` it is the one that an earlier release left in its preview."""
     form = DocumentForm()
     meeting_id = meeting.id
+    waiting = db.session.get(MinutesUpload, meeting_id)
 
     def act() -> None:
-        files = uploads([form.file.data])
-        upload = document.read_document(files[0] if files else None, text_value(form.text))
+        if waiting is None or "waiting" not in request.form:
+            read = form.read()
+        elif waiting.content is None:
+            read = read_document(None, waiting.text)
+        else:
+            read = read_document(Upload(waiting.file_name, waiting.content), "")
         start_writing()
-        document.hold_for_preview(get_meeting(meeting_id), upload)
+        add_document(actor(), get_meeting(meeting_id), read)
 
     if form.validate_on_submit() and accepted(form, act):
         return redirect(url_for(".preview_minutes", meeting_id=meeting_id), code=303)
     if not form.errors:
-        check_minutable(meeting.state, meeting.minutes_state)
-    return page(
-        "meetings/upload_minutes.html", form=form, meeting=meeting, waiting=db.session.get(MinutesUpload, meeting_id)
+        check_unapproved(meeting.state, meeting.minutes_state)
+    return page("meetings/upload_minutes.html", form=form, meeting=meeting, waiting=waiting)
+
+
+@bp.app_template_global()
+def minutes_file_limits() -> str:
+    return str(
+        _(
+            "Word, OpenDocument, PDF or text. Up to %(size)s MB, %(pages)s pages of PDF and %(characters)s characters.",
+            size=LARGEST_DOCUMENT // MEGABYTE,
+            pages=MOST_PDF_PAGES,
+            characters=format_decimal(LONGEST_DOCUMENT),
+        )
     )
 
 
-@bp.route("/<int:meeting_id>/minutes/preview", methods=["GET", "POST"])
-@allow(may_manage_meetings, meeting=get_meeting)
-def preview_minutes(meeting: Meeting) -> Response:
-    """Show the document against the agenda, and take it in. With ``edited``, change its text instead."""
-    upload = db.session.get(MinutesUpload, meeting.id)
-    if upload is None:
-        return redirect(url_for(".upload_minutes", meeting_id=meeting.id), code=303)
-    if request.method == "GET" and wants_fragment():
-        return _show_mark_fields(meeting, upload)
-    form = PreviewForm(meeting, upload)
-    if "edited" in request.form:
-        if accepted(form, lambda: document.edit_upload(upload, request.form["edited"])):
-            return redirect(url_for(".preview_minutes", meeting_id=meeting.id), code=303)
-    elif submitted(
-        form,
-        lambda: document.take_in(actor(), meeting, upload, form.sections, form.to_choices()),
-        _("The minutes have been saved as a draft."),
-    ):
-        return redirect(url_for(".circulate", meeting_id=meeting.id), code=303)
+@bp.get("/documents/<int:document_id>")
+@allow(may_read_minutes_document, document=get_minutes_document)
+def show_document(document: MinutesDocument) -> Response:
+    """Show one version by itself."""
+    versions = [each for each in list_minutes_documents(document.meeting) if each.item_id == document.item_id]
+    is_replaced = any(each.id > document.id and each.sent_at for each in versions)
     return page(
-        "meetings/preview_minutes.html",
-        form=form,
-        meeting=meeting,
-        upload=upload,
-        mark_fields=form.mark_fields,
-        has_entries=bool(db.session.scalar(select_items_with_entries(meeting.id).limit(1))),
+        "meetings/document.html",
+        document=document,
+        meeting=document.meeting,
+        is_replaced=is_replaced,
+        may_manage=may_manage_meetings(actor()),
     )
 
 
-def _show_mark_fields(meeting: Meeting, upload: MinutesUpload) -> Response:
-    """Send the fields for the paragraph that was just marked. All at once would list every member many times."""
-    fields = MarkFields(meeting)
-    decision = None
-    task = None
-    for section in lay_out(upload.text, []):
-        for paragraph in section.paragraphs:
-            marked_as = request.args.get(f"mark{paragraph.index}")
-            if marked_as == DECISION:
-                decision = fields.for_decision(paragraph)
-            elif marked_as == TASK:
-                task = fields.for_task(paragraph)
-    return page("meetings/mark_fields.html", fragment="fields", decision=decision, task=task, mark_fields=fields)
+@bp.get("/documents/<int:document_id>/file")
+@allow(may_download_minutes_document, document=get_minutes_document)
+def download_document(document: MinutesDocument) -> Response:
+    return send_file(document.file)
+
+
+@bp.get("/documents/<int:document_id>/page")
+@allow(may_read_minutes_document, document=get_minutes_document)
+def document_page(document: MinutesDocument) -> Response:
+    """Send the picture of the page ``?number=`` of a PDF."""
+    pages = dict(enumerate(list_page_files(document), 1))
+    picture = pages.get(request.args.get("number", 1, type=int))
+    if picture is None:
+        raise NotFoundError
+    return send_file(picture, inline=True)
+
+
+@bp.route("/documents/<int:document_id>/remove", methods=["GET", "POST"], endpoint="remove_document")
+@allow(may_manage_meetings, document=get_minutes_document)
+def remove(document: MinutesDocument) -> Response:
+    form = PlainForm()
+    meeting = document.meeting
+    if submitted(form, lambda: remove_document(actor(), document), _("Removed.")):
+        endpoint = ".minutes" if meeting.approved_at else ".preview_minutes"
+        return redirect(url_for(endpoint, meeting_id=meeting.id), code=303)
+    return page("meetings/remove_document.html", form=form, document=document, meeting=meeting)
 
 
 @bp.route("/<int:meeting_id>/minutes/other", methods=["GET", "POST"])
 @allow(may_manage_meetings, meeting=get_meeting)
 def edit_other_text(meeting: Meeting) -> Response:
     form = editing(OtherTextForm, obj=meeting)
-    if submitted(form, lambda: document.write_other_text(actor(), meeting, text_value(form.other_text)), _("Saved.")):
+    if submitted(form, lambda: write_other_text(actor(), meeting, text_value(form.other_text)), _("Saved.")):
         return redirect(url_for(".minutes", meeting_id=meeting.id), code=303)
     if not form.errors:
         check_unapproved(meeting.state, meeting.minutes_state)

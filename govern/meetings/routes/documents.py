@@ -1,5 +1,6 @@
 """Minutes and their extracts as documents: drafted at the approval, and put together for a reader afterwards."""
 
+from base64 import b64encode
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 from typing import Any
@@ -11,8 +12,10 @@ from govern.finance.invoices.queries.papers import letterhead_on
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.messages import gettext as _
-from govern.meetings.models import Correction, Meeting
+from govern.meetings.models import Correction, Meeting, MinutesDocument
 from govern.meetings.queries.approval import list_awaiting_signers
+from govern.meetings.queries.document import list_page_files
+from govern.meetings.queries.hidden_items import list_guarded_item_ids
 from govern.meetings.queries.item_lines import ItemLine
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.minutes import Minutes, get_minutes
@@ -21,16 +24,18 @@ from govern.meetings.routes.ballots import ballot_in_words
 from govern.meetings.routes.minutes_text import describe_minutes, list_addenda, list_minuted
 from govern.meetings.rules.approval import find_chair
 from govern.meetings.rules.lifecycle import MinutesState
-from govern.meetings.rules.seal import EXTRACT_DOCUMENT, MINUTES_DOCUMENT, OTHER_TEXT, item_part
+from govern.meetings.rules.seal import EXTRACT_DOCUMENT, MINUTES_DOCUMENT, OTHER_TEXT, document_part, item_part
 from govern.services.cluster.queries import day_at_the_time, day_here, find_logo
 from govern.services.documents.handlers.rendering import as_issued, draft_block, draft_part, draft_wording
 from govern.services.documents.queries.issued import get_issued
 from govern.services.documents.rules.wording import Addition, Copy, Issued, Wording, with_parts
 from govern.services.documents.signals import DocumentKind
+from govern.services.files.queries import content_of
 
 MINUTES_TEMPLATE = "meetings/paper.html"
 EXTRACT_TEMPLATE = "meetings/extract_paper.html"
 ITEM_TEMPLATE = "meetings/text_item.html"
+DOCUMENT_TEMPLATE = "meetings/text_document.html"
 OPENING = "opening"
 CLOSING = "closing"
 SIGNING = "signing"
@@ -61,7 +66,7 @@ def _draft(template: str, file_name: str, found: Minutes) -> Wording:
 
     They stay separate so that a later copy can leave out items which its reader may not see or has not chosen.
     """
-    context = _context(found)
+    context = _context(found) | {"is_extract": template == EXTRACT_TEMPLATE}
     parts = {OPENING: draft_block(template, OPENING, **context)}
     for line in found.lines:
         parts[item_part(line.item.position)] = draft_part(ITEM_TEMPLATE, line=line, **context)
@@ -69,9 +74,41 @@ def _draft(template: str, file_name: str, found: Minutes) -> Wording:
         parts[OTHER_TEXT] = draft_part("meetings/text_other.html", **context)
     for block in (CLOSING, SIGNING):
         parts[block] = draft_block(template, block, **context)
+    if template == MINUTES_TEMPLATE:
+        parts = _with_documents(parts, found)
     wording = draft_wording(template, file_name=file_name, **context)
     # Minutes that no longer match their hash are marked, so that they are never stored as issued.
     return replace(wording, parts=parts, disproved=context["altered"])
+
+
+def _with_documents(sheet: dict[str, str], found: Minutes) -> dict[str, str]:
+    """Put the secretary's documents before Govern's sheet. The pages of a PDF follow it: each fills a whole page."""
+    before = {}
+    after = {}
+    for document in found.current.values():
+        name = document_part(document.item.position if document.item else None)
+        if document.layout.pages:
+            after[name] = _draft_document(document)
+        else:
+            before[name] = _draft_document(document)
+    return before | sheet | after
+
+
+def _draft_document(document: MinutesDocument) -> str:
+    pictures = [b64encode(content_of(file)).decode() for file in list_page_files(document)]
+    return draft_part(DOCUMENT_TEMPLATE, document=document, pictures=pictures, on_paper=True)
+
+
+def find_copy_for_all(meeting: Meeting) -> Copy | None:
+    """Return as much of the minutes as every reader may have, or None for typed minutes with a guarded item."""
+    found = _read_whole(meeting.id)
+    if not list_guarded_item_ids(meeting.id):
+        return get_minutes_copy(found)
+    if found.document is None:
+        return None
+    copy = get_minutes_copy(found)
+    name = document_part(None)
+    return Copy(with_parts(copy.issued, {name: copy.issued.wording.parts[name]}))
 
 
 def _context(found: Minutes) -> dict[str, Any]:
@@ -108,6 +145,7 @@ def _withhold(issued: Issued, found: Minutes, hidden: Sequence[ItemLine]) -> Iss
     with as_issued(issued.wording.language):
         context = _context(found)
         for line in hidden:
+            parts.pop(document_part(line.item.position), None)
             parts[item_part(line.item.position)] = draft_part(ITEM_TEMPLATE, line=line, **context)
     return with_parts(issued, parts)
 

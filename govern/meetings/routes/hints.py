@@ -2,19 +2,22 @@
 
 from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
+from textwrap import shorten
 from typing import Any
 
 from flask_babel import gettext as _
 from flask_babel import ngettext
 from sqlalchemy import Row
 
-from govern.meetings.models import Attendance, Meeting
+from govern.meetings.models import Attendance, Meeting, MinutesDocument
 from govern.meetings.queries.attendance import vote_of
 from govern.meetings.queries.item_lines import ItemLine, VoteLine
 from govern.meetings.queries.minutes import list_set_aside
+from govern.meetings.queries.readers import MinutesReaders
 from govern.meetings.queries.roll_calls import list_latecomers
 from govern.meetings.rules.approval import find_chair
 from govern.meetings.rules.competition import sensitive_words
+from govern.meetings.rules.document import read_closed_title
 from govern.meetings.rules.hints import Doubt, Hint, ListedPerson, MinutedItem, find_hints
 from govern.meetings.rules.lifecycle import CAME
 from govern.meetings.rules.presence import Quorum
@@ -23,6 +26,8 @@ from govern.voting.votes.rules.minuted import SHORTFALLS, Shortfall
 from govern.web import formats
 
 BEFORE = timedelta(hours=1)
+SHORTEST_SECRET = 40
+"""A shorter paragraph that two documents share is taken for a heading."""
 
 
 def hints_of(meeting: Meeting, lines: Sequence[ItemLine], people: Sequence[Attendance]) -> list[str]:
@@ -66,7 +71,42 @@ def hints_of(meeting: Meeting, lines: Sequence[ItemLine], people: Sequence[Atten
         for decided in line.decided:
             if Shortfall.ATTENDANCE in decided.result.shortfalls and not decided.annulled_at:
                 contradictions.append(f"{decided.title}: {SHORTFALLS[Shortfall.ATTENDANCE]}")
+    if empty := [
+        str(line.item.position)
+        for line in lines
+        if not (line.item.minute or line.voted or line.agreed or line.item.outcome)
+    ]:
+        unused.append(_("These items have no text: %(items)s.", items=", ".join(empty)))
     return [*contradictions, *_describe_sensitive(lines), *unused]
+
+
+def describe_document_doubts(latest: Mapping[int | None, MinutesDocument], readers: MinutesReaders) -> list[str]:
+    """Warn of words in the main document that its readers perhaps should not get."""
+    main = latest.get(None)
+    if main is None:
+        return []
+    kept_apart = set()
+    for item_id in readers.kept_from.keys() & latest.keys():
+        kept_apart.update(latest[item_id].paragraphs)
+
+    doubts = []
+    for paragraph in dict.fromkeys(main.paragraphs):
+        words = shorten(paragraph, 80, placeholder=" …")
+        _title, says_closed = read_closed_title(paragraph)
+        if says_closed:
+            doubts.append(
+                _("“%(words)s” is in the main document. All its readers will read what follows it.", words=words)
+            )
+        elif paragraph in kept_apart and len(paragraph) >= SHORTEST_SECRET:
+            doubts.append(_("“%(words)s” is in an item's own text, and in the main document too.", words=words))
+    if sensitive := sensitive_words(*(document.layout.words for document in latest.values())):
+        doubts.append(
+            _(
+                "The document mentions: %(words)s. Competitors must decide this independently.",
+                words=", ".join(sensitive),
+            )
+        )
+    return doubts
 
 
 def describe_opening_doubts(meeting: Meeting, facts: Mapping[str, Any], people: Sequence[Attendance]) -> list[str]:

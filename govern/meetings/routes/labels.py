@@ -12,7 +12,7 @@ from govern.counting.parameters import COLLEGE
 from govern.kernel import clock
 from govern.meetings.forms.planning import KINDS
 from govern.meetings.forms.planning import MODES as OFFERED_MODES
-from govern.meetings.models import Attendance, Meeting, Movement
+from govern.meetings.models import AgendaItem, Attendance, Correction, Meeting, Movement
 from govern.meetings.queries.attendance import vote_of
 from govern.meetings.queries.item_lines import ItemLine
 from govern.meetings.queries.minutes import Minutes
@@ -168,7 +168,7 @@ def window_of(meeting: Meeting) -> Window | None:
     if meeting.circulated_at is None or meeting.corrections_until is None:
         return None
     zone = current_user.cluster.zone
-    first = clock.local_day(meeting.circulated_at, zone)
+    first = clock.local_day(meeting.revised_at or meeting.circulated_at, zone)
     today = clock.today(zone)
     days = (meeting.corrections_until - first).days
     return Window(
@@ -253,3 +253,10 @@ def _step(step: Movement, *, back: bool) -> str:
     if not step.here:
         return str(_("left at %(hour)s", hour=hour))
     return str(_("back at %(hour)s", hour=hour) if back else _("arrived at %(hour)s", hour=hour))
+
+
+def name_corrected_part(correction: Correction, item: AgendaItem | None) -> str:
+    if item is None:
+        return str(_("The document") if correction.of_document else _("Attendance"))
+    # The secretary's document has its own numbers.
+    return item.shown_title if item.meeting.has_document else str(_("Item %(number)s", number=item.position))

@@ -2,19 +2,22 @@
 
 from typing import Any
 
-from flask import redirect, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions import minutes as minutes_actions
-from govern.meetings.forms.minutes import AddendumForm, CorrectionForm
+from govern.meetings.actions.decided import MOST_ASKED
+from govern.meetings.forms.minutes import THE_DOCUMENT, AddendumForm, CorrectionForm
 from govern.meetings.models import Meeting
-from govern.meetings.queries.approval import SigningCase, find_signatory
+from govern.meetings.queries.approval import SigningCase, find_signatory, revision_mark
+from govern.meetings.queries.confirmers import list_approval_confirmers
+from govern.meetings.queries.document import pair_versions
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.minutes import Minutes, get_minutes
-from govern.meetings.queries.participants import list_left_out
+from govern.meetings.queries.participants import list_left_out, list_participants
 from govern.meetings.routes import labels
 from govern.meetings.routes.ballots import ballot_of
 from govern.meetings.routes.blueprint import bp
@@ -24,6 +27,7 @@ from govern.meetings.routes.papers import may_upload
 from govern.meetings.rules.access import may_ask_correction, may_manage_meetings, may_oversee_meeting, may_read_minutes
 from govern.meetings.rules.approval import find_chair, may_sign_as_writer, may_sign_minutes
 from govern.meetings.rules.corrections import last_day_for_corrections
+from govern.meetings.rules.differences import list_differences
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.meetings.rules.seal import MINUTES_DOCUMENT
 from govern.services.cluster.queries import today_here
@@ -49,11 +53,15 @@ def show_minutes(meeting: Meeting, form: FlaskForm | None = None) -> Response:
     window = labels.window_of(meeting)
     document = document_of(meeting)
     found: Minutes = document["minutes"]
-    takes_corrections = meeting.minutes_state is MinutesState.CIRCULATED and window is not None and not window.over
+    takes_corrections = meeting.minutes_state is MinutesState.CIRCULATED
     correction_form = form if isinstance(form, CorrectionForm) else CorrectionForm(formdata=None)
     addendum_form = form if isinstance(form, AddendumForm) else AddendumForm(formdata=None)
     readable = [(line.item.id, f"{line.item.position}. {line.title}") for line in found.lines if not line.hidden]
-    correction_form.offer(readable)
+    if found.document is None:
+        correction_form.offer(readable)
+    else:
+        with_facts = [(line.item.id, line.title) for line in found.lines if line.has_facts and not line.hidden]
+        correction_form.offer([(THE_DOCUMENT, _("The document")), *with_facts])
     addendum_form.offer(readable)
     return page(
         "meetings/minutes.html",
@@ -70,8 +78,25 @@ def show_minutes(meeting: Meeting, form: FlaskForm | None = None) -> Response:
         chair_cannot_sign=document["signing"] and find_signatory(found.attendance) is None,
         is_writer=may_sign_as_writer(actor(), SigningCase(meeting, signatory=None)),
         has_signatures=_offers_signatures(found),
+        versions=pair_versions(found.readable),
+        list_differences=list_differences,
+        **_describe_confirming(meeting),
         **document,
     )
+
+
+def _describe_confirming(meeting: Meeting) -> dict[str, Any]:
+    """Return who must confirm minutes that a meeting approved as corrected, if they wait for that."""
+    if meeting.corrected_for_id is None or meeting.approved_at is not None:
+        return {}
+    deciding = get_meeting(meeting.corrected_for_id)
+    confirmers = [user for user, _role in list_approval_confirmers(meeting, deciding)]
+    return {
+        "deciding": deciding,
+        "confirmers": confirmers[:MOST_ASKED],
+        "may_confirm": any(user.id == actor().user_id for user in confirmers),
+        "revision_mark": revision_mark(meeting),
+    }
 
 
 def document_of(meeting: Meeting) -> dict[str, Any]:
@@ -109,11 +134,13 @@ def _may_sign(found: Minutes) -> bool:
 @allow(may_manage_meetings, meeting=get_meeting)
 def circulate(meeting: Meeting) -> Response:
     """Show the minutes as they will go out, and send them to the people of the body."""
+    if meeting.has_document and request.method == "GET":
+        return redirect(url_for(".preview_minutes", meeting_id=meeting.id, _anchor="send"), code=303)
     form = FlaskForm()
     if submitted(
         form,
         lambda: minutes_actions.circulate(actor(), meeting),
-        _("The minutes have been circulated. Corrections can be requested for ten days."),
+        _("The minutes have been circulated."),
     ):
         return redirect(url_for(".minutes", meeting_id=meeting.id), code=303)
     document = document_of(meeting)
@@ -127,7 +154,7 @@ def circulate(meeting: Meeting) -> Response:
         form=form,
         until=last_day_for_corrections(today_here()),
         hints=hints,
-        left_out=list_left_out(meeting, found.attendance, today_here()),
+        left_out=list_left_out(meeting, found.attendance, list_participants(meeting.body, today_here())),
         lacking=None if form.errors else _lacking(meeting),
         **document,
     )

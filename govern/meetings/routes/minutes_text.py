@@ -1,7 +1,7 @@
 """What the templates of the minutes need, on their page and on paper."""
 
 from collections.abc import Callable, Mapping, Sequence
-from datetime import datetime
+from datetime import date, datetime
 from typing import Any
 
 from govern.kernel import clock
@@ -49,6 +49,8 @@ def describe_minutes(found: Minutes, describe_vote: Callable[[VoteLine], Ballot]
         "describe_seats": describe_seats,
         "annulled_for": {int(key): vote["annulled_for"] for key, vote in facts.get("votes", {}).items()},
         "writer": facts.get("writer") or next((row.name for row in found.attendance if row.duty is Duty.MINUTES), ""),
+        "approved_days": [date.fromisoformat(day) for day in facts.get("approved_minutes", ())],
+        "approved_at": _approved_at(meeting, facts),
         "notice_given": notice_given,
         "said_proxies": [(member, holder) for _key, member, holder in facts["represented"] if facts.get("said_once")],
         "first_sentence": first_sentence,
@@ -63,6 +65,13 @@ def describe_minutes(found: Minutes, describe_vote: Callable[[VoteLine], Ballot]
         # Corrections to a confidential item would give its words away.
         "asked": [row for row in found.corrections if not row.addendum and row.item_id not in closed],
     }
+
+
+def _approved_at(meeting: Meeting, facts: Mapping[str, Any]) -> datetime | None:
+    """Return when the minutes were approved. Those sealed by an earlier release keep the day of their sealing."""
+    if facts.get("plain_head") and meeting.approved_in is not None:
+        return meeting.approved_in.starts_at
+    return meeting.approved_at
 
 
 def _late_after(meeting: Meeting, facts: Mapping[str, Any]) -> datetime | None:

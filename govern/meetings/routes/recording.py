@@ -3,7 +3,7 @@
 from contextlib import suppress
 from typing import Any
 
-from flask import redirect, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_login import current_user
 from werkzeug.wrappers import Response
@@ -11,7 +11,7 @@ from werkzeug.wrappers import Response
 from govern.database import start_writing
 from govern.kernel.errors import InputError
 from govern.meetings.actions import recording
-from govern.meetings.actions.document import hold_for_preview, read_document
+from govern.meetings.actions.document import add_document, read_document
 from govern.meetings.forms.planning import RecordForm
 from govern.meetings.queries.meetings import find_meeting_on
 from govern.meetings.routes.blueprint import bp
@@ -28,7 +28,7 @@ from govern.web.transaction import reads_first, take_files
 @bp.url_value_preprocessor
 def take_more(endpoint: str | None, _values: dict[str, Any] | None) -> None:
     """Old minutes are often scanned; said here, before anything reads the body."""
-    if endpoint in {"meetings.record_held", "meetings.upload_minutes"}:
+    if endpoint in {"meetings.record_held", "meetings.upload_minutes", "meetings.set_item_readers"}:
         take_files(MOST_AT_ONCE)
 
 
@@ -59,8 +59,12 @@ def _record(form: RecordForm) -> str:
     files = uploads(form.files.data or [])
     text = text_value(form.text)
     upload = None
-    if form.guided.data and not form.approved.data and len(files) <= 1:
-        # What cannot be laid out, such as a scan, is kept whole.
+    if "as_document" in request.form and not form.approved.data:
+        if len(files) > 1:
+            raise InputError(_("Choose one file with the minutes. You can add other documents afterwards."))
+        upload = read_document(files[0] if files else None, text)
+    elif form.guided.data and not form.approved.data and len(files) <= 1:
+        # The released form, which lacks that field, attaches what cannot be read, such as a photo.
         with suppress(InputError):
             upload = read_document(files[0] if files else None, text)
     # The write lock is taken only now, so that nobody waits while large files are read.
@@ -75,7 +79,7 @@ def _record(form: RecordForm) -> str:
         people=form.names(),
     )
     if upload is not None:
-        hold_for_preview(meeting, upload)
+        add_document(actor(), meeting, upload)
         return url_for(".preview_minutes", meeting_id=meeting.id)
     recording.file_whole(actor(), meeting, text=text, files=files, approved=bool(form.approved.data))
     return url_for(".minutes", meeting_id=meeting.id)

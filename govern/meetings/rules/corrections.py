@@ -9,7 +9,7 @@ from govern.meetings.rules.lifecycle import MinutesState, Presence
 from govern.meetings.rules.minutes import text_mark
 
 CORRECTION_DAYS = 10
-"""Days for corrections after circulation; silence is consent."""
+"""So many days after their latest version went out, silence approves minutes."""
 CHANGED_SINCE = _(
     "This item was changed after you opened the page. The current text is shown next to yours. "
     "Combine them, then send the answer again."
@@ -17,7 +17,7 @@ CHANGED_SINCE = _(
 
 
 def last_day_for_corrections(circulated_on: date) -> date:
-    """Return the last day on which a correction is taken. Both days are in the cluster's calendar."""
+    """Return the last day before silence approves minutes. Both days are in the cluster's calendar."""
     return circulated_on + timedelta(days=CORRECTION_DAYS)
 
 
@@ -28,15 +28,19 @@ def check_circulated(minutes: MinutesState) -> None:
         raise RuleBrokenError(_("The minutes have not been circulated yet."))
 
 
-def check_asking(minutes: MinutesState, until: date | None, today: date, text: str) -> None:
-    """Refuse a correction that is empty, or that does not come between the circulation and the day ``until``."""
+def check_asking(minutes: MinutesState, text: str) -> None:
+    """Refuse a correction that is empty, or that does not come between the circulation and the approval."""
     check_circulated(minutes)
-    if until is None:
-        raise RuleBrokenError(_("The minutes have not been circulated yet."))
-    if today > until:
-        raise RuleBrokenError(_("The deadline for corrections was %(day)s.", day=until))
     if not text.strip():
         raise RuleBrokenError(_("Say what should be corrected."))
+
+
+def describe_silence(until: date | None) -> str:
+    return _(
+        "You can ask for corrections until the minutes are approved. After %(day)s they can be approved without a "
+        "meeting.",
+        day=until,
+    )
 
 
 def check_answering(minutes: MinutesState, *, answered: bool, accepted: bool, answer: str, lacks_text: bool) -> None:

@@ -1,25 +1,25 @@
 """What the words of somebody's minutes suggest. A suggestion only fills a form; it never marks anything."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Mapping
 from datetime import date
 from typing import NamedTuple
 
 from govern.kernel.texts import fold
 from govern.meetings.rules.hints import days_in
-from govern.meetings.rules.lifecycle import Presence
+from govern.texts.layout import Piece
 from govern.voting.votes.rules.minuted import StatedOutcome
 from govern.voting.votes.rules.room import Numbers
 
-_DECIDED = r"decided|decision|resolved|resolution|agreed|decidido|decisão|deliberado|deliberação"
-_DECIDED += r"|acuerdo|acordado|se acuerda|decisión|karar"
-_ACTION = r"action(?: points?| items?)?|task|to do|follow[- ]up|ação|acção|tarefa|tarea|acción|görev"
+DECIDED_LABELS = r"decided|decision|resolved|resolution|agreed|decidido|decisão|deliberado|deliberação"
+DECIDED_LABELS += r"|acuerdo|acordado|se acuerda|decisión|karar"
+ACTION_LABELS = r"action(?: points?| items?)?|task|to do|follow[- ]up|ação|acção|tarefa|tarea|acción|görev"
 _UNANIMOUS = r"unanimous(?:ly)?|por unanimidade|por unanimidad|oy ?birliği(?:yle| ile)"
 _DUE = re.compile(r"\b(?:by|até|antes del|hasta el) (\d{1,2}(?:st|nd|rd|th)? (?:de )?[^\W\d]+)(?:,? (?:de )?(\d{4}))?")
 _DUE_IN_TURKISH = re.compile(r"\b(\d{1,2}[. ]\w+[. ]\d{4}) tarihine kadar")
 _FIGURES = r"(?P<yes>\d{1,4}) (?:to|a|contra) (?P<no>\d{1,4})"
 _DECISION_LABEL = re.compile(
-    rf"[*_]{{0,2}}(?:{_DECIDED}),? ?(?:{_UNANIMOUS}|{_FIGURES})?[*_]{{0,2}}:[*_]{{0,2}}\s*", re.IGNORECASE
+    rf"[*_]{{0,2}}(?:{DECIDED_LABELS}),? ?(?:{_UNANIMOUS}|{_FIGURES})?[*_]{{0,2}}:[*_]{{0,2}}\s*", re.IGNORECASE
 )
 _MAY_HAVE_FAILED = re.compile(
     r"\b(?:not|nao|no (?:se|fue|es|ha|queda|aprob\w+|prospera)|lost|ret|red|\w+m(?:edi|adi|emis|amis)\w*)\b"
@@ -27,19 +27,30 @@ _MAY_HAVE_FAILED = re.compile(
     r"|\b(?:rejeit|recus|reprov|chumb|rechaz|deneg|deniega|desestim|redd)"
 )
 """A negation or a word for rejecting, in folded text."""
-_TASK_LABEL = re.compile(rf"[*_]{{0,2}}(?:{_ACTION})[*_]{{0,2}}:[*_]{{0,2}}\s*", re.IGNORECASE)
-NEXT_LABEL = re.compile(rf"(?<=[.!?])[ \n](?=[*_]{{0,2}}(?:{_DECIDED}|{_ACTION})\b[^.:\n]{{0,30}}:)", re.IGNORECASE)
-"""The space before a sentence that begins with "Action:" or the like."""
+_TASK_LABEL = re.compile(rf"[*_]{{0,2}}(?:{ACTION_LABELS})[*_]{{0,2}}:[*_]{{0,2}}\s*", re.IGNORECASE)
 
-# A sentence may end in "attendance" or "participants", so these two are labels only where no word precedes them.
-_CAME = r"present|attendees|attending|in attendance|(?<!\w )(?:attendance(?: list)?|participants)"
-_CAME += "|presentes|presencas|asistentes|katilanlar|katilimcilar"
-_EXCUSED = "excused|apologies(?: for absence)?|regrets|justificaram|faltas justificadas|excusados|mazeretliler?"
-_ABSENT = "absent|not present|ausentes|faltaram|katilmayanlar"
-_LIST_LABEL = re.compile(
-    rf"\b(?:(?P<excused>{_EXCUSED})|(?P<absent>{_ABSENT})|(?P<present>{_CAME}))[*_ ]{{0,3}}(?::|$)", re.MULTILINE
+# These patterns read folded text.
+_CARRIED = re.compile(
+    r"\b(?:carrie[sd]|passe[sd]|approve[sd]|adopted|resolved|decided|agreed"
+    r"|se (?:acuerda|acordo|aprueban?|aprobo|resuelve|decide)|aprobad[oa]s?|aprovad[oa]s?|aprovou|deliber(?:ou|ado)"
+    r"|kabul edil(?:di|mistir)|karar veril(?:di|mistir)|onaylan(?:di|mistir)|kararlastiril(?:di|mistir))\b"
 )
-_LIST_END = re.compile(r"\n(?:#|\d)|\n\n(?![-*•\n])")
+_STILL_OPEN = re.compile(r"\b(?:be (?:\w+ed)|if|once|whether|carried (?:over|forward)|sera?n?|sea|seja|si se)\b|\?")
+_COUNTS = {
+    "yes": re.compile(r"\b(\d{1,4}) (?:vot[eo]s? )?(?:in favou?r|for|a favor|kabul)\b"),
+    "no": re.compile(r"\b(\d{1,4}) (?:vot[eo]s? )?(?:against|opposed|(?:en )?contra|re[td])\b"),
+    "abstain": re.compile(r"\b(\d{1,4}) (?:abst(?:en|ain)|cekimser)"),
+}
+_ABSTAINED = re.compile(r"\babst|\bcekimser")
+_OWNER_WORDS = r"who|owners?|responsible|lead|by whom|action by|responsables?|quien|responsavel|quem|sorumlu\w*|kim"
+_OWNER_COLUMN = re.compile(rf"\b(?:{_OWNER_WORDS})\b")
+_OWNER_LABEL = re.compile(rf"\b(?:{_OWNER_WORDS}) ?:")
+_DUE_COLUMN = re.compile(r"\b(?:when|due|deadline|date|cuando|plazo|fecha|quando|prazo|data|tarih\w*|termin|sure)\b")
+_ACTION_COLUMN = re.compile(
+    r"\b(?:actions?(?! by)|tasks?|accion\w*|tareas?|compromisos?|actividad\w*|acao|tarefas?|gorev\w*|yapilacak\w*)\b"
+)
+_DECISION_COLUMN = re.compile(r"\b(?:decisions?|resolutions?|acuerdos?|decisao|deliberacao|karar\w*)\b")
+_BETWEEN_NAMES = frozenset({"and", "y", "e", "ve", "ile", "dr", "dra", "mr", "mrs", "ms", "sr", "sra", "sayin"})
 
 
 class SuggestedDecision(NamedTuple):
@@ -49,18 +60,81 @@ class SuggestedDecision(NamedTuple):
 
 
 def suggest_decision(words: str) -> SuggestedDecision:
-    """Read "Decided, 4 to 1: ...". Words without such a label stay whole, and suggest no outcome."""
+    """Read "Decided, 4 to 1: ..." or "Motion carries". Only such a label is taken off the words."""
     label = _DECISION_LABEL.match(words)
-    if label is None:
-        return SuggestedDecision(words, None, None)
-    text = _capitalise(words[label.end() :])
-    figures = Numbers(int(label["yes"]), int(label["no"]), 0) if label["yes"] else None
+    text = _capitalise(words[label.end() :]) if label else words
+    folded = fold(text)
+    figures = _read_counts(folded)
+    if label and label["yes"]:
+        figures = Numbers(int(label["yes"]), int(label["no"]), 0)
+
     # "Decision: the rise was not approved" has the label too, so the writer must choose the outcome.
-    if _MAY_HAVE_FAILED.search(fold(text)):
+    may_have_failed = _MAY_HAVE_FAILED.search(_COUNTS["no"].sub("", folded))
+    says_carried = _CARRIED.search(folded) and not _STILL_OPEN.search(folded)
+    if may_have_failed or not (label or says_carried):
         return SuggestedDecision(text, None, figures)
-    if re.search(_UNANIMOUS, label[0], re.IGNORECASE):
+    if figures is None and re.search(_UNANIMOUS, words, re.IGNORECASE):
         return SuggestedDecision(text, StatedOutcome.UNANIMOUS, None)
     return SuggestedDecision(text, StatedOutcome.ADOPTED, figures)
+
+
+def _read_counts(folded: str) -> Numbers | None:
+    """Read "4 in favour, 1 against", but only if every figure is there, and there once."""
+    yes, no, abstain = (_COUNTS[name].findall(folded) for name in ("yes", "no", "abstain"))
+    if len(yes) != 1 or len(no) != 1 or len(abstain) != len(_ABSTAINED.findall(folded)):
+        return None
+    return Numbers(int(yes[0]), int(no[0]), sum(map(int, abstain)))
+
+
+def decision_words(piece: Piece) -> str:
+    """Return the words of a paragraph or, of a row, those in its column of decisions if it has one."""
+    return _find_cell(piece, _DECISION_COLUMN) or piece.words
+
+
+class SuggestedTask(NamedTuple):
+    words: str
+    user_ids: list[int]
+    due_on: date | None
+
+
+def read_task(piece: Piece, names: Mapping[int, str], held_on: date) -> SuggestedTask:
+    """Read a task from a paragraph or a row. ``names`` are those of the people who could have it, by account."""
+    words = suggest_task(_find_cell(piece, _ACTION_COLUMN) or piece.words)
+    # The owner is in its column, after its label, or at the start of the words.
+    owners = _find_cell(piece, _OWNER_COLUMN) or _OWNER_LABEL.split(fold(words))[-1]
+    due_on = suggest_due_day(words, held_on)
+    if when := _find_cell(piece, _DUE_COLUMN):
+        days = [day for day in days_in(when) if day > held_on]
+        due_on = days[0] if len(days) == 1 else suggest_due_day(f"by {when}", held_on)
+    return SuggestedTask(words, _read_leading_names(owners, names), due_on)
+
+
+def _find_cell(piece: Piece, column: re.Pattern[str]) -> str:
+    """Return a row's words in such a column. Of "Decision no." and "Decision", that with the longer words counts."""
+    cells = [cell for head, cell in zip(piece.columns, piece.cells, strict=False) if column.search(fold(head))]
+    return max(cells, key=len, default="")
+
+
+def _read_leading_names(text: str, names: Mapping[int, str]) -> list[int]:
+    """Return those with whose names a text begins, as in "Ana and Ben Cole to write". A shared name is nobody's."""
+    name_words = {user_id: set(re.findall(r"\w+", fold(name))) for user_id, name in names.items()}
+    known = set().union(*name_words.values())
+    mentions: list[set[str]] = [set()]
+    # "Ana's report" does not name Ana, so an apostrophe stays in its word.
+    for word in re.findall(r"[\w'\u2019]+|[,;/&]", fold(text)):
+        if word in _BETWEEN_NAMES or word in ",;/&":
+            mentions.append(set())
+        elif word in known:
+            mentions[-1].add(word)
+        else:
+            break
+
+    user_ids = []
+    for mention in filter(None, mentions):
+        meant = [user_id for user_id, words in name_words.items() if mention <= words]
+        if len(meant) == 1:
+            user_ids += meant
+    return user_ids
 
 
 def suggest_task(words: str) -> str:
@@ -88,31 +162,3 @@ def _capitalise(text: str) -> str:
     first_word, _space, _rest = text.partition(" ")
     # A name such as "eHealth" stays as it is.
     return text[0].upper() + text[1:] if first_word.isalpha() and first_word.islower() else text
-
-
-def suggest_attendance(text: str, names: Iterable[str]) -> dict[str, Presence]:
-    """Return those whom the text lists by their full name under "Present:", "Excused:" or "Absent:"."""
-    text = fold(text)
-    labels = list(_LIST_LABEL.finditer(text))
-    ends = [label.start() for label in labels[1:]] + [len(text)]
-    lists = {Presence.PRESENT: "", Presence.ABSENT: "", Presence.EXCUSED: ""}
-    for label, end in zip(labels, ends, strict=False):
-        [listed, *_rest] = _LIST_END.split(text[label.end() : end].lstrip("*_ \n"), maxsplit=1)
-        presence = Presence(label.lastgroup or "")
-        # The list ends with its sentence, but not at "Dr." or an initial.
-        [listed, *_rest] = re.split(
-            r"(?<!\b\w)(?<!\b[dms][rs])(?<!\b[ds]ra)(?<!\bmrs)(?<!\bprof)\. ", listed, maxsplit=1
-        )
-        for part in re.split(r"[;\n]", listed):
-            if presence is not Presence.PRESENT or not re.search(rf"\b(?:{_EXCUSED}|{_ABSENT})\b", part):
-                lists[presence] += f"{part}\n"
-    found = {}
-    for name in names:
-        for presence, listed in lists.items():
-            if re.search(rf"\b{re.escape(fold(name))}\b", listed):
-                found[name] = presence
-    return found
-
-
-def is_named_as_chair(text: str, name: str) -> bool:
-    return bool(re.search(rf"{re.escape(name)}(?:, | \()(?:in the |acting )?(?:chair|presid)", text, re.IGNORECASE))

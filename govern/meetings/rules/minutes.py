@@ -5,22 +5,17 @@ from collections.abc import Sequence
 from datetime import datetime
 from os.path import commonprefix
 from textwrap import shorten
-from typing import Protocol
 
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings.rules.lifecycle import MeetingState, MeetingTimes, MinutesState, Outcome, state_of
+from govern.kernel.texts import fold
+from govern.meetings.rules.lifecycle import MeetingState, MeetingTimes, MinutesState, state_of
+from govern.texts.markers import read_marker
 
+_ITEM_LABEL = re.compile(r"(?:item|ponto|punto|gündem) \d{1,2}\b", re.IGNORECASE)
+_BARE_NUMBER = re.compile(r"\d{1,2} (?=[^\W\d])")
 SENTENCE_END = re.compile(r"[.!?؟]\s+|\n+")
-
-
-class Minuted(Protocol):
-    """The facts of an agenda item that decide whether its minutes are complete."""
-
-    position: int
-    minute: str
-    outcome: Outcome | None
 
 
 def check_minutable(state: MeetingState, minutes: MinutesState) -> None:
@@ -30,7 +25,7 @@ def check_minutable(state: MeetingState, minutes: MinutesState) -> None:
     if minutes is MinutesState.APPROVED:
         raise RuleBrokenError(_("The minutes have been approved and can no longer be changed."))
     if minutes is MinutesState.CIRCULATED:
-        raise RuleBrokenError(_("The minutes have been circulated. To change their text, answer a correction request."))
+        raise RuleBrokenError(_("The minutes have been circulated. To change them, make a correction."))
 
 
 def check_tasks(state: MeetingState, minutes: MinutesState) -> None:
@@ -47,24 +42,12 @@ def check_unapproved(state: MeetingState, minutes: MinutesState) -> None:
         check_minutable(state, minutes)
 
 
-def check_circulating(meeting: MeetingTimes, now: datetime, items: Sequence[Minuted], unmarked: Sequence[str]) -> None:
-    """Refuse to circulate minutes until the meeting is over and every item and person is accounted for.
-
-    ``items`` are those without a vote; under the others the result speaks for itself. An item that was not reached
-    needs no text.
-    """
+def check_circulating(meeting: MeetingTimes, now: datetime, unmarked: Sequence[str]) -> None:
+    """Refuse to circulate minutes until the meeting is over and every person is accounted for."""
     check_minutable(state_of(meeting, now), meeting.minutes_state)
     obstacles = []
     if meeting.ended_at is None and now < meeting.ends_at:
         obstacles.append(_("The meeting is still in progress. Press “End the meeting” first."))
-    empty = [str(item.position) for item in items if not item.minute.strip() and item.outcome is None]
-    if empty:
-        obstacles.append(
-            _(
-                "Write the minutes for each item first, or mark it as not reached. Still empty: no. %(items)s.",
-                items=empty,
-            )
-        )
     if unmarked:
         names = shorten(", ".join(unmarked), 200, placeholder=" …")
         obstacles.append(_("Record the attendance first. There is no entry yet for: %(names)s.", names=names))
@@ -83,3 +66,22 @@ def join_texts(theirs: str, own: str) -> str:
 def text_mark(text: str) -> str:
     """Return a short hash of the text. A page sends it back, so that we notice when somebody else wrote meanwhile."""
     return sha256_hex(text.encode())[:16]
+
+
+def without_number(heading: str) -> str:
+    """Return a heading without its "3.", "b)" or "Item 3:"."""
+    if marker := read_marker(heading):
+        return heading[marker.end :].strip()
+    if label := _ITEM_LABEL.match(heading):
+        return heading[label.end() :].lstrip(" .:\u2013-")
+    return heading
+
+
+def repeats_title(text: str, title: str) -> bool:
+    """Return whether the text of an item is nothing but its title, as for a heading with nothing below it."""
+    heading = text.strip().lstrip("#").strip().removeprefix("**")
+    # Only a heading or a bold line is numbered by a bare figure.
+    number = _BARE_NUMBER.match(heading) if heading != text.strip() else None
+    words = heading[number.end() :] if number else without_number(heading)
+    title_words = re.findall(r"\w+", fold(title))
+    return bool(title_words) and re.findall(r"\w+", fold(words)) == title_words

@@ -1,7 +1,8 @@
 """The hash that seals approved minutes, and extracts that can be checked against it.
 
 Version 1 is one hash of the whole content. Version 2 is the hash of the hashes of its *parts* (head, attendance,
-corrections, each item), so that an extract can show some parts and only the hashes of the others.
+corrections, each item, each of the secretary's documents), so that an extract can show some parts and only the hashes
+of the others.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -30,6 +31,11 @@ def hash_of_first(content: Mapping[str, object]) -> str:
 
 def item_part(position: int) -> str:
     return f"item {position}"
+
+
+def document_part(position: int | None) -> str:
+    """Name the part for the document of the item at this position or, without one, for the main document."""
+    return "document" if position is None else f"document of item {position}"
 
 
 def salt_parts(parts: Parts, salt: str) -> Parts:

@@ -33,8 +33,9 @@ from govern.finance.ledger.rules.access import may_read_books
 from govern.kernel.actor import VOTING_ROLES, Actor
 from govern.meetings.models import AgendaItem, Meeting, OldMinutes
 from govern.meetings.queries.access import readable_items, readable_meetings, wholly_readable_minutes
+from govern.meetings.queries.document import searchable_documents
 from govern.meetings.queries.old_minutes import readable_old_minutes
-from govern.meetings.rules.document import MINUTES_FILE
+from govern.meetings.rules.document import MINUTES_FILE, SEARCHED_AS
 from govern.meetings.rules.old_minutes import OLD_MINUTES
 from govern.overview.queries.corrected_titles import hits_with_corrections
 from govern.overview.queries.open_objects import open_objects
@@ -111,6 +112,7 @@ def _readable_in(actor: Actor, barred: Barred, bodies: Sequence[Body]) -> list[C
         and_(DOCUMENT.kind == "papers", of_readable_vote, DOCUMENT.vote_id.not_in(barred.votes)),
         and_(DOCUMENT.kind == "item", DOCUMENT.source_id.in_(item_ids)),
         and_(DOCUMENT.kind == "minute", DOCUMENT.source_id.in_(item_ids), in_readable_minutes),
+        and_(DOCUMENT.kind == SEARCHED_AS, DOCUMENT.source_id.in_(searchable_documents(actor, barred))),
         and_(DOCUMENT.kind == "paper", DOCUMENT.source_id.in_(attachment_ids)),
     ]
 

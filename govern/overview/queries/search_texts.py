@@ -1,6 +1,7 @@
-"""The searchable texts of votes and agenda items, compared with what they are copied from.
+"""The searchable texts of votes, agenda items and minutes, compared with what they are copied from.
 
-Triggers write them. The words of papers are left out: the worker reads those again each day where they are missing.
+Triggers or the upload write them.
+The words of papers are left out: the worker reads those again each day where they are missing.
 """
 
 from collections import defaultdict
@@ -12,14 +13,15 @@ from sqlalchemy import select
 from govern import database
 from govern.extensions import db
 from govern.kernel.findings import Finding
-from govern.meetings.models import AgendaItem
+from govern.meetings.models import AgendaItem, Meeting, MinutesDocument
+from govern.meetings.rules.document import SEARCHED_AS
 from govern.services.search.models import SearchDocument
 from govern.voting.elections.models import ContestOption
 from govern.voting.votes.models import Motion, Vote
 
 Key = tuple[str, int]
 """The kind of a text, and the id of its source."""
-KINDS = ("vote", "papers", "item", "minute")
+KINDS = ("vote", "papers", "item", "minute", SEARCHED_AS)
 
 
 class Text(NamedTuple):
@@ -80,3 +82,7 @@ def _list_sources() -> Iterator[tuple[Key, Text]]:
     for item in db.session.execute(items.add_columns(AgendaItem.purpose, AgendaItem.minute)):
         yield ("item", item.id), Text(item.vote_id, item.meeting_id, item.title, item.purpose)
         yield ("minute", item.id), Text(item.vote_id, item.meeting_id, item.title, item.minute)
+
+    documents = select(MinutesDocument, Meeting.title).join(MinutesDocument.meeting).execution_options(yield_per=20)
+    for document, title in db.session.execute(documents):
+        yield (SEARCHED_AS, document.id), Text(None, document.meeting_id, title, document.layout.words)

@@ -40,6 +40,7 @@ PLACES = {
     "meeting": Place("meetings.show", "meeting_id", "calendar", lazy("Meetings")),
     "item": Place("meetings.item", "agenda_item_id", "calendar", lazy("Agenda items")),
     "minute": Place("meetings.item", "agenda_item_id", "file-text", lazy("Minutes")),
+    "minutes": Place("meetings.show_document", "document_id", "file-text", lazy("Uploaded minutes")),
     "paper": Place("attachments.show", "paper_id", "paperclip", lazy("Documents")),
     "task": Place("tasks.show", "task_id", "list-checks", lazy("Tasks")),
 }

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from datetime import date, datetime
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -11,9 +11,9 @@ from sqlalchemy import ColumnElement, Row, SQLColumnExpression, Subquery
 from govern.hooks import KeyedSlot, Signal, Slot
 from govern.kernel.actor import Actor
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.votes.models import Decision, Motion, Proxy, Vote
+from govern.voting.votes.models import Decision, Motion, Proxy, RecusalContest, Vote
 from govern.voting.votes.rules.lifecycle import VoteKind
-from govern.voting.votes.rules.recusals import Tie
+from govern.voting.votes.rules.recusals import Holder, Tie
 from govern.voting.votes.rules.subjects import SubjectDraft
 
 if TYPE_CHECKING:
@@ -50,6 +50,8 @@ before_accepting_amendment: Signal[[Vote], None] = Signal()
 """The mover is about to change the words without a vote; a receiver raises RuleBrokenError if they are fixed."""
 closed_to_others: Signal[[Vote], None] = Signal()
 """The words of a vote stay with its body from now on."""
+recusal_lifted: Signal[[Actor, Vote, Collection[Holder], RecusalContest], None] = Signal()
+"""The chair lets an elector vote, and with it these people and members whose conflict of interest would be its own."""
 followed: Signal[[Actor, Vote, Vote], None] = Signal()
 """A vote is prepared on the matter of the second one: to amend its text, or to ask again."""
 withdrawn: Signal[[Vote], None] = Signal()
@@ -134,3 +136,8 @@ meeting_schedule: Slot[MeetingSchedule] = Slot()
 
 meeting_proxies: Slot[MeetingProxies] = Slot()
 """Filled by proxies, and empty in an installation that leaves them out."""
+
+item_conflicts: Slot[Subquery] = Slot()
+"""Filled by meetings: ``item_id``, ``user_id``, ``member_id`` and ``ground`` of each conflict of interest in an agenda
+item, once for each ``vote_id`` under that item. Without a vote that is NULL.
+"""

@@ -1,15 +1,17 @@
-"""Laying somebody's minutes against the agenda."""
+"""What a paragraph of minutes proposes, and how the released preview lays a text against the agenda."""
 
 import re
+from dataclasses import astuple
 from datetime import date
 
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from govern.meetings.rules.document import join_paragraphs, lay_out
-from govern.meetings.rules.document_cues import suggest_attendance, suggest_due_day
+from govern.meetings.routes.released_preview import join_paragraphs, lay_out, suggest_attendance
+from govern.meetings.rules.document_cues import read_task, suggest_decision, suggest_due_day
 from govern.texts.files import read_file
+from govern.texts.layout import Piece
 from tests.support.minutes_files import MINUTES, TITLES, odt
 
 STYLES = {
@@ -79,3 +81,40 @@ def test_what_follows_the_list_is_not_part_of_it(rest):
 def test_a_due_day_without_a_year_is_the_next_one():
     days = [suggest_due_day(words, date(2026, 11, 30)) for words in ("by 1 March", "by 5 December", "by 3 votes")]
     assert days == [date(2027, 3, 1), date(2026, 12, 5), None]
+
+
+@pytest.mark.parametrize(
+    ("words", "outcome", "figures"),
+    [
+        ("Motion carries.", "adopted", None),
+        ("The budget was approved (unanimous).", "unanimous", None),
+        ("Se acuerda por unanimidad mantener la reserva.", "unanimous", None),
+        ("Bütçe 4 kabul, 1 ret, 2 çekimser oyla kabul edildi.", "adopted", (4, 1, 2)),
+        ("Approved with 4 for, 1 against and two abstentions.", "adopted", None),
+        ("The budget will be approved in May.", None, None),
+        ("The budget was not approved.", None, None),
+        ("The item was carried over.", None, None),
+    ],
+)
+def test_only_a_plainly_stated_outcome_is_proposed(words, outcome, figures):
+    proposed = suggest_decision(words)
+    assert (proposed.text, proposed.outcome, proposed.figures and astuple(proposed.figures)) == (
+        words,
+        outcome,
+        figures,
+    )
+
+
+@pytest.mark.parametrize(
+    ("words", "owners"),
+    [
+        ("Rui and Ana Reis will write to Eva.", [3, 1]),
+        ("Ana will write.", []),
+        ("Rui's report is to be printed.", []),
+        ("Write to Eva.", []),
+        ("Reservar el puesto. Responsable: Eva Lund.", [4]),
+    ],
+)
+def test_only_a_plainly_stated_owner_is_proposed(words, owners):
+    names = {1: "Ana Reis", 2: "Ana Paz", 3: "Rui Sá", 4: "Eva Lund"}
+    assert read_task(Piece(0, words), names, date(2026, 11, 30)).user_ids == owners

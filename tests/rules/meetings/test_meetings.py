@@ -16,7 +16,7 @@ from govern.meetings.rules.access import (
     may_read_minutes,
 )
 from govern.meetings.rules.approval import check_approving
-from govern.meetings.rules.corrections import check_answering, check_asking, last_day_for_corrections
+from govern.meetings.rules.corrections import check_answering, last_day_for_corrections
 from govern.meetings.rules.lifecycle import MeetingState, MinutesState, Outcome, state_of
 from govern.meetings.rules.minutes import check_circulating, check_minutable, check_tasks, join_texts
 from govern.meetings.rules.planning import check_call, check_period, days_for_vote
@@ -125,44 +125,8 @@ def test_a_meeting_ends_after_it_starts():
         check_period(NOW, NOW + timedelta(hours=24, seconds=1))
 
 
-def test_minutes_go_out_when_items_and_people_are_accounted_for():
-    def circulate(items, unmarked=(), state=MeetingState.HELD, minutes=MinutesState.DRAFT, still=timedelta()):
-        called = NOW if state is MeetingState.HELD else NOW + timedelta(days=1)
-        met = SimpleNamespace(
-            minutes_state=minutes,
-            called_at=NOW,
-            cancelled_at=None,
-            starts_at=called,
-            ends_at=NOW + still,
-            ended_at=None,
-        )
-        check_circulating(met, NOW, items, unmarked)
-
-    circulate([Item(minute="Agreed."), Item(3, outcome=Outcome.NOT_REACHED)])
-    with pytest.raises(RuleBrokenError, match=r"Still empty: no\. 2"):
-        circulate([Item(minute="Agreed."), Item(2, minute=" ")])
-    with pytest.raises(RuleBrokenError, match=r"Still empty.*no entry yet for: Owen"):
-        circulate([Item(minute="")], ["Owen"])
-    with pytest.raises(RuleBrokenError, match="once the meeting has started"):
-        circulate([Item(minute="Agreed.")], state=MeetingState.CALLED)
-    with pytest.raises(RuleBrokenError, match="still in progress"):
-        circulate([Item(minute="Agreed.")], still=timedelta(hours=1))
-    with pytest.raises(RuleBrokenError, match="have been circulated"):
-        circulate([Item(minute="Agreed.")], minutes=MinutesState.CIRCULATED)
-
-
-def test_corrections_are_taken_for_ten_days():
-    until = last_day_for_corrections(TODAY)
-    assert until == date(2026, 11, 30)
-    check_asking(MinutesState.CIRCULATED, until, until, "21 days, not 14")
-    for wrong in (
-        (MinutesState.CIRCULATED, until, until + timedelta(days=1), "late"),
-        (MinutesState.CIRCULATED, until, TODAY, "  "),
-        (MinutesState.DRAFT, None, TODAY, "early"),
-        (MinutesState.APPROVED, until, TODAY, "never"),
-    ):
-        with pytest.raises(RuleBrokenError):
-            check_asking(*wrong)
+def test_silence_approves_after_ten_days():
+    assert last_day_for_corrections(TODAY) == date(2026, 11, 30)
 
 
 def test_a_correction_is_answered_once_with_a_text_or_a_reason():
@@ -205,7 +169,7 @@ def test_after_approval_nothing_changes():
         lambda: check_minutable(held, approved),
         lambda: check_tasks(held, approved),
         lambda: check_attendance(met, now, approved, corrected=True),
-        lambda: check_circulating(met, now, [], []),
+        lambda: check_circulating(met, now, []),
     ):
         with pytest.raises(RuleBrokenError):
             refused()

@@ -7,9 +7,9 @@ import pytest
 
 from govern.meetings.rules import approval, corrections
 from govern.meetings.rules.corrections import ListChange
-from govern.meetings.rules.lifecycle import Duty, Outcome, Presence
+from govern.meetings.rules.lifecycle import Duty, Presence
 from govern.meetings.rules.minutes import check_circulating, check_tasks, text_mark
-from tests.rules.meetings.material import APPROVED, CALLED, CIRCULATED, DRAFT, END, HELD, SECOND, START, item, meeting
+from tests.rules.meetings.material import APPROVED, CALLED, CIRCULATED, DRAFT, END, HELD, SECOND, START, meeting
 from tests.support.rule_tables import ALLOWED, expect
 
 UNTIL = date(2026, 11, 30)
@@ -17,25 +17,18 @@ AFTER = date(2026, 12, 1)
 
 
 @pytest.mark.parametrize(
-    ("now", "changes", "items", "unmarked", "refusal"),
+    ("now", "changes", "unmarked", "refusal"),
     [
-        (END, {}, [item(minute="Said.")], [], ALLOWED),
-        (END - SECOND, {}, [], [], "The meeting is still in progress"),
-        (START, {"ended_at": START}, [], [], ALLOWED),
-        (END, {"minutes_state": CIRCULATED}, [], [], "The minutes have been circulated"),
-        (END, {}, [item(minute=" ")], [], "Write the minutes for each item…no. 3."),
-        (END, {}, [item(outcome=Outcome.NOT_REACHED)], [], ALLOWED),
-        (
-            END,
-            {},
-            [],
-            ["Owen"],
-            "Record the attendance first. There is no entry yet for: Owen",
-        ),
+        (END, {}, [], ALLOWED),
+        (START - SECOND, {}, [], "Minutes can be written once the meeting has started"),
+        (END - SECOND, {}, [], "The meeting is still in progress"),
+        (START, {"ended_at": START}, [], ALLOWED),
+        (END, {"minutes_state": CIRCULATED}, [], "The minutes have been circulated"),
+        (END, {}, ["Owen"], "Record the attendance first. There is no entry yet for: Owen"),
     ],
 )
-def test_minutes_go_out_complete(now, changes, items, unmarked, refusal):
-    expect(refusal, check_circulating, meeting(**changes), now, items, unmarked)
+def test_minutes_go_out_complete(now, changes, unmarked, refusal):
+    expect(refusal, check_circulating, meeting(**changes), now, unmarked)
 
 
 @pytest.mark.parametrize(("state", "refusal"), [(HELD, ALLOWED), (CALLED, "Tasks can be assigned once")])
@@ -44,18 +37,16 @@ def test_tasks_are_assigned_from_the_start_of_the_meeting(state, refusal):
 
 
 @pytest.mark.parametrize(
-    ("minutes", "until", "today", "text", "refusal"),
+    ("minutes", "text", "refusal"),
     [
-        (CIRCULATED, UNTIL, UNTIL, "Wrong.", ALLOWED),
-        (CIRCULATED, UNTIL, AFTER, "Wrong.", "The deadline for corrections was …30"),
-        (CIRCULATED, UNTIL, UNTIL, " ", "Say what should be corrected"),
-        (DRAFT, UNTIL, UNTIL, "Wrong.", "The minutes have not been circulated"),
-        (CIRCULATED, None, UNTIL, "Wrong.", "The minutes have not been circulated"),
-        (APPROVED, UNTIL, UNTIL, "Wrong.", "The minutes have been approved"),
+        (CIRCULATED, "Wrong.", ALLOWED),
+        (CIRCULATED, " ", "Say what should be corrected"),
+        (DRAFT, "Wrong.", "The minutes have not been circulated"),
+        (APPROVED, "Wrong.", "The minutes have been approved"),
     ],
 )
-def test_a_correction_is_asked_for_until_the_last_day(minutes, until, today, text, refusal):
-    expect(refusal, corrections.check_asking, minutes, until, today, text)
+def test_a_correction_is_asked_for_until_the_approval(minutes, text, refusal):
+    expect(refusal, corrections.check_asking, minutes, text)
 
 
 @pytest.mark.parametrize(

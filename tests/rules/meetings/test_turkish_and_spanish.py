@@ -4,9 +4,9 @@ from datetime import date
 
 import pytest
 
+from govern.meetings.routes.released_preview import lay_out
 from govern.meetings.rules.agenda_text import read_agenda
 from govern.meetings.rules.competition import names_no_subject
-from govern.meetings.rules.document import lay_out
 from govern.meetings.rules.document_cues import suggest_decision, suggest_due_day
 from govern.meetings.rules.hints import days_in
 from govern.meetings.rules.lifecycle import ItemKind

@@ -119,6 +119,13 @@ def forget_mails(user_id: int, address: str) -> None:
     db.session.execute(every_mail.values(to="", subject="", text="", button="", layout="", secret=False))
 
 
+def erase_mails(key_start: str) -> None:
+    """Erase the text of the mails whose keys begin so, and send none of them that waits."""
+    is_meant = Mail.key.startswith(key_start, autoescape=True)
+    db.session.execute(delete(Mail).where(is_meant, Mail.sent_at.is_(None)))
+    db.session.execute(update(Mail).where(is_meant).values(text="", button="", layout=""))
+
+
 TEXT_KEPT = timedelta(days=731)
 """Two years, so that a notice can still be read while the decisions of a whole year may be questioned."""
 

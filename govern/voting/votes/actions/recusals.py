@@ -12,9 +12,10 @@ from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster
 from govern.voting.bylaws.rules.roll import RollLine
+from govern.voting.votes import signals
 from govern.voting.votes.actions import mails
 from govern.voting.votes.models import RecusalContest, ToldRecusal, Vote
-from govern.voting.votes.queries.recusals import get_recusals
+from govern.voting.votes.queries.recusals import get_recusals, list_holders_behind
 from govern.voting.votes.queries.votes import lock_vote
 from govern.voting.votes.rules import recusals
 from govern.voting.votes.rules.lifecycle import VoteState
@@ -72,6 +73,8 @@ def rule_on(actor: Actor, vote: Vote, code: str, *, lifted: bool, reason: str) -
     row.ruled_by = actor.signature
     db.session.flush()
     record(actor, "recusal.ruled", "vote", vote.id, after={"elector": code, "lifted": lifted, "ruling": row.ruling})
+    if lifted:
+        signals.recusal_lifted.send(actor, vote, list_holders_behind(found.detail, code), row)
     # The key holds a hash of the ruling, so that a changed one is mailed again and the same one is not.
     key = f"recusal-{vote.id}-{code}-{mails.answer_key(lifted, row.ruling)}"
     mails.tell_elector(vote, proposal.member_id, proposal.seat_id, key, partial(_write_ruling, vote, row))

@@ -4,6 +4,7 @@ A conflict of interest: whoever acts for the member or the seat sees the title o
 and nothing else of the matter, in any capacity, on the roll or not. Until the vote opens it goes for conflicts
 that follow from the interests of today or from the vote that this one follows, or that were entered by hand and told,
 unless the chair has lifted them. It also hides the withdrawn or annulled votes that this one repeats.
+A conflict in an agenda item hides its votes too, except one that is under way: its voters must read it.
 
 A confidential vote: whoever does not belong to its body sees that a decision with this number exists.
 """
@@ -50,6 +51,7 @@ from govern.people.members.models import Member
 from govern.people.members.queries.applications import competitors
 from govern.people.members.rules.admission import SUBJECT
 from govern.services.cluster.queries import today_here, translated_for
+from govern.voting.votes import signals
 from govern.voting.votes.models import Conflict, Elector, RecusalContest, Subject, SubjectShare, ToldRecusal, Vote
 from govern.voting.votes.queries.lists import closed_to
 from govern.voting.votes.rules import recusals
@@ -63,10 +65,14 @@ MEMBERS, OWN_SEATS = (bindparam(name, type_=Integer, expanding=True) for name in
 
 @dataclass(frozen=True, slots=True)
 class Barred:
-    """What one reader may not read, by key of the vote: ``grounds`` of its conflicts, and what is ``closed`` to it."""
+    """What one reader may not read, by key of the vote: ``grounds`` of its conflicts, and what is ``closed`` to it.
+
+    ``items`` are the agenda items in which the reader has a conflict of interest, with or without a vote.
+    """
 
     grounds: Mapping[int, str]
     closed: frozenset[int]
+    items: frozenset[int] = frozenset()
 
     @property
     def votes(self) -> list[int]:
@@ -90,10 +96,16 @@ def barred_for(actor: Actor, about: Vote | None = None) -> Barred:
         "members": _sorted_keys(*actor.members, actor.member_id),
         "seats": _sorted_keys(*actor.seats, actor.seat_id),
     }
-    grounds = {}
+    grounds: dict[int, str] = {}
     closed = set()
-    for vote_id, ground in db.session.execute(_select_stored_bars(actor.capacity, actor.body_id), acts_for):
-        if ground is not None:
+    items = set()
+    stored = _select_stored_bars(actor.capacity, actor.body_id)
+    for vote_id, ground, item_id in db.session.execute(stored, {**acts_for, "reader": actor.user_id}):
+        if item_id is not None:
+            items.add(item_id)
+            if vote_id is not None:
+                grounds.setdefault(vote_id, ground)
+        elif ground is not None:
             grounds[vote_id] = ground
         elif not is_record_keeper(actor):
             closed.add(vote_id)
@@ -105,7 +117,7 @@ def barred_for(actor: Actor, about: Vote | None = None) -> Barred:
         grounds |= _find_proposed_grounds(acts_for)
         _add_following_votes(acts_for, grounds)
         _add_repeated_votes(grounds)
-    return Barred(grounds, frozenset(closed))
+    return Barred(grounds, frozenset(closed), frozenset(items))
 
 
 def barred_by_role(reader: Actor) -> dict[Actor, Barred]:
@@ -117,14 +129,16 @@ def barred_in_all(by_role: Mapping[Actor, Barred]) -> Barred:
     first, *others = by_role.values()
     closed = first.closed.intersection(*(other.closed for other in others))
     grounds = {key: ground for key, ground in first.grounds.items() if all(other.hides(key) for other in others)}
-    return Barred(grounds, closed)
+    items = first.items.intersection(*(other.items for other in others))
+    return Barred(grounds, closed, items)
 
 
 @lru_cache(maxsize=64)
 def _select_stored_bars(capacity: Capacity, body_id: int | None) -> CompoundSelect[Any]:
     """Select (vote, ground) of the reader's stored conflicts, and (vote, NULL) of the votes closed to the reader.
 
-    ``MEMBERS`` and ``OWN_SEATS`` are parameters for those that the reader acts for.
+    ``MEMBERS`` and ``OWN_SEATS`` are parameters for those that the reader acts for. A third column has the agenda
+    item to which a conflict belongs, if any.
     """
     is_own_line = or_(Elector.member_id.in_(MEMBERS), Elector.seat_id.in_(OWN_SEATS))
     recused = select(Elector.vote_id, Elector.recusal_ground).where(Elector.recused.is_(True), is_own_line)
@@ -138,7 +152,19 @@ def _select_stored_bars(capacity: Capacity, body_id: int | None) -> CompoundSele
     # Capacity and body alone decide what is closed, so all readers who share them share one cached statement.
     any_such_reader = Actor(user_id=0, name="", capacity=capacity, body_id=body_id)
     closed = select(Vote.id, null()).where(closed_to(any_such_reader))
-    return union_all(recused, off_the_roll, entered_by_hand, closed)
+    no_item = cast(null(), Integer)
+    of_votes = [statement.add_columns(no_item) for statement in (recused, off_the_roll, entered_by_hand, closed)]
+    return union_all(*of_votes, _select_own_item_conflicts())
+
+
+def _select_own_item_conflicts() -> Select[*tuple[Any, ...]]:
+    conflict = signals.item_conflicts.get()
+    takes_no_ballots = or_(Vote.opens_at.is_(None), Vote.declared_at.is_not(None), Vote.withdrawn_at.is_not(None))
+    return (
+        select(Vote.id, conflict.c.ground, conflict.c.item_id)
+        .outerjoin_from(conflict, Vote, and_(Vote.id == conflict.c.vote_id, takes_no_ballots))
+        .where(or_(conflict.c.member_id.in_(MEMBERS), conflict.c.user_id == bindparam("reader")))
+    )
 
 
 def find_ground(actor: Actor, vote: Vote) -> str | None:
@@ -149,7 +175,8 @@ def find_ground(actor: Actor, vote: Vote) -> str | None:
 def guarded_votes() -> Select[int]:
     """Select the votes that are or may yet be barred to somebody. A text for all readers leaves their words out."""
     recused = select(Elector.vote_id).where(Elector.recused.is_(True))
-    conflicts = or_(Vote.id.in_(recused), Vote.id.in_(select(Conflict.vote_id)))
+    by_item = select(signals.item_conflicts.get().c.vote_id)
+    conflicts = or_(Vote.id.in_(recused), Vote.id.in_(select(Conflict.vote_id)), Vote.id.in_(by_item))
     repeated = Vote.id.in_(_repeated_with_conflicts())
     return select(Vote.id).where(or_(Vote.confidential, Vote.opens_at.is_(None), conflicts, repeated))
 

@@ -1,8 +1,9 @@
 """Recusals proposed from the register of interests, and what became of objections to them."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
+from typing import Any
 
 from sqlalchemy import select
 
@@ -68,10 +69,10 @@ def list_conflicts(vote: Vote, roll: Sequence[RollLine], day: date) -> dict[int,
 
 
 def inherit_conflicts(
-    vote_ids: Sequence[int], roll: list[RollLine], day: date
+    vote_ids: Sequence[int], roll: list[RollLine], day: date, of_item: Mapping[Holder, str]
 ) -> tuple[list[RollLine], dict[int, str]]:
-    """Recuse whoever has a conflict of interest in one of these votes. Also return the conflicts off the roll."""
-    grounds: dict[Holder, str] = {}
+    """Recuse whoever has a conflict of interest in these votes or their item. Also return those off the roll."""
+    grounds = dict(of_item)
     for vote_id in vote_ids:
         grounds |= _find_inherited_grounds(get_any_vote_detail(vote_id), day)
     if not grounds:
@@ -106,7 +107,7 @@ def _find_grounds(vote: Vote, day: date) -> dict[Holder, str]:
     """Return who has a conflict of interest in an unopened vote, and on which ground.
 
     Today's interests go before a ground inherited from the vote that this one follows, and that before one entered by
-    hand.
+    hand for the vote or for its agenda item.
     """
     grounds = {}
     if vote.follows_id:
@@ -117,7 +118,27 @@ def _find_grounds(vote: Vote, day: date) -> dict[Holder, str]:
         for undeclared in signals.undeclared_ties.send(subjects):
             ties += undeclared
         grounds |= read_grounds(subjects, ties)
-    return _find_entered_grounds(vote) | grounds
+    conflict = signals.item_conflicts.get()
+    of_item = db.session.execute(select(conflict).where(conflict.c.vote_id.in_([vote.id, vote.follows_id])))
+    return read_item_grounds(of_item) | _find_entered_grounds(vote) | grounds
+
+
+def read_item_grounds(conflicts: Iterable[Any]) -> dict[Holder, str]:
+    """Return the ground for each person and member that these conflicts of an agenda item name."""
+    grounds: dict[Holder, str] = {}
+    for conflict in conflicts:
+        if conflict.user_id is not None:
+            grounds["user", conflict.user_id] = conflict.ground
+        if conflict.member_id is not None:
+            grounds["member", conflict.member_id] = conflict.ground
+    return grounds
+
+
+def list_holders_behind(detail: VoteDetail, code: str) -> list[Holder]:
+    """Return everybody whose conflict of interest would recuse this elector from a prepared vote."""
+    day = today_here()
+    [line] = [line for line in _list_possible_electors(detail, day) if line.code == code]
+    return recusals.holders_of(line, _list_holders_by_seat([line], day))
 
 
 def _find_entered_grounds(vote: Vote) -> dict[Holder, str]:

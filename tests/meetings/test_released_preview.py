@@ -1,11 +1,10 @@
-"""Minutes from the secretary's own document."""
+"""A preview that is posted with the released fields takes the document apart as it did."""
 
 from datetime import timedelta
 from io import BytesIO
 
 import pytest
 from lxml import html
-from werkzeug.datastructures import MultiDict
 
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
@@ -33,6 +32,11 @@ from tests.support.votes import simple
 AGENDA = [(title, ItemKind.DISCUSSION, "") for title in TITLES]
 INSURANCE = 8
 """The index of the paragraph with the first decision. A task follows it."""
+DECISION = {
+    f"mark{INSURANCE}": "decision",
+    f"decision{INSURANCE}-text": "We take the liability policy.",
+    f"decision{INSURANCE}-outcome": "unanimous",
+}
 
 
 @pytest.fixture
@@ -53,9 +57,11 @@ def upload(client, meeting, content, name="board.markdown"):
     return client.get(answer.location)
 
 
-def save(client, page, **changes):
-    form = html.fromstring(page.text).get_element_by_id("preview")
-    return client.post(form.action, data=MultiDict(form.form_values()).to_dict(flat=False) | changes)
+def save(client, page, came=("Irene", "Hana"), **fields):
+    [seen] = html.fromstring(page.text).xpath("//input[@name='seen']/@value")
+    address = page.request.path
+    lines = [line.id for line in list_attendance(int(address.split("/")[2])) if line.name in came]
+    return client.post(address, data={"seen": seen, "came": lines, "chair": lines[0], **fields})
 
 
 def test_nothing_becomes_a_decision_or_task_without_a_mark(house, petra):
@@ -73,12 +79,15 @@ def test_nothing_becomes_a_decision_or_task_without_a_mark(house, petra):
 
 def test_marks_work_without_scripts_and_a_refusal_saves_nothing(house, petra):
     meeting = hold(house, agenda=AGENDA).id
-    asked = save(petra, upload(petra, meeting, MINUTES.encode()), **{f"mark{INSURANCE}": "decision", "mark6": "task"})
-    assert "Complete the fields" in refusal(asked)
-    refused = save(petra, asked, **{"task6-due_on": "2027-03-01", f"decision{INSURANCE}-yes": "3"})
+    preview = upload(petra, meeting, MINUTES.encode())
+    assert "Complete the fields" in refusal(save(petra, preview, mark6="task"))
+    task = {"mark6": "task", "task6-title": "Hana to chase two late payers", "task6-owner": "0"}
+    task |= {"task6-person": house.people["hana"], "task6-due_on": "2027-03-01"}
+    refused = save(petra, preview, **DECISION, **task, **{f"decision{INSURANCE}-yes": "3"})
     assert "liability policy.”: The figures add up to 3" in refusal(refused)
     assert stored(Task) == []
-    assert save(petra, refused, **{f"decision{INSURANCE}-yes": ""}).status_code == 303
+
+    assert save(petra, preview, **DECISION, **task).status_code == 303
     assert [each.text for each in stored(ItemDecision)] == ["We take the liability policy."]
     assert list_items(meeting)[2].minute == "Action: Petra to sign it."
     assert list_items(meeting)[1].minute == "The balance is EUR 39,356."
@@ -127,7 +136,7 @@ def test_a_past_meeting_is_asked_about_and_gets_its_items_from_the_headings(app,
     hold(house)
     assert "already has a meeting" in refusal(petra.post("/meetings/record", data=form))
     preview = petra.get(petra.post("/meetings/record", data=form | {"another": "y"}).location)
-    assert save(petra, save(petra, preview, **{f"mark{INSURANCE}": "decision"})).status_code == 303
+    assert save(petra, preview, **DECISION).status_code == 303
     assert tuple(item.title for item in list_items(2)) == TITLES
     confirm(app.test_client().as_user(house.people["irene"]), 2)
     assert stored(Decision)[0].stated.warnings == ["Govern has no record of the notice."]
@@ -139,7 +148,7 @@ def test_a_wrong_file_and_a_wrong_mark_are_put_right(house, petra):
     form = {"body": house.board.id, "title": "Board", "day": "2026-11-30", "starts": "9:00", "ends": "10:00"}
     form |= {"text": "Present: Irene, Owen\n\n# Boats\nSunk.\n# Cars\nSold.", "guided": "y"}
     save(petra, petra.get(petra.post("/meetings/record", data=form).location))
-    save(petra, save(petra, upload(petra, 1, MINUTES.encode()), **{f"mark{INSURANCE}": "decision"}))
+    save(petra, upload(petra, 1, MINUTES.encode()), **DECISION)
     assert [(item.position, item.title) for item in list_items(1)] == list(enumerate(TITLES, 1))
     assert [line.presence for line in list_attendance(1)] == ["present", "present", "excused"]
     save(petra, upload(petra, 1, MINUTES.encode()))
@@ -149,3 +158,10 @@ def test_a_wrong_file_and_a_wrong_mark_are_put_right(house, petra):
     assert faults_of_check() == []
     assert petra.post("/meetings/1/delete").status_code == 303
     assert (stored(Meeting), faults_of_check()) == ([], [])
+
+
+def test_an_edited_text_goes_where_its_place_says(house, petra):
+    meeting = hold(house, agenda=AGENDA).id
+    edited = save(petra, upload(petra, meeting, MINUTES.encode()), edited="Sunk.")
+    assert save(petra, petra.get(edited.location), place0=list_items(meeting)[4].id).status_code == 303
+    assert [item.minute for item in list_items(meeting)] == ["", "", "", "", "Sunk.", ""]

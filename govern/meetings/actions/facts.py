@@ -1,0 +1,168 @@
+"""Give effect to the facts that the secretary has entered beside her document, once she has said who may read it."""
+
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass
+
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Actor
+from govern.kernel.errors import InputError, RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.kernel.texts import fold
+from govern.meetings.actions.agenda import add_minuted_item, note_outcome
+from govern.meetings.actions.agreed import assign_task
+from govern.meetings.actions.approval import approve
+from govern.meetings.actions.attendance import add_attendee, give_duty
+from govern.meetings.actions.corrections import answer_correction, correct_minute
+from govern.meetings.actions.decided import DecidedDraft, add_decided, ask_to_confirm, close_item
+from govern.meetings.actions.document import send_documents, store_notes
+from govern.meetings.actions.locks import lock_unapproved
+from govern.meetings.actions.minutes import circulate, write_minute
+from govern.meetings.actions.revisions import note_revision
+from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, ItemDecision, Meeting
+from govern.meetings.queries.attendance import list_attendance
+from govern.meetings.queries.item_lines import list_item_lines
+from govern.meetings.queries.meetings import get_item, list_items
+from govern.meetings.queries.readers import get_minutes_readers
+from govern.meetings.rules.document import read_closed_title
+from govern.meetings.rules.lifecycle import CAME, Duty, MinutesState, Presence
+from govern.meetings.rules.marks import Notes, ParagraphMark
+from govern.meetings.rules.minutes import check_circulating
+from govern.tasks.models import TaskDraft
+from govern.tasks.rules import Terms
+
+
+@dataclass(frozen=True, slots=True)
+class MarkedEntry:
+    """A decision or task under the item ``item_id`` or, without one, under the item called ``heading``."""
+
+    mark: ParagraphMark
+    item_id: int | None
+    heading: str
+    draft: DecidedDraft | tuple[Terms, TaskDraft]
+    closes_item: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class EnteredFacts:
+    """``approved`` are earlier meetings whose minutes this one approved, and ``settled`` requests for corrections."""
+
+    entries: Sequence[MarkedEntry]
+    chair: Attendance | None
+    guests: Sequence[tuple[str, str]]
+    approved: Sequence[Meeting]
+    settled: Sequence[Correction]
+
+
+def send_minutes(actor: Actor, meeting: Meeting, facts: EnteredFacts) -> None:
+    """Enter the facts, and circulate the documents or their new versions. It is all or nothing."""
+    enter_facts(actor, meeting, facts)
+    send_documents(actor, meeting)
+    if meeting.minutes_state is MinutesState.DRAFT:
+        circulate(actor, meeting)
+    for correction in facts.settled:
+        answer_correction(actor, correction, accepted=True)
+
+
+def enter_facts(actor: Actor, meeting: Meeting, facts: EnteredFacts) -> None:
+    """Enter the facts and ask for the decisions to be confirmed. The documents stay unsent."""
+    lock_unapproved(meeting)
+    if meeting.minutes_state is MinutesState.DRAFT:
+        _complete_attendance(actor, meeting, facts)
+
+    # Items are closed first, so that every decision and task finds its item as it will stay.
+    items = [_find_item(actor, meeting, entry) for entry in facts.entries]
+    kept_from = get_minutes_readers(meeting, list_item_lines(actor, meeting.id)).kept_from
+    for entry, item in zip(facts.entries, items, strict=True):
+        with _naming(entry.mark.short_words or item.shown_title):
+            _check_words_kept(entry.mark, kept_from.get(item.id, ()))
+            _enter(actor, item, entry)
+
+    for earlier in facts.approved:
+        with _naming(earlier.shown_title):
+            approve(actor, earlier, decided_in=meeting)
+            note_revision(actor, meeting)
+    store_notes(meeting, Notes())
+    ask_to_confirm(meeting)
+
+
+def _complete_attendance(actor: Actor, meeting: Meeting, facts: EnteredFacts) -> None:
+    lines = list_attendance(meeting.id)
+    check_circulating(meeting, clock.now(), [line.name for line in lines if line.presence is Presence.INVITED])
+    if facts.chair is None and lines:
+        raise InputError(_("Choose who chaired."))
+    if facts.chair is not None:
+        if facts.chair.presence not in CAME:
+            raise InputError(_("Tick %(name)s as present, or choose who chaired instead.", name=facts.chair.name))
+        give_duty(actor, facts.chair, Duty.CHAIR)
+    add_guests(actor, meeting, facts.guests)
+
+
+def add_guests(actor: Actor, meeting: Meeting, guests: Sequence[tuple[str, str]]) -> None:
+    for name, organisation in guests:
+        add_attendee(actor, meeting, name=name, organisation=organisation, presence=Presence.PRESENT)
+
+
+def _find_item(actor: Actor, meeting: Meeting, entry: MarkedEntry) -> AgendaItem:
+    item = get_item(entry.item_id) if entry.item_id else find_or_add_item(actor, meeting, entry.heading)
+    if entry.closes_item:
+        close_item(actor, item, closed=True)
+    note_outcome(actor, item, None)
+    return item
+
+
+def find_or_add_item(actor: Actor, meeting: Meeting, heading: str) -> AgendaItem:
+    """Return the item with this title, which is added if the meeting has none."""
+    title, is_closed = read_closed_title(heading)
+    if not title:
+        raise InputError(_("Choose the item, or type its title."))
+    for item in list_items(meeting.id):
+        if fold(item.shown_title) == fold(title):
+            if is_closed:
+                close_item(actor, item, closed=True)
+            return item
+    return add_minuted_item(actor, meeting, heading)
+
+
+def _check_words_kept(mark: ParagraphMark, kept_from: Sequence[str]) -> None:
+    if kept_from and mark.paragraphs and mark.item_id is None:
+        raise RuleBrokenError(
+            _(
+                "Its item is kept from %(names)s, but these words are in the main document. Upload that without them, "
+                "and give the item its own text.",
+                names=list(kept_from),
+            )
+        )
+
+
+def _enter(actor: Actor, item: AgendaItem, entry: MarkedEntry) -> None:
+    entered: ItemDecision | ActionItem
+    if isinstance(entry.draft, DecidedDraft):
+        entered = add_decided(actor, item, entry.draft)
+    else:
+        terms, draft = entry.draft
+        task = assign_task(actor, item, terms, **draft)
+        entered = db.session.scalars(select(ActionItem).filter_by(task_id=task.id)).one()
+    entered.paragraphs = "\n".join(entry.mark.paragraphs)
+
+
+@contextmanager
+def _naming(subject: str) -> Iterator[None]:
+    """Say in a refusal which of the many things on the page it is about."""
+    try:
+        yield
+    except InputError as refused:
+        raise InputError([f"“{subject}”: {fault}" for fault in refused.faults]) from refused
+    except RuleBrokenError as refused:
+        raise InputError(f"“{subject}”: {refused}") from refused
+
+
+def leave_out_typed_text(actor: Actor, item: AgendaItem) -> None:
+    """Empty the text that was typed under an item before the document came. It stays among the earlier versions."""
+    if item.minutes_state is MinutesState.DRAFT:
+        write_minute(actor, item, "")
+    else:
+        correct_minute(actor, item, "")

@@ -1,0 +1,118 @@
+"""Every change to circulated minutes starts their ten days again. Changed words are announced to the body."""
+
+from collections.abc import Sequence
+from textwrap import shorten
+
+from govern.database.deferred import before_commit
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Actor
+from govern.kernel.canonical import canonical_text
+from govern.kernel.messages import gettext as _
+from govern.kernel.messages import ngettext
+from govern.meetings.models import Correction, Meeting, MinutesDocument
+from govern.meetings.queries.attendance import list_minutes_recipients
+from govern.meetings.queries.document import DocumentVersion, list_minutes_documents, pair_versions
+from govern.meetings.queries.hidden_items import list_guarded_item_ids
+from govern.meetings.queries.meetings import get_meeting, list_items
+from govern.meetings.queries.minutes import list_corrections
+from govern.meetings.queries.next_agenda import meeting_day_text
+from govern.meetings.rules.corrections import describe_silence, last_day_for_corrections
+from govern.meetings.rules.differences import Difference, list_differences
+from govern.meetings.rules.document import ENCLOSED_MINUTES
+from govern.meetings.rules.lifecycle import MinutesState
+from govern.services.cluster.queries import today_here, translated_for
+from govern.services.notifications.actions.formats import link
+from govern.services.notifications.actions.queue import erase_mails, queue_mail
+from govern.services.notifications.rules.shape import Item, Listing
+
+MOST_DIFFERENCES = 12
+LONGEST_QUOTE = 600
+"""So much of the changes is in the email. All of them are on the page."""
+
+
+def note_revision(actor: Actor, meeting: Meeting) -> None:
+    """Note who changed circulated minutes and when, so that nobody can change and seal them alone."""
+    if meeting.minutes_state is not MinutesState.CIRCULATED:
+        return
+    meeting.revised_at = clock.now()
+    meeting.revisers = canonical_text(sorted({*meeting.reviser_ids, actor.user_id}))
+    meeting.corrections_until = last_day_for_corrections(today_here())
+    db.session.flush()
+
+
+def announce_change(actor: Actor, meeting: Meeting, change: Correction | MinutesDocument) -> None:
+    """Tell the body of a change to circulated minutes. All changes of one transaction share one email."""
+    change.revision = meeting.revision + 1
+    note_revision(actor, meeting)
+    before_commit(_send_revision, meeting.id)
+
+
+def erase_announcement(meeting: Meeting, revision: int) -> None:
+    erase_mails(f"minutes-revised:{meeting.id}:{revision}:")
+
+
+def _send_revision(meeting_id: int) -> None:
+    meeting = get_meeting(meeting_id)
+    meeting.revision += 1
+    corrections = [each for each in list_corrections(meeting.id) if each.revision == meeting.revision]
+    versions = [
+        each for each in pair_versions(list_minutes_documents(meeting)) if each.document.revision == meeting.revision
+    ]
+    changes = _list_changes(meeting, corrections, versions)
+
+    for reader in {person.user_id: person for person in list_minutes_recipients(meeting)}.values():
+        with translated_for(reader):
+            queue_mail(
+                key=f"minutes-revised:{meeting.id}:{meeting.revision}:{reader.user_id}",
+                to=reader.email,
+                subject=_(
+                    "Corrected minutes of %(day)s: %(title)s", day=meeting_day_text(meeting), title=meeting.shown_title
+                ),
+                text=[_("The minutes have been corrected."), *changes, describe_silence(meeting.corrections_until)],
+                button=(_("Read the minutes"), link(f"/meetings/{meeting.id}/minutes", reader.role)),
+                user_id=reader.user_id,
+                enclosure=f"{ENCLOSED_MINUTES}:{meeting.id}",
+            )
+    db.session.flush()
+
+
+def _list_changes(
+    meeting: Meeting, corrections: Sequence[Correction], versions: Sequence[DocumentVersion]
+) -> list[Listing]:
+    """List the changed words. Of an item that somebody may not read, say only that it has changed."""
+    guarded = list_guarded_item_ids(meeting.id)
+    changed_ids = {each.item_id for each in corrections} | {each.document.item_id for each in versions}
+    changes = []
+    for item in list_items(meeting.id):
+        if item.id in guarded & changed_ids:
+            changes.append(Item(_("“%(title)s” has changed. Its words are not sent by email.", title=item.shown_title)))
+
+    entries = []
+    for version in versions:
+        if version.document.item_id not in guarded:
+            changes += [_quote(each) for each in version.differences] or [
+                Item(_("There is a new document. Read it in full."))
+            ]
+            entries += [Item(title) for title in version.document.touched.splitlines()]
+    for correction in corrections:
+        if correction.item_id not in guarded:
+            differences = list_differences(correction.text_before, correction.text_after)
+            changes += [_quote(each) for each in differences] or [Item(correction.text)]
+
+    if (others := len(changes) - MOST_DIFFERENCES) > 0:
+        changes[MOST_DIFFERENCES:] = [Item(ngettext("and %(num)s more", "and %(num)s more", others))]
+    return [
+        Listing(changes, _("What was changed")),
+        Listing(entries, _("Decisions and tasks whose paragraph has changed")),
+    ]
+
+
+def _quote(difference: Difference) -> Item:
+    before = shorten(difference.before, LONGEST_QUOTE, placeholder=" …")
+    after = shorten(difference.after, LONGEST_QUOTE, placeholder=" …")
+    if not before:
+        return Item(_("Added: “%(words)s”", words=after))
+    if not after:
+        return Item(_("Removed: “%(words)s”", words=before))
+    return Item(_("Now: “%(words)s”", words=after), note=_("Before: “%(words)s”", words=before))

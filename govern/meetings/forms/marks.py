@@ -1,0 +1,151 @@
+"""The fields below a paragraph that is marked as a decision or a task, and what its words propose for them."""
+
+from collections.abc import Sequence
+from dataclasses import asdict
+from functools import cached_property
+from textwrap import shorten
+
+from flask_babel import gettext as _
+from flask_babel import lazy_gettext as _l
+from flask_wtf import FlaskForm
+from werkzeug.datastructures import MultiDict
+from wtforms import SelectField, StringField
+from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
+from wtforms.validators import Length, Optional
+
+from govern.kernel import messages
+from govern.meetings.actions.decided import DecidedDraft
+from govern.meetings.forms.decided import DecidedForm
+from govern.meetings.forms.limits import LONGEST_NOTE, LONGEST_TITLE
+from govern.meetings.models import AgendaItem, Meeting
+from govern.meetings.queries.attendance import list_attendance
+from govern.meetings.queries.decided_checks import DecisionChecker
+from govern.meetings.queries.meetings import day_of_meeting
+from govern.meetings.queries.votes import list_prepared
+from govern.meetings.rules.document import read_closed_title
+from govern.meetings.rules.document_cues import decision_words, read_task, suggest_decision
+from govern.meetings.rules.marks import MarkKind, ParagraphMark, Typed
+from govern.meetings.rules.minutes import without_number
+from govern.services.cluster.queries import in_cluster_language
+from govern.tasks.forms import GivingForm, Offer, key_of, offer_in_meeting
+from govern.tasks.rules import SECRETARIAT
+from govern.texts.layout import Piece
+from govern.voting.bylaws.models import RuleProfile
+from govern.voting.votes.rules.lifecycle import VoteKind
+from govern.web.forms import Required
+
+LONGEST_PROPOSED_HEADING = 80
+
+
+class ItemChoiceForm(FlaskForm):
+    item = SelectField(_l("Agenda item"), [Optional()], coerce=int, default=0)
+    heading = StringField(_l("Or the title of another item"), [Length(max=LONGEST_TITLE)])
+
+    def offer_items(self, items: Sequence[AgendaItem]) -> None:
+        self.item.choices = [SelectChoice(0, _("Choose"))]
+        for item in items:
+            note = f" ({_('Closed to others')})" if item.confidential else ""
+            self.item.choices.append(SelectChoice(item.id, f"{item.position}. {item.shown_title}{note}"))
+
+
+class MarkedDecisionForm(DecidedForm, ItemChoiceForm):
+    vote = SelectField(_l("Was it a prepared motion?"), [Required()])
+
+    @property
+    def draft(self) -> DecidedDraft:
+        vote_id = int(self.vote.data) if "vote" in self else 0
+        return self.to_draft(vote_id or None)
+
+
+class MarkedTaskForm(GivingForm, ItemChoiceForm):
+    """A task with the item under which it was given."""
+
+
+MarkedForm = MarkedDecisionForm | MarkedTaskForm
+
+
+class MarkForms:
+    """Makes the forms of one meeting's marks, and reads the lists that they share only once."""
+
+    def __init__(self, meeting: Meeting, items: Sequence[AgendaItem]) -> None:
+        self.meeting = meeting
+        self.items = items
+
+    @cached_property
+    def rules(self) -> list[RuleProfile]:
+        return DecisionChecker(self.meeting).list_offered_rules()
+
+    @cached_property
+    def _prepared(self) -> list[SelectChoice]:
+        rows = list_prepared(self.meeting.id)
+        return [
+            SelectChoice(str(vote.id), motion.shown_title)
+            for vote, _item, motion in rows
+            if vote.kind is VoteKind.MOTION
+        ]
+
+    @cached_property
+    def _owners(self) -> Offer:
+        return offer_in_meeting(self.meeting.body_id, self.meeting.body.name)
+
+    def for_mark(self, mark: ParagraphMark) -> MarkedForm:
+        typed: MultiDict[str, str] = MultiDict(mark.typed)
+        if mark.kind == MarkKind.DECISION:
+            return self.for_decision(mark.key, typed)
+        return self.for_task(mark.key, typed)
+
+    def for_decision(self, prefix: str, typed: "MultiDict[str, str]") -> MarkedDecisionForm:
+        form = MarkedDecisionForm(typed, prefix=prefix)
+        form.offer_items(self.items)
+        form.rule.choices = [SelectChoice(rule.id, rule.name) for rule in self.rules]
+        if self._prepared:
+            form.vote.choices = [SelectChoice("", _("Choose")), SelectChoice("0", _("No")), *self._prepared]
+        else:
+            del form.vote
+        return form
+
+    def for_task(self, prefix: str, typed: "MultiDict[str, str]") -> MarkedTaskForm:
+        form = MarkedTaskForm(typed, prefix=prefix)
+        form.offer_items(self.items)
+        form.fill(self._owners)
+        return form
+
+    def propose(self, mark: ParagraphMark, piece: Piece) -> Typed:
+        """Return the fields of a new mark, filled with what its paragraph plainly states."""
+        if mark.kind == MarkKind.DECISION:
+            text, outcome, figures = suggest_decision(decision_words(piece))
+            values = {"text": [text], "outcome": [outcome.value] if outcome else []}
+            if figures:
+                values |= {name: [str(count)] for name, count in asdict(figures).items()}
+            fallback = text
+        else:
+            values = self._propose_task(piece)
+            fallback = in_cluster_language(messages.gettext("Tasks"))
+        # A called meeting has its agenda to choose from, where a proposed title would add an item without notice.
+        if self.meeting.recorded:
+            values["heading"] = [_propose_heading(piece.heading or fallback)]
+        return {f"{mark.key}-{name}": value for name, value in values.items()}
+
+    def _propose_task(self, piece: Piece) -> Typed:
+        listed = {line.user_id for line in list_attendance(self.meeting.id)}
+        names = {
+            person.id: person.name
+            for person in self._owners.people
+            if person.id in listed or SECRETARIAT in person.owners
+        }
+        words, user_ids, due_on = read_task(piece, names, day_of_meeting(self.meeting))
+        title = shorten(words, LONGEST_TITLE, placeholder=" …")
+        return {
+            "title": [title],
+            "detail": ["" if title == words else shorten(words, LONGEST_NOTE, placeholder=" …")],
+            "owner": [key_of(SECRETARIAT)],
+            "people": [str(user_id) for user_id in user_ids],
+            "due_on": [due_on.isoformat() if due_on else ""],
+        }
+
+
+def _propose_heading(words: str) -> str:
+    heading = without_number(words).rstrip(".:")
+    _title, is_closed = read_closed_title(heading)
+    # Shortening must not cut off its "(closed)".
+    return heading if is_closed else shorten(heading, LONGEST_PROPOSED_HEADING, placeholder=" …")

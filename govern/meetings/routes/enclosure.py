@@ -1,0 +1,44 @@
+"""The file that goes with an email about circulated minutes. It is made as the email leaves, so it is the latest."""
+
+from functools import lru_cache
+
+from govern.kernel.errors import NotFoundError, RuleBrokenError
+from govern.kernel.writing import MEGABYTE
+from govern.meetings.models import Meeting
+from govern.meetings.queries.document import latest_by_item, list_minuted_documents
+from govern.meetings.queries.meetings import get_meeting
+from govern.meetings.routes.documents import find_copy_for_all
+from govern.services.documents.handlers.rendering import pdf_document
+from govern.services.files.queries import content_of
+from govern.services.files.rules.uploads import PDF, TEXT
+from govern.services.notifications.rules.mail import Enclosure
+from govern.web.pdf import Document, render
+
+LARGEST_ENCLOSURE = 5 * MEGABYTE
+
+
+def enclose_minutes(meeting_id: int, _to: str) -> Enclosure:
+    """Return the main file or, where readers may not have that, Govern's PDF. A refusal attaches nothing."""
+    meeting = get_meeting(meeting_id)
+    document = latest_by_item(list_minuted_documents(meeting)).get(None)
+    if document is None and meeting.has_document:
+        raise NotFoundError
+    if document is None or document.layout.has_unseen or document.file.media_type == TEXT:
+        enclosure = _as_pdf(meeting)
+    else:
+        enclosure = Enclosure(document.file.name, document.file.media_type, content_of(document.file))
+    if len(enclosure.content) > LARGEST_ENCLOSURE:
+        raise RuleBrokenError("the minutes are too large for an email")
+    return enclosure
+
+
+def _as_pdf(meeting: Meeting) -> Enclosure:
+    copy = find_copy_for_all(meeting)
+    if copy is None:
+        raise RuleBrokenError("the minutes have an item that not everybody may read")
+    return Enclosure(f"{copy.issued.wording.file_name}.pdf", PDF, _print(pdf_document(copy).html))
+
+
+@lru_cache(maxsize=1)  # every delegate of an assembly gets the same file
+def _print(html: str) -> bytes:
+    return render(Document(html))

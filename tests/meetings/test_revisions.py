@@ -1,0 +1,175 @@
+"""Minutes are corrected until they are approved, and nobody changes and seals them alone."""
+
+from datetime import timedelta
+
+import pytest
+from lxml import html
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Capacity, Role
+from govern.meetings.models import Correction, ItemDecision
+from govern.meetings.queries.approval import revision_mark
+from govern.meetings.queries.attendance import list_attendance
+from govern.meetings.queries.meetings import get_meeting
+from govern.people.accounts.queries.people import get_user
+from govern.voting.bylaws.actions.versions import store_version
+from tests.support import factories as make
+from tests.support.decided import confirm, rule_draft
+from tests.support.facts_page import Facts, upload, written_up
+from tests.support.mailbox import Mailbox
+from tests.support.meetings import START, circulated, found, hold, minute, pressed
+from tests.support.minutes_files import MINUTES
+from tests.support.moving_in import faults_of_check, stored
+from tests.support.pages import has, refusal, text_in
+from tests.support.votes import simple
+
+NEXT = START + timedelta(weeks=5)
+CORRECTED = MINUTES.replace("from April", "from May")
+
+
+@pytest.fixture
+def house(app, at_d):
+    with clock.frozen_at(START + timedelta(days=1)):
+        made = found()
+        store_version(made["staff"], rule_draft(made.board, "ordinary", simple()))
+        yield made
+
+
+@pytest.fixture
+def client_of(app, house):
+    def sign_in(name):
+        seat = house.seats.get(f"{name}_seat")
+        return app.test_client().as_user(house.people[name], f"seat:{seat}" if seat else "")
+
+    return sign_in
+
+
+@pytest.fixture
+def sent(house, client_of):
+    """Meeting 1, whose document is circulated and whose decision is confirmed."""
+    facts = written_up(client_of("petra"), hold(house).id, MINUTES)
+    facts.mark("Decision", "Vine", item=1)
+    facts.send()
+    confirm(client_of("irene"), 1)
+    return facts
+
+
+def confirm_minutes(client):
+    return pressed(client, client.get("/meetings/1/minutes").text, "Confirm and seal")
+
+
+@pytest.mark.reads_back("mail:minutes-revised")
+def test_a_new_version_is_announced_with_its_words_and_starts_the_days_again(house, client_of, sent):
+    with clock.frozen_at(NEXT):
+        petra, hana = client_of("petra"), client_of("hana")
+        hana.post("/meetings/1/corrections", data={"item": -1, "text": "Vine starts in May."})
+        assert "corrected document first" in refusal(
+            petra.post("/meetings/corrections/1/answer", data={"accepted": "yes"})
+        )
+        upload(petra, 1, CORRECTED)
+        assert "from May" not in hana.get("/meetings/1/minutes").text
+        assert hana.get("/meetings/documents/2").status_code == 403
+        assert "/meetings/documents/2" not in hana.get("/search?q=catamaran").text
+        facts = Facts(petra, sent.meeting)
+        assert "Vine keeps our books from April" in text_in(facts.page(), "touched")
+        facts.send(settles="1")
+
+        mail = Mailbox().one("minutes-revised", to=get_user(house.people["owen"]).email)
+        mail.says("books from May", "books from April", "Room for the secretariat", "14 Jan 2027")
+        mail.never_says("catamaran")
+        assert stored(Correction)[0].accepted
+        assert stored(ItemDecision)[0].text.endswith("April.")
+        assert "14 Jan" in refusal(petra.post("/meetings/1/approve"))
+        upload(petra, 1, CORRECTED.replace("May", "June"))
+        assert has(facts.page(), "touched")
+    with clock.frozen_at(NEXT + timedelta(days=11)):
+        petra = client_of("petra")
+        assert "not sent" in refusal(petra.post("/meetings/1/approve"))
+        petra.post("/meetings/documents/3/remove")
+        assert petra.post("/meetings/1/approve").status_code == 303
+
+
+def test_one_tick_approves_the_last_minutes_on_the_day_of_the_meeting(house, client_of, sent):
+    with clock.frozen_at(NEXT + timedelta(days=1)):
+        petra = client_of("petra")
+        written_up(petra, hold(house, body=get_meeting(1).body, start=NEXT).id, "We met.").send(approves=sent.meeting)
+        assert get_meeting(1).approved_in_id == 2
+        head = html.fromstring(petra.get("/meetings/1/minutes/print").text).xpath("//dt[.='Approved']/following::dd")[0]
+        assert head.text.split()[1:3] == ["4", "Jan"]
+        assert "are approved" in petra.get("/meetings/2/minutes").text
+
+
+@pytest.mark.reads_back("mail:minutes-to-confirm")
+def test_minutes_approved_as_corrected_wait_for_whoever_chaired(house, client_of, sent):
+    with clock.frozen_at(NEXT + timedelta(days=1)):
+        petra, hana = client_of("petra"), client_of("hana")
+        upload(petra, sent.meeting, CORRECTED)
+        Facts(petra, 1).send()
+        facts = written_up(petra, hold(house, body=get_meeting(1).body, start=NEXT).id, "We met.")
+        facts.send(approves=1, chaired=list_attendance(2)[1].id)
+        assert get_meeting(1).minutes_state == "circulated"
+        Mailbox().one("minutes-to-confirm", to=get_user(house.people["hana"]).email).says("4 Jan 2027")
+        assert "Confirm the corrected minutes" in hana.get("/").text
+
+        seen = {"seen": revision_mark(get_meeting(1))}
+        for other in (petra, client_of("irene")):
+            other.post("/meetings/1/approve/confirmation", data=seen)
+        upload(petra, 1, CORRECTED + " At all.")
+        Facts(petra, 1).send()
+        hana.post("/meetings/1/approve/confirmation", data=seen)
+        assert get_meeting(1).minutes_state == "circulated"
+
+        assert "as corrected" in text_in(confirm_minutes(hana), "approval")
+        assert (get_meeting(1).approved_in_id, faults_of_check()) == (2, [])
+
+
+CHANGES = {
+    "text": ("/meetings/items/1/correction", {"minute": "Minutes of nothing."}),
+    "attendance": ("/meetings/1/attendance/correction", {"person": 3, "presence": "excused"}),
+    "task": ("/meetings/items/1/tasks", {"task1-title": "Pay Petra", "task1-owner": "0"}),
+}
+
+
+@pytest.mark.parametrize("change", CHANGES)
+def test_a_chair_who_changed_typed_minutes_does_not_confirm_them(app, house, client_of, change):
+    circulated(house)
+    make.appointment(get_user(house.people["irene"]), Capacity.STAFF, Role.SECRETARIAT)
+    with clock.frozen_at(NEXT + timedelta(days=1)):
+        minute(house, hold(house, body=get_meeting(1).body, start=NEXT))
+        irene = app.test_client().as_user(house.people["irene"], "staff")
+        address, fields = CHANGES[change]
+        assert irene.post(address, data=fields).status_code == 303
+        assert len(Mailbox().take("minutes-revised")) == 3
+        irene.post("/meetings/1/approve", data={"decided_in": 2})
+        assert "Hana, Owen" in text_in(irene.get("/meetings/1/minutes"), "as-corrected")
+        confirm_minutes(client_of("hana"))
+        assert get_meeting(1).minutes_state == "approved"
+
+
+def test_a_correction_shows_only_the_words_that_changed(house, client_of):
+    circulated(house)
+    client_of("petra").post("/meetings/items/1/correction", data={"minute": "Minutes of Hall for the secretariat."})
+    page = html.fromstring(client_of("hana").get("/meetings/1/minutes").text)
+    assert [words.strip() for words in page.xpath("//del/text() | //ins/text()")] == ["Room", "Hall"]
+
+
+def test_a_wrong_version_goes_with_its_differences(client_of, sent):
+    petra = sent.client
+    for text in (MINUTES + " The quokka is dismissed.", CORRECTED):
+        upload(petra, 1, text)
+        sent.send()
+    assert "quokka" in client_of("hana").get("/meetings/1/minutes").text
+    petra.post("/meetings/documents/2/remove")
+
+    assert petra.get("/meetings/documents/2/file").status_code == 404
+    for table in db.metadata.tables.values():
+        assert "quokka" not in str([tuple(row) for row in db.session.execute(table.select())]), table.name
+    assert "removed the document" in text_in(client_of("hana").get("/meetings/1/minutes"), "corrections")
+    assert faults_of_check() == []
+
+
+def test_minutes_without_their_document_cannot_be_approved(client_of, sent):
+    sent.client.post("/meetings/documents/1/remove")
+    with clock.frozen_at(NEXT):
+        assert "Upload the right one" in refusal(client_of("petra").post("/meetings/1/approve"))
