@@ -380,3 +380,32 @@ def test_a_vote_that_is_closed_on_the_next_agenda_takes_the_title_off_the_earlie
         assert title in get_task(task).source_label
         set_confidential(house["staff"], get_vote(vote), confidential=True)
         assert title not in get_task(task).source_label
+
+
+def form_after(staff, meeting_id):
+    page = html.fromstring(staff.get(f"/meetings/new?after={meeting_id}").text)
+    return next(dict(form.form_values()) for form in page.forms if form.xpath(AGENDA))
+
+
+@pytest.mark.parametrize(
+    "typed",
+    [
+        "\nBudget - Adopt it.\nSummer fair",
+        "\n\nBudget\n  Adopt it.\n\nSummer fair",
+        "\nBudget - Adopt it.\n4. Summer fair",
+        "\n3. Budget\nAdopt it.\n4. Summer fair",
+    ],
+)
+def test_titles_typed_below_the_proposed_items_are_items(house, sign_in, typed):
+    with clock.frozen_at(AFTER):
+        key = hold(house).id
+        note_outcome(house["staff"], list_items(key)[1], Outcome.NOT_REACHED)
+        staff = sign_in("petra")
+        form = form_after(staff, key)
+        form["agenda"] += typed
+        staff.post("/meetings/new", data=form)
+    assert [(item.title, item.purpose) for item in list_items(key + 1)[1:]] == [
+        ("Calendar", "Take note of the dates."),
+        ("Budget", "Adopt it."),
+        ("Summer fair", ""),
+    ]

@@ -79,9 +79,11 @@ def _plan(form: MeetingForm) -> Meeting:
     there, and warn of papers that find no item.
     """
     meeting = plan_meeting(actor(), get_body_by_id(form.body.data), **_values(form))
-    _write(meeting, form)
-    if (last_id := form.after.data or "").isdecimal():
-        for item in carry_over(actor(), meeting, get_meeting(int(last_id))):
+    last_id = form.after.data or ""
+    last = get_meeting(int(last_id)) if last_id.isdecimal() else None
+    _write(meeting, form, first_items(last) if last else [])
+    if last is not None:
+        for item in carry_over(actor(), meeting, last):
             flash_message(
                 _(
                     "The documents for “%(title)s” will stay with the last meeting: there is no matching item here.",
@@ -96,7 +98,7 @@ def _plan(form: MeetingForm) -> Meeting:
 
 def _change(meeting: Meeting, form: MeetingForm) -> None:
     change_meeting(actor(), meeting, **_values(form))
-    _write(meeting, form)
+    _write(meeting, form, list_items(meeting.id))
 
 
 def _move(meeting: Meeting, form: MeetingForm) -> None:
@@ -105,12 +107,14 @@ def _move(meeting: Meeting, form: MeetingForm) -> None:
     move_meeting(actor(), meeting, **given, short_notice=form.short_notice.data or "")
 
 
-def _write(meeting: Meeting, form: MeetingForm) -> None:
-    """Store the agenda as it was typed. A form that was sent without the field leaves the agenda alone."""
+def _write(meeting: Meeting, form: MeetingForm, offered: Sequence[AgendaItem | ItemText]) -> None:
+    """Store the agenda as it was typed. A form that was sent without the field leaves the agenda alone.
+
+    ``offered`` are the items with which the field was filled in.
+    """
     if form.agenda.name not in request.form:
         return
-    # A dash in a title that is on the agenda already must not be read as the start of its purpose.
-    known = [item.title for item in list_items(meeting.id)]
+    known = [item.title for item in offered]
     items, left_out = read_agenda(form.agenda.data or "", _kinds(), known)
     for remark in write_agenda(actor(), meeting, items, seen=form.seen.data or ""):
         flash_message(str(remark), kind="info")

@@ -89,13 +89,14 @@ class _Entry:
     line: int
     subject: str
     below: list[str]
+    lacks_number: bool = False
 
 
 def read_agenda(text: str, kinds: Kinds, known: Sequence[str] = ()) -> tuple[list[ItemText], list[str]]:
     """Return the items of a typed agenda, and the lines that belong to none, such as the greetings of a mail.
 
     Each item has one line, which is numbered, bulleted or plain. What follows a dash or is written below it is the
-    item's purpose. ``known`` are titles that are on the agenda already; a dash in them belongs to the title.
+    item's purpose. ``known`` are titles that Govern wrote into the text; a dash in them belongs to the title.
     """
     # Agendas are pasted from mails, with their quotation marks and non-breaking spaces.
     text = text.replace("\r", "").replace("\u00a0", " ")
@@ -110,6 +111,8 @@ def read_agenda(text: str, kinds: Kinds, known: Sequence[str] = ()) -> tuple[lis
         subject = read_subject(line, len(entries))
         if subject is not None:
             entries.append(_Entry(number, subject, []))
+        elif entries and read_subject is _numbered and _is_added_title(lines, number - 1, entries[-1], known):
+            entries.append(_Entry(number, line, [], lacks_number=True))
         elif entries:
             entries[-1].below.append(line.strip())
         else:
@@ -123,6 +126,23 @@ def read_agenda(text: str, kinds: Kinds, known: Sequence[str] = ()) -> tuple[lis
             del entries[-1].below[-len(closing) :]
             left_out += closing
     return [_read_item(entry, kinds, known) for entry in entries], left_out
+
+
+def _is_added_title(lines: Sequence[str], index: int, above: _Entry, known: Sequence[str]) -> bool:
+    """Return whether a line without a number in a numbered list is an item, and no part of the one ``above``."""
+    line = lines[index]
+    number = NUMBER.match(line)
+    if _plain(line, 0) is None or (number and number["under"]):
+        return False
+    if above.lacks_number:
+        return True
+    # A purpose that is indented ends where the text returns to the margin.
+    previous = lines[index - 1]
+    if previous.strip() and previous[0].isspace():
+        return True
+    # The numbers are Govern's, so whoever types on below them has not chosen to number anything.
+    ends_list = not any(_numbered(later, 1) for later in lines[index:])
+    return ends_list and any(above.subject.startswith(f"{title} (") for title in known)
 
 
 def _find_mail_closing(lines: Sequence[str], item_lines: Sequence[int]) -> int:
