@@ -81,7 +81,7 @@ def test_the_next_meeting_is_called_in_five_presses_with_nothing_typed(house, si
             get_meeting(key).mode,
             board,
         )
-        assert new.starts_at == START + timedelta(weeks=8), "same weekday, same hour"
+        assert new.starts_at == START + timedelta(weeks=4), "same weekday, same hour"
         items = list_items(new.id)
         assert [(item.title, item.kind) for item in items] == [
             ("Approval of the minutes of Mon 30 Nov 2026", ItemKind.DECISION),
@@ -219,7 +219,7 @@ def test_the_month_in_a_title_moves_on_whatever_language_the_secretary_reads(hou
     with clock.frozen_at(AFTER):
         key = hold(house, title="Direção de novembro de 2026").id
         db.session.commit()
-        assert 'value="Direção de janeiro de 2027"' in sign_in("petra").get(f"/meetings/new?after={key}").text
+        assert 'value="Direção de dezembro de 2026"' in sign_in("petra").get(f"/meetings/new?after={key}").text
 
 
 @pytest.mark.parametrize("title", ["Rooms for the secretariat", "Our future home"])
@@ -409,3 +409,21 @@ def test_titles_typed_below_the_proposed_items_are_items(house, sign_in, typed):
         ("Budget", "Adopt it."),
         ("Summer fair", ""),
     ]
+
+
+@pytest.mark.parametrize(
+    ("body", "met", "proposed"),
+    [
+        ("board", "01-19", "2027-02-16"),
+        ("board", "01-19 02-23", "2027-03-23"),
+        ("board", "01-19 02-23 03-16", "2027-04-20"),
+        ("board", "01-26 02-23 03-30 05-04", "2027-05-25"),
+        ("board", "01-05 02-02 03-02 03-30 04-27", "2027-05-25"),
+        ("assembly", "03-16", "2028-03-21"),
+    ],
+)
+def test_the_proposed_day_keeps_to_the_usual_week_of_the_month(house, sign_in, body, met, proposed):
+    for day in met.split():
+        ahead = date.fromisoformat(f"2027-{day}") - START.date()
+        key = plan(house, getattr(house, body), start=START + ahead).id
+    assert form_after(sign_in("petra"), key)["day"] == proposed

@@ -25,6 +25,7 @@ from govern.meetings.rules.lifecycle import ItemKind, MeetingState, Mode
 from govern.meetings.rules.next_meeting import next_day, next_title
 from govern.meetings.rules.planning import check_prepared
 from govern.people.bodies.queries import get_body_by_id, list_bodies
+from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import translated_for
 from govern.web import formats
 from govern.web.access import actor, allow
@@ -152,7 +153,8 @@ def _form_data_after(last: Meeting, latest: Sequence[Meeting]) -> dict[str, obje
     # A cancelled meeting is made up for a week later, which these two days give as the interval.
     if last.state is MeetingState.CANCELLED:
         days = [last_day, last_day - timedelta(weeks=1)]
-    day = next_day(days, clock.today(zone) + notice)
+    usual_months = 12 if last.body_kind is BodyKind.ASSEMBLY else 1
+    day = next_day(days, clock.today(zone) + notice, usual_months=usual_months)
     title = next_title(last.title, last_day, day, [months[number] for number in range(1, 13)])
     agenda = _as_text(first_items(last))
     return _form_data_of(last) | {"day": day, "title": title, "agenda": agenda, "after": last.id}

@@ -88,8 +88,8 @@ def test_our_own_text_reads_the_same():
 
 def test_the_next_meeting_keeps_rhythm_and_weekday():
     met = [date(2026, 11, 30), date(2026, 9, 28)]
-    assert next_day(met, date(2026, 12, 8)) == date(2027, 2, 1)
-    assert next_day(met[:1], date(2026, 12, 8)) == date(2027, 1, 25)
+    assert next_day(met, date(2026, 12, 8)) == date(2027, 1, 25), "the last Monday"
+    assert next_day(met[:1], date(2026, 12, 8)) == date(2026, 12, 28)
     assert next_day(met, date(2027, 5, 4)) == date(2027, 5, 10), "a Monday again, with notice"
     title = next_title("Board in November 2026", met[0], date(2027, 2, 1), MONTHS)
     assert title == "Board in February 2027"

@@ -118,7 +118,7 @@ def test_the_share_that_can_demand_an_assembly_is_rounded_up(members, percent, n
 
 @pytest.mark.parametrize(
     ("days", "earliest", "proposed"),
-    [([20], 1, 76), ([20, 6], 34, 34), ([20, 6], 35, 41), ([20, 19], 1, 27), ([20, 9], 1, 34)],
+    [([20], 1, 48), ([20, 6], 34, 34), ([20, 6], 35, 41), ([20, 19], 1, 27), ([20, 9], 1, 34)],
 )
 def test_the_next_meeting_keeps_the_rhythm(days, earliest, proposed):
     def day(number):
