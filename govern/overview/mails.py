@@ -254,7 +254,11 @@ def _queue_results(user: User, results: Sequence[Result], checkpoint: str) -> No
         subject = only_outcome.text
         button = _("See the decision"), config.address(f"/decisions/{first.number}")
     else:
-        subject = _("Results of %(count)s votes", count=len(results))
+        if any(result.decision.recorded for result in results):
+            # What was only minuted may have been agreed without a vote.
+            subject = _("%(count)s decisions have been taken", count=len(results))
+        else:
+            subject = _("Results of %(count)s votes", count=len(results))
         button = _("See the decisions"), config.address("/decisions")
         text.append(subject)
     for outcome, below in described:
@@ -266,8 +270,8 @@ def _queue_results(user: User, results: Sequence[Result], checkpoint: str) -> No
         text.append(link_accepts(invitation))
         button = accepting_button(invitation, f"/decisions/{first.number}")
     keep = _(
-        "Keep this email. You can use the lines below at any time to check that nobody has "
-        "changed the record: %(link)s",
+        "Keep this email. The code below is a fingerprint of the record, and you do not need to read it. "
+        "To check that nobody has changed the record, paste this email at %(link)s",
         link=config.address("/check"),
     )
     queue_mail(

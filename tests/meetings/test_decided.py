@@ -29,6 +29,7 @@ from govern.people.accounts.models import User
 from govern.people.bodies.queries import get_body_by_id
 from govern.people.members.rules.admission import SUBJECT
 from govern.reviews.models import Review
+from govern.services.audit.rules.checkpoints import read_checkpoint
 from govern.services.search.actions import index_pending
 from govern.standards.actions.editions import draft_edition, put_to_vote
 from govern.standards.actions.standards import found_standard
@@ -45,7 +46,7 @@ from tests.support.audit import seal_all
 from tests.support.budgets import line
 from tests.support.decided import WORDS, confirm, offered, rule_draft, write
 from tests.support.mailbox import Mailbox
-from tests.support.meetings import START, found, hold, minute, plan, vote_on
+from tests.support.meetings import START, found, hold, mails, minute, plan, vote_on
 from tests.support.moving_in import faults_of_check, stored
 from tests.support.pages import has, refusal, text_in, to_do
 from tests.support.paper import undo
@@ -351,3 +352,17 @@ def test_the_pages_of_a_meeting_give_the_whole_budget_beside_a_change(house, peo
     pages += [people.petra.get(f"/meetings/{meeting}/{name}") for name in ("decisions", "minutes/print")]
     for page in pages:
         assert "The whole budget with this change" in page.text, page.request.path
+
+
+def test_the_email_calls_them_decisions_and_explains_its_checkpoint(house, people):
+    meeting_id, item_id = held(house)
+    for words in ("We rent the room.", "We buy a desk.", "We paint the door."):
+        write(people.petra, item_id, text=words)
+    confirm(people.irene, meeting_id)
+    seal_all()
+    tell_results()
+    mail = mails("results:")[0]
+    assert mail.subject == "3 decisions have been taken"
+    checkpoint = read_checkpoint(mail.text.encode())
+    above = mail.text.partition(f"\n\n{checkpoint.origin}")[0]
+    assert "you do not need to read it" in above.splitlines()[-1]

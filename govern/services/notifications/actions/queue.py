@@ -60,7 +60,12 @@ def queue_mail(  # noqa: PLR0913 - the parts of a mail
     now = clock.now()
     buttons = [button_block(*button)] if button else []
     blocks = [*blocks_of(text), *buttons, *blocks_of(more)]
-    layout = Layout(blocks, small_print_lines(str(small), unsubscribe), proof)
+    if proof and small:
+        # The small print explains the proof, so nothing may stand between them.
+        small_print = [*small_print_lines("", unsubscribe), one_line(str(small))]
+    else:
+        small_print = small_print_lines(str(small), unsubscribe)
+    layout = Layout(blocks, small_print, proof)
     statement = database.upsert_into(Mail).values(
         key=key,
         user_id=user_id,
