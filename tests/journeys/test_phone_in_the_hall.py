@@ -133,3 +133,26 @@ def test_the_holder_of_a_proxy_casts_both_ballots_without_leaving_the_meeting(ho
         expect(ballot.locator(".note.ok")).to_contain_text(choice)
     expect(own.locator(".note.ok")).to_contain_text("For")
     assert f"/meetings/{meeting}" in phone.url
+
+
+def test_the_holder_of_a_proxy_elects_without_leaving_the_meeting(house, visitor, monkeypatch):
+    quick(monkeypatch)
+    petra, meeting = begin(house, visitor)
+    for _item in range(3):
+        petra.press("Next item")
+    open_on_phones(item(petra, 4), "Put to the vote")
+    holder = assembly.DELEGATES[assembly.REPRESENTED["M10"]]
+    phone = visitor(width=390).sign_in(holder).page
+    phone.goto(f"{house.address}/meetings/{meeting}")
+    now = phone.locator("#now")
+    for card in (now.locator("#ballot"), now.locator("section[id^=proxy-]").first):
+        card.locator("a.btn").click()
+        now.get_by_role("link", name="Cancel").click()
+        card.locator("a.btn").click()
+        candidate = now.get_by_role("checkbox", name=assembly.CANDIDATES[0])
+        expect(candidate).not_to_be_checked()
+        candidate.check()
+        for press in ("Check this ballot", "Edit", "Check this ballot", "Cast the ballot"):
+            now.get_by_role("button", name=press).click()
+        expect(card.locator(".note.ok")).to_be_visible()
+    assert phone.url.endswith(f"/meetings/{meeting}")

@@ -44,6 +44,7 @@ from govern.voting.votes.rules.lifecycle import Room, VoteKind, VoteState, check
 from govern.web.access import actor, allow
 from govern.web.forms import flash_message
 from govern.web.pages import page
+from govern.web.shell import wants_fragment
 
 Fields = Mapping[str, Sequence[str]]
 
@@ -113,7 +114,7 @@ PAGES = KindPages(
 @allow(may_cast_ballot)
 @or_too_late
 def carried_ballot(vote_id: int) -> Response:
-    """Show one ballot on a page of its own, for somebody who casts several: the own one, or that of ``?proxy=``."""
+    """Show one ballot by itself, for somebody who casts several: the own one, or that of ``?proxy=``."""
     return _show_ballot_again(_open_contest(vote_id), {"alone": ["1"]}, [])
 
 
@@ -155,7 +156,9 @@ def mark(vote_id: int) -> Response:
         return _show_ballot_again(ballot, fields, refused.faults)
     if ballot.carried is not None:
         mark_other(vote_id, ballot.carried, content, mandate)
-        flash_message(_("The ballot on behalf of %(name)s has been recorded.", name=ballot.carried.elector.label))
+        # In a meeting the ballot itself says so, and a message would only turn up on some later page.
+        if not wants_fragment():
+            flash_message(_("The ballot on behalf of %(name)s has been recorded.", name=ballot.carried.elector.label))
         return redirect(url_for("votes.show", vote_id=vote_id), code=303)
     if ballot.vote.vote.secret:
         seal_ballot(actor(), vote_id, content, mandate=mandate)
@@ -235,7 +238,7 @@ def _build_form(own: OwnElector, fields: Fields | None, faults: list[str]) -> Ma
 
 
 def _show_ballot_again(ballot: _OpenBallot, fields: Fields | None, faults: list[str]) -> Response:
-    """Show the ballot with what was sent, on the page of the vote or on a page of its own."""
+    """Show the ballot with what was sent, as part of the vote's page or by itself."""
     has_own_page = ballot.carried is not None or "alone" in (fields or {})
     if not has_own_page:
         return _show_ballot(ballot.vote, ballot.own, ballot.detail, fields, faults)
@@ -243,14 +246,17 @@ def _show_ballot_again(ballot: _OpenBallot, fields: Fields | None, faults: list[
     if ballot.own.ballot and not ballot.vote.vote.secret:
         stored = content_of(ballot.own.ballot)
     sent = None if request.method == "GET" else fields
-    return page(
+    values = _page_values(ballot.vote, ballot.detail) | {"in_place": in_place(ballot.vote)}
+    alone = page(
         "elections/carried_ballot.html",
+        fragment="ballots",
         form=_build_form(ballot.own, fields, faults),
         own=ballot.own,
         carried=ballot.carried,
         field_values=_field_values(ballot.detail, stored, sent),
-        **_page_values(ballot.vote, ballot.detail),
+        **values,
     )
+    return scroll_into_view(alone)
 
 
 def _hidden_fields(fields: Fields) -> list[tuple[str, str]]:
