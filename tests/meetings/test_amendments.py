@@ -2,6 +2,7 @@
 
 import pytest
 
+from govern import texts
 from govern.extensions import db
 from govern.kernel.zips import unpack
 from govern.overview.queries.bundle import build_bundle
@@ -109,3 +110,13 @@ def test_an_amendment_that_an_earlier_release_numbered_is_in_the_register_but_no
     db.session.commit()
     assert "2026-001" not in hall.read("/decisions?state=effective")
     assert "Adopted Step of a motion" in hall.read("/decisions?state=amendment")
+
+
+@pytest.mark.parametrize("mover", ["", "Clinic M04"])
+def test_the_minutes_do_not_name_the_typist_as_the_mover(hall, mover):
+    clause = texts.split(MOVE)[2]
+    typed = {"words": "It happens in June.", "reason": "May is busy.", "mover": mover}
+    hall.post(f"/votes/{hall.move}/amendments/new", clause=clause.key, seen=clause.hash, **typed)
+    hall.count(3, AMEND, 6, 1)
+    assert get_vote_detail(hall.votes(3)[0].id).motion.mover == mover
+    assert ("Proposed by" in hall.read("~/minutes")) == bool(mover)

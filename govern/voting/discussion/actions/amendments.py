@@ -72,9 +72,8 @@ def propose_amendment(  # noqa: PLR0913 - the fields of an amendment
     text, subjects = read_text(motion, texts.put(motion.text, clause, new_text))
     check_subjects_allowed(motion, subjects, subjects_of(motion.id))
     check_amended(motion, text)
-    organisation = actor.label
-    if actor.is_staff and mover.strip():
-        organisation = mover.strip()
+    # The secretariat only types what others move. If it names nobody, the minutes must name nobody either.
+    organisation = mover.strip() if actor.is_staff else actor.label
     last = max((other.number for other in list_amendments(motion.id, limit=None)), default=0)
     amendment = Amendment(
         motion_id=motion.id,
