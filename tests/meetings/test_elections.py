@@ -1,7 +1,7 @@
 """Elections as statutes write them, in the room and online; each is counted again from its exported files."""
 
 import json
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 
@@ -267,3 +267,18 @@ def test_who_moves_up_follows_the_corrected_count(hall):
     with hall.at():
         decline_seat(hall.house["staff"], get_vote_detail(vote).decision, "Ada", move_up=True)
     assert list_options(vote)[0].successor == "Cy"
+
+
+@pytest.mark.slow
+def test_a_term_without_an_end_does_not_begin_again_with_a_re_election(hall):
+    board = hall.house.board
+    seat = make.seat(board, 8, "Treasurer")
+    treasurer = make.user(name="Tess")
+    term = make.appointment(treasurer, Capacity.SEAT, Role.SEAT, seat_id=seat.id)
+    term.valid_from = date(2026, 6, 1)
+    options = [OptionDraft("Tess", user_id=treasurer.id), "Bo"]
+    meet(hall, prepare(hall, options, Terms("election"), body_id=board.id, office_id=seat.id))
+    totals = {"marks1": 6, "marks2": 1, "blank": 0}
+    hall.press(hall.block(3), "Put to the vote", "Show of hands", "Close with these totals", **totals)
+    for address in ("~/minutes", "/decisions/2026-001/certificate"):
+        assert "Tess has held the seat since Mon 1 Jun 2026 and stays in office." in hall.read(address)

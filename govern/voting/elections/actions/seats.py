@@ -31,7 +31,7 @@ from govern.voting.elections.actions.handover import (
 )
 from govern.voting.elections.models import ContestOption, Seating
 from govern.voting.elections.queries.contests import ContestDetail, get_contest
-from govern.voting.elections.queries.seats import Place, find_account, list_given, plan_place, plan_seats
+from govern.voting.elections.queries.seats import Place, find_account, is_given_by, list_given, plan_place, plan_seats
 from govern.voting.elections.queries.tenures import get_bench
 from govern.voting.votes.models import Decision
 from govern.voting.votes.queries.votes import lock_vote
@@ -206,10 +206,8 @@ def take_back(
     appointment = place.appointment
     seating = db.session.get(Seating, place.option.id)
     gave_way = seating.gave_way if seating else ""
-    # Where an earlier appointment simply went on, the election gave nothing.
-    is_own = bool(gave_way) or (appointment is not None and appointment.document.endswith(f" {decision.number}"))
     drop_seating(place.option)
-    if appointment is None or not is_own:
+    if appointment is None or not is_given_by(decision, appointment, gave_way):
         return None, []
     has_run_out = appointment.valid_to is not None and appointment.valid_to < today_here()
     if appointment.ended_at is not None or has_run_out:

@@ -10,6 +10,7 @@ from govern.extensions import db
 from govern.people.accounts.models import Appointment
 from govern.services.cluster.queries import day_at_the_time
 from govern.voting.elections.models import Contest, ContestOption, Seating
+from govern.voting.elections.queries.seats import is_given_by
 from govern.voting.elections.rules.contests import OptionKind
 from govern.voting.elections.rules.freezing import particulars_of
 from govern.voting.elections.rules.particulars import Candidate, Election
@@ -25,7 +26,7 @@ def describe_elections(vote_ids: Collection[int]) -> dict[int, Election]:
     if not vote_ids:
         return {}
     statement = (
-        select(ContestOption, Contest.frozen, Decision.result, Appointment)
+        select(ContestOption, Contest.frozen, Decision, Appointment, Seating.gave_way)
         .join(Contest, Contest.vote_id == ContestOption.vote_id)
         .outerjoin(Decision, Decision.vote_id == Contest.vote_id)
         .outerjoin(Seating, Seating.option_id == ContestOption.id)
@@ -34,14 +35,14 @@ def describe_elections(vote_ids: Collection[int]) -> dict[int, Election]:
         .order_by(ContestOption.number)
     )
     elections: dict[int, Election] = {}
-    for option, frozen, result, post in db.session.execute(statement):
+    for option, frozen, decision, post, gave_way in db.session.execute(statement):
         fixed = particulars_of(loads(frozen))
         if option.vote_id not in elections:
             elections[option.vote_id] = Election(fixed.get("body", ""), fixed.get("office", ""), candidates=[])
         candidate = Candidate(
             name=option.label,
             organisation=fixed.get("organisations", {}).get(option.label, ""),
-            elected=result is not None and option.label in winners_of(loads(result)),
+            elected=decision is not None and option.label in winners_of(loads(decision.result)),
             from_floor=option.from_floor,
             declined_on=day_at_the_time(option.declined_at).isoformat() if option.declined_at else "",
             successor=option.successor,
@@ -51,5 +52,7 @@ def describe_elections(vote_ids: Collection[int]) -> dict[int, Election]:
             candidate = replace(
                 candidate, first_day=post.valid_from.isoformat(), last_day=last_day.isoformat() if last_day else ""
             )
+            if not is_given_by(decision, post, gave_way):
+                candidate = replace(candidate, stays=post.valid_from < day_at_the_time(decision.decided_at))
         elections[option.vote_id].candidates.append(candidate)
     return elections

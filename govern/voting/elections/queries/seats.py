@@ -266,3 +266,8 @@ def _choose_seat(
 
 def _is_open_to(seat: Seat, members: Collection[int]) -> bool:
     return seat.member_id is None or seat.member_id in members
+
+
+def is_given_by(decision: Decision, appointment: Appointment, gave_way: str) -> bool:
+    """Return whether the election made this appointment. Where an earlier one simply went on, it gave nothing."""
+    return bool(gave_way) or appointment.document.endswith(f" {decision.number}")

@@ -11,7 +11,8 @@ class Candidate:
     """A person on the ballot, who has therefore accepted the nomination.
 
     Minutes seal this as JSON, so days are ISO text, and "" where there is none. ``first_day`` and ``last_day`` are
-    those of the term in the seat. ``successor`` moved up when this person declined it.
+    those of the term in the seat. ``successor`` moved up when this person declined it. ``stays``: the person
+    held the seat already, and that term goes on.
     """
 
     name: str
@@ -22,6 +23,7 @@ class Candidate:
     last_day: str = ""
     declined_on: str = ""
     successor: str = ""
+    stays: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,6 +40,8 @@ def term_words(candidate: Candidate) -> str:
     if not candidate.first_day:
         return ""
     first = date.fromisoformat(candidate.first_day)
+    if candidate.stays:
+        return _("%(name)s has held the seat since %(first)s and stays in office.", name=candidate.name, first=first)
     if not candidate.last_day:
         return _("The term of %(name)s begins on %(first)s.", name=candidate.name, first=first)
     last = date.fromisoformat(candidate.last_day)
