@@ -1,6 +1,6 @@
 """Calling and cancelling a meeting."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import timedelta
 
 from flask import redirect, url_for
@@ -13,7 +13,8 @@ from govern.meetings.forms.planning import CallForm, ReasonForm
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.bylaws import second_call_after
 from govern.meetings.queries.floor import list_unanswered_nominees
-from govern.meetings.queries.meetings import get_meeting, list_items
+from govern.meetings.queries.item_lines import list_item_lines
+from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.notice import Notice, plan_notice
 from govern.meetings.queries.votes import words_to_vote
 from govern.meetings.routes.blueprint import bp
@@ -31,7 +32,10 @@ from govern.web.pages import page
 @allow(may_manage_meetings, meeting=get_meeting)
 def call(meeting: Meeting) -> Response:
     """Show who gets the notice and how much notice it gives; then fix the agenda and send it."""
-    form = CallForm().covering(_list_words(meeting))
+    lines = list_item_lines(actor(), meeting.id)
+    items = [line.item for line in lines]
+    vote_texts = words_to_vote(meeting.id)
+    form = CallForm().covering(_list_words(items, vote_texts))
     # Refuse to show the form for a meeting that is called already. A form that was sent shows that itself.
     if not form.is_submitted():
         check_prepared(meeting.state)
@@ -42,7 +46,6 @@ def call(meeting: Meeting) -> Response:
 
     if submitted(form, act, _("The meeting has been called. The notice is on its way.")):
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
-    items = list_items(meeting.id)
     notice = plan_notice(meeting)
     # Minutes from the start until a second call with a lower quorum, which the notice must announce; 0 for none.
     wait = second_call_after(meeting)
@@ -51,11 +54,11 @@ def call(meeting: Meeting) -> Response:
         form=form,
         meeting=meeting,
         notice=notice,
-        items=items,
+        lines=lines,
         unreached=list_unreached(meeting.body_id),
         unanswered=list_unanswered_nominees(meeting.id),
         second_call=meeting.starts_at + timedelta(minutes=wait) if wait else None,
-        faults=list(_faults(meeting, items, notice)),
+        faults=list(_faults(meeting, items, vote_texts, notice)),
     )
 
 
@@ -73,20 +76,20 @@ def cancel(meeting: Meeting) -> Response:
     return page("meetings/cancel.html", form=form, meeting=meeting)
 
 
-def _list_words(meeting: Meeting) -> list[str]:
+def _list_words(items: Sequence[AgendaItem], vote_texts: Mapping[int, list[str]]) -> list[str]:
     """Return what the confirmation under competition law covers: each item, and the votes prepared under it."""
-    vote_texts = words_to_vote(meeting.id)
     words = []
-    for item in list_items(meeting.id):
+    for item in items:
         words += [item.title, item.purpose, *vote_texts.get(item.id, ())]
     return words
 
 
-def _faults(meeting: Meeting, items: Sequence[AgendaItem], notice: Notice) -> Iterator[tuple[str, str]]:
+def _faults(
+    meeting: Meeting, items: Sequence[AgendaItem], vote_texts: Mapping[int, list[str]], notice: Notice
+) -> Iterator[tuple[str, str]]:
     """Yield what must be done before the meeting can be called, each with the link to do it."""
     if not items:
         yield _("The agenda is empty. Add an item."), url_for(".new_item", meeting_id=meeting.id)
-    vote_texts = words_to_vote(meeting.id)
     for item in items:
         # The item or one of its votes mentions what competitors must decide alone, such as prices.
         if blocking_words(item) or blocking_sentences(item, *vote_texts.get(item.id, ())):
