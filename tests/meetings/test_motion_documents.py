@@ -118,3 +118,18 @@ def test_a_repeat_vote_has_the_same_documents_or_does_not_open_by_itself(app, at
     with clock.frozen_at(find_call(repeat.id).opens_at):
         open_call(repeat.id)
     assert (repeat.opens_at is None) == is_replaced
+
+
+@pytest.mark.parametrize("address", ["/papers/1/edit", "/papers/1/take-away"])
+def test_a_change_to_an_items_document_after_the_call_is_shown_beside_its_vote(app, at_d, address):
+    hall = Assembly(app)
+    mark = f"papers-changed-{hall.prepare(2, WORDS, WORDS)}"
+    add_papers(hall.house["staff"], find_place("agenda_item", hall.items[1]), [Upload("Offer.txt", ARTICLES)])
+    assert not pages.has(hall.get("/papers/1/edit"), "warning")
+    hall.call()
+    assert "attach it to the motion" in pages.text_in(hall.get("/papers/1/edit"), "warning")
+    assert not pages.has(hall.get(f"/papers/on/agenda_item-{hall.items[2]}"), "warning"), "it has no vote"
+    assert mark not in hall.get("~").text
+    hall.post(address, file=file(), title="Offer", reason="Wrong file")
+    assert "Offer" in pages.text_in(hall.get("~", hall.client("hana")), mark)
+    assert pages.leads_to(hall.block(2), "/papers/on/motion-1", mark)

@@ -88,6 +88,19 @@ class ItemLine:
         return [each for each in self.votes if not each.moved]
 
     @property
+    def papers_changed_since_call(self) -> list[str]:
+        """The titles of the papers that were added, replaced or removed after the notice went out."""
+        meeting = self.item.meeting
+        if meeting.called_at is None or meeting.recorded or self.hidden:
+            return []
+        titles = []
+        for line in self.papers:
+            changed_at = line.paper.taken_at or line.paper.at
+            if changed_at > meeting.called_at:
+                titles.append(line.paper.title)
+        return titles
+
+    @property
     def has_draft_decision(self) -> bool:
         return any(decided.decision is None for decided in self.decided)
 
