@@ -9,6 +9,7 @@ from govern.database.statements import has_rows
 from govern.extensions import db
 from govern.kernel.messages import shown
 from govern.meetings.models import AgendaItem, Meeting
+from govern.meetings.queries.between_meetings import propose_taking_note
 from govern.meetings.queries.decided import IS_SETTLED
 from govern.meetings.queries.hidden_items import SOURCE
 from govern.meetings.queries.meetings import day_of_meeting
@@ -40,6 +41,7 @@ def first_items(last: Meeting) -> list[ItemText]:
             title = _("What became of the tasks")
             purpose = _("Go through the open tasks from earlier meetings.")
             items.append(ItemText(title, purpose, minutes_planned=10, kind=ItemKind.INFORMATION))
+        items += propose_taking_note(last)
     for item in list_left_over(last):
         again = ItemText(
             title=item.shown_title,

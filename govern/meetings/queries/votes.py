@@ -98,7 +98,7 @@ def is_repeatable(vote: Vote) -> bool:
     return db.session.scalar(select(Vote.id).where(Vote.id == vote.id, is_to_repeat())) is not None
 
 
-def _select_taken() -> Select[int]:
+def select_taken() -> Select[int]:
     """Select the keys of the votes that belong to an item. A vote is free again if its meeting did not get to it."""
     meeting_is_over = Meeting.ended_at.is_not(None) | Meeting.circulated_at.is_not(None)
     never_opened = Vote.opens_at.is_(None) & meeting_is_over & ~IS_SETTLED
@@ -115,13 +115,13 @@ def _select_taken() -> Select[int]:
 
 
 def is_taken(vote_id: int) -> bool:
-    return db.session.scalar(_select_taken().where(Vote.id == vote_id)) is not None
+    return db.session.scalar(select_taken().where(Vote.id == vote_id)) is not None
 
 
 def list_free_votes(meeting: Meeting) -> list[tuple[int, str]]:
     """Return (key, title) of the body's votes that no other item holds."""
     since = min(meeting.starts_at, clock.now())
-    return [(key, title) for key, title in list_votes_of_body(meeting.body_id, _select_taken(), since)]
+    return [(key, title) for key, title in list_votes_of_body(meeting.body_id, select_taken(), since)]
 
 
 def is_for_all(vote: VoteDetail) -> bool:

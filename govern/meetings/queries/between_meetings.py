@@ -1,0 +1,82 @@
+"""The decisions that a body took online, of which its next meeting takes note."""
+
+import re
+from collections.abc import Sequence
+from datetime import datetime
+
+from flask_babel import gettext as _
+from flask_babel import ngettext
+from sqlalchemy import func, or_, select
+
+from govern.extensions import db
+from govern.meetings.models import AgendaItem, Meeting
+from govern.meetings.queries.votes import select_taken
+from govern.meetings.rules.agenda_text import ItemText
+from govern.meetings.rules.lifecycle import ItemKind
+from govern.voting.bylaws.rules.calls import NO_QUORUM
+from govern.voting.votes.models import Decision, Vote
+
+NUMBERS_IN_A_TITLE = 10
+"""More could make it longer than a title may be."""
+
+
+def propose_taking_note(last: Meeting) -> list[ItemText]:
+    """Propose the items under which the meeting after ``last`` takes note of decisions that no agenda has named.
+
+    They give only numbers, which everybody may know even of a closed decision.
+    """
+    since = _look_back_to(last)
+    named = _list_named_numbers(last, since)
+    numbers = [number for number in _list_online_numbers(last.body_id, since) if number not in named]
+    items = []
+    for first in range(0, len(numbers), NUMBERS_IN_A_TITLE):
+        batch = numbers[first : first + NUMBERS_IN_A_TITLE]
+        title = ngettext(
+            "Decision taken online: %(numbers)s",
+            "Decisions taken online: %(numbers)s",
+            len(batch),
+            numbers=", ".join(batch),
+        )
+        purpose = _("Take note of what was decided between meetings.")
+        items.append(ItemText(title, purpose, minutes_planned=5, kind=ItemKind.INFORMATION))
+    return items
+
+
+def _look_back_to(last: Meeting) -> datetime:
+    """Return the start of the meeting before ``last``, because a decision may have come too late for the last agenda.
+
+    For a body's first meeting, return when it was called.
+    """
+    statement = select(func.max(Meeting.starts_at)).where(
+        Meeting.body_id == last.body_id, Meeting.cancelled_at.is_(None), Meeting.starts_at < last.starts_at
+    )
+    if earlier_start := db.session.scalar(statement):
+        return earlier_start
+    # A meeting that was recorded afterwards counts as called only then.
+    return min(last.starts_at, last.called_at or last.starts_at)
+
+
+def _list_named_numbers(last: Meeting, since: datetime) -> set[str]:
+    """Return the numbers of decisions in the titles of the body's agendas since then."""
+    # If the last meeting was cancelled, all its items are proposed again anyway.
+    counts = or_(Meeting.cancelled_at.is_(None), Meeting.id == last.id)
+    statement = (
+        select(AgendaItem.title)
+        .join(Meeting, Meeting.id == AgendaItem.meeting_id)
+        .where(Meeting.body_id == last.body_id, Meeting.starts_at >= since, counts)
+    )
+    titles = " ".join(db.session.scalars(statement))
+    return set(re.findall(r"\d{4}-\d+", titles))
+
+
+def _list_online_numbers(body_id: int, since: datetime) -> Sequence[str]:
+    """Return the numbers of what the body has decided online, except under an item, whose minutes give the result."""
+    statement = (
+        select(Decision.number)
+        .join(Vote, Vote.id == Decision.vote_id)
+        .where(Vote.body_id == body_id, Vote.room.is_(None), ~Vote.recorded, Vote.id.not_in(select_taken()))
+        .where(Decision.numbered, Decision.outcome != NO_QUORUM, Vote.annulled_at.is_(None))
+        .where(Decision.declared_at >= since)
+        .order_by(Decision.year, Decision.sequence)
+    )
+    return db.session.scalars(statement).all()

@@ -1,0 +1,33 @@
+"""The next agenda takes note of decisions that were taken online."""
+
+from datetime import timedelta
+
+import pytest
+
+from govern.kernel import clock
+from govern.meetings.actions.item_votes import attach_vote
+from govern.meetings.queries.meetings import list_items
+from govern.voting.votes.actions.declaring import declare
+from tests.support.meetings import START, found, hold, pressed, vote_on
+
+NOTED = ["Decision taken online: 2026-001"]
+
+
+@pytest.mark.parametrize(("days", "has_item", "titles"), [(3, False, NOTED), (-3, False, NOTED), (-3, True, [])])
+def test_a_closed_decision_is_proposed_once_and_by_its_number_alone(app, at_d, days, has_item, titles):
+    house = found()
+    key = hold(house).id
+    with clock.frozen_at(START + timedelta(days=days)):
+        vote = vote_on(house)
+        vote.confidential = True
+        if has_item:
+            attach_vote(house["staff"], list_items(key)[0], vote.id)
+    with clock.frozen_at(vote.closes_at):
+        declare(house["staff"], vote)
+    with clock.frozen_at(START + timedelta(days=5)):
+        staff = app.test_client().as_user(house.people["petra"])
+        form = staff.get(f"/meetings/new?after={key}").text
+        assert "Admit X" not in form
+        pressed(staff, form, "Plan a meeting")
+        assert [item.title for item in list_items(key + 1)[1:]] == titles
+        assert "2026-001" not in staff.get(f"/meetings/new?after={key + 1}").text
