@@ -4,6 +4,7 @@ import re
 from datetime import timedelta
 
 import pytest
+from lxml import html
 from sqlalchemy import select
 
 from govern.extensions import db
