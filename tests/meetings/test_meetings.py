@@ -219,8 +219,8 @@ def test_a_correction_changes_the_text_and_keeps_both(house):
         change = ListChange(line.id, presence=Presence.EXCUSED)
         answer_correction(house["staff"], people, accepted=True, change=change)
         record_attendance(house["staff"], meeting, {line.id: Presence.ONLINE})
-    with clock.frozen_at(AFTER + timedelta(days=11)), pytest.raises(RuleBrokenError, match="was Thu 10 Dec 2026"):
-        ask_correction(house["chair"], meeting, text="too late")
+    with clock.frozen_at(AFTER + timedelta(days=11)):
+        assert ask_correction(house["chair"], meeting, text="Not too late.").accepted is None
 
 
 def test_the_mail_about_minutes_says_what_was_decided_and_what_its_reader_has_to_do(house):

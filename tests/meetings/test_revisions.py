@@ -127,6 +127,7 @@ def test_minutes_approved_as_corrected_wait_for_whoever_chaired(house, client_of
 CHANGES = {
     "text": ("/meetings/items/1/correction", {"minute": "Minutes of nothing."}),
     "attendance": ("/meetings/1/attendance/correction", {"person": 3, "presence": "excused"}),
+    "times": ("/meetings/1/times", {"opened": "14:20"}),
     "task": ("/meetings/items/1/tasks", {"task1-title": "Pay Petra", "task1-owner": "0"}),
 }
 
@@ -173,3 +174,22 @@ def test_minutes_without_their_document_cannot_be_approved(client_of, sent):
     sent.client.post("/meetings/documents/1/remove")
     with clock.frozen_at(NEXT):
         assert "Upload the right one" in refusal(client_of("petra").post("/meetings/1/approve"))
+
+
+def test_the_meeting_that_approved_corrected_minutes_cannot_be_deleted(client_of, sent):
+    with clock.frozen_at(NEXT + timedelta(days=1)):
+        petra = client_of("petra")
+        upload(petra, sent.meeting, CORRECTED)
+        Facts(petra, 1).send()
+        form = {
+            "body": get_meeting(1).body_id,
+            "title": "Board",
+            "day": "2027-01-04",
+            "starts": "9:00",
+            "ends": "10:00",
+        }
+        petra.post("/meetings/record", data=form | {"text": "We met.", "as_document": "y"})
+        Facts(petra, 2).press("present")
+        petra.post("/meetings/1/approve", data={"decided_in": 2})
+        petra.post("/meetings/2/delete")
+        assert "Irene" in text_in(petra.get("/meetings/1/minutes"), "as-corrected")

@@ -9,6 +9,7 @@ from govern.kernel.canonical import canonical_text
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions import mails
+from govern.meetings.actions.corrections import add_own_correction
 from govern.meetings.actions.decided import MOST_ASKED
 from govern.meetings.actions.decided_attendance import recheck_decisions
 from govern.meetings.actions.minutes import write_minute
@@ -25,7 +26,7 @@ from govern.meetings.queries.confirmers import list_approval_confirmers
 from govern.meetings.queries.conflicts import check_objections_ruled
 from govern.meetings.queries.decided_checks import check_decisions_confirmed
 from govern.meetings.queries.document import check_documents_sent, get_notes
-from govern.meetings.queries.meetings import get_meeting, list_items
+from govern.meetings.queries.meetings import day_of_meeting, get_meeting, list_items
 from govern.meetings.queries.next_agenda import approval_title, meeting_day_text
 from govern.meetings.queries.presence import count_came
 from govern.meetings.queries.seal import facts_of, hash_of, parts_of, read_whole
@@ -55,11 +56,21 @@ def approve(actor: Actor, meeting: Meeting, *, decided_in: Meeting | None = None
     Minutes that have changed since that meeting began are not sealed yet. Whoever chaired it is asked to confirm them.
     """
     _check_approvable(meeting, decided_in)
+    if decided_in is not None and meeting.corrected_for_id != decided_in.id:
+        _announce_on_sheet(actor, meeting, decided_in)
     if decided_in is not None and meeting.revised_at is not None and meeting.revised_at >= decided_in.starts_at:
         _ask_to_confirm_corrections(actor, meeting, decided_in)
     else:
         meeting.corrected_for_id = None
         _seal(actor, meeting, decided_in)
+
+
+def _announce_on_sheet(actor: Actor, meeting: Meeting, decided_in: Meeting) -> None:
+    """Tell of the line that the approval adds to the approving meeting's own minutes, if those have gone out."""
+    db.session.refresh(decided_in, with_for_update=True)
+    if decided_in.has_document and decided_in.minutes_state is MinutesState.CIRCULATED:
+        sentence = _("The minutes of %(day)s are approved.", day=day_of_meeting(meeting))
+        add_own_correction(actor, decided_in, sentence, of_document=True)
 
 
 def _ask_to_confirm_corrections(actor: Actor, meeting: Meeting, decided_in: Meeting) -> None:

@@ -48,16 +48,17 @@ def deletion_of_meeting(meeting: Meeting) -> Deletion:
     has_decisions = exists().where(
         ItemDecision.item_id == AgendaItem.id, AgendaItem.meeting_id == meeting.id, ~IS_DRAFT
     )
+    approved_others = exists().where(Meeting.corrected_for_id == meeting.id)
     if meeting.was_approved_before:
         # That approval is one person's tick, of which nobody was told. It can be wrong like anything that is typed.
         has_signature = or_(Meeting.signed_at.is_not(None), Meeting.writer_signed_at.is_not(None))
         is_signed_here = or_(this.where(has_signature), is_signed(DOCUMENTS, meeting.id))
-        uses = [(_("Signatures"), is_signed_here), (_("Decisions"), has_decisions)]
+        uses = [(_("Signatures"), is_signed_here), (_("Decisions"), has_decisions), (_("Minutes"), approved_others)]
         return Deletion(meeting, meeting.title, (*PARTS, "correction"), uses, with_documents=True)
     has_minutes = or_(Meeting.circulated_at.is_not(None), Meeting.approved_at.is_not(None))
     uses = [
         (_("The notice that was given"), this.where(Meeting.called_at.is_not(None), ~Meeting.recorded)),
-        (_("Minutes"), this.where(has_minutes)),
+        (_("Minutes"), or_(this.where(has_minutes), approved_others)),
         (_("Decisions"), has_decisions),
     ]
     return Deletion(meeting, meeting.title, PARTS, uses)

@@ -198,7 +198,8 @@ def remove_document(actor: Actor, document: MinutesDocument) -> None:
 
     if not others:
         # Circulated minutes whose document has gone wait for the right one. Others are typed minutes again.
-        meeting.has_document = any(correction.of_document for correction in list_corrections(meeting.id))
+        was_sent = any(correction.of_document for correction in list_corrections(meeting.id))
+        meeting.has_document = was_sent and meeting.other_text is None
     db.session.flush()
 
 

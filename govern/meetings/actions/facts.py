@@ -21,7 +21,6 @@ from govern.meetings.actions.decided import DecidedDraft, add_decided, ask_to_co
 from govern.meetings.actions.document import send_documents, store_notes
 from govern.meetings.actions.locks import lock_unapproved
 from govern.meetings.actions.minutes import circulate, write_minute
-from govern.meetings.actions.revisions import note_revision
 from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, ItemDecision, Meeting
 from govern.meetings.queries.attendance import list_attendance
 from govern.meetings.queries.item_lines import list_item_lines
@@ -84,7 +83,6 @@ def enter_facts(actor: Actor, meeting: Meeting, facts: EnteredFacts) -> None:
     for earlier in facts.approved:
         with _naming(earlier.shown_title):
             approve(actor, earlier, decided_in=meeting)
-            note_revision(actor, meeting)
     store_notes(meeting, Notes())
     ask_to_confirm(meeting)
 

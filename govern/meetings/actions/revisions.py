@@ -1,4 +1,4 @@
-"""Every change to circulated minutes starts their ten days again. Changed words are announced to the body."""
+"""Every change to circulated minutes is announced to the body, and starts their ten days again."""
 
 from collections.abc import Sequence
 from textwrap import shorten
@@ -39,13 +39,14 @@ def note_revision(actor: Actor, meeting: Meeting) -> None:
     meeting.revisers = canonical_text(sorted({*meeting.reviser_ids, actor.user_id}))
     meeting.corrections_until = last_day_for_corrections(today_here())
     db.session.flush()
+    # All changes of one transaction share one email.
+    before_commit(_send_revision, meeting.id)
 
 
 def announce_change(actor: Actor, meeting: Meeting, change: Correction | MinutesDocument) -> None:
-    """Tell the body of a change to circulated minutes. All changes of one transaction share one email."""
+    """Note a revision whose email quotes this change."""
     change.revision = meeting.revision + 1
     note_revision(actor, meeting)
-    before_commit(_send_revision, meeting.id)
 
 
 def erase_announcement(meeting: Meeting, revision: int) -> None:
@@ -100,6 +101,8 @@ def _list_changes(
             differences = list_differences(correction.text_before, correction.text_after)
             changes += [_quote(each) for each in differences] or [Item(correction.text)]
 
+    if not changes:
+        changes.append(Item(_("Check the times, the attendance and the list of items.")))
     if (others := len(changes) - MOST_DIFFERENCES) > 0:
         changes[MOST_DIFFERENCES:] = [Item(ngettext("and %(num)s more", "and %(num)s more", others))]
     return [

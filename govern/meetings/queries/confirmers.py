@@ -123,7 +123,9 @@ def list_approval_confirmers(meeting: Meeting, deciding: Meeting) -> list[Confir
     That is whoever chaired it. If they made a change themselves or may not read one, it is the others who came.
     """
     came = [line for line in list_attendance(deciding.id) if line.presence in CAME]
-    people = _list_people(deciding, came)
+    came_ids = {line.user_id for line in came}
+    # A chair who missed the meeting cannot tell what it approved.
+    people = [person for person in _list_people(deciding, came) if person.user.id in came_ids]
     voter_ids = {line.user_id for line in came if vote_of(deciding.body_kind, line)}
     voters = [person for person in people if person.user.id in voter_ids]
     guarded = list_changed_guarded_items(meeting, since=deciding.starts_at)

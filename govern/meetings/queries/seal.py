@@ -23,7 +23,7 @@ from govern.meetings.queries.approval import find_writer, list_approved_by
 from govern.meetings.queries.attendance import list_handovers, list_with_movements, vote_of
 from govern.meetings.queries.conflicts import conflicts_of_meeting
 from govern.meetings.queries.decided import decided_by_item
-from govern.meetings.queries.document import latest_by_item, list_minuted_documents
+from govern.meetings.queries.document import latest_by_item, list_minuted_documents, list_page_files
 from govern.meetings.queries.item_lines import ItemLine, VoteLine, agreed_by_item, votes_by_item
 from govern.meetings.queries.meetings import day_of_meeting, list_items
 from govern.meetings.queries.minutes import Minutes, list_corrections
@@ -176,7 +176,7 @@ def is_minuted(meeting: Meeting, line: ItemLine, vote: VoteLine) -> bool:
 
 
 def hash_of(found: Minutes) -> str:
-    """Return the hash of approved minutes as they read now, without asking the database."""
+    """Return the hash of approved minutes as they read now."""
     if found.meeting.minutes_version == 1:
         return seal.hash_of_first(_first_version(found))
     return seal.hash_of(parts_of(found))
@@ -234,12 +234,17 @@ def parts_of(minutes: Minutes) -> seal.Parts:
         parts[seal.OTHER_TEXT] = {"text": meeting.other_text}
     positions: dict[int | None, int] = {line.item.id: line.item.position for line in minutes.lines}
     for item_id, document in latest_by_item(minutes.documents).items():
-        rendering_sha256 = sha256_hex(document.rendering.encode())
-        parts[seal.document_part(positions.get(item_id))] = {
-            "file": document.file.sha256,
-            "rendering": rendering_sha256,
-        }
+        parts[seal.document_part(positions.get(item_id))] = _document(document)
     return seal.salt_parts(parts, salt)
+
+
+def _document(document: MinutesDocument) -> dict[str, object]:
+    """Return what is sealed of a document: the hashes of its file, of its rendering, and of a PDF's pictures."""
+    return {
+        "file": document.file.sha256,
+        "rendering": sha256_hex(document.rendering.encode()),
+        "pages": [picture.sha256 for picture in list_page_files(document)],
+    }
 
 
 def _vote(meeting: Meeting, line: VoteLine) -> dict[str, object]:
