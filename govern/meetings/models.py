@@ -144,6 +144,11 @@ class Meeting(CorrectableTitle, Model):
         return self.corrections_until <= self.circulated_at.date()
 
     @property
+    def numbers_its_items(self) -> bool:
+        """False where the items were made from a document in any order. Their numbers would contradict its own."""
+        return not (self.recorded and self.has_document)
+
+    @property
     def reviser_ids(self) -> list[int]:
         return list(loads(self.revisers))
 
@@ -217,6 +222,11 @@ class AgendaItem(CorrectableTitle, Model):
     unannounced: Mapped[bool] = mapped_column(default=False, server_default=false())
 
     meeting: Mapped[Meeting] = relationship(viewonly=True)
+
+    @property
+    def number_label(self) -> str:
+        """What stands before its title, such as "3. "."""
+        return f"{self.position}. " if self.meeting.numbers_its_items else ""
 
     @property
     def is_late(self) -> bool:
@@ -604,7 +614,7 @@ class MinutesDocument(Model):
     uploaded_at: Mapped[datetime] = mapped_column(Instant)
     sent_at: Mapped[datetime | None] = mapped_column(Instant)
     revision: Mapped[int | None]
-    # The titles of the decisions and tasks whose paragraph it changed, one a line.
+    # The decisions and tasks whose paragraph it no longer had when it was sent, one a line.
     touched: Mapped[str] = mapped_column(default="")
 
     meeting: Mapped[Meeting] = relationship(viewonly=True)

@@ -103,6 +103,7 @@ WHY_OBJECTLESS = {
     "an appeal stays the budget; test_how_we_stand opens this": {"insights.assign"},
     "a worker makes files; test_files opens these": {"files.show", "files.download", "files.cancel"},
     "no case of the story has a file; tests/conduct opens it": {"conduct.file"},
+    "no minutes of the story are a PDF; tests/meetings opens it": {"meetings.document_page"},
     "the story restricts nobody; test_membership opens these": {"members.lift"},
     "the story pays nothing back and writes nothing off; test_accounts opens it": {"dues.reverse_movement"},
     "the story collects no debits; test_debits opens these": {

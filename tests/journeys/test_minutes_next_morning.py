@@ -33,7 +33,7 @@ def met_yesterday(house):
 
 
 @pytest.mark.ci
-def test_fifteen_presses_and_one_by_the_chair(house, visitor):
+def test_eighteen_presses_and_one_by_the_chair(house, visitor):
     meeting, names = met_yesterday(house)
     petra = visitor().sign_in("Petra Lund")
     page = petra.goto(f"/meetings/{meeting}/minutes/upload")
@@ -54,6 +54,9 @@ def test_fifteen_presses_and_one_by_the_chair(house, visitor):
         choice = page.get_by_role("group", name=name).get_by_label("Agenda item")
         choice.wait_for()
         page.wait_for_load_state()
+        if name.startswith("Task"):
+            with page.expect_response(lambda answer: answer.status == 204):
+                page.get_by_role("group", name=name).get_by_role("checkbox", name=names[1]).check()
         with page.expect_response(lambda answer: answer.status == 204):
             choice.select_option(index=item)
 

@@ -84,6 +84,8 @@ def test_a_conflict_keeps_text_versions_decision_and_task_from_the_members_peopl
     facts.keep_from(1, text=SECRET.replace("fears a", "fears no"))
     facts.send()
 
+    client_of("owen").post("/meetings/1/corrections", data={"item": -1, "text": "It was half a quokka."})
+    facts.client.post("/meetings/corrections/1/answer", data={"accepted": "no", "answer": "A whole quokka."})
     as_delegate = app.test_client().as_user(house.people["hana"], f"member:{house.members['M01']}")
     assert places_with_the_word(client_of("hana")) + places_with_the_word(as_delegate) == []
     assert len(places_with_the_word(client_of("owen"))) >= 12
@@ -106,7 +108,8 @@ def test_an_item_without_a_decision_is_closed_to_the_ministry(house, client_of):
     assert name in text_in(facts.page(), "readers")
     assert "Staff (closed)" in text_in(facts.page(), "doubts")
     key = facts.mark("Decision", "we pay", heading="Staff (closed)")
-    assert name in facts.why_refused()
+    assert "without its closed matter" in facts.why_refused()
+    assert name in facts.why_refused(not_secret="y")
 
     facts.press(f"unmark {key}")
     upload(facts.client, 1, "We met.")
@@ -199,3 +202,10 @@ def test_a_conflict_follows_its_item_into_the_next_notice(house, client_of):
     assert ["two offers" in client_of(name).get("/meetings/2").text for name in ("hana", "owen")] == [False, True]
     mails = mailbox.take(to=get_user(house.people["hana"]).email)
     assert ["two offers" in mail.text + str(mail.files) for mail in mails] == [False, False]
+
+
+def test_words_that_are_in_both_documents_do_not_go_out_on_the_usual_tick(house, client_of):
+    words = "The lawyer fears that a court would award a whole quokka."
+    facts = written_up(client_of("petra"), hold(house).id, f"We met.\n\n{words}")
+    facts.keep_from(1, conflicts=hana_of(house), text=words)
+    assert "without its closed matter" in facts.why_refused()

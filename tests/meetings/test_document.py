@@ -18,17 +18,19 @@ from govern.meetings.queries.seal import is_altered, read_whole
 from govern.meetings.rules.lifecycle import ItemKind
 from govern.meetings.rules.seal import fits_seal
 from govern.people.accounts.queries.people import get_user
+from govern.people.members.models import Category
 from govern.services.files.models import StoredFile
 from govern.tasks.models import Task
 from govern.voting.bylaws.actions.versions import store_version
 from govern.voting.votes.models import Decision
+from tests.support import factories as make
 from tests.support.decided import confirm, rule_draft
 from tests.support.facts_page import Facts, upload, written_up
 from tests.support.mailbox import Mailbox
 from tests.support.meetings import START, found, hold
 from tests.support.minutes_files import MINUTES, TITLES, minutes_as_odt, odt
 from tests.support.moving_in import faults_of_check, stored
-from tests.support.pages import refusal, text_in
+from tests.support.pages import has, refusal, text_in
 from tests.support.votes import simple
 
 AGENDA = [(title, ItemKind.DISCUSSION, "") for title in TITLES]
@@ -205,7 +207,7 @@ def test_a_scan_is_shown_as_its_pages(petra, hana, meeting):
     scan = BytesIO()
     Image.new("RGB", (200, 300), "grey").save(scan, "PDF")
     facts = written_up(petra, meeting, scan.getvalue(), "scan.pdf")
-    assert "does not check PDFs" in facts.page().text
+    assert has(facts.page(), "unchecked-1")
     assert hana.get("/meetings/documents/1/page").status_code == 403
     facts.send()
     [picture] = html.fromstring(hana.get(f"/meetings/{meeting}/minutes").text).find_class("sheet-of-pdf")
@@ -240,3 +242,22 @@ def test_a_past_meeting_is_deleted_with_its_document(house, petra):
     Facts(petra, 1).mark("Decision", "Vine")
     assert petra.post("/meetings/1/delete").status_code == 303
     assert (stored(MinutesDocument), stored(StoredFile), faults_of_check()) == ([], [], [])
+
+
+def test_an_owner_or_date_that_cannot_be_read_is_asked_for(house, petra, meeting):
+    facts = written_up(petra, meeting, "Somebody should write.\n\nİş\tSorumlu\tTarih\nStant\tZihao Y\t05/04")
+    letter = facts.mark("Task", "Somebody")
+    stand = facts.mark("Task", "Stant", item=1)
+    refused = facts.why_refused()
+    assert "Choose who does it" in refused
+    assert "says “05/04”" in refused
+    facts.send(**{f"{letter}-people": house.people["petra"], f"{stand}-due_on": "2027-04-05"})
+    assert stored(ActionItem)[0].item.title == "Tasks"
+    agreed = stored(ActionItem)[1]
+    assert (agreed.title, agreed.owner, agreed.due_on) == ("Stant", "Zihao Y", date(2027, 4, 5))
+
+
+def test_a_member_without_a_delegate_attends_an_assembly(house, petra):
+    make.member(stored(Category)[0], "M04", "Clinic M04")
+    written_up(petra, hold(house, body=house.assembly).id, "We met.").send()
+    assert "Of 4 entitled to vote, 4 were" in text_in(petra.get("/meetings/1/minutes"), "quorum")

@@ -76,7 +76,7 @@ def test_a_new_version_is_announced_with_its_words_and_starts_the_days_again(hou
         facts.send(settles="1")
 
         mail = Mailbox().one("minutes-revised", to=get_user(house.people["owen"]).email)
-        mail.says("books from May", "books from April", "Room for the secretariat", "14 Jan 2027")
+        mail.says("books from May", "books from April", "Decision: Vine keeps", "14 Jan 2027")
         mail.never_says("catamaran")
         assert stored(Correction)[0].accepted
         assert stored(ItemDecision)[0].text.endswith("April.")
@@ -120,8 +120,11 @@ def test_minutes_approved_as_corrected_wait_for_whoever_chaired(house, client_of
         hana.post("/meetings/1/approve/confirmation", data=seen)
         assert get_meeting(1).minutes_state == "circulated"
 
+        assert "from April" in text_in(hana.get("/meetings/1/minutes"), "touched")
         assert "as corrected" in text_in(confirm_minutes(hana), "approval")
         assert (get_meeting(1).approved_in_id, faults_of_check()) == (2, [])
+        for copy in ("print", "extract?item=1&form=print"):
+            assert "may say something else" in text_in(hana.get(f"/meetings/1/minutes/{copy}"), "decided-1")
 
 
 CHANGES = {
@@ -193,3 +196,15 @@ def test_the_meeting_that_approved_corrected_minutes_cannot_be_deleted(client_of
         petra.post("/meetings/1/approve", data={"decided_in": 2})
         petra.post("/meetings/2/delete")
         assert "Irene" in text_in(petra.get("/meetings/1/minutes"), "as-corrected")
+
+
+def test_an_entry_that_is_edited_agrees_with_the_document_again(house, client_of):
+    petra = client_of("petra")
+    facts = written_up(petra, hold(house).id, MINUTES)
+    facts.mark("Decision", "Vine", item=1)
+    facts.send()
+    upload(petra, 1, CORRECTED)
+    facts.send()
+    assert has(petra.get("/meetings/1/minutes"), "touched")
+    petra.post("/meetings/decided/1/edit", data={"text": "Vine keeps our books from May.", "outcome": "adopted"})
+    assert not has(petra.get("/meetings/1/minutes"), "touched")

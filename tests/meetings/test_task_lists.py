@@ -246,3 +246,10 @@ def test_a_running_meeting_with_a_vote_and_closed_tasks_stays_within_the_stateme
         for client in (petra, chair, seated(app, house, "hana"), seated(app, house, "owen")):
             assert TITLE in client.get("/meetings/2").text
         assert TITLE in petra.get("/meetings/2/minutes/edit").text
+
+
+def test_the_next_notice_says_how_many_of_the_named_people_are_done(house, petra):
+    give(petra, people=[house.people["hana"], house.people["owen"]])
+    petra.post("/tasks/2/complete")
+    hold(house, body=get_meeting(1).body, start=START + timedelta(days=30))
+    assert told(house, "meeting-called:2", "Open, 1 of 2 done") == ["hana", "irene", "owen"]

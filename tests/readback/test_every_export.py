@@ -25,6 +25,8 @@ WHY_NO_EXPORT = {
         "conduct.file",
         "conduct.linked_file",
         "ledger.document",
+        "meetings.document_page",
+        "meetings.download_document",
     ),
     "a PDF": ("meetings.earlier_signed", "overview.make_accounts", "overview.make_pack", "overview.pack_pdf"),
     "hands out what the worker made for another view": ("files.download",),

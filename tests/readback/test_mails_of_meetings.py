@@ -138,7 +138,8 @@ def test_minutes(house):
         minutes.circulate(house["staff"], meeting)
         mail = box.one("minutes-circulated", to=house.to["hana"])
         assert meeting.corrections_until == date(2026, 12, 10)
-        assert mail.facts == {"Meeting": "Board meeting", "Deadline for corrections": "Thu 10 Dec 2026"}
+        assert mail.facts == {"Meeting": "Board meeting"}
+        mail.says("After Thu 10 Dec 2026")
         assert mail.items == ["- 2026-001 Admit X: adopted", "- Sign the lease, by Fri 18 Dec 2026"]
 
         correction = ask_correction(house["hana_seat"], meeting, text="It was 1,200, not 2,100.", item=item)

@@ -13,6 +13,7 @@ from govern.kernel.messages import gettext as _
 from govern.meetings.actions.corrections import list_as_correction, return_to_text
 from govern.meetings.actions.item_votes import source_label
 from govern.meetings.models import ActionItem, AgendaItem, Meeting
+from govern.meetings.queries.document import find_paragraphs_now
 from govern.meetings.queries.hidden_items import SOURCE
 from govern.meetings.queries.next_agenda import was_given_in
 from govern.meetings.rules.lifecycle import MinutesState
@@ -93,6 +94,7 @@ def change_agreed(actor: Actor, line: ActionItem, *, title: str, due_on: date | 
         # The secretariat may have held the task for somebody, and now has it itself.
         task.outsider = ""
         line.owner = _minuted_owner(task, months=0)
+    line.paragraphs = find_paragraphs_now(line)
     line.title = title
     line.due_on = due_on
     _record_change(actor, line, before, _agreed_text(line))

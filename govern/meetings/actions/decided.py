@@ -21,6 +21,7 @@ from govern.meetings.models import AgendaItem, ItemDecision, Meeting
 from govern.meetings.queries.confirmers import list_waiting_decisions
 from govern.meetings.queries.decided import IS_DRAFT, list_decided
 from govern.meetings.queries.decided_checks import DecisionChecker, check_settleable
+from govern.meetings.queries.document import find_paragraphs_now
 from govern.meetings.queries.votes import is_taken, list_votes
 from govern.meetings.rules.lifecycle import Outcome, is_running
 from govern.services.audit.actions import record
@@ -61,6 +62,7 @@ def add_decided(actor: Actor, item: AgendaItem, draft: DecidedDraft) -> ItemDeci
 def edit_decided(actor: Actor, decided: ItemDecision, draft: DecidedDraft) -> None:
     _lock_draft(decided)
     columns = _to_columns(actor, decided.item, decided, draft)
+    decided.paragraphs = find_paragraphs_now(decided)
     # A chair who only looked at the form and saved it can still confirm.
     if any(getattr(decided, name) != value for name, value in columns.items()):
         _write(actor, decided.item, decided, columns, before=_in_words(decided))

@@ -1,6 +1,7 @@
 """Keep the secretary's own document as the minutes: upload a version, send it, or remove a wrong one."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
+from textwrap import shorten
 from typing import NamedTuple
 
 from sqlalchemy import delete, insert
@@ -28,19 +29,16 @@ from govern.meetings.models import (
     MinutesPage,
 )
 from govern.meetings.queries.document import (
-    DocumentVersion,
     get_notes,
     latest_by_item,
     list_marked_entries,
     list_minutes_documents,
     list_page_files,
     list_touched_entries,
-    pair_versions,
 )
 from govern.meetings.queries.hidden_items import list_guarded_item_ids
 from govern.meetings.queries.item_lines import list_item_lines
 from govern.meetings.queries.minutes import list_corrections
-from govern.meetings.rules.differences import follow_paragraph
 from govern.meetings.rules.document import LONGEST_DOCUMENT, MOST_PDF_PAGES, MOST_PIECES, SEARCHED_AS
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.meetings.rules.marks import Notes
@@ -149,28 +147,23 @@ def send_documents(actor: Actor, meeting: Meeting) -> None:
     latest = latest_by_item(documents)
     touched = list_touched_entries(list_marked_entries(list_item_lines(actor, meeting.id)), latest.values())
     guarded = list_guarded_item_ids(meeting.id)
-    for version in pair_versions(documents):
-        document = version.document
+    for document in documents:
         if document.sent_at is not None:
             continue
         document.sent_at = clock.now()
         own = [entry for entry in touched if latest.get(entry.item_id, latest.get(None)) is document]
-        _follow_paragraphs(own, version)
         if meeting.minutes_state is MinutesState.CIRCULATED:
             named = [entry for entry in own if document.item_id or entry.item_id not in guarded]
-            document.touched = "\n".join(entry.title for entry in named)
+            document.touched = "\n".join(_name_entry(entry) for entry in named)
             announce_change(actor, meeting, document)
         after = {"item": document.item_id, "sha256": document.file.sha256}
         record(actor, "minutes.document_sent", "meeting", meeting.id, after=after)
 
 
-def _follow_paragraphs(entries: Iterable[ItemDecision | ActionItem], version: DocumentVersion) -> None:
-    """Tie decisions and tasks to their reworded paragraphs, so that the next change to these is noticed too."""
-    present = set(version.document.paragraphs)
-    new = present.difference(version.earlier.paragraphs if version.earlier else ())
-    for entry in entries:
-        followed = [each if each in present else follow_paragraph(each, new) for each in entry.paragraphs.splitlines()]
-        entry.paragraphs = "\n".join(filter(None, followed))
+def _name_entry(entry: ItemDecision | ActionItem) -> str:
+    if isinstance(entry, ActionItem):
+        return f"{in_cluster_language(_('Task'))}: {entry.title}"
+    return f"{in_cluster_language(_('Decision'))}: {shorten(entry.text, 300, placeholder=' …')}"
 
 
 def remove_document(actor: Actor, document: MinutesDocument) -> None:

@@ -1,6 +1,6 @@
 """Give effect to the facts that the secretary has entered beside her document, once she has said who may read it."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 
@@ -51,6 +51,8 @@ class EnteredFacts:
 
     entries: Sequence[MarkedEntry]
     chair: Attendance | None
+    members: Mapping[int, str]
+    """Those that attended with nobody on the list."""
     guests: Sequence[tuple[str, str]]
     approved: Sequence[Meeting]
     settled: Sequence[Correction]
@@ -96,6 +98,8 @@ def _complete_attendance(actor: Actor, meeting: Meeting, facts: EnteredFacts) ->
         if facts.chair.presence not in CAME:
             raise InputError(_("Tick %(name)s as present, or choose who chaired instead.", name=facts.chair.name))
         give_duty(actor, facts.chair, Duty.CHAIR)
+    for member_id, name in facts.members.items():
+        add_attendee(actor, meeting, name=name, organisation="", presence=Presence.PRESENT, member_id=member_id)
     add_guests(actor, meeting, facts.guests)
 
 

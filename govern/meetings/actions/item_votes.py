@@ -181,7 +181,7 @@ def hide_item_from_tasks(vote: Vote) -> None:
 def source_label(item: AgendaItem) -> str:
     """Name the item as the owner of a task may know it, who need not belong to the body."""
     title = in_cluster_language(_("Closed item")) if is_confidential(item) else item.shown_title
-    return f"{item.meeting.shown_title}, {item.position}. {title}"
+    return f"{item.meeting.shown_title}, {item.number_label}{title}"
 
 
 def _links(item: AgendaItem) -> list[ItemVote]:

@@ -107,7 +107,7 @@ def _list_changes(
         changes[MOST_DIFFERENCES:] = [Item(ngettext("and %(num)s more", "and %(num)s more", others))]
     return [
         Listing(changes, _("What was changed")),
-        Listing(entries, _("Decisions and tasks whose paragraph has changed")),
+        Listing(entries, _("Not changed, although their paragraph was")),
     ]
 
 

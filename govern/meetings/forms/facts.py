@@ -12,22 +12,27 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from wtforms.validators import Length
 
 from govern.extensions import db
+from govern.kernel import messages
 from govern.kernel.errors import InputError
 from govern.meetings.actions.facts import EnteredFacts, MarkedEntry
 from govern.meetings.forms.limits import LONGEST_NOTE, LONGEST_TITLE
 from govern.meetings.forms.lists import read_names
-from govern.meetings.forms.marks import MarkedDecisionForm, MarkedForm, MarkForms
+from govern.meetings.forms.marks import MarkedDecisionForm, MarkedForm, MarkedTaskForm, MarkForms
 from govern.meetings.models import AgendaItem, Attendance, Correction, Meeting, MinutesDocument
 from govern.meetings.queries.approval import list_to_approve
 from govern.meetings.queries.attendance import list_with_movements
+from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.minutes import list_corrections
 from govern.meetings.queries.next_agenda import meeting_day_text
 from govern.meetings.rules.lifecycle import Duty, MinutesState, Presence
 from govern.meetings.rules.marks import Notes, ParagraphMark, Typed
 from govern.people.bodies.models import Seat
-from govern.web.forms import CheckboxList, text_value
+from govern.people.bodies.rules import BodyKind
+from govern.people.members.queries.register import list_roll
+from govern.services.cluster.queries import in_cluster_language
+from govern.web.forms import CheckboxList, LinkedRefusal, text_value
 
-KEPT_FIELDS = ("chaired", "guests", "own_item", "approves", "settles")
+KEPT_FIELDS = ("chaired", "members", "guests", "own_item", "approves", "settles")
 """That everybody may read the document is not among them: it is asked anew each time."""
 
 
@@ -62,6 +67,7 @@ def place_marks(notes: Notes, latest: Mapping[int | None, MinutesDocument]) -> N
 
 class FactsForm(FlaskForm):
     chaired = SelectField(_l("Who chaired"), coerce=int, default=0, validate_choice=False)
+    members = CheckboxList(_l("Other members that attended"), validate_choice=False)
     guests = TextAreaField(_l("Guests"), [Length(max=LONGEST_NOTE)])
     own_item = StringField(_l("Or the title of another item"), [Length(max=LONGEST_TITLE)])
     approves = CheckboxList(_l("The last minutes were approved"), validate_choice=False)
@@ -70,6 +76,8 @@ class FactsForm(FlaskForm):
     def __init__(self, meeting: Meeting, notes: Notes, items: Sequence[AgendaItem]) -> None:
         super().__init__(MultiDict[str, str](notes.typed))
         self.lines = list_with_movements(meeting.id)
+        self.unlisted = _name_unlisted_members(meeting, self.lines)
+        self.members.offer({str(member_id): name for member_id, name in self.unlisted.items()})
         self.to_approve = list_to_approve(meeting)
         self.requests: list[Correction] = []
         if meeting.minutes_state is MinutesState.CIRCULATED:
@@ -93,9 +101,9 @@ class FactsForm(FlaskForm):
 
     def to_facts(self) -> EnteredFacts:
         """Return what was entered, or raise InputError with all that the marks still lack."""
-        faults = []
+        faults: list[str] = []
         for mark, form in self.marked:
-            faults += [f"“{mark.short_words or '…'}”: {fault}" for fault in _list_faults(mark, form)]
+            faults += [_link_to_mark(mark, fault) for fault in _list_faults(mark, form)]
         if title := text_value(self.own_item):
             faults.append(
                 _("Press “Continue” below “%(title)s” to say who may not read it, or empty that field.", title=title)
@@ -106,15 +114,33 @@ class FactsForm(FlaskForm):
         return EnteredFacts(
             entries=[_to_entry(mark, form) for mark, form in in_order],
             chair=next((line for line in self.lines if line.id == self.chaired.data), None),
+            members={key: name for key, name in self.unlisted.items() if str(key) in (self.members.data or ())},
             guests=read_names(text_value(self.guests)),
             approved=[each for each in self.to_approve if str(each.id) in (self.approves.data or ())],
             settled=[each for each in self.requests if str(each.id) in (self.settles.data or ())],
         )
 
 
+def _name_unlisted_members(meeting: Meeting, lines: Sequence[Attendance]) -> dict[int, str]:
+    """Return the members of an assembly with nobody on its list, such as those without a delegate."""
+    if meeting.body_kind is not BodyKind.ASSEMBLY:
+        return {}
+    listed = {line.member_id for line in lines}
+    return {member.id: member.name for member in list_roll(day_of_meeting(meeting)) if member.id not in listed}
+
+
+def _link_to_mark(mark: ParagraphMark, fault: str) -> LinkedRefusal:
+    refusal = LinkedRefusal(fault)
+    refusal.href = f"#{mark.key}"
+    refusal.label = mark.short_words or _("Edit")
+    return refusal
+
+
 def _list_faults(mark: ParagraphMark, form: MarkedForm) -> list[str]:
     form.validate()
-    if not (mark.item_id or form.item.data or text_value(form.heading)):
+    if isinstance(form, MarkedTaskForm):
+        form.refuse_defaults()
+    elif not (mark.item_id or form.item.data or text_value(form.heading)):
         form.heading.errors = [_("Choose the item, or type its title.")]
     faults = [str(error) for field in form for error in field.errors]
     if mark.paragraphs and not mark.is_placed:
@@ -127,4 +153,6 @@ def _to_entry(mark: ParagraphMark, form: MarkedForm) -> MarkedEntry:
     heading = text_value(form.heading)
     if isinstance(form, MarkedDecisionForm):
         return MarkedEntry(mark, item_id, heading, form.draft, closes_item=bool(form.confidential.data))
+    # A list of actions at the end of minutes belongs to no item of the agenda.
+    heading = heading or in_cluster_language(messages.gettext("Tasks"))
     return MarkedEntry(mark, item_id, heading, (form.terms, form.draft))

@@ -9,11 +9,10 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
 from werkzeug.datastructures import MultiDict
-from wtforms import SelectField, StringField
+from wtforms import BooleanField, HiddenField, SelectField, StringField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length, Optional
 
-from govern.kernel import messages
 from govern.meetings.actions.decided import DecidedDraft
 from govern.meetings.forms.decided import DecidedForm
 from govern.meetings.forms.limits import LONGEST_NOTE, LONGEST_TITLE
@@ -26,13 +25,12 @@ from govern.meetings.rules.document import read_closed_title
 from govern.meetings.rules.document_cues import decision_words, read_task, suggest_decision
 from govern.meetings.rules.marks import MarkKind, ParagraphMark, Typed
 from govern.meetings.rules.minutes import without_number
-from govern.services.cluster.queries import in_cluster_language
 from govern.tasks.forms import GivingForm, Offer, key_of, offer_in_meeting
 from govern.tasks.rules import SECRETARIAT
 from govern.texts.layout import Piece
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.rules.lifecycle import VoteKind
-from govern.web.forms import Required
+from govern.web.forms import Required, text_value
 
 LONGEST_PROPOSED_HEADING = 80
 
@@ -45,7 +43,7 @@ class ItemChoiceForm(FlaskForm):
         self.item.choices = [SelectChoice(0, _("Choose"))]
         for item in items:
             note = f" ({_('Closed to others')})" if item.confidential else ""
-            self.item.choices.append(SelectChoice(item.id, f"{item.position}. {item.shown_title}{note}"))
+            self.item.choices.append(SelectChoice(item.id, f"{item.number_label}{item.shown_title}{note}"))
 
 
 class MarkedDecisionForm(DecidedForm, ItemChoiceForm):
@@ -58,7 +56,17 @@ class MarkedDecisionForm(DecidedForm, ItemChoiceForm):
 
 
 class MarkedTaskForm(GivingForm, ItemChoiceForm):
-    """A task with the item under which it was given."""
+    """``unread_date`` is what its row gives as the date, where that names no certain day."""
+
+    unread_date = HiddenField()
+    undated = BooleanField(_l("It has no date, and is due by the next meeting"))
+
+    def refuse_defaults(self) -> None:
+        """Ask for what is missing. Beside her document, a default would state something that she never wrote."""
+        if not (self.named or text_value(self.outsider)) and self.owner.data == key_of(SECRETARIAT):
+            self.people.errors = [_("Choose who does it.")]
+        if self.unread_date.data and not (self.due_on.data or self.due_on.errors or self.undated.data):
+            self.due_on.errors = [_("The document says “%(words)s”. Enter that date.", words=self.unread_date.data)]
 
 
 MarkedForm = MarkedDecisionForm | MarkedTaskForm
@@ -120,7 +128,7 @@ class MarkForms:
             fallback = text
         else:
             values = self._propose_task(piece)
-            fallback = in_cluster_language(messages.gettext("Tasks"))
+            fallback = ""
         # A called meeting has its agenda to choose from, where a proposed title would add an item without notice.
         if self.meeting.recorded:
             values["heading"] = [_propose_heading(piece.heading or fallback)]
@@ -133,13 +141,15 @@ class MarkForms:
             for person in self._owners.people
             if person.id in listed or SECRETARIAT in person.owners
         }
-        words, user_ids, due_on = read_task(piece, names, day_of_meeting(self.meeting))
+        words, user_ids, due_on, owner, when = read_task(piece, names, day_of_meeting(self.meeting))
         title = shorten(words, LONGEST_TITLE, placeholder=" …")
         return {
             "title": [title],
             "detail": ["" if title == words else shorten(words, LONGEST_NOTE, placeholder=" …")],
             "owner": [key_of(SECRETARIAT)],
             "people": [str(user_id) for user_id in user_ids],
+            "outsider": ["" if user_ids else owner[:LONGEST_TITLE]],
+            "unread_date": [when if due_on is None and any(map(str.isdecimal, when)) else ""],
             "due_on": [due_on.isoformat() if due_on else ""],
         }
 

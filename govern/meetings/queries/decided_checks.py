@@ -147,12 +147,19 @@ class DecisionChecker:
         result = replace(
             decided.result,
             shortfalls=[shortfall for shortfall in shortfalls if shortfall],
-            recused=[line.label for line in roll if line.recused],
+            recused=[self._name_recused(line) for line in roll if line.recused],
             documents=list_documents(vote.motion_id) if vote else [],
             binds_members=binds_members,
         )
         confidential = decided.item.confidential or any(each.confidential for each in item_votes)
         return CheckedDecision(decided, profile, rule, roll, conflicts, voters, result, confidential)
+
+    def _name_recused(self, elector: RollLine) -> str:
+        """Name the holder of a seat that belongs to no member: its label may be just "Member"."""
+        if elector.member_id is not None:
+            return elector.label
+        holders = [line.name for line in self.lines if line.seat_id == elector.seat_id]
+        return f"{', '.join(holders)} ({elector.label})" if holders else elector.label
 
     def _choose_profile(self, decided: ItemDecision) -> RuleProfile:
         written_under = get_profile(decided.vote.profile_id if decided.vote else decided.profile_id)

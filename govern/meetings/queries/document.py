@@ -25,7 +25,7 @@ from govern.meetings.queries.access import readable_items, readable_meetings
 from govern.meetings.queries.hidden_items import hidden_items
 from govern.meetings.queries.item_lines import ItemLine
 from govern.meetings.rules.access import may_oversee_meeting, may_read_minutes
-from govern.meetings.rules.differences import Difference, list_differences
+from govern.meetings.rules.differences import Difference, follow_paragraph, list_differences
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.meetings.rules.marks import Notes
 from govern.services.files.models import StoredFile
@@ -164,5 +164,16 @@ def list_touched_entries(
     entries: Iterable[ItemDecision | ActionItem], latest: Iterable[MinutesDocument]
 ) -> list[ItemDecision | ActionItem]:
     """Return the decisions and tasks with a paragraph that these documents no longer have."""
-    present = {paragraph for document in latest for paragraph in document.paragraphs}
+    present = _gather_paragraphs(latest)
     return [entry for entry in entries if not present.issuperset(entry.paragraphs.splitlines())]
+
+
+def find_paragraphs_now(entry: ItemDecision | ActionItem) -> str:
+    """Return its paragraphs as the latest documents word them, for when somebody has checked it against those."""
+    present = _gather_paragraphs(latest_by_item(list_minutes_documents(entry.item.meeting)).values())
+    followed = [each if each in present else follow_paragraph(each, present) for each in entry.paragraphs.splitlines()]
+    return "\n".join(filter(None, followed))
+
+
+def _gather_paragraphs(documents: Iterable[MinutesDocument]) -> set[str]:
+    return {paragraph for document in documents for paragraph in document.paragraphs}

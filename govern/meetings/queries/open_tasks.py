@@ -19,7 +19,7 @@ from govern.tasks.models import Task
 from govern.tasks.queries.access import is_readable_by
 from govern.tasks.queries.lists import select_rows
 from govern.tasks.queries.tasks import DUE_ORDER
-from govern.tasks.rules import due_words, may_read_tasks_of_others, state_words
+from govern.tasks.rules import NAMED_PEOPLE, due_words, may_read_tasks_of_others, state_words
 
 
 class OpenTask(NamedTuple):
@@ -66,6 +66,10 @@ def _list_open(meeting: Meeting) -> Sequence[OpenTask]:
     for row in db.session.execute(_select_open(today), {"body": meeting.body_id, "start": meeting.starts_at}):
         task = row.Task
         state = state_words(task.state, task.due_on, today)
+        if task.circle == NAMED_PEOPLE and row.done:
+            # All of them are named, so the line must not blame whoever has done their part.
+            progress = _("%(done)s of %(given)s done", done=row.done, given=row.given)
+            state = f"{state}, {progress}"
         tasks.append(OpenTask(task.id, task.title, _who_does_it(row), task.due_on, state, bool(row.is_guarded)))
     return tasks
 

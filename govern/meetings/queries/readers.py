@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from sqlalchemy import select
 
+from govern.database import Folded
 from govern.extensions import db
 from govern.kernel.messages import gettext as _
 from govern.meetings.models import Meeting
@@ -27,7 +28,7 @@ class MinutesReaders(NamedTuple):
 
 def get_minutes_readers(meeting: Meeting, lines: Sequence[ItemLine]) -> MinutesReaders:
     people = list_participants(meeting.body, today_here())
-    ministries = list(db.session.scalars(select(Department.name).order_by(Department.name)))
+    ministries = list(db.session.scalars(select(Department.name).order_by(Folded(Department.name))))
 
     kept_from = {}
     for line in lines:

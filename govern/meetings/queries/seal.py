@@ -23,7 +23,13 @@ from govern.meetings.queries.approval import find_writer, list_approved_by
 from govern.meetings.queries.attendance import list_handovers, list_with_movements, vote_of
 from govern.meetings.queries.conflicts import conflicts_of_meeting
 from govern.meetings.queries.decided import decided_by_item
-from govern.meetings.queries.document import latest_by_item, list_minuted_documents, list_page_files
+from govern.meetings.queries.document import (
+    latest_by_item,
+    list_marked_entries,
+    list_minuted_documents,
+    list_page_files,
+    list_touched_entries,
+)
 from govern.meetings.queries.item_lines import ItemLine, VoteLine, agreed_by_item, votes_by_item
 from govern.meetings.queries.meetings import day_of_meeting, list_items
 from govern.meetings.queries.minutes import Minutes, list_corrections
@@ -118,6 +124,11 @@ def facts_of(minutes: Minutes) -> dict[str, Any]:
     facts["plain_head"] = True
     if meeting.has_document and (approved := list_approved_by(meeting)):
         facts["approved_minutes"] = [day_of_meeting(earlier).isoformat() for earlier in approved]
+
+    if touched := list_touched_entries(list_marked_entries(minutes.lines), latest_by_item(minutes.documents).values()):
+        # These may now say something else than the document, and neither the sheet nor an extract may hide that.
+        facts["reworded_decisions"] = [entry.id for entry in touched if isinstance(entry, ItemDecision)]
+        facts["reworded_tasks"] = [entry.id for entry in touched if isinstance(entry, ActionItem)]
 
     # The list of a meeting that was recorded afterwards may be names alone, of which no quorum can be counted.
     names_voters = any(vote_of(meeting.body_kind, line) for line in minutes.attendance)
@@ -220,6 +231,8 @@ def parts_of(minutes: Minutes) -> seal.Parts:
     }
     # Every extract shows the head, so what is known of a vote goes with its own item.
     particulars = facts.pop("votes", {})
+    reworded_decisions = facts.pop("reworded_decisions", ())
+    reworded_tasks = facts.pop("reworded_tasks", ())
     duties = {row.duty.value: row.name for row in minutes.attendance if row.duty}
     parts = {
         seal.HEAD: _head(meeting) | _plain(meeting, IN_NOTICE) | facts | {"duties": duties},
@@ -229,7 +242,12 @@ def parts_of(minutes: Minutes) -> seal.Parts:
     for line in minutes.lines:
         minuted = [vote for vote in line.votes if is_minuted(meeting, line, vote)]
         votes = [_vote(meeting, vote) | particulars.get(str(vote.vote.id), {}) for vote in minuted]
-        parts[seal.item_part(line.item.position)] = _item(minutes, line) | {"votes": votes}
+        part = _item(minutes, line) | {"votes": votes}
+        reworded = [decided.title for decided in line.decided if decided.id in reworded_decisions]
+        reworded += [agreed.title for agreed in line.agreed if agreed.id in reworded_tasks]
+        if reworded:
+            part["reworded"] = reworded
+        parts[seal.item_part(line.item.position)] = part
     if meeting.other_text:
         parts[seal.OTHER_TEXT] = {"text": meeting.other_text}
     positions: dict[int | None, int] = {line.item.id: line.item.position for line in minutes.lines}

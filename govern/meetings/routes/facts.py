@@ -1,9 +1,7 @@
 """The page on which the secretary reads her document, enters the few facts that Govern needs, and sends both."""
 
-from collections.abc import Iterable
 from http import HTTPStatus
 from secrets import token_hex
-from typing import NamedTuple
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
@@ -19,25 +17,26 @@ from govern.meetings.actions.locks import lock_unapproved
 from govern.meetings.forms.facts import FactsForm, keep_typed, place_marks, read_presences
 from govern.meetings.forms.lists import read_names
 from govern.meetings.forms.marks import MarkedForm
-from govern.meetings.models import ActionItem, ItemDecision, Meeting, MinutesUpload
+from govern.meetings.models import Meeting, MinutesUpload
 from govern.meetings.queries.attendance import list_attendance, list_with_movements
 from govern.meetings.queries.document import (
     get_notes,
     latest_by_item,
     list_marked_entries,
     list_minutes_documents,
-    list_touched_entries,
     pair_versions,
 )
-from govern.meetings.queries.item_lines import ItemLine, list_item_lines
+from govern.meetings.queries.item_lines import list_item_lines
 from govern.meetings.queries.meetings import get_meeting, list_items
 from govern.meetings.queries.participants import list_left_out
 from govern.meetings.queries.readers import get_minutes_readers
 from govern.meetings.routes.approval import AWAITS_CONFIRMATION
 from govern.meetings.routes.blueprint import bp
+from govern.meetings.routes.entries import describe_touched, link_entries, list_unmarked_entries
 from govern.meetings.routes.hints import describe_document_doubts
 from govern.meetings.routes.released_preview import answer_released_preview, released_mark
 from govern.meetings.rules.access import may_manage_meetings
+from govern.meetings.rules.competition import sensitive_words
 from govern.meetings.rules.corrections import last_day_for_corrections
 from govern.meetings.rules.lifecycle import MinutesState, Presence
 from govern.meetings.rules.marks import MOST_MARKS, MarkKind, ParagraphMark
@@ -114,7 +113,6 @@ class FactsPage:
 
     def show(self) -> Response:
         meeting = self.meeting
-        entries = list_marked_entries(self.lines)
         marked_at: dict[tuple[int | None, int] | None, list[tuple[ParagraphMark, MarkedForm]]] = {}
         for mark, form in self.form.marked:
             place = (mark.item_id, mark.index) if mark.is_placed else None
@@ -127,12 +125,13 @@ class FactsPage:
             latest=self.latest,
             unsent=[version for version in pair_versions(self.documents) if version.document.sent_at is None],
             marked_at=marked_at,
-            entered=_link_entries(entries),
-            touched=[_describe_entry(entry) for entry in list_touched_entries(entries, self.latest.values())],
-            elsewhere=_list_unmarked_entries(self.lines),
+            entered=link_entries(list_marked_entries(self.lines)),
+            touched=describe_touched(self.lines, self.latest.values()),
+            elsewhere=list_unmarked_entries(self.lines),
             readers=self.readers,
             left_out=list_left_out(meeting, self.form.lines, self.readers.people),
             doubts=describe_document_doubts(self.latest, self.readers),
+            sensitive=sensitive_words(*(document.layout.words for document in self.latest.values())),
             silence=last_day_for_corrections(today_here()),
             shown=self.shown,
             seen=released_mark(meeting, self.items, self.documents),
@@ -162,6 +161,8 @@ class FactsPage:
             return self._change_mark(button, subject)
         if button in {"present", "absent"}:
             mark_rest(actor(), self.meeting, Presence(button))
+            if button == "present" and not self.form.members.data:
+                self.notes.typed["members"] = [str(member_id) for member_id in self.form.unlisted]
             return "attendance"
         if button == "guests":
             add_guests(actor(), self.meeting, read_names(text_value(self.form.guests)))
@@ -203,6 +204,10 @@ class FactsPage:
         facts = self.form.to_facts()
         if not request.form.get("may_read"):
             raise InputError(_("Confirm that all the readers named below may read this."))
+        if describe_document_doubts(self.latest, self.readers) and not request.form.get("not_secret"):
+            raise InputError(
+                _("Upload the main document without its closed matter, or tick “These passages are not confidential”.")
+            )
         if not sends:
             enter_facts(actor(), self.meeting, facts)
             flash_message(_("The decisions and tasks have been entered. The document has not been sent."))
@@ -215,40 +220,3 @@ class FactsPage:
         if any(earlier.approved_at is None for earlier in facts.approved):
             flash_message(AWAITS_CONFIRMATION, kind="info")
         return url_for(".minutes", meeting_id=self.meeting.id)
-
-
-class EntryLink(NamedTuple):
-    """A decision or task that has been entered, with the page on which it is changed."""
-
-    kind: str
-    words: str
-    href: str
-
-
-def _describe_entry(entry: ItemDecision | ActionItem) -> EntryLink:
-    if isinstance(entry, ActionItem):
-        return EntryLink(_("Task"), entry.title, url_for(".edit_agreed", agreed_id=entry.id))
-    if entry.decision is None:
-        return EntryLink(_("Decision"), entry.text, url_for(".edit_decided", decided_id=entry.id))
-    number = entry.decision.number
-    return EntryLink(
-        _("Decision %(number)s", number=number), entry.text, url_for("overview.decision", decision_id=number)
-    )
-
-
-def _link_entries(entries: Iterable[ItemDecision | ActionItem]) -> dict[str, list[EntryLink]]:
-    """Return the decisions and tasks by their longest paragraph: a bare "Approved" may stand in many places."""
-    links: dict[str, list[EntryLink]] = {}
-    for entry in entries:
-        links.setdefault(max(entry.paragraphs.splitlines(), key=len), []).append(_describe_entry(entry))
-    return links
-
-
-def _list_unmarked_entries(lines: Iterable[ItemLine]) -> list[str]:
-    """Return the votes, decisions and tasks that the minutes have without a paragraph, such as those of the room."""
-    words = []
-    for line in lines:
-        words += [vote.detail.motion.shown_title for vote in line.held if vote.detail.decision]
-        words += [decided.text for decided in line.decided if not decided.paragraphs and not decided.annulled_at]
-        words += [agreed.title for agreed in line.agreed if not agreed.paragraphs]
-    return words

@@ -99,13 +99,6 @@ def describe_document_doubts(latest: Mapping[int | None, MinutesDocument], reade
             )
         elif paragraph in kept_apart and len(paragraph) >= SHORTEST_SECRET:
             doubts.append(_("“%(words)s” is in an item's own text, and in the main document too.", words=words))
-    if sensitive := sensitive_words(*(document.layout.words for document in latest.values())):
-        doubts.append(
-            _(
-                "The document mentions: %(words)s. Competitors must decide this independently.",
-                words=", ".join(sensitive),
-            )
-        )
     return doubts
 
 

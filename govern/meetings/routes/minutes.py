@@ -11,16 +11,17 @@ from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions import minutes as minutes_actions
 from govern.meetings.actions.decided import MOST_ASKED
 from govern.meetings.forms.minutes import THE_DOCUMENT, AddendumForm, CorrectionForm
-from govern.meetings.models import Meeting
+from govern.meetings.models import Correction, Meeting
 from govern.meetings.queries.approval import SigningCase, find_signatory, revision_mark
 from govern.meetings.queries.confirmers import list_approval_confirmers
-from govern.meetings.queries.document import pair_versions
+from govern.meetings.queries.document import latest_by_item, pair_versions
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.minutes import Minutes, get_minutes
 from govern.meetings.queries.participants import list_left_out, list_participants
 from govern.meetings.routes import labels
 from govern.meetings.routes.ballots import ballot_of
 from govern.meetings.routes.blueprint import bp
+from govern.meetings.routes.entries import describe_touched
 from govern.meetings.routes.hints import describe_opening_doubts, hints_of
 from govern.meetings.routes.minutes_text import describe_minutes
 from govern.meetings.routes.papers import may_upload
@@ -67,7 +68,6 @@ def show_minutes(meeting: Meeting, form: FlaskForm | None = None) -> Response:
         "meetings/minutes.html",
         form=form,
         items={line.item.id: line.item for line in found.lines},
-        hidden_items={line.item.id for line in found.lines if line.hidden},
         labels=labels,
         window=window,
         asking=correction_form if takes_corrections and may_ask_correction(actor(), meeting) else None,
@@ -78,11 +78,25 @@ def show_minutes(meeting: Meeting, form: FlaskForm | None = None) -> Response:
         chair_cannot_sign=document["signing"] and find_signatory(found.attendance) is None,
         is_writer=may_sign_as_writer(actor(), SigningCase(meeting, signatory=None)),
         has_signatures=_offers_signatures(found),
+        touched=describe_touched(found.lines, latest_by_item(found.documents).values()),
+        withheld=_list_withheld(found),
         versions=pair_versions(found.readable),
         list_differences=list_differences,
         **_describe_confirming(meeting),
         **document,
     )
+
+
+def _list_withheld(found: Minutes) -> list[Correction]:
+    """Return the corrections whose words the reader may not see. A request about "the document" may quote any item."""
+    hidden = {line.item.id for line in found.lines if line.hidden}
+    withheld = []
+    for correction in found.corrections:
+        is_general = correction.of_document and correction.item_id is None
+        is_of_others = correction.user_id not in {None, actor().user_id}
+        if correction.item_id in hidden or (hidden and is_general and is_of_others):
+            withheld.append(correction)
+    return withheld
 
 
 def _describe_confirming(meeting: Meeting) -> dict[str, Any]:

@@ -47,9 +47,11 @@ _OWNER_COLUMN = re.compile(rf"\b(?:{_OWNER_WORDS})\b")
 _OWNER_LABEL = re.compile(rf"\b(?:{_OWNER_WORDS}) ?:")
 _DUE_COLUMN = re.compile(r"\b(?:when|due|deadline|date|cuando|plazo|fecha|quando|prazo|data|tarih\w*|termin|sure)\b")
 _ACTION_COLUMN = re.compile(
-    r"\b(?:actions?(?! by)|tasks?|accion\w*|tareas?|compromisos?|actividad\w*|acao|tarefas?|gorev\w*|yapilacak\w*)\b"
+    r"\b(?:actions?(?! by)|tasks?|accion\w*|tareas?|compromisos?|actividad\w*"
+    r"|acao|tarefas?|gorev\w*|yapilacak\w*)\b|^is$"
 )
 _DECISION_COLUMN = re.compile(r"\b(?:decisions?|resolutions?|acuerdos?|decisao|deliberacao|karar\w*)\b")
+LONGEST_SUBJECT = 120
 _BETWEEN_NAMES = frozenset({"and", "y", "e", "ve", "ile", "dr", "dra", "mr", "mrs", "ms", "sr", "sra", "sayin"})
 
 
@@ -87,26 +89,37 @@ def _read_counts(folded: str) -> Numbers | None:
 
 
 def decision_words(piece: Piece) -> str:
-    """Return the words of a paragraph or, of a row, those in its column of decisions if it has one."""
-    return _find_cell(piece, _DECISION_COLUMN) or piece.words
+    """Return the words of a paragraph or row. Of a row with a column of decisions, that and its short subject."""
+    decision = _find_cell(piece, _DECISION_COLUMN)
+    if not decision:
+        return piece.words
+    subject = next((cell for cell in piece.cells if any(map(str.isalpha, cell))), decision)
+    if subject == decision or len(subject) > LONGEST_SUBJECT:
+        return decision
+    return f"{subject}\n\n{decision}"
 
 
 class SuggestedTask(NamedTuple):
+    """``owner`` and ``when`` are what a row says in those columns, whether or not it could be read."""
+
     words: str
     user_ids: list[int]
     due_on: date | None
+    owner: str
+    when: str
 
 
 def read_task(piece: Piece, names: Mapping[int, str], held_on: date) -> SuggestedTask:
     """Read a task from a paragraph or a row. ``names`` are those of the people who could have it, by account."""
     words = suggest_task(_find_cell(piece, _ACTION_COLUMN) or piece.words)
     # The owner is in its column, after its label, or at the start of the words.
-    owners = _find_cell(piece, _OWNER_COLUMN) or _OWNER_LABEL.split(fold(words))[-1]
+    owner = _find_cell(piece, _OWNER_COLUMN)
+    owners = owner or _OWNER_LABEL.split(fold(words))[-1]
     due_on = suggest_due_day(words, held_on)
     if when := _find_cell(piece, _DUE_COLUMN):
         days = [day for day in days_in(when) if day > held_on]
         due_on = days[0] if len(days) == 1 else suggest_due_day(f"by {when}", held_on)
-    return SuggestedTask(words, _read_leading_names(owners, names), due_on)
+    return SuggestedTask(words, _read_leading_names(owners, names), due_on, owner, when)
 
 
 def _find_cell(piece: Piece, column: re.Pattern[str]) -> str:

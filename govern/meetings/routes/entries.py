@@ -1,0 +1,56 @@
+"""How the pages of a document name the decisions and tasks that have been entered."""
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from flask import url_for
+from flask_babel import gettext as _
+
+from govern.meetings.models import ActionItem, ItemDecision, MinutesDocument
+from govern.meetings.queries.document import list_marked_entries, list_touched_entries
+from govern.meetings.queries.item_lines import ItemLine
+from govern.web.access import actor
+
+
+class EntryLink(NamedTuple):
+    """A decision or task that has been entered, with the page on which it is changed."""
+
+    kind: str
+    words: str
+    href: str
+
+
+def _describe_entry(entry: ItemDecision | ActionItem) -> EntryLink:
+    if isinstance(entry, ActionItem):
+        if not actor().is_staff:
+            return EntryLink(_("Task"), entry.title, url_for("tasks.show", task_id=entry.task_id))
+        return EntryLink(_("Task"), entry.title, url_for(".edit_agreed", agreed_id=entry.id))
+    if entry.decision is None:
+        return EntryLink(_("Decision"), entry.text, url_for(".edit_decided", decided_id=entry.id))
+    number = entry.decision.number
+    return EntryLink(
+        _("Decision %(number)s", number=number), entry.text, url_for("overview.decision", decision_id=number)
+    )
+
+
+def link_entries(entries: Iterable[ItemDecision | ActionItem]) -> dict[str, list[EntryLink]]:
+    """Return the decisions and tasks by their longest paragraph: a bare "Approved" may stand in many places."""
+    links: dict[str, list[EntryLink]] = {}
+    for entry in entries:
+        links.setdefault(max(entry.paragraphs.splitlines(), key=len), []).append(_describe_entry(entry))
+    return links
+
+
+def list_unmarked_entries(lines: Iterable[ItemLine]) -> list[str]:
+    """Return the votes, decisions and tasks that the minutes have without a paragraph, such as those of the room."""
+    words = []
+    for line in lines:
+        words += [vote.detail.motion.shown_title for vote in line.held if vote.detail.decision]
+        words += [decided.text for decided in line.decided if not decided.paragraphs and not decided.annulled_at]
+        words += [agreed.title for agreed in line.agreed if not agreed.paragraphs]
+    return words
+
+
+def describe_touched(lines: Iterable[ItemLine], latest: Iterable[MinutesDocument]) -> list[EntryLink]:
+    readable = [line for line in lines if not line.hidden]
+    return [_describe_entry(entry) for entry in list_touched_entries(list_marked_entries(readable), latest)]
