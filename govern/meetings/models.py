@@ -476,7 +476,7 @@ class ActionItem(Model):
     due_on: Mapped[date | None]
     # The paragraph that left the item's text to become this, where a document was taken apart.
     source: Mapped[str | None]
-    # The paragraphs of the secretary's document that state it, one a line.
+    # The paragraphs of the minutes that stated it, one a line.
     paragraphs: Mapped[str] = mapped_column(default="", server_default="")
 
     item: Mapped[AgendaItem] = relationship(viewonly=True)
@@ -495,7 +495,7 @@ class ItemDecision(Model):
     mover: Mapped[str]
     # The paragraph that left the item's text to become this, where a document was taken apart.
     source: Mapped[str | None]
-    # The paragraphs of the secretary's document that state it, one a line.
+    # The paragraphs of the minutes that stated it, one a line.
     paragraphs: Mapped[str] = mapped_column(default="", server_default="")
     # JSON: a ``StatedResult``.
     stated: Mapped[str]

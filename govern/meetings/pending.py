@@ -8,18 +8,20 @@ from sqlalchemy import Row, Select, and_, bindparam, exists, or_, select
 
 from govern.database import at_this_instant
 from govern.database.statements import build_once, fetch_rows
+from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.meetings.models import AgendaItem, Attendance, Correction, Meeting, Proposal
+from govern.meetings.models import AgendaItem, Attendance, Correction, ItemConflict, Meeting, Proposal
 from govern.meetings.queries.access import is_attended_by, is_of_own_body
 from govern.meetings.queries.confirmers import list_approval_confirmers
+from govern.meetings.queries.conflicts import AWAITS_RULING, may_rule_on_conflict
 from govern.meetings.queries.lists import is_called
 from govern.meetings.queries.meetings import get_meeting
-from govern.meetings.rules.access import CORRECTING_ROLES, may_release_items
-from govern.meetings.rules.lifecycle import SOON_DAYS, Duty, MinutesState
-from govern.pending import PendingItem, PendingKind, Timing
+from govern.meetings.rules.access import CORRECTING_ROLES, may_propose_items, may_release_items
+from govern.meetings.rules.lifecycle import SOON_DAYS, Duty, MeetingState, MinutesState
+from govern.pending import PendingItem, PendingKind, RareItems, Timing
 from govern.people.bodies.models import Body
 
 MEETING = PendingKind(
@@ -260,3 +262,22 @@ def _select_meetings() -> Select[*tuple[Any, ...]]:
         .join_from(Meeting, Body, Body.id == Meeting.body_id)
         .order_by(Meeting.id)
     )
+
+
+OBJECTION = PendingKind(
+    name="item_objection", menu_entry="meetings", icon="gavel", action=_("See the conflict of interest")
+)
+
+
+def _list_objections(actor: Actor, _today: date) -> Iterator[PendingItem]:
+    for conflict in db.session.scalars(select(ItemConflict).where(AWAITS_RULING).order_by(ItemConflict.id)).all():
+        if may_rule_on_conflict(actor, conflict) and conflict.item.state is not MeetingState.CANCELLED:
+            yield PendingItem(
+                OBJECTION,
+                headline=_("Rule on the objection from %(name)s", name=conflict.name),
+                link=link_to("meetings.item_conflicts", agenda_item_id=conflict.item_id),
+                detail=conflict.item.meeting.shown_title,
+            )
+
+
+OBJECTIONS_TO_RULE_ON = RareItems(may_propose_items, exists().where(AWAITS_RULING), _list_objections)

@@ -14,7 +14,7 @@ from govern.meetings.actions.missed_goals import update_missed_goals_item
 from govern.meetings.actions.past_lists import follow_corrected_term
 from govern.meetings.actions.replies import warn_of_quorum
 from govern.meetings.holdings import list_holdings
-from govern.meetings.pending import list_pending_items
+from govern.meetings.pending import OBJECTIONS_TO_RULE_ON, list_pending_items
 from govern.meetings.queries.conflicts import ITEM_CONFLICTS, check_vote_objections_ruled
 from govern.meetings.queries.presence import PEOPLE_HERE
 from govern.meetings.queries.schedule import SCHEDULE
@@ -29,7 +29,7 @@ from govern.meetings.routes.item_papers import PAPERS
 from govern.meetings.routes.old_minutes import OLD_PAPERS
 from govern.meetings.rules.document import ENCLOSED_MINUTES, MINUTES_FILE
 from govern.meetings.rules.old_minutes import OLD_MINUTES
-from govern.pending import pending_items
+from govern.pending import pending_items, rare_items
 from govern.people.accounts.signals import (
     accepted_early,
     became_reachable,
@@ -98,4 +98,5 @@ def register(app: Flask) -> None:
     missed_goals_changed.connect(app, update_missed_goals_item)
     checks.connect(app, check_minutes)
     pending_items.connect(app, list_pending_items)
+    rare_items.fill(app, {"item_objections": OBJECTIONS_TO_RULE_ON})
     member_holdings.connect(app, list_holdings)

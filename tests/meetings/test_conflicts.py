@@ -160,6 +160,8 @@ def test_whoever_is_told_objects_and_the_chair_rules(house, client_of):
     send_form(client_of("hana"), address, "contest", reason="We sold that firm.")
     mailbox.one("item-conflict-objection", to=get_user(house.people["irene"]).email).says("We sold that firm.")
     assert "sold that firm" not in client_of("owen").get(address).text
+    assert address in client_of("hana").get("/meetings/1/minutes").text
+    assert [address in client_of(name).get("/").text for name in ("irene", "owen")] == [True, False]
     assert "must first rule" in list_waiting_decisions(get_meeting(1))[0].obstacle
 
     send_form(client_of("irene"), address, "ruling", **{"ruling-lifted": "lifted", "ruling-reason": "They did."})
@@ -207,5 +209,7 @@ def test_a_conflict_follows_its_item_into_the_next_notice(house, client_of):
 def test_words_that_are_in_both_documents_do_not_go_out_on_the_usual_tick(house, client_of):
     words = "The lawyer fears that a court would award a whole quokka."
     facts = written_up(client_of("petra"), hold(house).id, f"We met.\n\n{words}")
-    facts.keep_from(1, conflicts=hana_of(house), text=words)
+    facts.keep_from(1, conflicts=hana_of(house))
+    assert "without its closed matter" in facts.why_refused()
+    facts.keep_from(1, text=words)
     assert "without its closed matter" in facts.why_refused()

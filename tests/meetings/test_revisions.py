@@ -21,7 +21,7 @@ from tests.support.mailbox import Mailbox
 from tests.support.meetings import START, circulated, found, hold, minute, pressed
 from tests.support.minutes_files import MINUTES
 from tests.support.moving_in import faults_of_check, stored
-from tests.support.pages import has, refusal, text_in
+from tests.support.pages import has, notices, refusal, text_in
 from tests.support.votes import simple
 
 NEXT = START + timedelta(weeks=5)
@@ -208,3 +208,19 @@ def test_an_entry_that_is_edited_agrees_with_the_document_again(house, client_of
     assert has(petra.get("/meetings/1/minutes"), "touched")
     petra.post("/meetings/decided/1/edit", data={"text": "Vine keeps our books from May.", "outcome": "adopted"})
     assert not has(petra.get("/meetings/1/minutes"), "touched")
+
+
+def test_a_figure_corrected_in_typed_minutes_marks_the_decision_that_keeps_it(house, client_of):
+    circulated(house)
+    petra = client_of("petra")
+    petra.post("/meetings/items/1/correction", data={"minute": "We rent it for 9.000."})
+    petra.post("/meetings/items/1/decided", data={"text": "The rent is 9.000 a year.", "outcome": "adopted"})
+    confirm(client_of("irene"), 1)
+    for text, warns in (
+        ("We take it for 9.000.", False),
+        ("We take it for 9.900.", True),
+        ("We take it for 9.000.", False),
+    ):
+        petra.post("/meetings/items/1/correction", data={"minute": text})
+        assert has(petra.get("/meetings/1/minutes"), "touched") == warns
+        assert bool(notices(client_of("grace").get("/decisions/2026-001"), "warn")) == warns

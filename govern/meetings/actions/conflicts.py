@@ -18,10 +18,10 @@ from govern.meetings.queries.conflicts import (
     InterestedParty,
     is_covered_by,
     list_item_conflicts,
+    may_rule_on_conflict,
     party_of,
 )
 from govern.meetings.queries.votes import find_link
-from govern.meetings.rules.access import may_oversee_meeting
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language
 from govern.voting.votes.models import RecusalContest, Vote
@@ -80,11 +80,6 @@ def object_to_conflict(actor: Actor, conflict: ItemConflict, reason: str) -> Non
         after={"elector": conflict.name, "reason": conflict.objection},
     )
     ask_to_confirm(conflict.item.meeting)
-
-
-def may_rule_on_conflict(actor: Actor, conflict: ItemConflict) -> bool:
-    """Return whether the actor rules as a chair, or records that as the secretariat, in another's case."""
-    return may_oversee_meeting(actor, conflict.item) and not is_covered_by(actor, conflict)
 
 
 def rule_on_conflict(actor: Actor, conflict: ItemConflict, *, lifted: bool, reason: str) -> None:

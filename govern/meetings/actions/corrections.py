@@ -14,9 +14,11 @@ from govern.meetings.actions.attendance import (
     rename_attendee,
 )
 from govern.meetings.actions.revisions import announce_change
-from govern.meetings.models import AgendaItem, Attendance, Correction, Meeting
+from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, ItemDecision, Meeting
 from govern.meetings.queries.attendance import list_attendance
+from govern.meetings.queries.decided import list_decided
 from govern.meetings.queries.document import list_minutes_documents
+from govern.meetings.queries.item_lines import agreed_by_item
 from govern.meetings.rules.access import check_may_ask_correction
 from govern.meetings.rules.corrections import (
     ListChange,
@@ -27,6 +29,7 @@ from govern.meetings.rules.corrections import (
     check_list_change,
     check_unchanged,
 )
+from govern.meetings.rules.differences import list_lines_with_lost_figures
 from govern.meetings.rules.lifecycle import PRESENCES, MinutesState, Presence
 from govern.people.accounts.queries.people import get_user
 from govern.services.audit.actions import record
@@ -102,7 +105,7 @@ def answer_correction(  # noqa: PLR0913 - the parts of an answer
         check_corrected(item.minute, new_text, answer)
         correction.text_before = item.minute
         correction.text_after = new_text.strip()
-        item.minute = correction.text_after
+        _replace_text(item, correction.text_after)
     elif accepted:
         # The register of circulated minutes opens only once it finds the accepted correction in the database.
         db.session.flush()
@@ -136,9 +139,22 @@ def correct_minute(actor: Actor, item: AgendaItem, text: str) -> None:
     before = item.minute
     if text.split() == before.split():
         raise InputError(_("The text has not changed."))
-    item.minute = text.strip()
+    _replace_text(item, text.strip())
     list_as_correction(actor, item, _("The secretariat has corrected the text."), before, item.minute)
     record(actor, "minute.written", "agenda_item", item.id, before={"minute": before}, after={"minute": item.minute})
+
+
+def _replace_text(item: AgendaItem, text: str) -> None:
+    """Change typed minutes. A decision or task with a figure that goes is tied to its old line, so that pages warn."""
+    stated: dict[ItemDecision | ActionItem, str] = {}
+    for decided in list_decided(item.meeting_id, ItemDecision.item_id == item.id):
+        stated[decided] = decided.text
+    for agreed in agreed_by_item([item.id]).get(item.id, ()):
+        stated[agreed] = agreed.title
+    for entry, words in stated.items():
+        if text and not entry.paragraphs:
+            entry.paragraphs = "\n".join(list_lines_with_lost_figures(item.minute, text, words))
+    item.minute = text
 
 
 def correct_attendance(actor: Actor, meeting: Meeting, change: ListChange | None) -> None:

@@ -56,7 +56,7 @@ class MarkedDecisionForm(DecidedForm, ItemChoiceForm):
 
 
 class MarkedTaskForm(GivingForm, ItemChoiceForm):
-    """``unread_date`` is what its row gives as the date, where that names no certain day."""
+    """``unread_date`` is what the document gives as the date, where that names no certain day."""
 
     unread_date = HiddenField()
     undated = BooleanField(_l("It has no date, and is due by the next meeting"))
@@ -118,7 +118,7 @@ class MarkForms:
         form.fill(self._owners)
         return form
 
-    def propose(self, mark: ParagraphMark, piece: Piece) -> Typed:
+    def propose(self, mark: ParagraphMark, piece: Piece, following: Sequence[str]) -> Typed:
         """Return the fields of a new mark, filled with what its paragraph plainly states."""
         if mark.kind == MarkKind.DECISION:
             text, outcome, figures = suggest_decision(decision_words(piece))
@@ -127,21 +127,23 @@ class MarkForms:
                 values |= {name: [str(count)] for name, count in asdict(figures).items()}
             fallback = text
         else:
-            values = self._propose_task(piece)
+            values = self._propose_task(piece, following)
             fallback = ""
         # A called meeting has its agenda to choose from, where a proposed title would add an item without notice.
         if self.meeting.recorded:
-            values["heading"] = [_propose_heading(piece.heading or fallback)]
+            # A PDF does not say reliably which of its lines are headings.
+            heading = "" if piece.page else piece.heading
+            values["heading"] = [_propose_heading(heading or fallback)]
         return {f"{mark.key}-{name}": value for name, value in values.items()}
 
-    def _propose_task(self, piece: Piece) -> Typed:
+    def _propose_task(self, piece: Piece, following: Sequence[str]) -> Typed:
         listed = {line.user_id for line in list_attendance(self.meeting.id)}
         names = {
             person.id: person.name
             for person in self._owners.people
             if person.id in listed or SECRETARIAT in person.owners
         }
-        words, user_ids, due_on, owner, when = read_task(piece, names, day_of_meeting(self.meeting))
+        words, user_ids, due_on, owner, when = read_task(piece, names, day_of_meeting(self.meeting), following)
         title = shorten(words, LONGEST_TITLE, placeholder=" …")
         return {
             "title": [title],

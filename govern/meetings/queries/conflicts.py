@@ -12,10 +12,12 @@ from govern.kernel.messages import gettext as _
 from govern.meetings.models import AgendaItem, ItemConflict, ItemVote, Meeting
 from govern.meetings.queries.meetings import day_of_meeting, roll_time
 from govern.meetings.queries.participants import list_participants
+from govern.meetings.rules.access import may_oversee_meeting
 from govern.people.members.queries.register import list_roll
 from govern.voting.votes.models import Vote
 
 CONFLICT_STANDS = ItemConflict.lifted.is_not(True)
+AWAITS_RULING = and_(ItemConflict.objection != "", ItemConflict.lifted.is_(None))
 ITEM_CONFLICTS = (
     select(ItemConflict.item_id, ItemConflict.user_id, ItemConflict.member_id, ItemConflict.ground, ItemVote.vote_id)
     .outerjoin(ItemVote, and_(ItemVote.item_id == ItemConflict.item_id, ~ItemVote.moved))
@@ -79,9 +81,14 @@ def is_covered_by(actor: Actor, conflict: ItemConflict) -> bool:
     return conflict.member_id is not None and conflict.member_id in {actor.member_id, *actor.members}
 
 
+def may_rule_on_conflict(actor: Actor, conflict: ItemConflict) -> bool:
+    """Return whether the actor rules as a chair, or records that as the secretariat, in another's case."""
+    return may_oversee_meeting(actor, conflict.item) and not is_covered_by(actor, conflict)
+
+
 def check_objections_ruled(*conditions: ColumnElement[bool]) -> None:
     """Refuse while an objection to a conflict waits under an item that meets the conditions."""
-    waiting = select(ItemConflict.name).where(ItemConflict.objection != "", ItemConflict.lifted.is_(None))
+    waiting = select(ItemConflict.name).where(AWAITS_RULING)
     if names := list(db.session.scalars(waiting.join(ItemConflict.item).where(*conditions))):
         raise RuleBrokenError(_("The chair must first rule on the objection from: %(names)s.", names=names))
 

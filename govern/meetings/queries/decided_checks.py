@@ -358,7 +358,8 @@ def check_settleable(vote: Vote, meeting: Meeting) -> None:
 def check_decisions_confirmed(meeting: Meeting) -> None:
     """Refuse to approve minutes while a decision waits, or a corrected attendance list no longer bears one out."""
     written = list_decided(meeting.id)
-    if waiting := sorted({decided.item.position for decided in written if decided.decision is None}):
+    if items := dict.fromkeys(decided.item for decided in written if decided.decision is None):
+        waiting = [item.position if meeting.numbers_its_items else item.shown_title for item in items]
         raise RuleBrokenError(
             _("The decisions must be confirmed first. Items still waiting: %(items)s.", items=waiting)
         )

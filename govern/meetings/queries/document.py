@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from sqlalchemy import Select, exists, or_, select
-from sqlalchemy.orm import aliased
+from sqlalchemy.orm import aliased, joinedload
 
 from govern.database import fetch
 from govern.extensions import db
@@ -163,9 +163,24 @@ def list_marked_entries(lines: Iterable[ItemLine]) -> list[ItemDecision | Action
 def list_touched_entries(
     entries: Iterable[ItemDecision | ActionItem], latest: Iterable[MinutesDocument]
 ) -> list[ItemDecision | ActionItem]:
-    """Return the decisions and tasks with a paragraph that these documents no longer have."""
+    """Return the decisions and tasks with a paragraph that is no longer in these documents or the typed text."""
     present = _gather_paragraphs(latest)
-    return [entry for entry in entries if not present.issuperset(entry.paragraphs.splitlines())]
+    touched = []
+    for entry in entries:
+        missing = set(entry.paragraphs.splitlines()) - present
+        if missing and not missing.issubset(entry.item.minute.splitlines()):
+            touched.append(entry)
+    return touched
+
+
+def is_decision_reworded(decision_id: int) -> bool:
+    """Return whether the minutes have changed the paragraph from which a decision in the register was made."""
+    statement = select(ItemDecision).where(ItemDecision.decision_id == decision_id, ItemDecision.paragraphs != "")
+    decided = db.session.scalar(statement.options(joinedload(ItemDecision.item).joinedload(AgendaItem.meeting)))
+    if decided is None:
+        return False
+    latest = latest_by_item(list_minuted_documents(decided.item.meeting))
+    return bool(list_touched_entries([decided], latest.values()))
 
 
 def find_paragraphs_now(entry: ItemDecision | ActionItem) -> str:

@@ -105,6 +105,15 @@ class ItemLine:
         return any(decided.decision is None for decided in self.decided)
 
     @property
+    def undone(self) -> list[ItemDecision]:
+        """The decisions that were undone, if none has been written under the item since."""
+        undone = []
+        for decided in self.decided:
+            if decided.annulled_at and all(other.written_at <= decided.annulled_at for other in self.decided):
+                undone.append(decided)
+        return undone
+
+    @property
     def has_facts(self) -> bool:
         """Whether Govern knows more of the item than its title. Only such items are listed beside a document."""
         has_result = self.votes or self.decided or self.agreed or self.item.outcome

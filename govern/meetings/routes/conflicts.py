@@ -10,7 +10,7 @@ from werkzeug.wrappers import Response
 from govern.database import start_writing
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
-from govern.meetings.actions.conflicts import may_rule_on_conflict, object_to_conflict, rule_on_conflict, set_conflicts
+from govern.meetings.actions.conflicts import object_to_conflict, rule_on_conflict, set_conflicts
 from govern.meetings.actions.decided import close_item
 from govern.meetings.actions.document import add_document
 from govern.meetings.forms.document import ItemReadersForm
@@ -19,6 +19,7 @@ from govern.meetings.queries.conflicts import (
     InterestedParty,
     is_covered_by,
     list_item_conflicts,
+    may_rule_on_conflict,
     name_parties,
     party_of,
 )

@@ -130,7 +130,7 @@ class FactsPage:
             elsewhere=list_unmarked_entries(self.lines),
             readers=self.readers,
             left_out=list_left_out(meeting, self.form.lines, self.readers.people),
-            doubts=describe_document_doubts(self.latest, self.readers),
+            doubts=describe_document_doubts(self.latest, self.readers, self.items),
             sensitive=sensitive_words(*(document.layout.words for document in self.latest.values())),
             silence=last_day_for_corrections(today_here()),
             shown=self.shown,
@@ -184,8 +184,9 @@ class FactsPage:
             raise NotFoundError
         piece = next((each for each in document.layout.pieces if str(each.index) == index), Piece(0, ""))
         paragraphs = [piece.words] if piece.words else []
+        following = document.paragraphs[piece.index + 1 :] if piece.words else []
         mark = ParagraphMark(f"m{token_hex(4)}", kind, document.item_id, piece.index, paragraphs)
-        mark.typed = self.form.mark_forms.propose(mark, piece)
+        mark.typed = self.form.mark_forms.propose(mark, piece, following)
         self.notes.marks.append(mark)
         return mark.key
 
@@ -204,7 +205,7 @@ class FactsPage:
         facts = self.form.to_facts()
         if not request.form.get("may_read"):
             raise InputError(_("Confirm that all the readers named below may read this."))
-        if describe_document_doubts(self.latest, self.readers) and not request.form.get("not_secret"):
+        if describe_document_doubts(self.latest, self.readers, self.items) and not request.form.get("not_secret"):
             raise InputError(
                 _("Upload the main document without its closed matter, or tick “These passages are not confidential”.")
             )

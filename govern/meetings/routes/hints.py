@@ -9,7 +9,7 @@ from flask_babel import gettext as _
 from flask_babel import ngettext
 from sqlalchemy import Row
 
-from govern.meetings.models import Attendance, Meeting, MinutesDocument
+from govern.meetings.models import AgendaItem, Attendance, Meeting, MinutesDocument
 from govern.meetings.queries.attendance import vote_of
 from govern.meetings.queries.item_lines import ItemLine, VoteLine
 from govern.meetings.queries.minutes import list_set_aside
@@ -80,7 +80,9 @@ def hints_of(meeting: Meeting, lines: Sequence[ItemLine], people: Sequence[Atten
     return [*contradictions, *_describe_sensitive(lines), *unused]
 
 
-def describe_document_doubts(latest: Mapping[int | None, MinutesDocument], readers: MinutesReaders) -> list[str]:
+def describe_document_doubts(
+    latest: Mapping[int | None, MinutesDocument], readers: MinutesReaders, items: Sequence[AgendaItem]
+) -> list[str]:
     """Warn of words in the main document that its readers perhaps should not get."""
     main = latest.get(None)
     if main is None:
@@ -90,6 +92,15 @@ def describe_document_doubts(latest: Mapping[int | None, MinutesDocument], reade
         kept_apart.update(latest[item_id].paragraphs)
 
     doubts = []
+    for item in items:
+        if item.id in readers.kept_from and item.id not in latest:
+            doubts.append(
+                _(
+                    "“%(title)s” has no text of its own. Whatever the main document says about it goes to all its "
+                    "readers.",
+                    title=item.shown_title,
+                )
+            )
     for paragraph in dict.fromkeys(main.paragraphs):
         words = shorten(paragraph, 80, placeholder=" …")
         _title, says_closed = read_closed_title(paragraph)

@@ -78,6 +78,7 @@ def show_minutes(meeting: Meeting, form: FlaskForm | None = None) -> Response:
         chair_cannot_sign=document["signing"] and find_signatory(found.attendance) is None,
         is_writer=may_sign_as_writer(actor(), SigningCase(meeting, signatory=None)),
         has_signatures=_offers_signatures(found),
+        lines=found.lines,
         touched=describe_touched(found.lines, latest_by_item(found.documents).values()),
         withheld=_list_withheld(found),
         versions=pair_versions(found.readable),

@@ -1,11 +1,13 @@
 """The words in which two versions of minutes differ, each change with a few words around it."""
 
+import re
 from collections.abc import Collection, Sequence
 from difflib import SequenceMatcher
 from typing import NamedTuple
 
 from govern.texts import Part, diff_words
 
+_FIGURE = re.compile(r"\d+(?:[.,]\d+)*")
 WORDS_AROUND = 6
 SAME_PARAGRAPH = 0.5
 """The share of its words that a paragraph keeps at least, to be known again in the next version."""
@@ -56,3 +58,9 @@ def follow_paragraph(paragraph: str, new_paragraphs: Collection[str]) -> str:
     likeness = {other: SequenceMatcher(None, words, other.split()).ratio() for other in new_paragraphs}
     closest = max(sorted(likeness), key=likeness.__getitem__, default="")
     return closest if likeness.get(closest, 0) >= SAME_PARAGRAPH else ""
+
+
+def list_lines_with_lost_figures(old: str, new: str, words: str) -> list[str]:
+    """Return the lines of ``old`` with a figure that ``words`` state too, and that ``new`` no longer has."""
+    lost = set(_FIGURE.findall(words)) - set(_FIGURE.findall(new))
+    return [line for line in old.splitlines() if not lost.isdisjoint(_FIGURE.findall(line))]

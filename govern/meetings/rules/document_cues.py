@@ -1,7 +1,7 @@
 """What the words of somebody's minutes suggest. A suggestion only fills a form; it never marks anything."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import NamedTuple
 
@@ -52,6 +52,7 @@ _ACTION_COLUMN = re.compile(
 )
 _DECISION_COLUMN = re.compile(r"\b(?:decisions?|resolutions?|acuerdos?|decisao|deliberacao|karar\w*)\b")
 LONGEST_SUBJECT = 120
+LINES_OF_A_TASK = 2
 _BETWEEN_NAMES = frozenset({"and", "y", "e", "ve", "ile", "dr", "dra", "mr", "mrs", "ms", "sr", "sra", "sayin"})
 
 
@@ -100,7 +101,7 @@ def decision_words(piece: Piece) -> str:
 
 
 class SuggestedTask(NamedTuple):
-    """``owner`` and ``when`` are what a row says in those columns, whether or not it could be read."""
+    """``owner`` and ``when`` are what the document says of those, whether or not it could be read."""
 
     words: str
     user_ids: list[int]
@@ -109,7 +110,7 @@ class SuggestedTask(NamedTuple):
     when: str
 
 
-def read_task(piece: Piece, names: Mapping[int, str], held_on: date) -> SuggestedTask:
+def read_task(piece: Piece, names: Mapping[int, str], held_on: date, following: Sequence[str] = ()) -> SuggestedTask:
     """Read a task from a paragraph or a row. ``names`` are those of the people who could have it, by account."""
     words = suggest_task(_find_cell(piece, _ACTION_COLUMN) or piece.words)
     # The owner is in its column, after its label, or at the start of the words.
@@ -119,7 +120,18 @@ def read_task(piece: Piece, names: Mapping[int, str], held_on: date) -> Suggeste
     if when := _find_cell(piece, _DUE_COLUMN):
         days = [day for day in days_in(when) if day > held_on]
         due_on = days[0] if len(days) == 1 else suggest_due_day(f"by {when}", held_on)
+    elif not piece.cells:
+        when = _find_deadline([piece.words, *following[:LINES_OF_A_TASK]])
     return SuggestedTask(words, _read_leading_names(owners, names), due_on, owner, when)
+
+
+def _find_deadline(lines: Sequence[str]) -> str:
+    """Return the first "Deadline: ..." in these lines. It may be another task's, so it is asked about and not read."""
+    for line in lines:
+        for label in re.finditer(r"\b(\w+) ?:", line):
+            if _DUE_COLUMN.fullmatch(fold(label[1])):
+                return line[label.start() :][:LONGEST_SUBJECT]
+    return ""
 
 
 def _find_cell(piece: Piece, column: re.Pattern[str]) -> str:

@@ -87,7 +87,7 @@ def describe_extract(extract: Mapping[str, Any]) -> Iterator[str]:
         for decided in item.get("decided", ()):
             yield from _describe_decided(decided)
         for title in item.get("reworded", ()):
-            yield f"  {title}: its paragraph in the document was changed afterwards, and may say something else."
+            yield f"  {title}: its paragraph in the minutes was changed afterwards, and may say something else."
 
 
 def _describe_decided(decided: Mapping[str, Any]) -> Iterator[str]:

@@ -8,6 +8,7 @@ from typing import Any
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
+from govern.meetings.queries.document import is_decision_reworded
 from govern.meetings.queries.lists import items_of_vote
 from govern.overview.queries.register import states_on
 from govern.overview.rules.decision_state import DecisionState
@@ -45,6 +46,8 @@ class Dossier:
     """The reader has a conflict of interest, and sees only the title, the grounds and the result with its count."""
     state: DecisionState
     acts: Sequence[ActLine]
+    is_reworded: bool = False
+    """Its paragraph in the minutes was changed afterwards."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -129,7 +132,10 @@ def load_dossier(
     reader_of_drafts = None if official else actor
     items = items_of_vote(decision.vote_id, reader_of_drafts, barred)
     tasks = _readable_among(actor, tasks_behind(decision, reviews, items))
-    return replace(dossier, reviews=reviews, items=items, tasks=tasks, acts=acts_of(decision.id))
+    is_reworded = decision.stated is not None and is_decision_reworded(decision.id)
+    return replace(
+        dossier, is_reworded=is_reworded, reviews=reviews, items=items, tasks=tasks, acts=acts_of(decision.id)
+    )
 
 
 def tasks_behind(decision: Decision, reviews: Sequence[ReviewLine], items: Sequence[Any]) -> Sequence[Any]:

@@ -118,3 +118,8 @@ def test_only_a_plainly_stated_outcome_is_proposed(words, outcome, figures):
 def test_only_a_plainly_stated_owner_is_proposed(words, owners):
     names = {1: "Ana Reis", 2: "Ana Paz", 3: "Rui Sá", 4: "Eva Lund"}
     assert read_task(Piece(0, words), names, date(2026, 11, 30)).user_ids == owners
+
+
+def test_a_deadline_below_a_task_is_asked_about():
+    task = read_task(Piece(0, "Reservar el puesto"), {}, date(2026, 11, 30), ["Responsable: Eva", "Plazo: 30/01/2027"])
+    assert (task.due_on, task.when) == (None, "Plazo: 30/01/2027")
