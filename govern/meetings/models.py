@@ -616,6 +616,8 @@ class MinutesDocument(Model):
     revision: Mapped[int | None]
     # The decisions and tasks whose paragraph it no longer had when it was sent, one a line.
     touched: Mapped[str] = mapped_column(default="")
+    # An item has lost readers since it was sent. It may have that item's words, so it is only for whoever reads all.
+    in_doubt: Mapped[bool] = mapped_column(default=False, server_default=false())
 
     meeting: Mapped[Meeting] = relationship(viewonly=True)
     item: Mapped[AgendaItem | None] = relationship(viewonly=True)

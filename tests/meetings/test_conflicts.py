@@ -23,8 +23,9 @@ from tests.support.decided import confirm, rule_draft
 from tests.support.facts_page import Facts, send_form, upload, written_up
 from tests.support.mailbox import Mailbox
 from tests.support.meetings import START, found, hold, pressed, vote_on
+from tests.support.minutes_files import odt
 from tests.support.moving_in import faults_of_check, mails_after_work, stored
-from tests.support.pages import has, text_in
+from tests.support.pages import has, refusal, text_in
 from tests.support.votes import simple
 
 SECRET = "The lawyer fears a quokka.\n\nDecided: we pay at most one quokka.\n\nAction: haggle over the quokka."
@@ -141,7 +142,9 @@ def test_a_later_conflict_hides_a_confirmed_decision_and_leaves_its_result(house
     confirm(client_of("irene"), 1)
     before = stored(Decision)[0].result
     facts.keep_from(1, conflicts=hana_of(house))
+    facts.send()
     assert places_with_the_word(client_of("hana")) == []
+    assert "We met." in client_of("hana").get("/meetings/1/minutes").text
     with clock.frozen_at(START + timedelta(days=20)):
         approve(house["staff"], get_meeting(1))
     assert stored(Decision)[0].result == before
@@ -213,3 +216,31 @@ def test_words_that_are_in_both_documents_do_not_go_out_on_the_usual_tick(house,
     assert "without its closed matter" in facts.why_refused()
     facts.keep_from(1, text=words)
     assert "without its closed matter" in facts.why_refused()
+    upload(facts.client, 1, "1. Room for the secretariat\n\nThe same, in other words.")
+    assert "without its closed matter" in facts.why_refused()
+
+
+@pytest.mark.parametrize("outsider", ["hana", "lia"])
+def test_an_item_that_loses_readers_takes_the_circulated_document_from_them(house, client_of, outsider):
+    house.people["lia"] = make.liaison(make.department()).id
+    facts = written_up(
+        client_of("petra"), hold(house, body=house.assembly).id, odt(f"<p>We met.</p><p>{SECRET}</p>"), "board.odt"
+    )
+    facts.send()
+    mailbox = Mailbox()
+    mailbox.take()
+    assert "/search?q=lawyer" in places_with_the_word(client_of(outsider))
+
+    change = {"conflicts": hana_of(house)} if outsider == "hana" else {"closed": "y"}
+    facts.keep_from(1, **change)
+    assert places_with_the_word(client_of(outsider)) == []
+    assert not any(mail.files for mail in mailbox.take())
+    with clock.frozen_at(START + timedelta(days=20)):
+        assert "Send it again" in refusal(client_of("petra").post("/meetings/1/approve"))
+
+    upload(facts.client, 1, "We met.")
+    facts.keep_from(1, text=SECRET)
+    facts.send()
+    assert places_with_the_word(client_of(outsider)) == []
+    assert "We met." in client_of(outsider).get("/meetings/1/minutes").text
+    assert {"quokka" in mail.text for mail in mailbox.take("minutes-revised")} == {False}

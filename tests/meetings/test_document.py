@@ -255,6 +255,7 @@ def test_an_owner_or_date_that_cannot_be_read_is_asked_for(house, petra, meeting
     assert stored(ActionItem)[0].item.title == "Tasks"
     agreed = stored(ActionItem)[1]
     assert (agreed.title, agreed.owner, agreed.due_on) == ("Stant", "Zihao Y", date(2027, 4, 5))
+    assert "Zihao Y" in text_in(petra.get(f"/meetings/{meeting}"), "tasks")
 
 
 def test_a_member_without_a_delegate_attends_an_assembly(house, petra):

@@ -17,7 +17,7 @@ from govern.voting.bylaws.actions.versions import store_version
 from tests.support import factories as make
 from tests.support.decided import confirm, rule_draft
 from tests.support.facts_page import Facts, upload, written_up
-from tests.support.mailbox import Mailbox
+from tests.support.mailbox import Mailbox, plain
 from tests.support.meetings import START, circulated, found, hold, minute, pressed
 from tests.support.minutes_files import MINUTES
 from tests.support.moving_in import faults_of_check, stored
@@ -97,6 +97,7 @@ def test_one_tick_approves_the_last_minutes_on_the_day_of_the_meeting(house, cli
         assert get_meeting(1).approved_in_id == 2
         head = html.fromstring(petra.get("/meetings/1/minutes/print").text).xpath("//dt[.='Approved']/following::dd")[0]
         assert head.text.split()[1:3] == ["4", "Jan"]
+        assert "4 Jan" in plain(text_in(petra.get("/meetings/1"), "minutes"))
         assert "are approved" in petra.get("/meetings/2/minutes").text
 
 
@@ -224,3 +225,4 @@ def test_a_figure_corrected_in_typed_minutes_marks_the_decision_that_keeps_it(ho
         petra.post("/meetings/items/1/correction", data={"minute": text})
         assert has(petra.get("/meetings/1/minutes"), "touched") == warns
         assert bool(notices(client_of("grace").get("/decisions/2026-001"), "warn")) == warns
+        assert ("Decision: The rent" in Mailbox().take("minutes-revised")[-1].text) == warns

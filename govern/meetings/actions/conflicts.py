@@ -1,6 +1,6 @@
 """Enter who has a conflict of interest in an agenda item. They are told, and the chair rules if they object."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from govern.extensions import db
 from govern.kernel import clock
@@ -12,6 +12,7 @@ from govern.meetings.actions.attendance import refresh_open_pages
 from govern.meetings.actions.corrections import list_as_correction
 from govern.meetings.actions.decided import ask_to_confirm
 from govern.meetings.actions.locks import lock_unsealed
+from govern.meetings.actions.revisions import withhold_main_document
 from govern.meetings.models import AgendaItem, ItemConflict
 from govern.meetings.queries.conflicts import (
     CONFLICT_STANDS,
@@ -113,11 +114,13 @@ def _store_ruling(actor: Actor, conflict: ItemConflict, *, lifted: bool, reason:
     _record_change(actor, conflict.item, before)
 
 
-def _record_change(actor: Actor, item: AgendaItem, before: str) -> None:
+def _record_change(actor: Actor, item: AgendaItem, before: Sequence[str]) -> None:
     db.session.flush()
     after = _name_standing(item)
+    if not set(before).issuperset(after):
+        withhold_main_document(item.meeting)
     if after != before:
-        list_as_correction(actor, item, _("Conflict of interest"), before, after)
+        list_as_correction(actor, item, _("Conflict of interest"), _in_words(before), _in_words(after))
         refresh_open_pages(item.meeting)
         record(
             actor, "agenda_item.changed", "agenda_item", item.id, before={"recused": before}, after={"recused": after}
@@ -126,8 +129,13 @@ def _record_change(actor: Actor, item: AgendaItem, before: str) -> None:
     ask_to_confirm(item.meeting)
 
 
-def _name_standing(item: AgendaItem) -> str:
-    return "; ".join(conflict.name for conflict in list_item_conflicts(item.id, CONFLICT_STANDS))
+def _name_standing(item: AgendaItem) -> list[str]:
+    return [conflict.name for conflict in list_item_conflicts(item.id, CONFLICT_STANDS)]
+
+
+def _in_words(names: Iterable[str]) -> str:
+    label = in_cluster_language(_("Conflict of interest"))
+    return "\n".join(f"{label}: {name}" for name in names)
 
 
 def _lock(conflict: ItemConflict) -> None:

@@ -17,6 +17,7 @@ from govern.meetings.actions.corrections import list_as_correction, return_to_te
 from govern.meetings.actions.decided_attendance import recheck_decisions
 from govern.meetings.actions.item_votes import align_confidentiality, link_vote
 from govern.meetings.actions.locks import lock_unapproved, lock_unsealed
+from govern.meetings.actions.revisions import withhold_main_document
 from govern.meetings.models import AgendaItem, ItemDecision, Meeting
 from govern.meetings.queries.confirmers import list_waiting_decisions
 from govern.meetings.queries.decided import IS_DRAFT, list_decided
@@ -24,6 +25,7 @@ from govern.meetings.queries.decided_checks import DecisionChecker, check_settle
 from govern.meetings.queries.document import find_paragraphs_now
 from govern.meetings.queries.votes import is_taken, list_votes
 from govern.meetings.rules.lifecycle import Outcome, is_running
+from govern.people.bodies.rules import BodyKind
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here, translated_for
 from govern.voting.votes.actions.preparing import follow
@@ -113,6 +115,9 @@ def close_item(actor: Actor, item: AgendaItem, *, closed: bool) -> None:
     if any(each.result.binds_members for each in list_decided(item.meeting_id, ItemDecision.item_id == item.id)):
         raise RuleBrokenError(_("A rule, fee scale, standard or budget cannot be decided under a closed item."))
     item.confidential = closed
+    # The minutes of other bodies have no readers from whom a closed item is kept.
+    if closed and item.body_kind is BodyKind.ASSEMBLY:
+        withhold_main_document(item.meeting)
     align_confidentiality(actor, item)
     record(actor, "agenda_item.changed", "agenda_item", item.id, after={"closed": closed})
 

@@ -1,7 +1,6 @@
 """Keep the secretary's own document as the minutes: upload a version, send it, or remove a wrong one."""
 
 from collections.abc import Sequence
-from textwrap import shorten
 from typing import NamedTuple
 
 from sqlalchemy import delete, insert
@@ -18,16 +17,8 @@ from govern.meetings.actions.corrections import add_own_correction
 from govern.meetings.actions.locks import lock_unapproved
 from govern.meetings.actions.minutes import forget_upload
 from govern.meetings.actions.recording import list_body_for_ticks
-from govern.meetings.actions.revisions import announce_change, erase_announcement
-from govern.meetings.models import (
-    ActionItem,
-    AgendaItem,
-    ItemDecision,
-    Meeting,
-    MinutesDocument,
-    MinutesNotes,
-    MinutesPage,
-)
+from govern.meetings.actions.revisions import announce_change, erase_announcement, name_entry
+from govern.meetings.models import AgendaItem, Meeting, MinutesDocument, MinutesNotes, MinutesPage
 from govern.meetings.queries.document import (
     get_notes,
     latest_by_item,
@@ -147,6 +138,9 @@ def send_documents(actor: Actor, meeting: Meeting) -> None:
     latest = latest_by_item(documents)
     touched = list_touched_entries(list_marked_entries(list_item_lines(actor, meeting.id)), latest.values())
     guarded = list_guarded_item_ids(meeting.id)
+    if None in latest:
+        # Earlier versions stay withheld: she has answered for this one alone.
+        latest[None].in_doubt = False
     for document in documents:
         if document.sent_at is not None:
             continue
@@ -154,16 +148,10 @@ def send_documents(actor: Actor, meeting: Meeting) -> None:
         own = [entry for entry in touched if latest.get(entry.item_id, latest.get(None)) is document]
         if meeting.minutes_state is MinutesState.CIRCULATED:
             named = [entry for entry in own if document.item_id or entry.item_id not in guarded]
-            document.touched = "\n".join(_name_entry(entry) for entry in named)
+            document.touched = "\n".join(name_entry(entry) for entry in named)
             announce_change(actor, meeting, document)
         after = {"item": document.item_id, "sha256": document.file.sha256}
         record(actor, "minutes.document_sent", "meeting", meeting.id, after=after)
-
-
-def _name_entry(entry: ItemDecision | ActionItem) -> str:
-    if isinstance(entry, ActionItem):
-        return f"{in_cluster_language(_('Task'))}: {entry.title}"
-    return f"{in_cluster_language(_('Decision'))}: {shorten(entry.text, 300, placeholder=' …')}"
 
 
 def remove_document(actor: Actor, document: MinutesDocument) -> None:

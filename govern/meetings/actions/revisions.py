@@ -1,6 +1,6 @@
 """Every change to circulated minutes is announced to the body, and starts their ten days again."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from textwrap import shorten
 
 from govern.database.deferred import before_commit
@@ -10,18 +10,26 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.meetings.models import Correction, Meeting, MinutesDocument
+from govern.meetings.models import ActionItem, Correction, ItemDecision, Meeting, MinutesDocument
 from govern.meetings.queries.attendance import list_minutes_recipients
-from govern.meetings.queries.document import DocumentVersion, list_minutes_documents, pair_versions
+from govern.meetings.queries.document import (
+    DocumentVersion,
+    latest_by_item,
+    list_marked_entries,
+    list_minutes_documents,
+    list_touched_entries,
+    pair_versions,
+)
 from govern.meetings.queries.hidden_items import list_guarded_item_ids
 from govern.meetings.queries.meetings import get_meeting, list_items
 from govern.meetings.queries.minutes import list_corrections
 from govern.meetings.queries.next_agenda import meeting_day_text
+from govern.meetings.queries.seal import read_whole
 from govern.meetings.rules.corrections import describe_silence, last_day_for_corrections
 from govern.meetings.rules.differences import Difference, list_differences
 from govern.meetings.rules.document import ENCLOSED_MINUTES
 from govern.meetings.rules.lifecycle import MinutesState
-from govern.services.cluster.queries import today_here, translated_for
+from govern.services.cluster.queries import in_cluster_language, today_here, translated_for
 from govern.services.notifications.actions.formats import link
 from govern.services.notifications.actions.queue import erase_mails, queue_mail
 from govern.services.notifications.rules.shape import Item, Listing
@@ -32,15 +40,25 @@ LONGEST_QUOTE = 600
 
 
 def note_revision(actor: Actor, meeting: Meeting) -> None:
+    """Restart the approval of circulated minutes, and tell the body. All changes of a transaction share one email."""
+    if meeting.minutes_state is MinutesState.CIRCULATED:
+        restart_approval(actor, meeting)
+        before_commit(_send_revision, meeting.id)
+
+
+def restart_approval(actor: Actor, meeting: Meeting) -> None:
     """Note who changed circulated minutes and when, so that nobody can change and seal them alone."""
-    if meeting.minutes_state is not MinutesState.CIRCULATED:
-        return
     meeting.revised_at = clock.now()
     meeting.revisers = canonical_text(sorted({*meeting.reviser_ids, actor.user_id}))
     meeting.corrections_until = last_day_for_corrections(today_here())
     db.session.flush()
-    # All changes of one transaction share one email.
-    before_commit(_send_revision, meeting.id)
+
+
+def withhold_main_document(meeting: Meeting) -> None:
+    """Take back the secretary's word that everybody may read it: she gave that before an item lost readers."""
+    for document in list_minutes_documents(meeting):
+        if document.item_id is None and document.sent_at is not None:
+            document.in_doubt = True
 
 
 def announce_change(actor: Actor, meeting: Meeting, change: Correction | MinutesDocument) -> None:
@@ -89,13 +107,9 @@ def _list_changes(
         if item.id in guarded & changed_ids:
             changes.append(Item(_("“%(title)s” has changed. Its words are not sent by email.", title=item.shown_title)))
 
-    entries = []
     for version in versions:
         if version.document.item_id not in guarded:
-            changes += [_quote(each) for each in version.differences] or [
-                Item(_("There is a new document. Read it in full."))
-            ]
-            entries += [Item(title) for title in version.document.touched.splitlines()]
+            changes += _quote_version(version)
     for correction in corrections:
         if correction.item_id not in guarded:
             differences = list_differences(correction.text_before, correction.text_after)
@@ -107,8 +121,29 @@ def _list_changes(
         changes[MOST_DIFFERENCES:] = [Item(ngettext("and %(num)s more", "and %(num)s more", others))]
     return [
         Listing(changes, _("What was changed")),
-        Listing(entries, _("Not changed, although their paragraph was")),
+        Listing(_list_unchanged(meeting, guarded), _("Not changed, although their paragraph was")),
     ]
+
+
+def _quote_version(version: DocumentVersion) -> list[Item]:
+    # What was taken out of a withheld version is likely to be the very words that it was withheld for.
+    may_quote = version.earlier is not None and not version.earlier.in_doubt
+    if may_quote and version.differences:
+        return [_quote(each) for each in version.differences]
+    return [Item(_("There is a new document. Read it in full."))]
+
+
+def _list_unchanged(meeting: Meeting, guarded: Collection[int]) -> list[Item]:
+    minutes = read_whole(meeting)
+    entries = list_marked_entries(line for line in minutes.lines if line.item.id not in guarded)
+    touched = list_touched_entries(entries, latest_by_item(minutes.documents).values())
+    return [Item(name_entry(entry)) for entry in touched]
+
+
+def name_entry(entry: ItemDecision | ActionItem) -> str:
+    if isinstance(entry, ActionItem):
+        return f"{in_cluster_language(_('Task'))}: {entry.title}"
+    return f"{in_cluster_language(_('Decision'))}: {shorten(entry.text, 300, placeholder=' …')}"
 
 
 def _quote(difference: Difference) -> Item:

@@ -110,7 +110,8 @@ class FactsForm(FlaskForm):
             )
         if faults:
             raise InputError(faults)
-        in_order = sorted(self.marked, key=lambda each: (each[0].item_id or 0, each[0].index))
+        # Decisions come first, so that the item which gathers loose tasks is the last.
+        in_order = sorted(self.marked, key=lambda each: (each[0].kind, each[0].item_id or 0, each[0].index))
         return EnteredFacts(
             entries=[_to_entry(mark, form) for mark, form in in_order],
             chair=next((line for line in self.lines if line.id == self.chaired.data), None),

@@ -21,7 +21,7 @@ from govern.meetings.models import (
     MinutesNotes,
     MinutesPage,
 )
-from govern.meetings.queries.access import readable_items, readable_meetings
+from govern.meetings.queries.access import readable_items, readable_meetings, wholly_readable_minutes
 from govern.meetings.queries.hidden_items import hidden_items
 from govern.meetings.queries.item_lines import ItemLine
 from govern.meetings.rules.access import may_oversee_meeting, may_read_minutes
@@ -31,6 +31,10 @@ from govern.meetings.rules.marks import Notes
 from govern.services.files.models import StoredFile
 from govern.voting.votes.queries.access import Barred, barred_for
 
+IN_DOUBT = _(
+    "Some readers cannot open the document, because an item was closed to them after it went out. Send it again, or a "
+    "version without that item, under “Check the minutes”."
+)
 _LATER = aliased(MinutesDocument)
 
 
@@ -95,6 +99,8 @@ def may_see_document(actor: Actor, document: MinutesDocument, hidden_item_ids: C
     if document.sent_at is None:
         # Nobody has said yet that it is free of what those items hide.
         return may_oversee_meeting(actor, document.meeting) and not hidden_item_ids
+    if document.in_doubt:
+        return not hidden_item_ids
     return document.item_id not in hidden_item_ids
 
 
@@ -128,6 +134,7 @@ def searchable_documents(actor: Actor, barred: Barred) -> Select[int]:
     statement = select(MinutesDocument.id).where(
         MinutesDocument.meeting_id.in_(readable_meetings(actor, minutes=True).correlate(None)),
         or_(MinutesDocument.item_id.is_(None), MinutesDocument.item_id.in_(readable_items(actor, barred))),
+        or_(~MinutesDocument.in_doubt, MinutesDocument.meeting_id.in_(wholly_readable_minutes(actor, barred))),
         ~is_replaced,
     )
     if actor.is_staff:
@@ -144,6 +151,8 @@ def check_documents_sent(meeting: Meeting) -> None:
         raise RuleBrokenError(
             _("A document has been uploaded and not sent. Send or remove it under “Check the minutes” first.")
         )
+    if any(document.in_doubt for document in latest.values()):
+        raise RuleBrokenError(IN_DOUBT)
 
 
 def get_notes(meeting_id: int) -> Notes:

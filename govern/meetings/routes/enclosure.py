@@ -21,7 +21,7 @@ def enclose_minutes(meeting_id: int, _to: str) -> Enclosure:
     """Return the main file or, where readers may not have that, Govern's PDF. A refusal attaches nothing."""
     meeting = get_meeting(meeting_id)
     document = latest_by_item(list_minuted_documents(meeting)).get(None)
-    if document is None and meeting.has_document:
+    if meeting.has_document and (document is None or document.in_doubt):
         raise NotFoundError
     if document is None or document.layout.has_unseen or document.file.media_type == TEXT:
         enclosure = _as_pdf(meeting)

@@ -20,6 +20,7 @@ from govern.meetings.forms.marks import MarkedForm
 from govern.meetings.models import Meeting, MinutesUpload
 from govern.meetings.queries.attendance import list_attendance, list_with_movements
 from govern.meetings.queries.document import (
+    IN_DOUBT,
     get_notes,
     latest_by_item,
     list_marked_entries,
@@ -132,6 +133,7 @@ class FactsPage:
             left_out=list_left_out(meeting, self.form.lines, self.readers.people),
             doubts=describe_document_doubts(self.latest, self.readers, self.items),
             sensitive=sensitive_words(*(document.layout.words for document in self.latest.values())),
+            in_doubt=IN_DOUBT if any(document.in_doubt for document in self.latest.values()) else None,
             silence=last_day_for_corrections(today_here()),
             shown=self.shown,
             seen=released_mark(meeting, self.items, self.documents),
@@ -207,7 +209,7 @@ class FactsPage:
             raise InputError(_("Confirm that all the readers named below may read this."))
         if describe_document_doubts(self.latest, self.readers, self.items) and not request.form.get("not_secret"):
             raise InputError(
-                _("Upload the main document without its closed matter, or tick “These passages are not confidential”.")
+                _("Upload the main document without its closed matter. If it has none, tick the box below the warning.")
             )
         if not sends:
             enter_facts(actor(), self.meeting, facts)
