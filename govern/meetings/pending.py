@@ -13,7 +13,7 @@ from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.meetings.models import AgendaItem, Attendance, Correction, ItemConflict, Meeting, Proposal
+from govern.meetings.models import AgendaItem, Attendance, Correction, ItemConflict, Meeting, MinutesDocument, Proposal
 from govern.meetings.queries.access import is_attended_by, is_of_own_body
 from govern.meetings.queries.confirmers import list_approval_confirmers
 from govern.meetings.queries.conflicts import AWAITS_RULING, may_rule_on_conflict
@@ -124,7 +124,14 @@ def _select_coming(actor: Actor) -> Select[*tuple[Any, ...]]:
 def _circulated_minutes(today: date) -> Iterator[PendingItem]:
     """Ask the secretariat to answer corrections, and then to approve the minutes once the time for them is over."""
     for meeting in fetch_rows(_select_circulated()):
-        if meeting.has_open_correction:
+        if meeting.is_withheld:
+            yield PendingItem(
+                MINUTES_TO_READ,
+                headline=_("Check who may read the minutes: %(title)s", title=meeting.title),
+                link=link_to("meetings.preview_minutes", meeting_id=meeting.id),
+                detail=meeting.body_name,
+            )
+        elif meeting.has_open_correction:
             yield _minutes_to_read(meeting)
         elif meeting.corrections_until is not None and meeting.corrections_until < today:
             yield PendingItem(
@@ -137,11 +144,17 @@ def _circulated_minutes(today: date) -> Iterator[PendingItem]:
 
 @build_once
 def _select_circulated() -> Select[*tuple[Any, ...]]:
-    """Select the meetings whose minutes are circulated, each with whether a correction waits for its answer."""
+    """Select the meetings whose minutes are circulated, each with whether a correction or their document waits."""
     has_open_correction = exists().where(Correction.meeting_id == Meeting.id, Correction.answered_at.is_(None))
+    sent = select(MinutesDocument.in_doubt).where(
+        MinutesDocument.meeting_id == Meeting.id,
+        MinutesDocument.item_id.is_(None),
+        MinutesDocument.sent_at.is_not(None),
+    )
+    is_withheld = sent.order_by(MinutesDocument.id.desc()).limit(1).scalar_subquery()
     return (
         _select_meetings()
-        .add_columns(has_open_correction.label("has_open_correction"))
+        .add_columns(has_open_correction.label("has_open_correction"), is_withheld.label("is_withheld"))
         .where(Meeting.minutes_state == MinutesState.CIRCULATED)
     )
 

@@ -64,7 +64,7 @@ def places_with_the_word(client):
     ]
     addresses += ["/decisions/2026-001", "/votes/1", "/search?q=lawyer", "/search?q=haggle", "/search?q=most"]
     addresses += [f"/meetings/documents/{key}{rest}" for key in (1, 2, 3) for rest in ("", "/file")]
-    return [address for address in addresses if "quokka" in client.get(address, follow_redirects=True).text]
+    return [address for address in addresses if b"quokka" in client.get(address, follow_redirects=True).data]
 
 
 def enclosed_words(mail):
@@ -78,12 +78,12 @@ def test_a_conflict_keeps_text_versions_decision_and_task_from_the_members_peopl
     facts.mark("Decision", "we pay")
     facts.mark("Task", "haggle", owner=f"body:{get_meeting(1).body_id}")
     assert "Kept from Hana (Clinic M01)" in text_in(facts.page(), "send")
-    facts.send()
+    facts.send(not_secret="y")
     [waiting] = list_waiting_decisions(get_meeting(1))
     assert (waiting.checked.attended, len(waiting.checked.voters)) == (2, 2)
     confirm(client_of("irene"), 1)
     facts.keep_from(1, text=SECRET.replace("fears a", "fears no"))
-    facts.send()
+    facts.send(not_secret="y")
 
     client_of("owen").post("/meetings/1/corrections", data={"item": -1, "text": "It was half a quokka."})
     facts.client.post("/meetings/corrections/1/answer", data={"accepted": "no", "answer": "A whole quokka."})
@@ -118,7 +118,7 @@ def test_an_item_without_a_decision_is_closed_to_the_ministry(house, client_of):
     item = list_items(1)[-1]
     assert (item.title, item.confidential) == ("Staff", True)
     facts.keep_from(item.id, text=SECRET)
-    facts.send()
+    facts.send(not_secret="y")
     assert "We met." in client_of("lia").get("/meetings/1/minutes").text
     assert places_with_the_word(client_of("lia")) == []
     assert "/meetings/1/minutes" in places_with_the_word(client_of("grace"))
@@ -138,11 +138,11 @@ def test_a_later_conflict_hides_a_confirmed_decision_and_leaves_its_result(house
     facts = written_up(client_of("petra"), hold(house).id, "We met.")
     facts.keep_from(1, text=SECRET)
     facts.mark("Decision", "we pay", yes=3)
-    facts.send()
+    facts.send(not_secret="y")
     confirm(client_of("irene"), 1)
     before = stored(Decision)[0].result
     facts.keep_from(1, conflicts=hana_of(house))
-    facts.send()
+    facts.send(not_secret="y")
     assert places_with_the_word(client_of("hana")) == []
     assert "We met." in client_of("hana").get("/meetings/1/minutes").text
     with clock.frozen_at(START + timedelta(days=20)):
@@ -155,7 +155,7 @@ def test_whoever_is_told_objects_and_the_chair_rules(house, client_of):
     facts = written_up(client_of("petra"), hold(house).id, "We met.")
     facts.keep_from(1, conflicts=hana_of(house), text=SECRET)
     facts.mark("Decision", "we pay")
-    facts.send()
+    facts.send(not_secret="y")
     mailbox = Mailbox()
     mailbox.one("item-conflict-entered").says("Hana (Clinic M01)", "you can object")
     address = "/meetings/items/1/conflicts"
@@ -209,14 +209,14 @@ def test_a_conflict_follows_its_item_into_the_next_notice(house, client_of):
     assert ["two offers" in mail.text + str(mail.files) for mail in mails] == [False, False]
 
 
-def test_words_that_are_in_both_documents_do_not_go_out_on_the_usual_tick(house, client_of):
+def test_minutes_with_a_kept_item_do_not_go_out_on_the_usual_tick(house, client_of):
     words = "The lawyer fears that a court would award a whole quokka."
     facts = written_up(client_of("petra"), hold(house).id, f"We met.\n\n{words}")
     facts.keep_from(1, conflicts=hana_of(house))
     assert "without its closed matter" in facts.why_refused()
     facts.keep_from(1, text=words)
     assert "without its closed matter" in facts.why_refused()
-    upload(facts.client, 1, "1. Room for the secretariat\n\nThe same, in other words.")
+    upload(facts.client, 1, "The same, in other words.")
     assert "without its closed matter" in facts.why_refused()
 
 
@@ -226,7 +226,7 @@ def test_an_item_that_loses_readers_takes_the_circulated_document_from_them(hous
     facts = written_up(
         client_of("petra"), hold(house, body=house.assembly).id, odt(f"<p>We met.</p><p>{SECRET}</p>"), "board.odt"
     )
-    facts.send()
+    facts.send(not_secret="y")
     mailbox = Mailbox()
     mailbox.take()
     assert "/search?q=lawyer" in places_with_the_word(client_of(outsider))
@@ -234,13 +234,14 @@ def test_an_item_that_loses_readers_takes_the_circulated_document_from_them(hous
     change = {"conflicts": hana_of(house)} if outsider == "hana" else {"closed": "y"}
     facts.keep_from(1, **change)
     assert places_with_the_word(client_of(outsider)) == []
+    assert facts.address in facts.client.get("/").text
     assert not any(mail.files for mail in mailbox.take())
     with clock.frozen_at(START + timedelta(days=20)):
         assert "Send it again" in refusal(client_of("petra").post("/meetings/1/approve"))
 
     upload(facts.client, 1, "We met.")
     facts.keep_from(1, text=SECRET)
-    facts.send()
+    facts.send(not_secret="y")
     assert places_with_the_word(client_of(outsider)) == []
     assert "We met." in client_of(outsider).get("/meetings/1/minutes").text
     assert {"quokka" in mail.text for mail in mailbox.take("minutes-revised")} == {False}

@@ -9,7 +9,6 @@ from flask_babel import gettext as _
 from flask_babel import ngettext
 from sqlalchemy import Row
 
-from govern.kernel.texts import fold
 from govern.meetings.models import AgendaItem, Attendance, Meeting, MinutesDocument
 from govern.meetings.queries.attendance import vote_of
 from govern.meetings.queries.item_lines import ItemLine, VoteLine
@@ -21,7 +20,6 @@ from govern.meetings.rules.competition import sensitive_words
 from govern.meetings.rules.document import read_closed_title
 from govern.meetings.rules.hints import Doubt, Hint, ListedPerson, MinutedItem, find_hints
 from govern.meetings.rules.lifecycle import CAME
-from govern.meetings.rules.minutes import without_number
 from govern.meetings.rules.presence import Quorum
 from govern.voting.votes.queries.room import list_voters
 from govern.voting.votes.rules.minuted import SHORTFALLS, Shortfall
@@ -93,22 +91,21 @@ def describe_document_doubts(
     for item_id in readers.kept_from.keys() & latest.keys():
         kept_apart.update(latest[item_id].paragraphs)
 
-    titles = [fold(item.shown_title) for item in items if item.id in readers.kept_from]
-
+    # Her title and text for an item may differ from the main document's in every word, so she is asked about each.
     doubts = []
     for item in items:
-        if item.id in readers.kept_from and item.id not in latest:
+        if item.id in readers.kept_from:
             doubts.append(
                 _(
-                    "“%(title)s” has no text of its own. Whatever the main document says about it goes to all its "
-                    "readers.",
+                    "Whatever the main document says about “%(title)s” goes to all its readers. Govern takes nothing "
+                    "out of it.",
                     title=item.shown_title,
                 )
             )
     for paragraph in dict.fromkeys(main.paragraphs):
         words = shorten(paragraph, 80, placeholder=" …")
         _title, says_closed = read_closed_title(paragraph)
-        if says_closed or fold(without_number(paragraph)).startswith(tuple(titles)):
+        if says_closed:
             doubts.append(
                 _("“%(words)s” is in the main document. All its readers will read what follows it.", words=words)
             )
