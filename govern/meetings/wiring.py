@@ -15,11 +15,11 @@ from govern.meetings.actions.past_lists import follow_corrected_term
 from govern.meetings.actions.replies import warn_of_quorum
 from govern.meetings.holdings import list_holdings
 from govern.meetings.pending import OBJECTIONS_TO_RULE_ON, list_pending_items
-from govern.meetings.queries.conflicts import ITEM_CONFLICTS, check_vote_objections_ruled
+from govern.meetings.queries.conflicts import ITEM_CONFLICTS
 from govern.meetings.queries.presence import PEOPLE_HERE
 from govern.meetings.queries.schedule import SCHEDULE
 from govern.meetings.queries.seal import check_minutes
-from govern.meetings.queries.votes import check_vote_released, check_words_not_called
+from govern.meetings.queries.votes import check_item_allows_vote, check_words_not_called
 from govern.meetings.routes.ballots import describe_sensitive_words
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.routes.document import ORIGINALS
@@ -79,7 +79,6 @@ def register(app: Flask) -> None:
     people_here.fill(app, PEOPLE_HERE)
     item_conflicts.fill(app, ITEM_CONFLICTS)
     recusal_lifted.connect(app, lift_with_recusal)
-    before_opening.connect(app, check_vote_objections_ruled)
     meeting_schedule.fill(app, SCHEDULE)
     became_reachable.connect(app, send_missed_notices)
     accepted_early.connect(app, send_missed_notices)
@@ -91,7 +90,7 @@ def register(app: Flask) -> None:
     followed.connect(app, follow_matter)
     withdrawn.connect(app, note_withdrawal)
     before_accepting_amendment.connect(app, check_words_not_called)
-    before_opening.connect(app, check_vote_released)
+    before_opening.connect(app, check_item_allows_vote)
     opening_parts.fill(app, {"competition": PagePart("meetings/sensitive.html", describe_sensitive_words)})
     closed_to_others.connect(app, hide_item_from_tasks)
     given_by_mistake.connect(app, forget_mistake)

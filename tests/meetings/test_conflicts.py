@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 
 from govern.kernel import clock
+from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions.agenda import note_outcome
 from govern.meetings.actions.approval import approve
 from govern.meetings.actions.item_votes import attach_vote
@@ -182,6 +183,15 @@ def test_a_vote_inherits_the_conflict_unless_it_has_opened(house, client_of, ope
         open_vote(house["staff"], get_vote(1), closes_at=clock.now() + timedelta(hours=1), recusals={})
     assert len(list_recused(1)) == (0 if opened else 1)
     assert ("X is admitted" in client_of("hana").get("/votes/1").text) == opened
+
+
+def test_no_vote_opens_while_an_objection_waits(house, client_of):
+    hold(house)
+    attach_vote(house["staff"], list_items(1)[0], vote_on(house, opened=False).id)
+    Facts(client_of("petra"), 1).keep_from(1, conflicts=hana_of(house))
+    send_form(client_of("hana"), "/meetings/items/1/conflicts", "contest", reason="We sold that firm.")
+    with pytest.raises(RuleBrokenError, match="must first rule"):
+        open_vote(house["staff"], get_vote(1), closes_at=clock.now() + timedelta(hours=1), recusals={})
 
 
 def test_a_ruling_on_the_vote_lifts_the_conflict_of_its_item(house, client_of):

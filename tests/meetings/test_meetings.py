@@ -253,7 +253,7 @@ def test_approved_minutes_never_change(house):
         with pytest.raises(RuleBrokenError, match="Still unanswered: 1"):
             approve(house["staff"], meeting)
         answer_correction(house["staff"], asked, accepted=False, answer="The recording says otherwise.")
-        with pytest.raises(RuleBrokenError, match="until Thu 10 Dec 2026"):
+        with pytest.raises(RuleBrokenError, match="only after Thu 10 Dec 2026"):
             approve(house["staff"], meeting)
     with clock.frozen_at(AFTER + timedelta(days=11)):
         approve(house["chair"], meeting)

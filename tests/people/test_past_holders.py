@@ -10,7 +10,7 @@ from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Role
 from govern.meetings.queries.attendance import list_alternates, list_attendance
 from govern.meetings.queries.meetings import get_meeting
-from govern.meetings.queries.participants import list_left_out
+from govern.meetings.queries.participants import list_left_out, list_participants
 from govern.meetings.queries.presence import get_electorate
 from govern.meetings.rules.lifecycle import Presence
 from govern.people.accounts.queries.people import get_appointment
@@ -152,4 +152,7 @@ def test_the_secretary_hears_who_came_and_gets_no_minutes(small):
     meeting = write_up(small.board_id, LAST_WEEK)
     for line in list_attendance(meeting.id):
         line.presence = Presence.PRESENT
-    assert list_left_out(meeting, list_attendance(meeting.id), TODAY)[-1] == "Tomás Gil, Tesorero"
+    assert (
+        list_left_out(meeting, list_attendance(meeting.id), list_participants(meeting.body, TODAY))[-1]
+        == "Tomás Gil, Tesorero"
+    )

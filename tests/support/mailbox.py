@@ -135,6 +135,8 @@ class Mailbox:
 def send_all():
     """Commit, let the worker send all that is due, and return it as it arrives."""
     database.set_mode(database.WRITE)
+    # Some mails are queued only as the transaction commits.
+    db.session.commit()
     keys = db.session.scalars(select(Mail.key).where(Mail.sent_at.is_(None))).all()
     db.session.commit()
     head = read_letterhead()

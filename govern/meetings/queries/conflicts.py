@@ -14,7 +14,6 @@ from govern.meetings.queries.meetings import day_of_meeting, roll_time
 from govern.meetings.queries.participants import list_participants
 from govern.meetings.rules.access import may_oversee_meeting
 from govern.people.members.queries.register import list_roll
-from govern.voting.votes.models import Vote
 
 CONFLICT_STANDS = ItemConflict.lifted.is_not(True)
 AWAITS_RULING = and_(ItemConflict.objection != "", ItemConflict.lifted.is_(None))
@@ -91,8 +90,3 @@ def check_objections_ruled(*conditions: ColumnElement[bool]) -> None:
     waiting = select(ItemConflict.name).where(AWAITS_RULING)
     if names := list(db.session.scalars(waiting.join(ItemConflict.item).where(*conditions))):
         raise RuleBrokenError(_("The chair must first rule on the objection from: %(names)s.", names=names))
-
-
-def check_vote_objections_ruled(vote: Vote, _planned: object) -> None:
-    own_item = select(ItemVote.item_id).where(ItemVote.vote_id == vote.id, ~ItemVote.moved)
-    check_objections_ruled(AgendaItem.id.in_(own_item))

@@ -9,6 +9,7 @@ from govern.kernel import clock
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.models import AgendaItem, ItemVote, Meeting
+from govern.meetings.queries.conflicts import check_objections_ruled
 from govern.meetings.queries.decided import IS_DRAFT, IS_SETTLED, list_decided
 from govern.meetings.rules.competition import check_released
 from govern.voting.bylaws.queries.profiles import get_profile, terms_of
@@ -129,11 +130,12 @@ def is_for_all(vote: VoteDetail) -> bool:
     return not vote.confidential and not has_conflicts(vote)
 
 
-def check_vote_released(vote: Vote, planned: Opening) -> None:
-    """Refuse to open a vote under an agenda item while its words or the item's need a release."""
+def check_item_allows_vote(vote: Vote, planned: Opening) -> None:
+    """Refuse to open a vote under an agenda item while words need a release, or an objection its ruling."""
     link = find_link(vote.id)
     if link is not None and link.item.meeting.cancelled_at is None:
         check_released(link.item, planned.motion.title, planned.motion.text)
+        check_objections_ruled(AgendaItem.id == link.item_id)
 
 
 def check_words_not_called(vote: Vote) -> None:

@@ -33,9 +33,7 @@ def check_approving(
     if undeclared:
         raise RuleBrokenError(_("Declare the results first. Items with an open vote: %(items)s.", items=undeclared))
     if today is not None and today <= until:
-        raise RuleBrokenError(
-            _("Corrections can be requested until %(day)s. You can approve the minutes after that date.", day=until)
-        )
+        raise RuleBrokenError(_("Without a meeting, the minutes can be approved only after %(day)s.", day=until))
 
 
 class Attendee(Protocol):

@@ -17,7 +17,7 @@ from govern.meetings.rules.access import (
 )
 from govern.meetings.rules.approval import check_approving
 from govern.meetings.rules.corrections import check_answering, last_day_for_corrections
-from govern.meetings.rules.lifecycle import MeetingState, MinutesState, Outcome, state_of
+from govern.meetings.rules.lifecycle import MeetingState, MinutesState, state_of
 from govern.meetings.rules.minutes import check_circulating, check_minutable, check_tasks, join_texts
 from govern.meetings.rules.planning import check_call, check_period, days_for_vote
 from govern.meetings.rules.register import check_attendance
@@ -28,14 +28,6 @@ from govern.voting.bylaws.rules.terms import Terms
 NOW = datetime(2026, 11, 20, 9, tzinfo=UTC)
 TODAY = date(2026, 11, 20)
 GA, BOARD = 1, 2
-
-
-@dataclass
-class Item:
-    position: int = 1
-    purpose: str = "Decide"
-    minute: str = ""
-    outcome: Outcome | None = None
 
 
 @dataclass
@@ -151,7 +143,7 @@ def test_minutes_are_approved_when_nothing_is_open():
         check_approving(minutes, until=until, today=today, unanswered=unanswered, undeclared=undeclared)
 
     approve()
-    with pytest.raises(RuleBrokenError, match="until Mon 30 Nov 2026"):
+    with pytest.raises(RuleBrokenError, match="only after Mon 30 Nov 2026"):
         approve(today=date(2026, 11, 30))
     with pytest.raises(RuleBrokenError, match="Still unanswered: 2"):
         approve(unanswered=2)

@@ -103,7 +103,7 @@ def test_a_correction_of_the_list_says_what_changes(change, refusal):
     ("minutes", "changes", "refusal"),
     [
         (CIRCULATED, {}, ALLOWED),
-        (CIRCULATED, {"today": UNTIL}, "Corrections can be requested until …30"),
+        (CIRCULATED, {"today": UNTIL}, "Without a meeting, the minutes can be approved only after …30"),
         (CIRCULATED, {"today": None}, ALLOWED),
         (APPROVED, {}, "The minutes have already been approved"),
         (DRAFT, {}, "Circulate the minutes"),

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import CompoundSelect, Integer, cast, null, select, union_all
 
 from govern.extensions import db
 from govern.people.accounts.queries.acting import sitting
@@ -118,9 +118,8 @@ def _find_grounds(vote: Vote, day: date) -> dict[Holder, str]:
         for undeclared in signals.undeclared_ties.send(subjects):
             ties += undeclared
         grounds |= read_grounds(subjects, ties)
-    conflict = signals.item_conflicts.get()
-    of_item = db.session.execute(select(conflict).where(conflict.c.vote_id.in_([vote.id, vote.follows_id])))
-    return read_item_grounds(of_item) | _find_entered_grounds(vote) | grounds
+    for_vote, for_item = _find_entered_grounds(vote)
+    return for_item | for_vote | grounds
 
 
 def read_item_grounds(conflicts: Iterable[Any]) -> dict[Holder, str]:
@@ -141,23 +140,44 @@ def list_holders_behind(detail: VoteDetail, code: str) -> list[Holder]:
     return recusals.holders_of(line, _list_holders_by_seat([line], day))
 
 
-def _find_entered_grounds(vote: Vote) -> dict[Holder, str]:
-    """Return the conflicts entered by hand. If another body decides now, a seat's conflict passes to its member."""
-    statement = select(ToldRecusal, Seat.body_id).outerjoin(Seat, Seat.id == ToldRecusal.seat_id)
-    found: dict[Holder, str] = {}
-    for row, body_id in db.session.execute(statement.where(ToldRecusal.vote_id == vote.id)):
-        if row.seat_id is not None and body_id == vote.body_id:
-            found["seat", row.seat_id] = row.ground
+def _find_entered_grounds(vote: Vote) -> tuple[dict[Holder, str], dict[Holder, str]]:
+    """Return the conflicts that were entered by hand for the vote, and those for its agenda item."""
+    for_vote: dict[Holder, str] = {}
+    of_item = []
+    for row in db.session.execute(_select_entered(vote)):
+        if row.item_id is not None:
+            of_item.append(row)
+        elif row.seat_id is not None and row.body_id == vote.body_id:
+            for_vote["seat", row.seat_id] = row.ground
         elif row.member_id is not None:
-            found["member", row.member_id] = row.ground
-    return found
+            # If another body decides now, a seat's conflict passes to its member.
+            for_vote["member", row.member_id] = row.ground
+    return for_vote, read_item_grounds(of_item)
+
+
+def _select_entered(vote: Vote) -> CompoundSelect[Any]:
+    """Select both kinds in one statement, because the pages of a prepared vote ask several times."""
+    conflict = signals.item_conflicts.get().c
+    no_key = cast(null(), Integer)
+    for_vote = (
+        select(ToldRecusal.ground, ToldRecusal.member_id, ToldRecusal.seat_id, Seat.body_id)
+        .add_columns(no_key.label("user_id"), no_key.label("item_id"))
+        .outerjoin(Seat, Seat.id == ToldRecusal.seat_id)
+        .where(ToldRecusal.vote_id == vote.id)
+    )
+    for_item = (
+        select(conflict.ground, conflict.member_id, no_key.label("seat_id"), no_key.label("body_id"))
+        .add_columns(conflict.user_id, conflict.item_id)
+        .where(conflict.vote_id.in_([vote.id, vote.follows_id]))
+    )
+    return union_all(for_vote, for_item)
 
 
 def list_entered_recusals(vote: Vote) -> list[ProposedRecusal]:
     """Return those recused by hand before the opening, unless the chair has lifted it. The opening form lists them."""
     if vote.opens_at is not None:
         return []
-    grounds = _find_entered_grounds(vote)
+    grounds, _for_item = _find_entered_grounds(vote)
     if not grounds:
         return []
     day = today_here()
