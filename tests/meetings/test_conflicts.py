@@ -227,6 +227,7 @@ def test_minutes_with_a_kept_item_do_not_go_out_on_the_usual_tick(house, client_
     facts.keep_from(1, text=words)
     assert "without its closed matter" in facts.why_refused()
     upload(facts.client, 1, "The same, in other words.")
+    assert facts.press("enter", may_read="y").status_code == 303
     assert "without its closed matter" in facts.why_refused()
 
 
@@ -245,6 +246,7 @@ def test_an_item_that_loses_readers_takes_the_circulated_document_from_them(hous
     facts.keep_from(1, **change)
     assert places_with_the_word(client_of(outsider)) == []
     assert facts.address in facts.client.get("/").text
+    assert has(facts.client.get("/meetings/1/minutes"), "in-doubt")
     assert not any(mail.files for mail in mailbox.take())
     with clock.frozen_at(START + timedelta(days=20)):
         assert "Send it again" in refusal(client_of("petra").post("/meetings/1/approve"))
@@ -255,3 +257,11 @@ def test_an_item_that_loses_readers_takes_the_circulated_document_from_them(hous
     assert places_with_the_word(client_of(outsider)) == []
     assert "We met." in client_of(outsider).get("/meetings/1/minutes").text
     assert {"quokka" in mail.text for mail in mailbox.take("minutes-revised")} == {False}
+
+
+def test_a_decision_below_a_closed_heading_proposes_closing_its_item(house, client_of):
+    facts = written_up(client_of("petra"), hold(house).id, f"# Staff (closed)\n\n{SECRET}")
+    facts.mark("Decision", "we pay", item=1)
+    facts.send(not_secret="y")
+    confirm(client_of("irene"), 1)
+    assert places_with_the_word(client_of("grace")) == []

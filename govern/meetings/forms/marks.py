@@ -125,6 +125,8 @@ class MarkForms:
             values = {"text": [text], "outcome": [outcome.value] if outcome else []}
             if figures:
                 values |= {name: [str(count)] for name, count in asdict(figures).items()}
+            _title, is_closed = read_closed_title(piece.heading)
+            values["confidential"] = ["y"] if is_closed else []
             fallback = text
         else:
             values = self._propose_task(piece, following)

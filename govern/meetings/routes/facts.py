@@ -207,7 +207,9 @@ class FactsPage:
         facts = self.form.to_facts()
         if not request.form.get("may_read"):
             raise InputError(_("Confirm that all the readers named below may read this."))
-        if describe_document_doubts(self.latest, self.readers, self.items) and not request.form.get("not_secret"):
+        # While the document stays unsent, only its doubtful passages matter: a decision may quote one.
+        asked_about = self.items if sends else []
+        if describe_document_doubts(self.latest, self.readers, asked_about) and not request.form.get("not_secret"):
             raise InputError(
                 _("Upload the main document without its closed matter. If it has none, tick the box below the warning.")
             )

@@ -14,7 +14,7 @@ from govern.meetings.forms.minutes import THE_DOCUMENT, AddendumForm, Correction
 from govern.meetings.models import Correction, Meeting
 from govern.meetings.queries.approval import SigningCase, find_signatory, revision_mark
 from govern.meetings.queries.confirmers import list_approval_confirmers
-from govern.meetings.queries.document import latest_by_item, pair_versions
+from govern.meetings.queries.document import IN_DOUBT, latest_by_item, pair_versions
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.minutes import Minutes, get_minutes
 from govern.meetings.queries.participants import list_left_out, list_participants
@@ -78,6 +78,7 @@ def show_minutes(meeting: Meeting, form: FlaskForm | None = None) -> Response:
         chair_cannot_sign=document["signing"] and find_signatory(found.attendance) is None,
         is_writer=may_sign_as_writer(actor(), SigningCase(meeting, signatory=None)),
         has_signatures=_offers_signatures(found),
+        in_doubt=IN_DOUBT if found.document and found.document.in_doubt else None,
         lines=found.lines,
         touched=describe_touched(found.lines, latest_by_item(found.documents).values()),
         withheld=_list_withheld(found),
