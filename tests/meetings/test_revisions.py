@@ -226,3 +226,16 @@ def test_a_figure_corrected_in_typed_minutes_marks_the_decision_that_keeps_it(ho
         assert has(petra.get("/meetings/1/minutes"), "touched") == warns
         assert bool(notices(client_of("grace").get("/decisions/2026-001"), "warn")) == warns
         assert ("Decision: The rent" in Mailbox().take("minutes-revised")[-1].text) == warns
+
+
+def test_a_changed_outcome_is_noticed_although_another_motion_has_the_old_one(house, client_of):
+    petra = client_of("petra")
+    text = "We rent the hall.\n\nMotion carries.\n\nWe sell the van.\n\nMotion carries."
+    facts = written_up(petra, hold(house).id, text)
+    facts.press(f"above {facts.mark('Decision', 'Motion', item=1)}")
+    facts.send()
+    assert not has(facts.page(), "touched")
+    upload(petra, 1, text.replace("carries", "fails", 1))
+    assert has(facts.page(), "touched")
+    petra.post("/meetings/decided/1/edit", data={"text": "We rent the hall.", "outcome": "rejected"})
+    assert not has(facts.page(), "touched")

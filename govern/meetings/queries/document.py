@@ -173,11 +173,12 @@ def list_touched_entries(
     entries: Iterable[ItemDecision | ActionItem], latest: Iterable[MinutesDocument]
 ) -> list[ItemDecision | ActionItem]:
     """Return the decisions and tasks with a paragraph that is no longer in these documents or the typed text."""
-    present = _gather_paragraphs(latest)
+    documents = list(latest)
     touched = []
     for entry in entries:
-        missing = set(entry.paragraphs.splitlines()) - present
-        if missing and not missing.issubset(entry.item.minute.splitlines()):
+        paragraphs = entry.paragraphs.splitlines()
+        is_typed = set(paragraphs).issubset(entry.item.minute.splitlines())
+        if not is_typed and not _has_passage(documents, paragraphs):
             touched.append(entry)
     return touched
 
@@ -194,10 +195,16 @@ def is_decision_reworded(decision_id: int) -> bool:
 
 def find_paragraphs_now(entry: ItemDecision | ActionItem) -> str:
     """Return its paragraphs as the latest documents word them, for when somebody has checked it against those."""
-    present = _gather_paragraphs(latest_by_item(list_minutes_documents(entry.item.meeting)).values())
+    documents = latest_by_item(list_minutes_documents(entry.item.meeting)).values()
+    present = {paragraph for document in documents for paragraph in document.paragraphs}
     followed = [each if each in present else follow_paragraph(each, present) for each in entry.paragraphs.splitlines()]
-    return "\n".join(filter(None, followed))
+    if _has_passage(documents, followed):
+        return "\n".join(followed)
+    # They no longer stand together, so the one that says most is kept.
+    return max(followed, key=len, default="")
 
 
-def _gather_paragraphs(documents: Iterable[MinutesDocument]) -> set[str]:
-    return {paragraph for document in documents for paragraph in document.paragraphs}
+def _has_passage(documents: Iterable[MinutesDocument], paragraphs: Sequence[str]) -> bool:
+    """Return whether a document has these paragraphs in a row. "Motion carries" elsewhere is about another motion."""
+    passage = "\n".join(["", *paragraphs, ""])
+    return any(passage in "\n".join(["", *document.paragraphs, ""]) for document in documents)
