@@ -62,6 +62,7 @@ def ordinary():
 
 
 def test_an_entered_rule_replaces_the_default_and_holds_only_what_was_typed(client):
+    assert "ends a day after all have voted" in text_in(client.get("/bodies/1"), "ordinary-rule")
     send(client, NEW, name="Ours", ends_early="y", in_force_from="2019-05-01", **{"quorum-0-share": "2/3"})
     assert in_force() == {"ours"}
     assert terms_of(ordinary()) == Terms(ends_early=True, may_change=False)
@@ -73,7 +74,8 @@ def test_an_entered_rule_replaces_the_default_and_holds_only_what_was_typed(clie
 @pytest.mark.parametrize("purpose", PATTERNS)
 def test_a_common_rule_sets_no_terms_but_those_among_the_main_fields(purpose):
     terms = PATTERNS[purpose].terms
-    assert terms == Terms(purpose=purpose, notice_days=terms.notice_days, secrecy=terms.secrecy)
+    is_named = terms.secrecy == "named"
+    assert terms == Terms(purpose, notice_days=terms.notice_days, secrecy=terms.secrecy, ends_day_after=is_named)
 
 
 def test_only_an_announced_vote_keeps_the_default(client, house):

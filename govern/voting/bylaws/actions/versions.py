@@ -30,7 +30,7 @@ from govern.voting.bylaws.queries.profiles import (
 )
 from govern.voting.bylaws.queries.roll import check_shares
 from govern.voting.bylaws.rules.choices import ProfileStatus
-from govern.voting.bylaws.rules.patterns import ORDINARY
+from govern.voting.bylaws.rules.patterns import NAMED, ORDINARY
 from govern.voting.bylaws.rules.roll import BY_HEADS, BY_WEIGHT
 from govern.voting.bylaws.rules.terms import Terms, check_body, check_method, check_terms
 
@@ -169,6 +169,7 @@ def adopt_ordinary(actor: Actor, body: Body) -> RuleProfile:
         review_days=15,
         source=in_cluster_language(_("Default rule")),
         in_force_from=today_here(),
+        terms=NAMED,
         is_default=True,
     )
     return store_version(actor, draft)

@@ -37,7 +37,9 @@ from govern.web.forms import Required
 LONGEST_CODE = 40
 RESERVE = "reserve_"
 CLASS = "class:"
-FIRST = frozenset({"body", "purpose", "opening_days", "notice_days", "secrecy", "review_days", "ends_early"})
+FIRST = frozenset(
+    {"body", "purpose", "opening_days", "notice_days", "secrecy", "review_days", "ends_early", "ends_day_after"}
+)
 """Parameters asked before all others, beside the first condition and quorum."""
 TITLES = dict(
     zip(
@@ -200,7 +202,7 @@ class BylawForm(AdoptionForm):
     def terms(self) -> Terms:
         found = Terms(**read_parameters(Terms, self))
         if found.ends_early:
-            found = replace(found, may_change=False)
+            found = replace(found, may_change=False, ends_day_after=False)
         if found.electorate == CLASS:
             found = replace(found, electorate=CLASS + (self.electorate_class.data or "").strip())
         if call := found.second_call:

@@ -33,19 +33,25 @@ def _majority(share: str, comparison: str = "at_least", *, count: str = "heads",
 
 ORDINARY = _majority("1/2", "more_than", quorum="1/2")
 """More yes than no, half of the heads take part: what every body begins with."""
+NAMED = Terms(ends_day_after=True)
+"""The terms that named votes begin with: nobody waits for the closing day once all have voted."""
 PATTERNS: Mapping[str, Pattern] = {
-    "ordinary": Pattern(Terms(), ORDINARY, review_days=15),
+    "ordinary": Pattern(NAMED, ORDINARY, review_days=15),
     "budget": Pattern(
-        Terms(purpose="budget", notice_days=14),
+        replace(NAMED, purpose="budget", notice_days=14),
         _majority("1/2", "more_than", count="weight", quorum="1/2"),
         counting=BY_WEIGHT,
         review_days=15,
     ),
-    "statutes": Pattern(Terms(purpose="statutes", notice_days=21), _majority("3/4", quorum="2/3"), opening_days=30),
-    "admission": Pattern(Terms(purpose="admission"), _majority("2/3", quorum="1/2"), by_board=True, opening_days=7),
+    "statutes": Pattern(
+        replace(NAMED, purpose="statutes", notice_days=21), _majority("3/4", quorum="2/3"), opening_days=30
+    ),
+    "admission": Pattern(
+        replace(NAMED, purpose="admission"), _majority("2/3", quorum="1/2"), by_board=True, opening_days=7
+    ),
     "election": Pattern(Terms(purpose="election", notice_days=14, secrecy="secret"), _majority("1/2", "more_than")),
-    "sanction": Pattern(Terms(purpose="sanction", notice_days=14), _majority("3/4", quorum="1/2")),
-    "procedure": Pattern(Terms(purpose="procedure"), _majority("1/2", "more_than"), opening_days=3),
+    "sanction": Pattern(replace(NAMED, purpose="sanction", notice_days=14), _majority("3/4", quorum="1/2")),
+    "procedure": Pattern(replace(NAMED, purpose="procedure"), _majority("1/2", "more_than"), opening_days=3),
 }
 """By purpose, in the order in which they are offered."""
 

@@ -110,6 +110,13 @@ def _electorate_sentence(electorate: str, of: Any) -> Message:
     return _("Who can vote (%(body)s): %(who)s in good standing on the record date.", body=of.body, who=who)
 
 
+def _day_after_sentence(ends: object, of: Any) -> Message | None:
+    # A vote that ends with the last ballot never reaches the day after.
+    if not ends or of.terms.ends_early:
+        return None
+    return _("The vote ends a day after all have voted, none of them by proxy.")
+
+
 def reserved_words(reserved: Sequence[tuple[str, int]], _of: Any) -> list[Message]:
     """What it means that only members of a college may fill a seat."""
     return [
@@ -249,6 +256,15 @@ class Terms(Declared):
         lambda ends, _of: _("The vote ends when all have voted, none of them by proxy.") if ends else None,
         default=False,
         hint=_("Ballots then cannot be changed. A minimum voting period still applies."),
+        part="ballot",
+        rare=True,
+    )
+    ends_day_after: bool = declare(
+        Flag(),
+        _("The vote ends a day after everybody has voted"),
+        _day_after_sentence,
+        default=False,
+        hint=_("A minimum voting period still applies."),
         part="ballot",
         rare=True,
     )

@@ -20,6 +20,7 @@ TERMS = {
     "majority": "valid",
     "repeat_tie": True,
     "ends_early": True,
+    "ends_day_after": True,
     "purpose": "statutes",
     "electorate": "college:II",
     "binding": False,
@@ -86,6 +87,13 @@ def test_terms_that_speak_together_change_it_too(name):
     changed = {"day_kind": "working", "seats": 3, "reserved": (("II", 2),)}
     changed_terms = replace(base, **{name: changed[name]})
     assert sentences(replace(PLAIN, terms=changed_terms)) != sentences(replace(PLAIN, terms=base))
+
+
+def test_a_vote_that_ends_with_the_last_ballot_promises_no_day_after():
+    at_once = Terms(ends_early=True, may_change=False)
+    both = replace(at_once, ends_day_after=True)
+    check_terms(both)
+    assert sentences(replace(PLAIN, terms=both)) == sentences(replace(PLAIN, terms=at_once))
 
 
 def test_no_term_is_forgotten():
