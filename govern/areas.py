@@ -59,6 +59,7 @@ from govern.voting.votes import wiring as votes
 from govern.voting.votes.actions.calls import open_due_calls
 from govern.voting.votes.actions.closing import end_complete_votes
 from govern.voting.votes.actions.declaring import declare_due
+from govern.voting.votes.actions.quorum_warning import warn_of_low_turnout
 from govern.voting.votes.actions.reminders import remind_due
 from govern.web import styleguide
 from govern.web.navigation import Frame
@@ -159,6 +160,7 @@ PERIODIC: tuple[Callable[[], object], ...] = (
     record_deemings,
     remind_departments,
     remind_due,
+    warn_of_low_turnout,
     end_exclusions,
     index_pending,
     seal,

@@ -3,9 +3,12 @@
 from collections.abc import Callable
 from datetime import date, datetime, time, timedelta
 
+from sqlalchemy import delete
+
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.clock import at_local, frozen_at, next_working_day, zone_of
+from govern.services.notifications.models import NoticeParty
 
 ZONE = "Europe/Lisbon"
 MORNING = 8
@@ -73,6 +76,8 @@ class Timeline:
         for done, (instant, event) in enumerate(events, 1):
             with frozen_at(min(instant, now)):
                 event()
+                # No mail server takes part in the story, so it keeps no record of who was told.
+                db.session.execute(delete(NoticeParty))
                 db.session.flush()
             report(done / len(events))
         db.session.commit()

@@ -65,6 +65,11 @@ class Meeting(CorrectableTitle, Model):
     called_by: Mapped[str] = mapped_column(default="")
     # Why it was called later than the notice period allows.
     short_notice: Mapped[str] = mapped_column(default="")
+    # The secretariat's statement that notice was also given outside Govern, such as by post or publication: when,
+    # how, and whether with the words of the votes that were prepared at the call.
+    posted_on: Mapped[date | None]
+    posted_how: Mapped[str] = mapped_column(default="", server_default="")
+    posted_with_votes: Mapped[bool] = mapped_column(default=False, server_default=false())
     # It was entered after it was held, so no notice went out, and ``called_at`` says when it was entered.
     recorded: Mapped[bool] = mapped_column(default=False, server_default=false())
     # How often it was moved after the call.

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 from typing import Any
 
-from sqlalchemy import Row, Select, and_, bindparam, exists, or_, select
+from sqlalchemy import Row, Select, String, and_, bindparam, cast, exists, or_, select
 
 from govern.database import at_this_instant
 from govern.database.statements import build_once, fetch_rows
@@ -19,10 +19,13 @@ from govern.meetings.queries.confirmers import list_approval_confirmers
 from govern.meetings.queries.conflicts import AWAITS_RULING, may_rule_on_conflict
 from govern.meetings.queries.lists import is_called
 from govern.meetings.queries.meetings import get_meeting
-from govern.meetings.rules.access import CORRECTING_ROLES, may_propose_items, may_release_items
+from govern.meetings.queries.reach import judge_notice, meeting_topic, was_posted_in_time
+from govern.meetings.rules.access import CORRECTING_ROLES, may_manage_meetings, may_propose_items, may_release_items
 from govern.meetings.rules.lifecycle import SOON_DAYS, Duty, MeetingState, MinutesState
 from govern.pending import PendingItem, PendingKind, RareItems, Timing
 from govern.people.bodies.models import Body
+from govern.services.notifications.models import NoticeParty
+from govern.services.notifications.queries import list_tellings
 
 MEETING = PendingKind(
     name="meeting",
@@ -294,3 +297,34 @@ def _list_objections(actor: Actor, _today: date) -> Iterator[PendingItem]:
 
 
 OBJECTIONS_TO_RULE_ON = RareItems(may_propose_items, exists().where(AWAITS_RULING), _list_objections)
+
+
+NOTICE_HELD_UP = PendingKind(name="notice_held_up", menu_entry="meetings", icon="mail", action=_("See the meeting"))
+_HAS_RUNNING_NOTICE = and_(
+    Meeting.cancelled_at.is_(None),
+    Meeting.starts_at > at_this_instant(),
+    # As in ``meeting_topic``.
+    exists().where(NoticeParty.topic == "meeting:" + cast(Meeting.id, String)),
+)
+
+
+def _notices_held_up(_actor: Actor, _today: date) -> Iterator[PendingItem]:
+    """Yield an item for each coming meeting whose notice is stuck or left late, while it can still be moved."""
+    meetings = db.session.scalars(select(Meeting).where(_HAS_RUNNING_NOTICE).order_by(Meeting.starts_at)).all()
+    tellings = list_tellings([meeting_topic(meeting.id) for meeting in meetings])
+    for meeting in meetings:
+        reach = judge_notice(meeting, tellings[meeting_topic(meeting.id)])
+        # The secretariat heard at the call of those who have no address.
+        if any(telling.mails for telling in reach.missed) and not was_posted_in_time(meeting):
+            yield PendingItem(
+                NOTICE_HELD_UP,
+                headline=_("Not everybody was told in time: %(title)s", title=meeting.shown_title),
+                link=link_to("meetings.show", meeting_id=meeting.id),
+                due_at=meeting.starts_at,
+                timing=Timing.BEGINS,
+            )
+
+
+NOTICES_HELD_UP = RareItems(
+    may_manage_meetings, select(Meeting.id).where(_HAS_RUNNING_NOTICE).exists(), _notices_held_up
+)

@@ -14,9 +14,10 @@ from govern.meetings.actions.missed_goals import update_missed_goals_item
 from govern.meetings.actions.past_lists import follow_corrected_term
 from govern.meetings.actions.replies import warn_of_quorum
 from govern.meetings.holdings import list_holdings
-from govern.meetings.pending import OBJECTIONS_TO_RULE_ON, list_pending_items
+from govern.meetings.pending import NOTICES_HELD_UP, OBJECTIONS_TO_RULE_ON, list_pending_items
 from govern.meetings.queries.conflicts import ITEM_CONFLICTS
 from govern.meetings.queries.presence import PEOPLE_HERE
+from govern.meetings.queries.reach import premise_of_meeting
 from govern.meetings.queries.schedule import SCHEDULE
 from govern.meetings.queries.seal import check_minutes
 from govern.meetings.queries.votes import check_item_allows_vote, check_words_not_called
@@ -43,7 +44,7 @@ from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
 from govern.services.documents.signals import kinds
 from govern.services.jobs.signals import daily_jobs, jobs
-from govern.services.notifications.signals import enclosures
+from govern.services.notifications.signals import enclosures, premises
 from govern.tasks.signals import given_by_mistake, missed_goals_changed
 from govern.voting.votes.routes.page_parts import PagePart
 from govern.voting.votes.signals import (
@@ -97,5 +98,6 @@ def register(app: Flask) -> None:
     missed_goals_changed.connect(app, update_missed_goals_item)
     checks.connect(app, check_minutes)
     pending_items.connect(app, list_pending_items)
-    rare_items.fill(app, {"item_objections": OBJECTIONS_TO_RULE_ON})
+    rare_items.fill(app, {"item_objections": OBJECTIONS_TO_RULE_ON, "notice_held_up": NOTICES_HELD_UP})
+    premises.fill(app, {"meeting": premise_of_meeting})
     member_holdings.connect(app, list_holdings)

@@ -1,7 +1,7 @@
 """The email with results. Each reader gets one for all new decisions, with a checkpoint of the log that covers them.
 
 It goes to the voters on the roll, the auditors and the liaisons. Where a decision has consequences for every member,
-it goes to all delegates too.
+it goes to all delegates too. The secretariat gets the results of online votes, which end without it.
 """
 
 from collections import defaultdict
@@ -46,6 +46,7 @@ from govern.voting.votes.actions.mails import list_invited_for
 from govern.voting.votes.models import Decision, Elector, Vote
 from govern.voting.votes.queries.access import find_ground, guarded_votes, seat_holder
 from govern.voting.votes.queries.documents import MotionDocument, list_documents, name_documents
+from govern.voting.votes.queries.reach import VoteReach, reach_of_vote
 from govern.voting.votes.queries.roll import roll_of_prepared
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.queries.wording import readable_motion
@@ -79,6 +80,7 @@ class Result:
     consequences: Sequence[str]
     guarded: bool
     """Somebody may have a conflict of interest in it."""
+    reach: VoteReach
     invitation: Appointment | None = None
     """Set where the reader is only invited to vote, and has not accepted yet."""
 
@@ -122,7 +124,15 @@ def tell_results() -> None:
         with translated_for():
             words = plain(readable_motion(vote.text, vote.motion_id)).strip()
         documents = list_documents(vote.motion_id)
-        result = Result(decision, vote, words, documents, consequences, guarded=vote.id in guarded_vote_ids)
+        result = Result(
+            decision,
+            vote,
+            words,
+            documents,
+            consequences,
+            guarded=vote.id in guarded_vote_ids,
+            reach=reach_of_vote(vote),
+        )
         readers = _readers(vote, all_members=concerns_all_members)
         if _must_reach_members(decision):
             readers = dict(list_people_to_tell(None)) | readers
@@ -177,6 +187,8 @@ def _readers(vote: Vote, *, all_members: bool) -> dict[User, Appointment | None]
     member_ids = [elector.member_id for elector in roll if elector.member_id and not elector.seat_id]
     seat_ids = [elector.seat_id for elector in roll if elector.seat_id]
     roles = {Role.AUDITOR, Role.LIAISON}
+    if vote.room is None and not vote.recorded:
+        roles.add(Role.SECRETARIAT)
     if all_members:
         roles.add(Role.DELEGATE)
 
@@ -222,6 +234,7 @@ def _describe(user: User, result: Result, most_characters: int) -> tuple[Outcome
         details += [stated.headline, *stated.remarks, f"{NOT_COUNTED}."]
     elif winners := ", ".join(winners_of(count)):
         details.append(winners)
+    details += result.reach.sentences
     tone, word, _icon = OUTCOMES[decision.outcome]
     outcome = Outcome(f"{word}: {decision.shown_title} ({decision.number})", "\n".join(details), GOOD.get(tone))
     return outcome, [*_quote_words(result, most_characters), *name_documents(result.documents), *result.consequences]

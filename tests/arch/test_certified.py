@@ -46,6 +46,7 @@ OWN_PROOF = {
 their commitments."""
 NOT_CERTIFIED = {
     "secrets and counters of signing in": "sign_in_session sign_in_link recovery_code rate_window rescue",
+    "who was told by email, which certificates and sealed minutes fix": "notice_party notice_mail",
     "work under way": "job submission stuck_work making making_part import_progress mail vote_reminder untold_result",
     "waits for its preview": "minutes_upload minutes_notes",
     "what a waiting mail is worded from": "account_notice",

@@ -20,14 +20,16 @@ from govern.extensions import Model, db
 from govern.finance.dues.models import Relief
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.kernel import clock
+from govern.meetings.actions.calling import call_meeting
 from govern.services.audit.queries.self_checks import check_triggers
 from govern.voting.proxies.actions.casting import cast_by_proxy
 from govern.voting.proxies.queries.proxies import get_proxy
 from govern.voting.votes.actions.casting import cast_ballot
+from govern.voting.votes.actions.reminders import remind_due
 from govern.voting.votes.models import Ballot
 from govern.voting.votes.queries.checks import check_commitments
 from tests.conftest import running_app
-from tests.support import factories, proxies, votes
+from tests.support import factories, meetings, proxies, votes
 
 ROOT = Path(__file__).resolve().parents[2]
 MERGED = "tests/arch/merged_migrations.txt"
@@ -281,3 +283,25 @@ def test_ballots_under_a_proxy_and_raised_hands_lose_their_negative_person_and_g
     stored = db.session.execute(text("SELECT user_id, proxy_id FROM ballot ORDER BY elector_id")).all()
     assert stored == [(None, proxy), (person, None), (None, None)]
     assert not check_commitments().faults
+
+
+@pytest.mark.slow
+def test_calls_and_notices_that_wait_during_the_upgrade_are_followed_too(new_app, at_d):
+    house = meetings.found()
+    meeting = meetings.plan(house)
+    call_meeting(house["staff"], meeting)
+    meetings.vote_on(house)
+    remind_due()
+
+    def read_record():
+        queries = ("SELECT * FROM notice_party", "SELECT * FROM notice_mail", "SELECT key, premise FROM mail")
+        found = [set(db.session.execute(text(query))) for query in queries]
+        db.session.commit()
+        db.session.remove()
+        return found
+
+    before = read_record()
+    assert len(before[0]) == 6
+    migrate(downgrade, revision="0137")
+    migrate(upgrade)
+    assert read_record() == before

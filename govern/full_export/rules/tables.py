@@ -103,7 +103,8 @@ LEFT_OUT = {
         audit_key calendar_feed provider provider_account rate_window recovery_code rescue sign_in_link
         sign_in_session""",
     _("The emails that Govern sent, and people's email preferences."): """
-        mail mail_opt_out summary_reader account_notice told_vote untold_result vote_reminder""",
+        mail mail_opt_out summary_reader account_notice told_vote untold_result vote_reminder
+        notice_party notice_mail""",
     _("Sealed ballots, their keys, and receipts. The count for each decision is included instead."): """
         sealed_ballot opened_ballot ballot_box key_holder ballot_receipt""",
     _("The audit log's proofs, and the values in its entries. These are included in backups."): """

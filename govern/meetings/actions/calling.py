@@ -12,37 +12,58 @@ from govern.meetings.actions.competition import competition_statement
 from govern.meetings.actions.conflict_mails import send_all_entered
 from govern.meetings.actions.holder_lines import put_on_list
 from govern.meetings.actions.invited import update_list
-from govern.meetings.actions.locks import lock_prepared
+from govern.meetings.actions.locks import lock_prepared, lock_unsealed
 from govern.meetings.actions.missed_goals import update_missed_goals_item
+from govern.meetings.actions.revisions import note_revision
 from govern.meetings.models import Meeting
 from govern.meetings.queries.attendance import list_attendance, list_invited, list_lines
 from govern.meetings.queries.bylaws import second_call_after
 from govern.meetings.queries.meetings import day_of_meeting, list_items
-from govern.meetings.queries.notice import days_asked, list_waits, plan_notice
+from govern.meetings.queries.notice import Notice, agenda_given_at, days_asked, list_waits, plan_notice
 from govern.meetings.queries.participants import Addressee, list_without_delegate
+from govern.meetings.queries.reach import change_topic, meeting_topic, premise_of_meeting
 from govern.meetings.queries.roll_calls import find_opening
+from govern.meetings.queries.seal import read_whole
 from govern.meetings.queries.votes import list_prepared, words_to_vote
 from govern.meetings.rules.competition import check_released
 from govern.meetings.rules.lifecycle import CAME, MeetingState, Mode, Presence
-from govern.meetings.rules.planning import check_call, check_cancelling, check_moving, check_period, took_place
+from govern.meetings.rules.planning import (
+    PostedNotice,
+    check_call,
+    check_cancelling,
+    check_moving,
+    check_period,
+    check_posted_notice,
+    took_place,
+)
 from govern.people.bodies.rules import BodyKind
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.notifications.actions.notices import begin_notice
+from govern.services.notifications.queries import list_unsent_addresses
 from govern.voting.votes.actions.preparing import announce_vote
 
 
 def call_meeting(
-    actor: Actor, meeting: Meeting, *, short_notice: str = "", competition_confirmed: bool = False
+    actor: Actor,
+    meeting: Meeting,
+    *,
+    short_notice: str = "",
+    competition_confirmed: bool = False,
+    posted: PostedNotice | None = None,
 ) -> None:
     """Call the meeting: fix its agenda, announce its votes, fill the attendance list and queue the notice.
 
     Refuse an empty agenda, a meeting with nobody to invite, and fewer days of notice than the by-laws ask for unless
     ``short_notice`` gives the reason, which stays on the record. With ``competition_confirmed`` the actor is recorded
-    as confirming that the agenda has nothing that competitors must decide alone.
+    as confirming that the agenda has nothing that competitors must decide alone. ``posted``: an earlier notice outside
+    Govern, from which the days are counted.
     """
     lock_prepared(meeting)
     items = list_items(meeting.id)
-    notice = plan_notice(meeting)
+    if posted is not None:
+        check_posted_notice(posted, today=today_here(), meets_on=day_of_meeting(meeting))
+    notice = plan_notice(meeting, posted)
     vote_texts = words_to_vote(meeting.id)
     check_call(
         meeting.state,
@@ -66,10 +87,8 @@ def call_meeting(
     # What the notice says is stored now, so that the minutes stay true when the by-laws change.
     meeting.notice_days = notice.asked
     meeting.short_notice = short_notice.strip() if notice.given < notice.asked else ""
-    if meeting.body_kind is BodyKind.ASSEMBLY:
-        meeting.unreached = "\n".join(member.name for member in notice.unreached)
-    else:
-        meeting.unreached = "\n".join(person.name for person in notice.uninvited)
+    _store_posted_notice(actor, meeting, posted)
+    _begin_notice_of_day(meeting, notice)
     meeting.second_call_after = second_call_after(meeting)
     meeting.statement = competition_statement()
     # A person with two accounts gets one line.
@@ -91,6 +110,68 @@ def call_meeting(
     record(actor, "meeting.called", "meeting", meeting.id, after=after)
     # This agenda is fixed now, so from here on missed goals go on that of the next assembly.
     update_missed_goals_item(actor)
+
+
+def _begin_notice_of_day(meeting: Meeting, notice: Notice) -> None:
+    """Note who has to be told of the meeting's day, and who cannot be written to."""
+    if meeting.body_kind is BodyKind.ASSEMBLY:
+        meeting.unreached = "\n".join(member.name for member in notice.unreached)
+    else:
+        meeting.unreached = "\n".join(person.name for person in notice.uninvited)
+    begin_notice(meeting_topic(meeting.id), notice.parties)
+    begin_notice(change_topic(meeting.id), {})
+
+
+def state_posted_notice(actor: Actor, meeting: Meeting, posted: PostedNotice | None) -> None:
+    """Enter, correct or remove the statement on notice outside Govern, until the minutes are approved."""
+    lock_unsealed(meeting)
+    if not meeting.called or meeting.recorded or meeting.cancelled_at:
+        raise RuleBrokenError(_("This can only be entered for a meeting that has been called in Govern."))
+    if posted is not None:
+        check_posted_notice(posted, today=today_here(), meets_on=day_of_meeting(meeting))
+    if _gives_less_notice(meeting, posted) and _has_decided(meeting):
+        raise RuleBrokenError(
+            _(
+                "Decisions of this meeting were checked against this notice, so it cannot be shortened. Undo or annul "
+                "them first, or explain the mistake in the minutes."
+            )
+        )
+    if _store_posted_notice(actor, meeting, posted):
+        note_revision(actor, meeting)
+
+
+def _gives_less_notice(meeting: Meeting, posted: PostedNotice | None) -> bool:
+    if meeting.posted_on is None or agenda_given_at(meeting) == meeting.called_at:
+        return False
+    if posted is None:
+        return True
+    return posted.on > meeting.posted_on or (meeting.posted_with_votes and not posted.with_votes)
+
+
+def _has_decided(meeting: Meeting) -> bool:
+    for line in read_whole(meeting).lines:
+        in_room = [held.vote for held in line.held if held.vote.room is not None]
+        if any(not vote.withdrawn_at and not vote.annulled_at for vote in in_room):
+            return True
+        if any(decided.decision and not decided.annulled_at for decided in line.decided):
+            return True
+    return False
+
+
+def _store_posted_notice(actor: Actor, meeting: Meeting, posted: PostedNotice | None) -> bool:
+    """Store and log the statement, and return whether it has changed."""
+    before = _describe_posted_notice(meeting)
+    meeting.posted_on = posted.on if posted else None
+    meeting.posted_how = posted.how if posted else ""
+    meeting.posted_with_votes = posted.with_votes if posted else False
+    after = _describe_posted_notice(meeting)
+    if after != before:
+        record(actor, "meeting.notice_stated", "meeting", meeting.id, before=before, after=after)
+    return after != before
+
+
+def _describe_posted_notice(meeting: Meeting) -> dict[str, object]:
+    return {"on": meeting.posted_on, "how": meeting.posted_how, "with_votes": meeting.posted_with_votes}
 
 
 def move_meeting(  # noqa: PLR0913 - what can move
@@ -128,10 +209,16 @@ def move_meeting(  # noqa: PLR0913 - what can move
     if after == before and dial_in.strip() == meeting.dial_in:
         return
     meeting.dial_in = dial_in.strip()
+    # This move makes their waiting mail out of date, so they need the whole notice.
+    uninformed = list_unsent_addresses("meeting-", premise_of_meeting(meeting.id))
     meeting.moves += 1
     if same_day:
         meeting.same_day_moves += 1
+        begin_notice(change_topic(meeting.id), plan_notice(meeting).parties)
     else:
+        _begin_notice_of_day(meeting, plan_notice(meeting))
+        _store_posted_notice(actor, meeting, None)
+        meeting.notice_days = days_required
         # Another day is a new notice, so the reason for a short one is replaced too.
         meeting.short_notice = short_notice.strip() if days_given < days_required else ""
         # Early arrivals may have begun the list of the old day.
@@ -150,7 +237,8 @@ def move_meeting(  # noqa: PLR0913 - what can move
     told_ids = {person.user_id for person in list_invited(meeting.id)}
     update_list(meeting, was=old_start)
     staying = [person for person in list_invited(meeting.id) if person.user_id in told_ids]
-    invitations.send_move(meeting, staying, _list_unlisted_members(meeting), was=old_start, old_place=old_place)
+    others = _list_unlisted_members(meeting)
+    invitations.send_move(meeting, staying, others, was=old_start, old_place=old_place, uninformed=uninformed)
     record(actor, "meeting.moved", "meeting", meeting.id, before=before, after=after | {"reason": short_notice.strip()})
 
 

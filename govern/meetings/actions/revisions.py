@@ -9,7 +9,6 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text
 from govern.kernel.messages import gettext as _
-from govern.kernel.messages import ngettext
 from govern.meetings.models import ActionItem, Correction, ItemDecision, Meeting, MinutesDocument
 from govern.meetings.queries.attendance import list_minutes_recipients
 from govern.meetings.queries.document import (
@@ -26,17 +25,14 @@ from govern.meetings.queries.minutes import list_corrections
 from govern.meetings.queries.next_agenda import meeting_day_text
 from govern.meetings.queries.seal import read_whole
 from govern.meetings.rules.corrections import describe_silence, last_day_for_corrections
-from govern.meetings.rules.differences import Difference, list_differences
 from govern.meetings.rules.document import ENCLOSED_MINUTES
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.services.cluster.queries import in_cluster_language, today_here, translated_for
+from govern.services.notifications.actions.changes import list_of_changes, quote_difference
 from govern.services.notifications.actions.formats import link
 from govern.services.notifications.actions.queue import erase_mails, queue_mail
 from govern.services.notifications.rules.shape import Item, Listing
-
-MOST_DIFFERENCES = 12
-LONGEST_QUOTE = 600
-"""So much of the changes is in the email. All of them are on the page."""
+from govern.texts.differences import list_differences
 
 
 def note_revision(actor: Actor, meeting: Meeting) -> None:
@@ -113,14 +109,12 @@ def _list_changes(
     for correction in corrections:
         if correction.item_id not in guarded:
             differences = list_differences(correction.text_before, correction.text_after)
-            changes += [_quote(each) for each in differences] or [Item(correction.text)]
+            changes += [quote_difference(each) for each in differences] or [Item(correction.text)]
 
     if not changes:
-        changes.append(Item(_("Check the times, the attendance and the list of items.")))
-    if (others := len(changes) - MOST_DIFFERENCES) > 0:
-        changes[MOST_DIFFERENCES:] = [Item(ngettext("and %(num)s more", "and %(num)s more", others))]
+        changes.append(Item(_("Check the times, the notice, the attendance and the list of items.")))
     return [
-        Listing(changes, _("What was changed")),
+        list_of_changes(changes),
         Listing(_list_unchanged(meeting, guarded), _("Not changed, although their paragraph was")),
     ]
 
@@ -129,7 +123,7 @@ def _quote_version(version: DocumentVersion) -> list[Item]:
     # What was taken out of a withheld version is likely to be the very words that it was withheld for.
     may_quote = version.earlier is not None and not version.earlier.in_doubt
     if may_quote and version.differences:
-        return [_quote(each) for each in version.differences]
+        return [quote_difference(each) for each in version.differences]
     return [Item(_("There is a new document. Read it in full."))]
 
 
@@ -144,13 +138,3 @@ def name_entry(entry: ItemDecision | ActionItem) -> str:
     if isinstance(entry, ActionItem):
         return f"{in_cluster_language(_('Task'))}: {entry.title}"
     return f"{in_cluster_language(_('Decision'))}: {shorten(entry.text, 300, placeholder=' …')}"
-
-
-def _quote(difference: Difference) -> Item:
-    before = shorten(difference.before, LONGEST_QUOTE, placeholder=" …")
-    after = shorten(difference.after, LONGEST_QUOTE, placeholder=" …")
-    if not before:
-        return Item(_("Added: “%(words)s”", words=after))
-    if not after:
-        return Item(_("Removed: “%(words)s”", words=before))
-    return Item(_("Now: “%(words)s”", words=after), note=_("Before: “%(words)s”", words=before))

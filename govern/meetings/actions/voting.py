@@ -15,6 +15,7 @@ from govern.meetings.actions.item_votes import align_confidentiality, link_vote
 from govern.meetings.actions.roll_calls import take_second_call
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.bylaws import second_call_after
+from govern.meetings.queries.notice import agenda_given_at, words_given_at
 from govern.meetings.queries.votes import find_open_vote, find_undecided, is_repeatable, list_meeting_votes, list_votes
 from govern.meetings.rules.presence import check_second_call
 from govern.meetings.rules.voting import check_voting, is_agenda_wording, may_count_again
@@ -114,7 +115,10 @@ def put_to_vote(  # noqa: PLR0913 - what is said when a vote opens
     if meeting.second_call_at:
         # A rule grants its second call only so long after the start.
         since_start = clock.now() - meeting.starts_at
-    called_at = meeting.called_at if _is_covered_by_call(item, vote) else None
+    if _is_covered_by_call(item, vote):
+        called_at = agenda_given_at(meeting)
+    else:
+        called_at = words_given_at(meeting, vote.announced_at)
     held = InMeeting(room, since_start, waives_notice)
     open_in_room(actor, vote, held, called_at=called_at, recusals=recusals, competition_confirmed=competition_confirmed)
     take_up(item)

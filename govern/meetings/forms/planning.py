@@ -18,12 +18,13 @@ from wtforms import (
     TimeField,
 )
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
-from wtforms.validators import InputRequired, Length, NumberRange, ValidationError
+from wtforms.validators import InputRequired, Length, NumberRange, Optional, ValidationError
 
 from govern.kernel import clock
 from govern.meetings.forms.limits import LONGEST_NOTE, LONGEST_TEXT, LONGEST_TITLE
 from govern.meetings.forms.lists import read_names
 from govern.meetings.rules.lifecycle import ItemKind, Mode
+from govern.meetings.rules.planning import PostedNotice
 from govern.services.cluster.forms import DayToCome
 from govern.voting.votes.forms.competition import CompetitionForm
 from govern.web.dates import DateField
@@ -151,7 +152,29 @@ class VoteForm(FlaskForm):
             raise ValidationError(_l("Choose the vote on this item."))
 
 
-class CallForm(CompetitionForm):
+class PostedNoticeFields(FlaskForm):
+    posted_on = DateField(_l("Day on which it was sent or published"), validators=[Optional()])
+    posted_how = StringField(_l("How it was given"), validators=[Length(max=200)])
+    posted_with_votes = BooleanField(_l("It included the wording of the votes"))
+
+    def validate_posted_how(self, field: StringField) -> None:
+        has_words = bool((field.data or "").strip())
+        if has_words != bool(self.posted_on.data):
+            raise ValidationError(_l("Enter both the day and how the notice was given, or neither."))
+
+    @property
+    def posted(self) -> PostedNotice | None:
+        if self.posted_on.data is None:
+            return None
+        how = " ".join((self.posted_how.data or "").split())
+        return PostedNotice(self.posted_on.data, how, self.posted_with_votes.data)
+
+
+class PostedNoticeForm(PostedNoticeFields, EditForm):
+    """Correct the statement after the call."""
+
+
+class CallForm(CompetitionForm, PostedNoticeFields):
     """The call; the reason is needed for a short notice (a by-law)."""
 
     short_notice = TextAreaField(_l("Reason for the shorter notice"), validators=[Length(max=LONGEST_NOTE)])

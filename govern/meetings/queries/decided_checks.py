@@ -21,6 +21,7 @@ from govern.meetings.queries.bylaws import ORDINARY, list_rules
 from govern.meetings.queries.conflicts import check_objections_ruled, conflicts_of_meeting
 from govern.meetings.queries.decided import list_decided
 from govern.meetings.queries.meetings import day_of_meeting, roll_time
+from govern.meetings.queries.notice import agenda_given_at, words_given_at
 from govern.meetings.queries.presence import list_proxies
 from govern.meetings.queries.votes import list_meeting_votes
 from govern.meetings.rules.competition import check_released, names_no_subject
@@ -205,21 +206,23 @@ class DecisionChecker:
         item = decided.item
         if item.is_late or names_no_subject(item.title):
             return Shortfall.NOTICE
-        called_at = None if meeting.recorded else meeting.called_at
+        called_at = None if meeting.recorded else agenda_given_at(meeting)
         if called_at is None and not (decided.vote and decided.vote.announced_at):
             return Shortfall.NOTICE_UNKNOWN
 
         # For ordinary business it is enough that the agenda named the matter. Otherwise the words must have gone out.
+        terms = terms_of(profile)
         announced_at = called_at
         if decided.vote and (decided.vote.announced_at or decided.vote.lapsed_notice_at or binds_members):
             announced_at = decided.vote.announced_at
+            if not terms.consultation_days:
+                announced_at = words_given_at(meeting, announced_at)
         elif binds_members and not is_agenda_wording(item.title, item.purpose, item.title, decided.text):
             announced_at = None
         if announced_at is None or announced_at > meeting.starts_at:
             return Shortfall.NOTICE
 
         announced_on = day_here(announced_at)
-        terms = terms_of(profile)
         holidays = holidays_between(announced_on, self.day) if terms.day_kind == "working" else ()
         try:
             check_notice(terms, announced_on, self.day, holidays)

@@ -25,10 +25,11 @@ from govern.meetings.queries.access import readable_items, readable_meetings, wh
 from govern.meetings.queries.hidden_items import hidden_items
 from govern.meetings.queries.item_lines import ItemLine
 from govern.meetings.rules.access import may_oversee_meeting, may_read_minutes
-from govern.meetings.rules.differences import Difference, follow_paragraph, list_differences
+from govern.meetings.rules.differences import follow_paragraph
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.meetings.rules.marks import Notes
 from govern.services.files.models import StoredFile
+from govern.texts.differences import Difference, list_differences
 from govern.voting.votes.queries.access import Barred, barred_for
 
 IN_DOUBT = _(

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 from typing import NamedTuple
 
 from govern.finance.dues.queries.tariffs import weights
@@ -12,8 +12,9 @@ from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.participants import Addressee, list_participants, list_without_delegate, split_audience
 from govern.meetings.queries.votes import list_prepared
 from govern.meetings.rules.lifecycle import Participant
-from govern.meetings.rules.planning import days_for_vote
+from govern.meetings.rules.planning import PostedNotice, days_for_vote
 from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.notifications.rules.notices import party_of
 from govern.voting.bylaws.queries.profiles import list_in_force, list_profiles, terms_of
 from govern.voting.bylaws.rules.roll import BY_WEIGHT
 from govern.voting.votes.queries.roll import holidays_between
@@ -54,6 +55,12 @@ class Notice:
         return [member for member in self.others if not member.addresses]
 
     @property
+    def parties(self) -> dict[str, str]:
+        """The members and seats that are owed the notice, each with its name."""
+        names = {party_of(person.member_id, person.seat_id): person.organisation for person in self.participants}
+        return names | {party_of(member.member_id, None): member.name for member in self.others}
+
+    @property
     def recipients(self) -> int:
         """The number of mails that the notice makes."""
         people = {person.user_id for person in self.participants if person not in self.uninvited}
@@ -63,12 +70,16 @@ class Notice:
         return len(people) + len(addresses)
 
 
-def plan_notice(meeting: Meeting) -> Notice:
+def plan_notice(meeting: Meeting, posted: PostedNotice | None = None) -> Notice:
     """Return the notice as it would go out today: whom it reaches, and whether it is early enough."""
     today = today_here()
     meets_on = day_of_meeting(meeting)
     days_given = (meets_on - today).days
-    waits = list_waits(meeting, meets_on)
+    waits = list_waits(meeting, meets_on, posted)
+    too_early = [wait for wait in waits if wait.days > days_given]
+    # An earlier letter does not make up for a vote that still lacks its own notice.
+    if posted is not None and not too_early:
+        days_given = (meets_on - posted.on).days
 
     roll_day = max(today, meets_on)
     participants = list_participants(meeting.body, roll_day)
@@ -81,7 +92,7 @@ def plan_notice(meeting: Meeting) -> Notice:
     return Notice(
         given=days_given,
         asked=days_asked(meeting, waits),
-        too_early=[wait for wait in waits if wait.days > days_given],
+        too_early=too_early,
         without_dues=without_dues,
         participants=participants,
         others=others,
@@ -94,7 +105,7 @@ def days_asked(meeting: Meeting, waits: Sequence[Wait]) -> int:
     return max([meeting.body.notice_days, *(wait.days for wait in waits)])
 
 
-def list_waits(meeting: Meeting, meets_on: date) -> list[Wait]:
+def list_waits(meeting: Meeting, meets_on: date, posted: PostedNotice | None = None) -> list[Wait]:
     """Return how long each prepared vote of the meeting must still wait before it may open."""
     prepared = list_prepared(meeting.id)
     if not prepared:
@@ -113,6 +124,26 @@ def list_waits(meeting: Meeting, meets_on: date) -> list[Wait]:
         announced_on = None
         if vote.announced_at:
             announced_on = clock.local_day(vote.announced_at, zone)
-        days = days_for_vote(terms_of(profile), announced_on, today, holidays)
+        terms = terms_of(profile)
+        # Comments are made in Govern, so a letter cannot begin their period.
+        if posted is not None and posted.with_votes and not terms.consultation_days:
+            announced_on = min(posted.on, announced_on or today)
+        days = days_for_vote(terms, announced_on, today, holidays)
         waits.append(Wait(days=days, position=item.position, title=motion.title, by_dues=profile.counting == BY_WEIGHT))
     return waits
+
+
+def agenda_given_at(meeting: Meeting) -> datetime | None:
+    """Return when the agenda was first given out: with the call, or before it by post."""
+    if meeting.called_at is None or meeting.posted_on is None:
+        return meeting.called_at
+    return min(meeting.called_at, clock.start_of_day(meeting.posted_on, get_cluster().zone))
+
+
+def words_given_at(meeting: Meeting, announced_at: datetime | None) -> datetime | None:
+    """Return since when announced words have had notice. A letter counts if it held them as they were at the call."""
+    if announced_at is None or meeting.called_at is None or not meeting.posted_with_votes:
+        return announced_at
+    if announced_at > meeting.called_at:
+        return announced_at
+    return min(announced_at, agenda_given_at(meeting) or announced_at)

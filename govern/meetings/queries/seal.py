@@ -36,6 +36,7 @@ from govern.meetings.queries.minutes import Minutes, list_corrections
 from govern.meetings.queries.objections import objections_of
 from govern.meetings.queries.particulars import list_particulars
 from govern.meetings.queries.presence import count_came
+from govern.meetings.queries.reach import facts_of_notice
 from govern.meetings.queries.roll_calls import count_everybody, count_roll_call, list_roll_calls, name_unlisted, time_of
 from govern.meetings.rules import seal
 from govern.meetings.rules.lifecycle import CAME, MinutesState, Outcome
@@ -117,6 +118,7 @@ def facts_of(minutes: Minutes) -> dict[str, Any]:
     facts["said_once"] = True
     if meeting.moves and meeting.moves == meeting.same_day_moves:
         facts["kept_its_day"] = True
+    facts |= facts_of_notice(meeting)
     if closed := [line.item.position for line in minutes.lines if line.confidential]:
         # Whoever passes the minutes on must see this. Minutes that were sealed without the key keep their words.
         facts["closed_items"] = closed

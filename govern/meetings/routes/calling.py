@@ -7,9 +7,9 @@ from flask import redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.meetings.actions.calling import call_meeting, cancel_meeting
+from govern.meetings.actions.calling import call_meeting, cancel_meeting, state_posted_notice
 from govern.meetings.actions.deleting import delete_meeting, deletion_of_meeting
-from govern.meetings.forms.planning import CallForm, ReasonForm
+from govern.meetings.forms.planning import CallForm, PostedNoticeForm, ReasonForm
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.bylaws import second_call_after
 from govern.meetings.queries.floor import list_unanswered_nominees
@@ -24,7 +24,7 @@ from govern.meetings.rules.planning import check_prepared
 from govern.services.deletions.routes import deletion_page
 from govern.voting.votes.queries.unreached import list_unreached
 from govern.web.access import actor, allow
-from govern.web.forms import submitted
+from govern.web.forms import editing, submitted
 from govern.web.pages import page
 
 
@@ -42,7 +42,9 @@ def call(meeting: Meeting) -> Response:
 
     def act() -> None:
         short_notice = form.short_notice.data or ""
-        call_meeting(actor(), meeting, short_notice=short_notice, competition_confirmed=form.competition.data)
+        call_meeting(
+            actor(), meeting, short_notice=short_notice, competition_confirmed=form.competition.data, posted=form.posted
+        )
 
     if submitted(form, act, _("The meeting has been called. The notice is on its way.")):
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
@@ -55,11 +57,28 @@ def call(meeting: Meeting) -> Response:
         meeting=meeting,
         notice=notice,
         lines=lines,
+        has_votes=bool(vote_texts),
         unreached=list_unreached(meeting.body_id),
         unanswered=list_unanswered_nominees(meeting.id),
         second_call=meeting.starts_at + timedelta(minutes=wait) if wait else None,
         faults=list(_faults(meeting, items, vote_texts, notice)),
     )
+
+
+@bp.route("/<int:meeting_id>/posted-notice", methods=["GET", "POST"])
+@allow(may_manage_meetings, meeting=get_meeting)
+def posted_notice(meeting: Meeting) -> Response:
+    """Enter, correct or remove the statement that notice was also given outside Govern."""
+    form = editing(
+        PostedNoticeForm,
+        posted_on=meeting.posted_on,
+        posted_how=meeting.posted_how,
+        posted_with_votes=meeting.posted_with_votes,
+    )
+    if submitted(form, lambda: state_posted_notice(actor(), meeting, form.posted), _("Saved.")):
+        return redirect(url_for(".show", meeting_id=meeting.id), code=303)
+    has_votes = meeting.posted_with_votes or bool(words_to_vote(meeting.id))
+    return page("meetings/posted_notice.html", form=form, meeting=meeting, has_votes=has_votes)
 
 
 @bp.route("/<int:meeting_id>/cancel", methods=["GET", "POST"])

@@ -20,6 +20,7 @@ from govern.meetings.queries.objections import objections_of
 from govern.meetings.queries.old_minutes import count_old_minutes
 from govern.meetings.queries.open_tasks import list_open_for
 from govern.meetings.queries.proposals import count_proposals
+from govern.meetings.queries.reach import reach_of_meeting, was_posted_in_time
 from govern.meetings.routes import labels
 from govern.meetings.routes.ballots import steps_of
 from govern.meetings.routes.blueprint import bp
@@ -40,7 +41,10 @@ from govern.meetings.rules.access import (
 from govern.meetings.rules.lifecycle import MeetingState
 from govern.meetings.rules.planning import may_be_cancelled, took_place
 from govern.meetings.rules.register import is_arrival_time
+from govern.services.notifications.rules.notices import Reach
 from govern.tasks import rules as task_rules
+from govern.voting.votes.queries.reach import describe_notice_counts
+from govern.voting.votes.rules.access import reads_rolls
 from govern.web.access import actor, allow, any_role, reader
 from govern.web.pages import page
 from govern.web.paging import PAGE_SIZE, cut
@@ -82,6 +86,9 @@ def show(meeting: Meeting) -> Response:
     is_gathering = is_arrival_time(meeting, clock.now()) or lifecycle.is_running(meeting, clock.now())
     if is_gathering and not oversees:
         skip_menu_counts()
+        reach = Reach()
+    else:
+        reach = reach_of_meeting(meeting)
     with_tasks = reads_minutes and meeting.state is MeetingState.HELD
     lines = list_item_lines(actor(), meeting.id, with_tasks=with_tasks)
     # Before the meeting, chair and secretariat see whether enough have said yes for a quorum.
@@ -105,6 +112,10 @@ def show(meeting: Meeting) -> Response:
         objections=objections_of([line.item.id for line in lines]) if meeting.state is MeetingState.HELD else {},
         objects=may_object_to_item(actor(), meeting),
         me=user_id,
+        reach=reach,
+        notice_missed=describe_notice_counts(reach.counts, is_final=reach.is_final),
+        posted_in_time=was_posted_in_time(meeting),
+        reads_rolls=reads_rolls(actor()),
         proposed=count_proposals(meeting.body_id) if meeting.state is MeetingState.PREPARED else 0,
         statement=competition_statement(),
         labels=labels,

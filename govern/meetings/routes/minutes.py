@@ -28,13 +28,13 @@ from govern.meetings.routes.papers import may_upload
 from govern.meetings.rules.access import may_ask_correction, may_manage_meetings, may_oversee_meeting, may_read_minutes
 from govern.meetings.rules.approval import find_chair, may_sign_as_writer, may_sign_minutes
 from govern.meetings.rules.corrections import last_day_for_corrections
-from govern.meetings.rules.differences import list_differences
 from govern.meetings.rules.lifecycle import MinutesState
 from govern.meetings.rules.seal import MINUTES_DOCUMENT
 from govern.services.cluster.queries import today_here
 from govern.services.documents.queries.signatures import list_signed_files
 from govern.services.documents.rules.signatures import is_installed
 from govern.tasks import rules as task_rules
+from govern.texts.differences import list_differences
 from govern.web.access import actor, allow
 from govern.web.forms import submitted
 from govern.web.pages import page

@@ -17,6 +17,7 @@ from govern.meetings.rules.approval import find_chair
 from govern.meetings.rules.lifecycle import Duty, MeetingState, Outcome, is_running
 from govern.meetings.rules.roll_calls import OLD_SETTLING_IN
 from govern.services.cluster.queries import day_here
+from govern.voting.votes.queries.reach import describe_notice_counts
 from govern.voting.votes.rules.lifecycle import VoteState
 
 
@@ -33,9 +34,6 @@ def describe_minutes(found: Minutes, describe_vote: Callable[[VoteLine], Ballot]
     unlisted = facts.get("unlisted", ()) if meeting.state is MeetingState.HELD else ()
     new_seats = dict(facts.get("handovers", ()))
     handovers = {line: new_seats[place] for place, line in enumerate(found.attendance) if place in new_seats}
-    notice_given = None
-    if meeting.called_at:
-        notice_given = (day_of_meeting(meeting) - day_here(meeting.called_at)).days
     ballots = {}
     for line in found.lines:
         ballots[line.item.id] = [describe_vote(vote) for vote in list_minuted(meeting, line)]
@@ -51,7 +49,7 @@ def describe_minutes(found: Minutes, describe_vote: Callable[[VoteLine], Ballot]
         "writer": facts.get("writer") or next((row.name for row in found.attendance if row.duty is Duty.MINUTES), ""),
         "approved_days": [date.fromisoformat(day) for day in facts.get("approved_minutes", ())],
         "approved_at": _approved_at(meeting, facts),
-        "notice_given": notice_given,
+        **_describe_notice(meeting, facts),
         "said_proxies": [(member, holder) for _key, member, holder in facts["represented"] if facts.get("said_once")],
         "first_sentence": first_sentence,
         "minutes": found,
@@ -64,6 +62,27 @@ def describe_minutes(found: Minutes, describe_vote: Callable[[VoteLine], Ballot]
         "addenda": list_addenda(found, found.lines),
         # Corrections to a confidential item would give its words away.
         "asked": [row for row in found.corrections if not row.addendum and row.item_id not in closed],
+    }
+
+
+def _describe_notice(meeting: Meeting, facts: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the first and last day on which the notice went out, the days that it gave, and whom it missed."""
+    emailed = facts.get("emailed", {})
+    if emailed:
+        sent_on = [date.fromisoformat(day) for day in emailed["days"]]
+    else:
+        # Without a record of the emails, the day of the call is all that is known.
+        sent_on = [day_here(meeting.called_at)] if meeting.called_at else []
+    given_on = sent_on[-1:]
+    posted_on = None
+    if "posted" in facts:
+        posted_on = date.fromisoformat(facts["posted"]["on"])
+        given_on.append(posted_on)
+    return {
+        "notice_sent_on": sent_on,
+        "notice_posted_on": posted_on,
+        "notice_given": (day_of_meeting(meeting) - min(given_on)).days if given_on else 0,
+        "notice_missed": describe_notice_counts(emailed, is_final=meeting.state is not MeetingState.CALLED),
     }
 
 

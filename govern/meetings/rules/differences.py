@@ -1,55 +1,12 @@
-"""The words in which two versions of minutes differ, each change with a few words around it."""
+"""What has become of a paragraph or a figure in the next version of minutes."""
 
 import re
-from collections.abc import Collection, Sequence
+from collections.abc import Collection
 from difflib import SequenceMatcher
-from typing import NamedTuple
-
-from govern.texts import Part, diff_words
 
 _FIGURE = re.compile(r"\d+(?:[.,]\d+)*")
-WORDS_AROUND = 6
 SAME_PARAGRAPH = 0.5
 """The share of its words that a paragraph keeps at least, to be known again in the next version."""
-
-
-class Difference(NamedTuple):
-    """One passage that changed, as parts that are "same", "removed" or "added"."""
-
-    parts: Sequence[Part]
-
-    @property
-    def before(self) -> str:
-        return " ".join(words.strip() for kind, words in self.parts if kind != "added").strip()
-
-    @property
-    def after(self) -> str:
-        return " ".join(words.strip() for kind, words in self.parts if kind != "removed").strip()
-
-
-def list_differences(old: str, new: str) -> list[Difference]:
-    """Compare line by line and then word by word, so that a long text with few changes is quick."""
-    old_lines = _list_lines(old)
-    new_lines = _list_lines(new)
-    differences = []
-    for change, old_start, old_end, new_start, new_end in SequenceMatcher(None, old_lines, new_lines).get_opcodes():
-        before = "\n".join(old_lines[old_start:old_end])
-        after = "\n".join(new_lines[new_start:new_end])
-        if change != "equal" and before.split() != after.split():
-            differences.append(Difference([_shorten(part) for part in diff_words(before, after)]))
-    return differences
-
-
-def _list_lines(text: str) -> list[str]:
-    return [" ".join(line.split()) for line in text.splitlines() if line.strip()]
-
-
-def _shorten(part: Part) -> Part:
-    kind, text = part
-    words = text.split(" ")
-    if kind != "same" or len(words) <= 3 * WORDS_AROUND:
-        return part
-    return kind, " ".join([*words[:WORDS_AROUND], "…", *words[-WORDS_AROUND:]])
 
 
 def follow_paragraph(paragraph: str, new_paragraphs: Collection[str]) -> str:

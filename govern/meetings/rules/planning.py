@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterable
 from datetime import date, datetime, timedelta
 from fractions import Fraction
 from math import ceil
+from typing import NamedTuple
 
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
@@ -123,3 +124,18 @@ def check_cancelling(state: MeetingState, reason: str, *, took_place: bool) -> N
         raise RuleBrokenError(_("This meeting can no longer be cancelled."))
     if not reason.strip():
         raise RuleBrokenError(_("Say why the meeting is being cancelled. Everybody invited will see the reason."))
+
+
+class PostedNotice(NamedTuple):
+    """Notice that was given outside Govern. ``with_votes``: the words of the prepared votes went with it."""
+
+    on: date
+    how: str
+    with_votes: bool
+
+
+def check_posted_notice(posted: PostedNotice, *, today: date, meets_on: date) -> None:
+    if posted.on > min(today, meets_on):
+        raise InputError(_("The day of that notice cannot be in the future or after the meeting."))
+    if meets_on - posted.on >= timedelta(days=365):
+        raise InputError(_("That notice would be a year or more before the meeting. Check the year."))

@@ -88,6 +88,8 @@ def _closing_events(votes: Sequence[tuple[Any, ...]]) -> "list[Event]":
         is_withdrawn = vote.withdrawn_at is not None
         # A calendar replaces the entry it imported earlier only with one of a higher sequence (RFC 5546).
         sequence = extensions.get(vote.id, 0)
+        if vote.completed_at is not None:
+            sequence += 1
         if is_withdrawn:
             sequence += 1
             summary = _("Vote withdrawn: %(title)s", title=title)

@@ -1,6 +1,7 @@
 """One decision with everything around it: as a page, on paper, and as the PDF that exports hold."""
 
 from collections.abc import Sequence
+from functools import partial
 from json import loads
 from typing import Any, NamedTuple
 
@@ -31,11 +32,12 @@ from govern.voting.votes.models import Elector
 from govern.voting.votes.queries.certificates import translate_sentences
 from govern.voting.votes.queries.decisions import get_decision, list_entries_behind
 from govern.voting.votes.queries.dossiers import RollEntry
+from govern.voting.votes.queries.reach import reach_of_vote
 from govern.voting.votes.queries.register import ActLine, find_later_edition
 from govern.voting.votes.queries.votes import VoteDetail
 from govern.voting.votes.routes.labels import VOTED, why_no_vote
 from govern.voting.votes.routes.results import glance_at, own_vote
-from govern.voting.votes.rules.access import is_closed_to, may_read_why_no_vote
+from govern.voting.votes.rules.access import is_closed_to, may_read_why_no_vote, may_see_roll
 from govern.voting.votes.rules.decisions import may_manage_register
 from govern.voting.votes.rules.lifecycle import Choice, VoteKind
 from govern.voting.votes.rules.results import steps_of
@@ -123,6 +125,8 @@ def decision(decision: DeclaredVote) -> Response:
         notes=decision.notes.told_to(reader),
         chain=decision.chain,
         mine=mine,
+        read_reach=partial(reach_of_vote, decision.detail.vote),
+        may_see_roll=may_see_roll(reader, decision.detail),
         subject_rows=subject_rows,
         counted=url_for("votes.count", vote_id=decision.detail.vote.id),
         corrected=decision.corrected if keeps_register else None,

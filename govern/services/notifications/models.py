@@ -21,7 +21,8 @@ class Mail(Model):
     ``button``: the paragraph of the text that is shown as one. ``language``: the one it is written in.
     ``urgent``: somebody sits and waits for it, so it goes before all others. ``given_up_at``: it was refused for good,
     or tried too often; it stays unsent until somebody has it sent again. ``paused_by``: it waits with the whole
-    queue, and ``last_error`` is not about its recipient.
+    queue, and ``last_error`` is not about its recipient. ``premise``: what must still be so when it leaves,
+    see ``signals.premises``.
     """
 
     __tablename__ = "mail"
@@ -51,6 +52,31 @@ class Mail(Model):
     urgent: Mapped[bool] = mapped_column(default=False, server_default=false())
     given_up_at: Mapped[datetime | None] = mapped_column(Instant)
     paused_by: Mapped[Cause | None] = mapped_column(choice_type(Cause))
+    premise: Mapped[str] = mapped_column(default="", server_default="")
+
+
+class NoticeParty(Model):
+    """A member or seat that has to be told something. ``topic`` says what, such as "meeting:12".
+
+    A topic without any party has no record, which says nothing about who was told.
+    """
+
+    __tablename__ = "notice_party"
+
+    topic: Mapped[str] = mapped_column(primary_key=True)
+    party: Mapped[str] = mapped_column(primary_key=True)
+    name: Mapped[str]
+    owed_since: Mapped[datetime] = mapped_column(Instant)
+
+
+class NoticeMail(Model):
+    """A mail that tells a party. A party can get several, and one mail can tell several parties."""
+
+    __tablename__ = "notice_mail"
+
+    topic: Mapped[str] = mapped_column(primary_key=True)
+    party: Mapped[str] = mapped_column(primary_key=True)
+    mail_key: Mapped[str] = mapped_column(primary_key=True)
 
 
 class MailOptOut(Model):

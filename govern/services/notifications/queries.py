@@ -1,4 +1,4 @@
-"""Emails that did not arrive, for the secretariat."""
+"""What became of emails: which did not arrive, and whom a notice has reached."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
@@ -7,10 +7,11 @@ from typing import Any
 
 from sqlalchemy import ColumnElement, and_, exists, func, or_, select
 
-from govern.database import at_this_instant
+from govern.database import Folded, at_this_instant
 from govern.extensions import db
-from govern.services.notifications.models import Mail
+from govern.services.notifications.models import Mail, NoticeMail, NoticeParty
 from govern.services.notifications.rules.delivery import REMEDIES, Cause
+from govern.services.notifications.rules.notices import Telling
 
 LATE = timedelta(hours=4)
 """A mail that the server has not taken for so long is shown; shorter troubles end by themselves."""
@@ -127,3 +128,39 @@ def list_undelivered() -> Sequence[Undelivered]:
         )
         addresses.append(undelivered)
     return addresses
+
+
+def was_taken() -> ColumnElement[bool]:
+    """Condition: the mail server took it. A mail that was outdated or erased has a ``sent_at`` too."""
+    return and_(Mail.sent_at.is_not(None), Mail.last_error == "")
+
+
+def list_unsent_addresses(key_start: str, premise: str, *only: ColumnElement[bool]) -> set[str]:
+    """Return the addresses for which a mail with such a key and this premise has not left."""
+    is_meant = and_(Mail.key.startswith(key_start), Mail.premise == premise, *only)
+    return set(db.session.scalars(select(Mail.to).where(Mail.sent_at.is_(None), is_meant)))
+
+
+def list_tellings(topics: Collection[str]) -> dict[str, list[Telling]]:
+    """Return for each topic its parties by name, with when they were first told. One statement."""
+    is_for_party = and_(NoticeMail.topic == NoticeParty.topic, NoticeMail.party == NoticeParty.party)
+    party_columns = (NoticeParty.topic, NoticeParty.party, NoticeParty.name, NoticeParty.owed_since)
+    statement = (
+        select(
+            *party_columns,
+            func.min(Mail.sent_at).filter(was_taken()).label("told_at"),
+            func.count(NoticeMail.mail_key).label("written"),
+            func.count(Mail.id).label("kept"),
+        )
+        .outerjoin_from(NoticeParty, NoticeMail, is_for_party)
+        .outerjoin(Mail, Mail.key == NoticeMail.mail_key)
+        .where(NoticeParty.topic.in_(topics))
+        .group_by(*party_columns)
+        .order_by(Folded(NoticeParty.name), NoticeParty.party)
+    )
+    tellings: dict[str, list[Telling]] = {topic: [] for topic in topics}
+    for row in db.session.execute(statement):
+        # Nobody can say what became of a mail whose record is gone.
+        if row.kept == row.written:
+            tellings[row.topic].append(Telling(row.party, row.name, row.owed_since, row.told_at, row.written))
+    return tellings

@@ -23,3 +23,8 @@ rewriters: KeyedSlot[str, Callable[[Sequence[str]], Words | None]] = KeyedSlot()
 For mails whose facts can change while they wait, by the first piece of their key: "debit:7:12" is asked of "debit" with
 ``["7", "12"]``. The language of the mail is in force, and nothing can be written. A mail without a button gets none.
 """
+premises: KeyedSlot[str, Callable[[int], str]] = KeyedSlot()
+"""``describe(key)`` returns the premise that a mail about this thing would have now, as "kind:key:facts", by that kind.
+
+A mail that was queued with another premise is out of date, and is not sent.
+"""

@@ -191,6 +191,8 @@ class Vote(Model):
     lapsed_notice_of: Mapped[str | None]
     # The meeting wanted a secret ballot, although the rule has named ones.
     made_secret: Mapped[bool] = mapped_column(default=False, server_default=false())
+    # When everybody had voted, under a rule that then ends it a day later. The closing is brought forward only once.
+    completed_at: Mapped[datetime | None] = mapped_column(Instant)
     # Held outside Govern. It has no roll, ballots or pages, and only ties its decision to a motion and a body.
     recorded: Mapped[bool] = mapped_column(default=False, server_default=false())
 
@@ -577,7 +579,7 @@ class HandCount(Model):
 
 
 class VoteReminder(Model):
-    """A stage that was dealt with. ``about``: the closing it reminds of, or the opening it tells."""
+    """A stage that was dealt with. ``about``: the closing it reminds of, the opening, or the day of asking."""
 
     __tablename__ = "vote_reminder"
 

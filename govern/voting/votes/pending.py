@@ -1,27 +1,35 @@
 """To-do items about votes: a ballot to cast, a result to declare, a call that failed, a count that differs."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import date
+from functools import partial
 from typing import Any
 
-from sqlalchemy import Select, and_, case, select
+from sqlalchemy import Select, and_, case, exists, select
 
 from govern.database.statements import build_once, fetch_rows
+from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.pending import PendingItem, PendingKind, Timing
+from govern.pending import PendingItem, PendingKind, RareItems, Timing
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
+from govern.services.notifications.queries import list_tellings
+from govern.services.notifications.rules.notices import Telling, judge_reach, party_of
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.votes.models import Decision, Elector, Motion, Recount, Vote, VoteCall
+from govern.voting.votes.models import Decision, Elector, Motion, Recount, Vote, VoteCall, VoteExtension, VoteReminder
 from govern.voting.votes.queries.electors import TOOK_PART, is_away, is_own_elector
 from govern.voting.votes.queries.lists import ballots_are_readable, in_state
+from govern.voting.votes.queries.reach import call_topic
 from govern.voting.votes.queries.recounts import unsettled
+from govern.voting.votes.queries.reminders import list_silent
+from govern.voting.votes.queries.turnouts import list_turnouts
 from govern.voting.votes.rules.access import may_cast_ballot, may_manage_votes, may_propose_declaring
 from govern.voting.votes.rules.decisions import may_manage_register
 from govern.voting.votes.rules.lifecycle import VoteState
+from govern.voting.votes.rules.reminders import ReminderStage, is_late_call
 
 BALLOT = PendingKind(
     name="vote",
@@ -56,6 +64,13 @@ RECOUNT = PendingKind(
         "A recount gives a different result for %(num)s decisions",
         num,
     ),
+)
+AT_RISK = PendingKind(
+    name="vote_at_risk",
+    menu_entry="votes",
+    icon="triangle-alert",
+    action=_("See the vote"),
+    headline_for_many=lambda num: ngettext("%(num)s vote needs attention", "%(num)s votes need attention", num),
 )
 
 
@@ -197,3 +212,49 @@ def _select_votes() -> Select[*tuple[Any, ...]]:
         .join_from(Vote, Motion, Motion.id == Vote.motion_id)
         .order_by(Vote.id)
     )
+
+
+def _votes_at_risk(_actor: Actor, _today: date) -> Iterator[PendingItem]:
+    """Yield an item for each open vote that lacks its quorum near the end, or whose call was held up."""
+    rows = fetch_rows(_select_running_votes())
+    turnouts = list_turnouts({row.id: row.rule for row in rows if row.is_near_end})
+    tellings = list_tellings([call_topic(row.id) for row in rows])
+    for row in rows:
+        if row.is_near_end and not turnouts[row.id].is_quorate:
+            headline = _("Too few have voted: %(title)s", title=row.title)
+        elif _has_lost_time(row, tellings[call_topic(row.id)]):
+            headline = _("Not everybody was told in time: %(title)s", title=row.title)
+        else:
+            continue
+        yield PendingItem(AT_RISK, headline, link_to("votes.show", vote_id=row.id), due_at=row.due_at)
+
+
+def _has_lost_time(vote: Any, tellings: Sequence[Telling]) -> bool:
+    """Return whether somebody who has not voted still waits for the call, or got it late and no extra time."""
+    is_late = partial(is_late_call, vote.opens_at, vote.due_at)
+    reach = judge_reach(tellings, is_late, now=clock.now(), is_final=False)
+    missed = reach.untold if vote.was_extended else reach.missed
+    # The secretariat heard before the opening of members that have nobody to write to.
+    parties = {telling.party for telling in missed if telling.mails}
+    if not parties:
+        return False
+    return any(party_of(elector.member_id, elector.seat_id) in parties for elector in list_silent(vote.id))
+
+
+@build_once
+def _select_running_votes() -> Select[*tuple[Any, ...]]:
+    is_near_end = exists().where(
+        VoteReminder.vote_id == Vote.id,
+        VoteReminder.stage == ReminderStage.QUORUM,
+        VoteReminder.about == Vote.closes_at,
+    )
+    was_extended = exists().where(VoteExtension.vote_id == Vote.id)
+    return (
+        _select_votes()
+        .add_columns(Vote.rule, Vote.opens_at, is_near_end.label("is_near_end"), was_extended.label("was_extended"))
+        .where(_WAS_CALLED)
+    )
+
+
+_WAS_CALLED = and_(in_state(VoteState.OPEN), exists().where(VoteReminder.vote_id == Vote.id))
+VOTES_AT_RISK = {AT_RISK.name: RareItems(may_manage_votes, select(Vote.id).where(_WAS_CALLED).exists(), _votes_at_risk)}

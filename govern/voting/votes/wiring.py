@@ -4,26 +4,31 @@ from flask import Flask
 
 from govern.database.titles import describe_title_correction
 from govern.holdings import member_holdings
-from govern.pending import pending_items
+from govern.pending import pending_items, rare_items
 from govern.people.accounts.signals import readable_votes, waiting_ballots
 from govern.people.bodies.signals import body_renamed
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs, jobs
+from govern.services.notifications.signals import premises, rewriters
 from govern.voting.bylaws.signals import drafter
 from govern.voting.votes.actions.casting import CAST_FOR
+from govern.voting.votes.actions.closing import TELL_WITHDRAWAL, tell_withdrawal_late
 from govern.voting.votes.actions.mails import tell_delegate
 from govern.voting.votes.actions.proposals import draft_with_motion
+from govern.voting.votes.actions.quorum_warning import rewrite_warning
 from govern.voting.votes.actions.recounts import compare_counts
-from govern.voting.votes.actions.reminders import ballots_waiting
+from govern.voting.votes.actions.reminders import ballots_waiting, begin_call
 from govern.voting.votes.actions.renaming import follow_body_name
 from govern.voting.votes.holdings import list_holdings
-from govern.voting.votes.pending import list_pending_items
+from govern.voting.votes.pending import VOTES_AT_RISK, list_pending_items
 from govern.voting.votes.queries import checks as checks_queries
 from govern.voting.votes.queries.checks import check_present
 from govern.voting.votes.queries.lists import closed_votes
+from govern.voting.votes.queries.premises import premise_of_elector, premise_of_vote
 from govern.voting.votes.queries.text_checks import TEXT_CHECKS
 from govern.voting.votes.routes.blueprint import bp
 from govern.voting.votes.routes.wording import add_filters
+from govern.voting.votes.signals import opened
 
 
 def register(app: Flask) -> None:
@@ -31,7 +36,11 @@ def register(app: Flask) -> None:
     app.register_blueprint(bp)
     body_renamed.connect(app, follow_body_name)
     add_filters(app)
-    jobs.fill(app, {CAST_FOR: tell_delegate})
+    jobs.fill(app, {CAST_FOR: tell_delegate, TELL_WITHDRAWAL: tell_withdrawal_late})
+    opened.connect(app, begin_call)
+    premises.fill(app, {"vote": premise_of_vote, "elector": premise_of_elector})
+    rewriters.fill(app, {"turnout-low": rewrite_warning})
+    rare_items.fill(app, VOTES_AT_RISK)
     daily_jobs.fill(app, {"votes.compare_counts": compare_counts})
     readable_votes.fill(app, closed_votes)
     drafter.fill(app, draft_with_motion)

@@ -71,6 +71,7 @@ TABLE = {
     "meetings.open_meeting": ("may_manage_meetings", STAFF),
     "meetings.correct_count": ("may_manage_meetings", STAFF),
     "meetings.correct_attendance": ("may_manage_meetings", STAFF),
+    "meetings.posted_notice": ("may_manage_meetings", STAFF),
     "meetings.correct_times": ("may_manage_meetings", STAFF),
     "meetings.mark_from_start": ("may_manage_meetings", STAFF),
     "meetings.give_duty": ("may_manage_meetings", STAFF),

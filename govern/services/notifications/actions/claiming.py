@@ -4,8 +4,8 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
-from flask_babel import force_locale
-from sqlalchemy import ColumnElement, and_, exists, or_, select, update
+from flask_babel import force_locale, ngettext
+from sqlalchemy import and_, exists, or_, select, update
 from sqlalchemy.orm import aliased
 
 from govern import database
@@ -15,6 +15,7 @@ from govern.services.jobs.rules import wait_before_next
 from govern.services.notifications import signals
 from govern.services.notifications.actions.queue import small_print_lines
 from govern.services.notifications.models import Mail
+from govern.services.notifications.queries import was_taken
 from govern.services.notifications.rules.delivery import (
     LEASE,
     MANY,
@@ -26,7 +27,7 @@ from govern.services.notifications.rules.delivery import (
     names_recipient,
 )
 from govern.services.notifications.rules.mail import WIPED_COLUMNS, DueMail, one_line
-from govern.services.notifications.rules.shape import Layout, Words, blocks_of, button_block
+from govern.services.notifications.rules.shape import Layout, Words, blocks_of, button_block, read_layout
 
 
 def has_due() -> bool:
@@ -73,6 +74,7 @@ def claim() -> DueMail | None:
         enclosure=row.enclosure,
         lease=lease,
         reader=row.reader or "",
+        premise=row.premise,
     )
 
 
@@ -85,10 +87,15 @@ def bring_up_to_date(mail: DueMail) -> DueMail | None:
 
     The package that wrote it does the wording, see ``signals.rewriters``.
     """
+    if mail.premise:
+        if _premise_holds(mail.premise):
+            return mail
+        _drop(mail)
+        return None
     kind, *key_pieces = mail.key.split(":")
     rewrite = signals.rewriters.find(kind)
     if rewrite is None:
-        return mail
+        return _with_note_on_delay(mail)
     columns = None
     with database.in_mode(database.READ), force_locale(mail.language):
         try:
@@ -98,14 +105,44 @@ def bring_up_to_date(mail: DueMail) -> DueMail | None:
         finally:
             db.session.rollback()
     if columns is None:
-        # Marking it as sent takes it out of the queue.
-        _change(mail, sent_at=clock.now(), leased_until=None, last_error="outdated")
+        _drop(mail)
         return None
     subject = _subject_for(mail.reader, columns["subject"])
     if subject == mail.subject and columns["layout"] == mail.layout:
         return mail
     _change(mail, **columns)
     return replace(mail, subject=subject, text=columns["text"], layout=columns["layout"], created_at=clock.now())
+
+
+def _premise_holds(premise: str) -> bool:
+    kind, key, _facts = premise.split(":", 2)
+    with database.in_mode(database.READ):
+        try:
+            return signals.premises.get(kind)(int(key)) == premise
+        finally:
+            db.session.rollback()
+
+
+def _drop(mail: DueMail) -> None:
+    """Take an outdated mail out of the queue, by marking it as sent."""
+    wiped = WIPED_COLUMNS if mail.secret else {}
+    _change(mail, sent_at=clock.now(), leased_until=None, last_error="outdated", **wiped)
+
+
+def _with_note_on_delay(mail: DueMail) -> DueMail:
+    """Let a mail that has waited for over a day say so, since nothing has checked that it is still true."""
+    days = (clock.now() - mail.created_at).days
+    if days < 1 or not mail.layout:
+        return mail
+    layout = read_layout(mail.layout)
+    with force_locale(mail.language):
+        note = ngettext(
+            "This email was held up for %(num)s day. Some details may have changed since it was written.",
+            "This email was held up for %(num)s days. Some details may have changed since it was written.",
+            days,
+        )
+    layout = replace(layout, blocks=[*layout.blocks, *blocks_of(note)])
+    return replace(mail, text=layout.as_text(), layout=layout.as_json())
 
 
 def _columns_of(words: Words, mail: DueMail) -> dict[str, str]:
@@ -178,20 +215,18 @@ def hold_with_others(mail: DueMail, why: str) -> bool:
     return True
 
 
-def _was_taken() -> ColumnElement[bool]:
-    # A mail that was outdated or erased is marked as sent too.
-    return and_(Mail.sent_at.is_not(None), Mail.last_error == "", Mail.to != "")
-
-
 def _has_taken_any(*, since: datetime) -> bool:
     with database.short_read() as connection:
-        return bool(connection.scalar(select(exists().where(_was_taken(), Mail.sent_at >= since))))
+        return bool(connection.scalar(select(exists().where(was_taken(), Mail.sent_at >= since))))
 
 
 def find_last_accepted() -> str | None:
     """Return the address that the server took last."""
     with database.short_read() as connection:
-        return connection.scalar(select(Mail.to).where(_was_taken()).order_by(Mail.sent_at.desc()).limit(1))
+        # The address of an erased mail is empty.
+        return connection.scalar(
+            select(Mail.to).where(was_taken(), Mail.to != "").order_by(Mail.sent_at.desc()).limit(1)
+        )
 
 
 def free_abandoned_mails() -> None:

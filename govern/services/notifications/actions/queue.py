@@ -6,14 +6,14 @@ from typing import Any
 
 from flask_babel import get_locale
 from flask_babel import gettext as _
-from sqlalchemy import and_, delete, or_, update
+from sqlalchemy import and_, delete, or_, select, update
 
 from govern import database
 from govern.extensions import db
 from govern.kernel import clock
 from govern.services.cluster.queries import find_cluster
 from govern.services.notifications.actions.preferences import list_unwanted, unsubscribe_address
-from govern.services.notifications.models import Mail
+from govern.services.notifications.models import Mail, NoticeMail
 from govern.services.notifications.queries import refused
 from govern.services.notifications.rules.mail import MailKind, one_line
 from govern.services.notifications.rules.shape import Layout, Parts, blocks_of, button_block
@@ -37,6 +37,7 @@ def queue_mail(  # noqa: PLR0913 - the parts of a mail
     secret: bool = False,
     enclosure: str = "",
     urgent: bool = False,
+    premise: str = "",
 ) -> None:
     """Queue one mail in the caller's transaction and in the language now in force; nothing when ``key`` was queued.
 
@@ -50,7 +51,8 @@ def queue_mail(  # noqa: PLR0913 - the parts of a mail
 
     ``kind``: of a mail that somebody may do without; whoever does gets none. ``secret``: the text holds a way to sign
     in and is wiped once sent. ``enclosure``: "kind:key" of a file that is made when the mail goes out, see
-    ``signals.enclosures``. ``urgent``: somebody waits for it, so it goes first.
+    ``signals.enclosures``. ``urgent``: somebody waits for it, so it goes first. ``premise``: the mail is dropped
+    if this has changed by the time it would leave, see ``signals.premises``.
     """
     unsubscribe = ""
     if kind and user_id:
@@ -83,6 +85,7 @@ def queue_mail(  # noqa: PLR0913 - the parts of a mail
         tries=0,
         last_error="",
         urgent=urgent,
+        premise=premise,
     )
     db.session.execute(statement.on_conflict_do_nothing(index_elements=["key"]))
     db.session.info[QUEUED] = True
@@ -108,7 +111,9 @@ def small_print_lines(small: str, unsubscribe: str) -> list[str]:
 
 def drop_unsent(user_id: int) -> None:
     """Take out of the queue what was to go to a wrong address of this person."""
-    db.session.execute(delete(Mail).where(Mail.user_id == user_id, Mail.sent_at.is_(None)))
+    is_unsent = and_(Mail.user_id == user_id, Mail.sent_at.is_(None))
+    db.session.execute(delete(NoticeMail).where(NoticeMail.mail_key.in_(select(Mail.key).where(is_unsent))))
+    db.session.execute(delete(Mail).where(is_unsent))
 
 
 def forget_mails(user_id: int, address: str) -> None:

@@ -42,6 +42,7 @@ class DueMail:
     lease: datetime
     reader: str = ""
     """The name that stands before the subject, where several people share the mailbox."""
+    premise: str = ""
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,6 +1,6 @@
 """The mails about votes: notices and changes. They say nothing of any ballot."""
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -20,11 +20,16 @@ from govern.people.accounts.queries.people import get_user, list_held
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.formats import closing_text, link, zone_text
+from govern.services.notifications.actions.notices import begin_notice, note_mails
 from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.rules.notices import party_of
 from govern.services.notifications.rules.shape import Fact, Facts, Parts, parts_of
 from govern.voting.bylaws.queries.profiles import get_profile
+from govern.voting.bylaws.rules.roll import RollLine
 from govern.voting.votes.models import Elector, Proxy, Vote
 from govern.voting.votes.queries.access import find_ground, guarded_votes, seat_holder
+from govern.voting.votes.queries.premises import premise_of_vote
+from govern.voting.votes.queries.reach import notice_topic
 from govern.voting.votes.queries.roll import roll_of_prepared
 from govern.voting.votes.queries.votes import get_motion, get_vote
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
@@ -35,6 +40,7 @@ class Letter:
     """What a mail says. ``go``: what can be done at ``path``, by default the page of the vote.
 
     ``inside``: what follows ``said`` for those who have no conflict of interest in the matter.
+    ``perishable``: it is not sent once the vote's notice or closing has changed, or the vote has moved on.
     """
 
     subject: str
@@ -42,6 +48,7 @@ class Letter:
     go: str = ""
     path: str = ""
     inside: Parts = ""
+    perishable: bool = False
 
 
 Writer = Callable[[], Letter]
@@ -92,6 +99,7 @@ def tell(vote: Vote, readers: Iterable[Reader], key: str, write: Writer, invited
                 button=button,
                 user_id=user.id,
                 secret=invitation is not None,
+                premise=premise_of_vote(vote.id) if letter.perishable else "",
             )
 
 
@@ -125,23 +133,45 @@ def closing_of(vote: Vote) -> str:
     return f"{closing_text(vote.closes_at)} ({zone_text()})"
 
 
-def tell_roll(vote: Vote, what: str, write: Writer) -> None:
-    """Write to everybody who may vote in an opened vote, or is invited to. ``what`` is part of the mail's key."""
+def tell_roll(vote: Vote, what: str, write: Writer, *, without: Collection[str] = ()) -> None:
+    """Write to everybody who may vote in an opened vote, or is invited to. ``what`` is part of the mail's key.
+
+    ``without``: the parties that hear of it in another mail.
+    """
     if vote.recorded:
         # It has no roll of its own.
         tell_expected(vote, what, write)
         return
     statement = select(Elector.member_id, Elector.seat_id).where(Elector.vote_id == vote.id, Elector.entitled.is_(True))
-    electors = db.session.execute(statement).all()
+    electors = [elector for elector in db.session.execute(statement) if party_of(*elector) not in without]
     tell(vote, _list_readers(electors), f"vote-{vote.id}-{what}", write, list_invited_for(electors))
 
 
 def tell_expected(vote: Vote, what: str, write: Writer) -> None:
     """Write to everybody who could vote in a prepared vote if it opened today."""
-    profile = get_profile(vote.profile_id)
-    day = today_here()
-    electors = [(line.member_id, line.seat_id) for line in roll_of_prepared(vote, profile, day) if line.entitled]
+    electors = [(line.member_id, line.seat_id) for line in _list_expected(vote)]
     tell(vote, _list_readers(electors), f"vote-{vote.id}-{what}", write, list_invited_for(electors))
+
+
+def send_notice(vote: Vote, write: Writer) -> None:
+    """Give notice to everybody who could vote today, and keep the record of who is told."""
+    lines = _list_expected(vote)
+    electors = [(line.member_id, line.seat_id) for line in lines]
+    invited = list_invited_for(electors)
+    # The key holds the time, because a changed motion needs a second notice.
+    key = f"vote-{vote.id}-announced-{vote.announced_at:%Y%m%d%H%M%S}"
+    tell(vote, _list_readers(electors), key, write, invited)
+
+    topic = notice_topic(vote.id)
+    begin_notice(topic, {party_of(line.member_id, line.seat_id): line.label for line in lines})
+    members, seats = _members_and_seats(electors)
+    holders = [*list_voting_appointments(members, seats, today_here()), *invited]
+    note_mails(topic, [(party_of(post.member_id, post.seat_id), f"{key}-{user.id}") for post, user in holders])
+
+
+def _list_expected(vote: Vote) -> list[RollLine]:
+    roll = roll_of_prepared(vote, get_profile(vote.profile_id), today_here())
+    return [line for line in roll if line.entitled]
 
 
 def tell_elector(vote: Vote, member_id: int | None, seat_id: int | None, key: str, write: Writer) -> None:

@@ -10,13 +10,17 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
+from govern.services.notifications.actions.notices import begin_notice
+from govern.services.notifications.rules.shape import Part
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes import signals
 from govern.voting.votes.actions import mails
+from govern.voting.votes.actions.held_again import describe_correction, find_replaced
 from govern.voting.votes.actions.notice import hash_question, update_notice
 from govern.voting.votes.actions.recusals import mail_proposed_recusals
 from govern.voting.votes.models import Motion, Vote
 from govern.voting.votes.queries.documents import list_documents, name_documents
+from govern.voting.votes.queries.reach import notice_topic
 from govern.voting.votes.queries.rule_choice import check_rule
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion, get_vote, lock_motion, lock_vote, votes_of
@@ -146,9 +150,12 @@ def announce_vote(
     record(actor, "vote.announced", "vote", vote.id, after=after)
     signals.announced.send(vote, by_mail)
     if with_agenda or not by_mail:
+        # Whom a lapsed notice had reached says nothing of this one.
+        begin_notice(notice_topic(vote.id), {})
         return
 
     documents = list_documents(motion.id)
+    replaced = find_replaced(vote)
 
     def write() -> mails.Letter:
         message = _("A vote has been announced. You will get an email when it opens.")
@@ -156,7 +163,13 @@ def announce_vote(
             button_text = _("See the options")
         else:
             button_text = _("Read and discuss the text")
-        return mails.Letter(_("Notice of a vote"), message, button_text, inside=name_documents(documents))
+        said: list[Part] = [message]
+        inside: list[Part] = [*name_documents(documents)]
+        if replaced is not None:
+            said.append(
+                _("It replaces a vote that was withdrawn. If you voted in that one, you will need to vote again.")
+            )
+            inside += describe_correction(replaced)
+        return mails.Letter(_("Notice of a vote"), said, button_text, inside=inside, perishable=True)
 
-    # The key holds the time, because a changed motion needs a second notice.
-    mails.tell_expected(vote, f"announced-{now:%Y%m%d%H%M%S}", write)
+    mails.send_notice(vote, write)

@@ -1,57 +1,52 @@
-"""The mails that lead to a ballot: a vote has opened, and reminders for who has not voted.
+"""Who is called to an open vote or reminded of it, and when."""
 
-They also go to whoever is invited and has not accepted yet. Nobody knows yet that such an address is right, so those
-mails leave out the words of closed matters.
-"""
-
-import re
 from collections import defaultdict
 from collections.abc import Sequence
-from dataclasses import dataclass
 from datetime import datetime
 
 from flask_babel import gettext as _
 from sqlalchemy import Row
 
+from govern.database.deferred import before_commit
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import VOTING_ROLES, Actor, Role
+from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts.actions.login import make_ballot_link
-from govern.people.accounts.actions.mails import link_accepts
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.acting import list_voting_appointments
-from govern.people.accounts.queries.invited import Invitation, list_invited_voters
-from govern.people.accounts.queries.signed_in import capacity_of
+from govern.people.accounts.queries.invited import list_invited_voters
 from govern.people.accounts.rules.deputies import is_deputy
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import find_cluster, today_here, translated_for
+from govern.services.cluster.queries import find_cluster, get_cluster, today_here, translated_for
 from govern.services.jobs.actions.periodic import do_each
-from govern.services.notifications.actions.formats import closing_text, link
-from govern.services.notifications.actions.preferences import wants_summary
-from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.actions.notices import begin_notice, note_mail_with_link, note_mails
+from govern.services.notifications.actions.preferences import list_unwanted, wants_summary
+from govern.services.notifications.models import Mail
+from govern.services.notifications.queries import list_unsent_addresses
 from govern.services.notifications.rules.mail import MailKind
-from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Part, Quote
-from govern.texts import plain
-from govern.voting.votes.actions.mails import closing_of, is_guarded, may_read_words
-from govern.voting.votes.models import Elector, Motion, Vote, VoteReminder
-from govern.voting.votes.queries.reminders import list_open_votes, list_reminded, list_silent
+from govern.services.notifications.rules.notices import party_of
+from govern.services.notifications.rules.shape import Item, Listing, Part
+from govern.voting.votes.actions.ballot_mails import Reminder, queue_reminder, title_for
+from govern.voting.votes.actions.held_again import find_replaced
+from govern.voting.votes.actions.mails import closing_of, is_guarded
+from govern.voting.votes.models import Elector, Vote, VoteReminder
+from govern.voting.votes.queries.premises import premise_of_vote
+from govern.voting.votes.queries.reach import call_topic, list_uncalled
+from govern.voting.votes.queries.reminders import list_open_votes, list_reminded, list_silent, list_voting_electors
+from govern.voting.votes.queries.roll import Opening
 from govern.voting.votes.queries.votes import get_motion, lock_vote
-from govern.voting.votes.queries.wording import readable_motion
+from govern.voting.votes.rules.lifecycle import check_open, state_of
 from govern.voting.votes.rules.reminders import ReminderStage, due_stage, may_be_switched_off, tells_alternates
 
-FIRST_WORDS = 300
-"""So many characters of a text stand in a mail."""
 Holder = Row[Appointment, User]
 
 
-@dataclass(frozen=True, slots=True)
-class Reminder:
-    """One stage of the mails about a vote. ``guarded``: its words are closed to somebody."""
-
-    vote: Vote
-    motion: Motion
-    stage: ReminderStage
-    guarded: bool
+def begin_call(_actor: Actor, vote: Vote, planned: Opening, _roll_hash: str) -> None:
+    """Note who has to be called to a vote that has just opened, also if the worker never gets to call them."""
+    if vote.room is None:
+        voters = [line for line in planned.roll if line.entitled and not line.recused]
+        begin_notice(call_topic(vote.id), {party_of(line.member_id, line.seat_id): line.label for line in voters})
 
 
 def remind_due() -> int:
@@ -79,44 +74,95 @@ def remind_due() -> int:
 
 
 def _moment_reminded_of(vote: Vote, stage: ReminderStage) -> datetime:
+    if stage is ReminderStage.ASKED:
+        return clock.start_of_day(today_here(), get_cluster().zone)
     about = vote.opens_at if stage is ReminderStage.OPENED else vote.closes_at
     if about is None:
         raise AssertionError("an open vote has its dates")
     return about
 
 
-def remind(vote: Vote, stage: ReminderStage) -> None:
-    """Mail those who have not voted yet that the vote has opened or closes soon, and note this ``stage`` as done."""
-    db.session.add(
-        VoteReminder(vote_id=vote.id, stage=stage, about=_moment_reminded_of(vote, stage), sent_at=clock.now())
+def remind_silent(actor: Actor, vote: Vote) -> tuple[int, int]:
+    """Remind all who have not voted, at most once a day. Return how many electors get a mail, and how many none."""
+    vote = lock_vote(vote.id)
+    check_open(state_of(vote, clock.now()))
+    if vote.room is not None:
+        raise RuleBrokenError(_("This vote is held in a meeting, so nobody is reminded by email."))
+    if _was_done(vote, ReminderStage.ASKED):
+        raise RuleBrokenError(_("They have already been reminded today. You can remind them again tomorrow."))
+    silent = list_silent(vote.id)
+    reminded = remind(vote, ReminderStage.ASKED)
+    record(actor, "vote.reminded", "vote", vote.id)
+    return len(reminded), len(silent) - len(reminded)
+
+
+def remind(vote: Vote, stage: ReminderStage, *, reason: str = "") -> set[str]:
+    """Mail a link to those who have not voted yet, note this ``stage`` as done, and return the parties written to.
+
+    For a party that has not been called yet, the mail of any stage is its call.
+    """
+    _note_done(vote, stage)
+    _note_done(vote, ReminderStage.OPENED)
+    reminder = Reminder(
+        vote=vote,
+        motion=get_motion(vote.motion_id),
+        stage=stage,
+        about=_moment_reminded_of(vote, stage),
+        guarded=is_guarded(vote),
+        replaced=find_replaced(vote),
+        reason=reason,
     )
-    db.session.flush()
-    reminder = Reminder(vote=vote, motion=get_motion(vote.motion_id), stage=stage, guarded=is_guarded(vote))
-    electors = list_silent(vote.id)
+    # Somebody who was quicker than the worker is called all the same, because the call is owed to everybody.
+    electors = list_voting_electors(vote.id) if stage is ReminderStage.OPENED else list_silent(vote.id)
     members, seats = _members_and_seats(electors)
-    acting = _by_elector(list_voting_appointments(members, seats, today_here()))
-    invited = _by_elector(list_invited_voters(members, seats, today_here()))
+    acting = _by_party(list_voting_appointments(members, seats, today_here()))
+    invited = _by_party(list_invited_voters(members, seats, today_here()))
+    # After an outage, nobody should find a call and its reminders side by side.
+    still_waiting = list_unsent_addresses(f"vote-{vote.id}-", premise_of_vote(vote.id), Mail.given_up_at.is_(None))
+    uncalled = list_uncalled(vote)
+    queued = []
     for elector in electors:
-        whose = _elector_key(elector)
-        for appointment, user in _recipients(acting[whose], invited[whose], stage):
-            # Whoever gets a summary finds the early reminder there. The opening and the last day are always mailed.
-            in_summary = stage is ReminderStage.THREE_DAYS and appointment.awaits is None and wants_summary(user.id)
-            if not in_summary:
+        party = party_of(elector.member_id, elector.seat_id)
+        is_call = stage is ReminderStage.OPENED or party in uncalled
+        for appointment, user in _recipients(acting[party], invited[party], stage):
+            if user.email not in still_waiting and (is_call or _wants_reminder(appointment, stage)):
                 with translated_for(user):
-                    _queue_reminder(reminder, elector, appointment, user)
+                    key = queue_reminder(reminder, elector, appointment, user, is_call=is_call)
+                queued.append((party, key))
+    note_mails(call_topic(vote.id), queued)
+    return {party for party, _key in queued}
+
+
+def skip_past_reminder(vote: Vote) -> None:
+    """Leave out the reminder that a new closing makes due at once: the mail about that closing has just said it."""
+    if vote.opens_at is None or vote.closes_at is None:
+        raise AssertionError("an open vote has its dates")
+    if stage := due_stage(vote.opens_at, vote.closes_at, clock.now(), get_cluster().zone):
+        _note_done(vote, stage)
+
+
+def _was_done(vote: Vote, stage: ReminderStage) -> bool:
+    return db.session.get(VoteReminder, (vote.id, stage, _moment_reminded_of(vote, stage))) is not None
+
+
+def _note_done(vote: Vote, stage: ReminderStage) -> None:
+    if not _was_done(vote, stage):
+        about = _moment_reminded_of(vote, stage)
+        db.session.add(VoteReminder(vote_id=vote.id, stage=stage, about=about, sent_at=clock.now()))
+        db.session.flush()
+
+
+def _wants_reminder(appointment: Appointment, stage: ReminderStage) -> bool:
+    if may_be_switched_off(stage) and MailKind.VOTES in list_unwanted(appointment.user_id):
+        return False
+    # Whoever gets a summary finds the early reminder there.
+    may_be_in_summary = stage is ReminderStage.THREE_DAYS and appointment.awaits is None
+    return not (may_be_in_summary and wants_summary(appointment.user_id))
 
 
 def confirm_address(actor: Actor, user: User) -> None:
     """Record that somebody who does not respond gets their emails, so that their missed calls are counted afresh."""
     record(actor, "person.address_confirmed", "user", user.id)
-
-
-def list_invited_to(vote: Vote) -> Sequence[Invitation]:
-    """Who has not accepted yet, and could then cast a ballot that is still missing. Nobody in a room."""
-    if vote.room is not None:
-        return []
-    members, seats = _members_and_seats(list_silent(vote.id))
-    return list_invited_voters(members, seats, today_here())
 
 
 def _members_and_seats(electors: Sequence[Elector]) -> tuple[list[int], list[int]]:
@@ -125,18 +171,12 @@ def _members_and_seats(electors: Sequence[Elector]) -> tuple[list[int], list[int
     return members, [elector.seat_id for elector in electors if elector.seat_id]
 
 
-def _elector_key(holder: Elector | Appointment) -> tuple[str, int | None]:
-    if holder.seat_id:
-        return "seat", holder.seat_id
-    return "member", holder.member_id
-
-
-def _by_elector(appointments: Sequence[Holder]) -> defaultdict[tuple[str, int | None], list[Holder]]:
+def _by_party(appointments: Sequence[Holder]) -> defaultdict[str, list[Holder]]:
     """Group rows of (appointment, user) by the member or seat that the person votes for."""
     found = defaultdict(list)
     for row in appointments:
         appointment, _user = row
-        found[_elector_key(appointment)].append(row)
+        found[party_of(appointment.member_id, appointment.seat_id)].append(row)
     return found
 
 
@@ -163,79 +203,6 @@ def _first_in_line(appointments: Sequence[Holder]) -> list[Holder]:
     return first
 
 
-def _queue_reminder(reminder: Reminder, elector: Elector, appointment: Appointment, user: User) -> None:
-    """Queue the mail that asks one person to vote for ``elector``, with a personal link to the ballot.
-
-    ``appointment`` is their appointment. If it ``awaits`` their acceptance, the link accepts it too.
-    """
-    vote = reminder.vote
-    stage = reminder.stage
-    if vote.closes_at is None:
-        raise AssertionError("an open vote closes")
-    path = f"/votes/{vote.id}"
-    subject, lead = _subject_and_lead(
-        stage, _title_for(vote, reminder.motion, appointment), closing_text(vote.closes_at)
-    )
-    facts = [Fact(_("You are voting on behalf of"), elector.label, wraps=True), Fact(_("Closes"), closing_of(vote))]
-    more: list[Part] = []
-    # A matter that is kept from somebody is quoted only to a confirmed address, and to nobody with a conflict.
-    if not reminder.guarded or (appointment.awaits is None and may_read_words(user, vote)):
-        facts.append(Fact(_("Proposed by"), reminder.motion.mover, wraps=True))
-        more.append(Quote(_first_words(reminder.motion)))
-    text: list[Part] = [lead, Facts(facts)]
-    if appointment.awaits:
-        text.append(link_accepts(appointment))
-        button_text = _("Accept and open your ballot")
-    else:
-        button_text = _("Open your ballot")
-        if appointment.role is Role.DELEGATE:
-            more.append(_("If you need somebody else to vote, you can name a deputy on the vote's page."))
-    queue_mail(
-        key=f"vote-{vote.id}-{stage.value}-{_moment_reminded_of(vote, stage):%Y%m%d%H%M%S}-{elector.id}-{user.id}",
-        to=user.email,
-        subject=subject,
-        text=text,
-        button=(button_text, make_ballot_link(user, appointment, next_url=path, expires_at=vote.closes_at)),
-        more=more,
-        small=_(
-            "This link is just for you and only works once. Do not forward it. Once you have used it,"
-            " sign in here: %(page)s",
-            page=link(path, capacity_of(appointment)),
-        ),
-        user_id=user.id,
-        secret=True,
-        # Reminders can be switched off. The mail about the opening is a legal notice, and cannot.
-        kind=MailKind.VOTES if may_be_switched_off(stage) else None,
-    )
-
-
-def _title_for(vote: Vote, motion: Motion, appointment: Appointment) -> str:
-    if vote.confidential and appointment.awaits:
-        return str(_("Vote %(number)s", number=vote.id))
-    return motion.shown_title
-
-
-def _first_words(motion: Motion) -> str:
-    """Return the beginning of the text for a mail. It is cut at a space, so never within a number."""
-    # Only the beginning is converted, with room for the markup that falls away.
-    words = plain(readable_motion(motion.text, motion.id)[: 4 * FIRST_WORDS]).strip()
-    if len(words) <= FIRST_WORDS:
-        return words
-    whole_words = re.sub(r"\S*\Z", "", words[:FIRST_WORDS])
-    return f"{whole_words.rstrip()} …"
-
-
-def _subject_and_lead(stage: ReminderStage, title: str, until: str) -> tuple[str, str]:
-    """Return the subject and first sentence of the mail that a vote has opened, or closes in three days or one."""
-    if stage is ReminderStage.OPENED:
-        return _("Vote open: %(title)s", title=title), _("A vote has opened: %(title)s", title=title)
-    if stage is ReminderStage.THREE_DAYS:
-        subject = _("Please vote by %(until)s: %(title)s", until=until, title=title)
-        return subject, _("You have not voted yet: %(title)s", title=title)
-    subject = _("Last day to vote, closing %(until)s: %(title)s", until=until, title=title)
-    return subject, _("The vote closes soon and you have not voted yet: %(title)s", title=title)
-
-
 def ballots_waiting(user: User, appointment: Appointment) -> list[Part]:
     """Return the parts of a mail that list the open votes in which the holder has yet to vote, with links.
 
@@ -253,8 +220,10 @@ def ballots_waiting(user: User, appointment: Appointment) -> list[Part]:
     for vote in votes:
         if vote.closes_at and list_silent(vote.id, own):
             address = make_ballot_link(user, appointment, next_url=f"/votes/{vote.id}", expires_at=vote.closes_at)
+            party = party_of(appointment.member_id, appointment.seat_id)
+            before_commit(note_mail_with_link, call_topic(vote.id), party, address)
             closes = f"{_('Closes')}: {closing_of(vote)}"
-            items.append(Item(_title_for(vote, get_motion(vote.motion_id), appointment), note=closes, link=address))
+            items.append(Item(title_for(vote, get_motion(vote.motion_id), appointment), note=closes, link=address))
     if not items:
         return []
     return [

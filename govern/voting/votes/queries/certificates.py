@@ -18,6 +18,7 @@ from govern.voting.votes.queries.counting import verdict_of
 from govern.voting.votes.queries.documents import list_documents
 from govern.voting.votes.queries.kinds import Verdict
 from govern.voting.votes.queries.notes import list_carriers
+from govern.voting.votes.queries.reach import reach_of_vote
 from govern.voting.votes.queries.votes import VoteDetail, bylaw_of_vote, get_vote_detail, list_extensions
 from govern.voting.votes.rules.results import steps_of
 
@@ -56,7 +57,10 @@ def certificate_document(decision: Decision, *, declared_as: str) -> dict[str, o
     # Without titles, as the text is there only as a hash: somebody who was recused gets this document too.
     hashes = [document["sha256"] for document in list_documents(vote.motion_id)]
     documents = {"document_hashes": hashes} if hashes else {}
+    counts = reach_of_vote(vote).counts
+    missed = {"missed": counts} if counts else {}
     return {
+        **missed,
         **fields_of_kind,
         **documents,
         **waiver,

@@ -39,6 +39,10 @@ class Turnout:
     votes_entitled: int
     quorums: tuple[QuorumResult, ...]
 
+    @property
+    def is_quorate(self) -> bool:
+        return all(quorum.holds for quorum in self.quorums)
+
 
 def turnout_of(vote: Vote, among: type[InRoom] | None = None) -> Turnout:
     """Return who has taken part so far, or with ``among`` who was in the room at closing.

@@ -177,7 +177,9 @@ def list_complete() -> Sequence[Vote]:
         Elector.vote_id == Vote.id, Elector.entitled, Elector.recused.is_(False), ~or_(*in_person)
     )
     # The terms are stored as canonical JSON, so this is the only way in which they can say it.
-    may_end_early = Vote.terms.contains('"ends_early":true', autoescape=True)
+    ends_at_once = Vote.terms.contains('"ends_early":true', autoescape=True)
+    ends_day_after = Vote.terms.contains('"ends_day_after":true', autoescape=True) & Vote.completed_at.is_(None)
+    may_end_early = ends_at_once | ends_day_after
     statement = select(Vote).where(in_state(VoteState.OPEN), Vote.room.is_(None), may_end_early, ~lacks_a_ballot)
     return db.session.scalars(statement.order_by(Vote.id)).all()
 
@@ -199,3 +201,9 @@ def count_prepared(actor: Actor) -> int:
         return 0
     votes = select(func.count(Vote.id)).join(Body, Body.id == Vote.body_id)
     return db.session.scalar(votes.where(visible_to(actor), in_state(VoteState.PREPARED))) or 0
+
+
+def find_replacement(actor: Actor, withdrawn: Vote) -> int | None:
+    """Return the key of the latest vote that takes the place of a withdrawn one, if the actor may see it."""
+    later = select(func.max(Vote.id)).join(Body, Body.id == Vote.body_id)
+    return db.session.scalar(later.where(Vote.follows_id == withdrawn.id, Vote.amends_id.is_(None), visible_to(actor)))

@@ -1,6 +1,7 @@
 """Open votes and who has not voted in them yet, for reminders and calendars."""
 
 from collections.abc import Collection, Sequence
+from datetime import datetime
 from typing import Any
 
 from sqlalchemy import ColumnElement, Row, and_, func, or_, select
@@ -28,10 +29,22 @@ def list_reminded(vote_ids: Collection[int]) -> set[tuple[int, ReminderStage, An
     return {(row.vote_id, row.stage, row.about) for row in rows}
 
 
-def list_silent(vote_id: int, *only: ColumnElement[bool]) -> Sequence[Elector]:
-    """Who may vote and has not, by code; the recused are told nothing. ``only``: conditions that narrow it."""
+def list_voting_electors(vote_id: int, *only: ColumnElement[bool]) -> Sequence[Elector]:
+    """Who may vote, by code; the recused are told nothing. ``only``: conditions that narrow it."""
     voting = (Elector.vote_id == vote_id, Elector.entitled.is_(True), Elector.recused.is_(False))
-    return db.session.scalars(select(Elector).where(*voting, *only, ~TOOK_PART).order_by(Elector.code)).all()
+    return db.session.scalars(select(Elector).where(*voting, *only).order_by(Elector.code)).all()
+
+
+def list_silent(vote_id: int, *only: ColumnElement[bool]) -> Sequence[Elector]:
+    """Who may vote and has not."""
+    return list_voting_electors(vote_id, *only, ~TOOK_PART)
+
+
+def list_last_extensions(vote_ids: Collection[int]) -> dict[int, datetime]:
+    """When each of these votes was last extended; those that never were are left out."""
+    statement = select(VoteExtension.vote_id, func.max(VoteExtension.extended_at))
+    statement = statement.where(VoteExtension.vote_id.in_(vote_ids)).group_by(VoteExtension.vote_id)
+    return dict(db.session.execute(statement).all())
 
 
 def list_closings(members: Collection[int], seats: Collection[int]) -> Sequence[Row[*tuple[Any, ...]]]:

@@ -25,6 +25,7 @@ from govern.people.bodies.rules import BodyKind
 from govern.services.audit.models import AuditEntry
 from govern.services.cluster.queries import day_here, today_here
 from govern.services.notifications.models import Mail
+from govern.services.notifications.queries import was_taken
 from govern.voting.votes.models import Vote
 from govern.voting.votes.rules.reminders import MISSED_CALLS, ReminderStage
 
@@ -96,7 +97,7 @@ def _list_calls_since_last_sign(body_id: int | None) -> Sequence[Row[*tuple[Any,
             # The key is written in actions.reminders, and has the vote's id in second place.
             Mail.key.like(f"vote-%-{ReminderStage.OPENED.value}-%"),
             Mail.to == User.email,
-            Mail.sent_at.is_not(None),
+            was_taken(),
             or_(signs.c.last_sign_at.is_(None), Mail.sent_at > signs.c.last_sign_at),
         )
         .order_by(Folded(User.name), User.id)

@@ -5,11 +5,11 @@ from govern.voting.votes.routes import (
     certificates,
     deadline,
     drafting,
-    invited,
     lifecycle,
     lists,
     opening,
     recusals,
+    reminders,
     results,
     unreached,
 )

@@ -17,6 +17,7 @@ from govern.voting.votes.models import Certificate, Decision
 from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.certificates import translate_sentences
 from govern.voting.votes.queries.documents import list_documents
+from govern.voting.votes.queries.reach import describe_certified_counts
 from govern.voting.votes.queries.subjects import list_subject_lines
 from govern.voting.votes.queries.votes import (
     VoteDetail,
@@ -53,6 +54,7 @@ def describe_certificate(detail: VoteDetail, decision: Decision, certificate: Ce
         "found": certificate,
         "document": document,
         "headline": headline,
+        "missed": describe_certified_counts(document.get("missed", {})),
         "tallies": figures,
         "turnout": turnout_in_words(stored, in_room=detail.vote.room is not None),
         "subjects": detail.beside(list_subject_lines(detail.motion.id)),

@@ -146,9 +146,10 @@ def withdraw(vote: VoteDetail) -> Response:
     may_correct = _has_words_to_correct(vote)
     if not form.validate_on_submit():
         return page("votes/withdraw.html", form=form, vote=vote, may_correct=may_correct)
-    withdraw_vote(actor(), vote.vote, reason=form.reason.data or "")
+    to_correct = may_correct and form.again.data
+    withdraw_vote(actor(), vote.vote, reason=form.reason.data or "", to_correct=to_correct)
     flash_message(_("The vote has been withdrawn. Its ballots will not be counted."))
-    if not (may_correct and form.again.data):
+    if not to_correct:
         return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
     copy = copy_to_correct(actor(), get_vote_detail(vote.vote.id))
     editor = find_editor(get_motion(copy.motion_id))

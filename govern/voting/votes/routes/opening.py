@@ -38,7 +38,7 @@ from govern.voting.votes.queries.votes import VoteDetail, get_motion, get_vote, 
 from govern.voting.votes.routes import labels
 from govern.voting.votes.routes.blueprint import bp
 from govern.voting.votes.routes.page_parts import values_of_parts
-from govern.voting.votes.routes.remarks import Remark, list_closing_remarks
+from govern.voting.votes.routes.remarks import Remark, list_closing_remarks, list_notice_remarks
 from govern.voting.votes.rules.access import may_manage_prepared_vote
 from govern.voting.votes.rules.figures import BUDGET_LINE
 from govern.web import formats
@@ -254,6 +254,7 @@ def _check_page_values(planned: Opening, vote: VoteDetail) -> dict[str, Any]:
             *_remark_on_no_effect(planned),
             *_remark_on_arrears(planned),
             *_remark_on_missing_delegates(planned),
+            *list_notice_remarks(vote.vote),
             *list_closing_remarks(planned.closes_at, days_proposed(vote)),
         ],
         "part": kind_pages.check if kind_pages else None,

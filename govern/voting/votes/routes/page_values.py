@@ -1,6 +1,7 @@
 """The template values that the pages of all kinds of votes share."""
 
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from flask import url_for
@@ -9,12 +10,13 @@ from flask_login import current_user
 from govern.voting.bylaws.queries.profiles import as_shown
 from govern.voting.bylaws.rules.sentences import deciding, sentences
 from govern.voting.votes import signals
-from govern.voting.votes.actions.reminders import list_invited_to
 from govern.voting.votes.queries.access import find_ground
 from govern.voting.votes.queries.ballots import OwnElector
 from govern.voting.votes.queries.calls import find_call
+from govern.voting.votes.queries.lists import find_replacement
 from govern.voting.votes.queries.motions import read_motion
 from govern.voting.votes.queries.notes import find_withdrawal
+from govern.voting.votes.queries.reach import reach_of_vote
 from govern.voting.votes.queries.recusals import get_recusals
 from govern.voting.votes.queries.subjects import list_reviewing_departments
 from govern.voting.votes.queries.votes import VoteDetail, bylaw_of_vote, find_annulment, terms_of_vote
@@ -24,7 +26,6 @@ from govern.voting.votes.rules.access import (
     may_manage_votes,
     may_propose_annulling,
     may_read_why_no_vote,
-    may_remind_invited,
     may_see_roll,
 )
 from govern.voting.votes.rules.lifecycle import VoteState
@@ -54,7 +55,12 @@ def waiting_values(vote: VoteDetail) -> dict[str, Any]:
     def may_object() -> bool:
         return may_see_recusals(actor(), get_recusals(vote.vote.id))
 
+    replacement = None
+    if vote.state is VoteState.WITHDRAWN and vote.opened:
+        replacement = find_replacement(actor(), vote.vote)
+
     return {
+        "replacement_id": replacement,
         "planned": find_call(vote.vote.id),
         "withdrawn": withdrawal_reason,
         "key": key_template,
@@ -96,7 +102,8 @@ def vote_page_values(vote: VoteDetail) -> dict[str, Any]:
         "review_days": bylaw.review_days,
         "deciding": deciding(bylaw),
         "may_manage": may_manage_votes(actor()),
-        "invited": len(list_invited_to(vote.vote)) if may_remind_invited(actor(), vote) else 0,
+        # A function, so that only the templates that show it pay for the query.
+        "read_reach": partial(reach_of_vote, vote.vote),
         "may_declare": may_declare_result(actor(), vote),
         "may_see_roll": may_see_roll(actor(), vote),
         "sees_reasons": may_read_why_no_vote(actor()),

@@ -1,4 +1,4 @@
-"""Warnings shown before a closing time is set."""
+"""Warnings shown before a vote is opened or extended."""
 
 from datetime import datetime
 from typing import NamedTuple
@@ -8,6 +8,8 @@ from flask_babel import ngettext
 from flask_login import current_user
 
 from govern.kernel import clock
+from govern.voting.votes.models import Vote
+from govern.voting.votes.queries.reach import reach_of_vote
 from govern.voting.votes.rules.lifecycle import last_day
 
 
@@ -37,3 +39,15 @@ def list_closing_remarks(closes_at: datetime, usual_days: int) -> list[Remark]:
         explanation = _("The clocks go back on that day. The vote will close at the first occurrence of this time.")
         found.append(Remark(_("This time occurs twice"), explanation))
     return found
+
+
+def list_notice_remarks(vote: Vote) -> list[Remark]:
+    """Warn if the emails with the notice did not leave early enough for an opening today."""
+    sentences = reach_of_vote(vote).sentences
+    if not sentences:
+        return []
+    advice = _(
+        "Count the days of notice from the day on which the last email goes out. If you open the vote sooner, the "
+        "result will say so."
+    )
+    return [Remark(_("Not everybody was told in time"), " ".join([*sentences, str(advice)]))]

@@ -73,8 +73,8 @@ def may_manage_prepared_vote(actor: Actor, vote: VoteHead) -> bool:
     return may_manage_votes(actor) and vote.state is VoteState.PREPARED
 
 
-def may_remind_invited(actor: Actor, vote: VoteHead) -> bool:
-    """The secretariat may remind those who could vote in an open vote if they accepted their invitation."""
+def may_remind_voters(actor: Actor, vote: VoteHead) -> bool:
+    """The secretariat may remind those who have not voted in an open vote."""
     return may_manage_votes(actor) and vote.state is VoteState.OPEN
 
 
@@ -212,8 +212,11 @@ def may_see_vote(actor: Actor, vote: VoteHead) -> bool:
 def may_see_roll(actor: Actor, vote: VoteHead) -> bool:
     """Representatives of members, holders of seats, the secretariat and auditors may read the roll of a vote that they
     may see, once it has opened."""
-    inside = actor.capacity in {Capacity.MEMBER, Capacity.SEAT, Capacity.STAFF} or actor.has(Role.AUDITOR)
-    return inside and vote.opened and may_see_vote(actor, vote)
+    return reads_rolls(actor) and vote.opened and may_see_vote(actor, vote)
+
+
+def reads_rolls(actor: Actor) -> bool:
+    return actor.capacity in {Capacity.MEMBER, Capacity.SEAT, Capacity.STAFF} or actor.has(Role.AUDITOR)
 
 
 def may_see_ballots(actor: Actor, vote: VoteHead) -> bool:

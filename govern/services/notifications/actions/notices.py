@@ -1,0 +1,33 @@
+"""Keep the record of whom a notice is owed to, and which mails carry it."""
+
+from collections.abc import Iterable, Mapping
+
+from sqlalchemy import delete, insert, select
+
+from govern import database
+from govern.extensions import db
+from govern.kernel import clock
+from govern.services.notifications.models import Mail, NoticeMail, NoticeParty
+
+
+def begin_notice(topic: str, names: Mapping[str, str]) -> None:
+    """Note whom to tell from now on, with each party's name. This replaces an earlier notice of the topic."""
+    db.session.execute(delete(NoticeMail).where(NoticeMail.topic == topic))
+    db.session.execute(delete(NoticeParty).where(NoticeParty.topic == topic))
+    now = clock.now()
+    rows = [{"topic": topic, "party": party, "name": name, "owed_since": now} for party, name in names.items()]
+    if rows:
+        db.session.execute(insert(NoticeParty), rows)
+
+
+def note_mails(topic: str, mails: Iterable[tuple[str, str]]) -> None:
+    """Note which queued mails carry a notice, given as (party, key of the mail)."""
+    rows = [{"topic": topic, "party": party, "mail_key": key} for party, key in set(mails)]
+    if rows:
+        db.session.execute(database.upsert_into(NoticeMail).on_conflict_do_nothing(), rows)
+
+
+def note_mail_with_link(topic: str, party: str, link: str) -> None:
+    """Note that the waiting mail with this personal link carries a notice, whatever else it is about."""
+    keys = select(Mail.key).where(Mail.sent_at.is_(None), Mail.text.contains(link, autoescape=True))
+    note_mails(topic, [(party, key) for key in db.session.scalars(keys)])

@@ -1,0 +1,82 @@
+"""A vote that replaces a withdrawn one: what has changed between the two, for the mail that says so."""
+
+from typing import NamedTuple
+
+from flask_babel import _
+
+from govern.services.cluster.queries import translated_for
+from govern.services.notifications.actions.changes import list_of_changes, quote_difference
+from govern.services.notifications.rules.shape import Item, Part, Quote
+from govern.texts import plain
+from govern.texts.differences import Difference, list_differences
+from govern.voting.bylaws.queries.profiles import get_profile
+from govern.voting.votes import signals
+from govern.voting.votes.actions.mails import is_guarded
+from govern.voting.votes.models import Motion, Vote
+from govern.voting.votes.queries.documents import identify_documents
+from govern.voting.votes.queries.notes import find_withdrawal
+from govern.voting.votes.queries.votes import get_motion, get_vote
+from govern.voting.votes.queries.wording import readable_motion
+
+
+class Replaced(NamedTuple):
+    """Why the earlier vote was withdrawn, and how the new one differs. ``new_rule`` is "" under the same rule."""
+
+    reason: str
+    differences: list[Difference]
+    new_rule: str
+    has_other_documents: bool
+    has_other_options: bool
+    was_more_guarded: bool
+    """The earlier words were kept from some who may read the new ones, so they must not be quoted."""
+
+
+def find_replaced(vote: Vote) -> Replaced | None:
+    """Compare the vote with the online vote of its body that was withdrawn for it; None if there is none."""
+    if vote.follows_id is None:
+        return None
+    earlier = get_vote(vote.follows_id)
+    # Nobody has voted on a copy that was given up before it opened.
+    while earlier.opens_at is None and earlier.withdrawn_at and earlier.follows_id:
+        earlier = get_vote(earlier.follows_id)
+    was_withdrawn_online = earlier.opens_at and earlier.withdrawn_at and earlier.room is None
+    if not was_withdrawn_online or earlier.body_id != vote.body_id or earlier.kind is not vote.kind:
+        return None
+    profile = get_profile(vote.profile_id)
+    kind = signals.vote_kinds.find(vote.kind)
+    return Replaced(
+        reason=find_withdrawal(earlier.id),
+        differences=_compare(get_motion(earlier.motion_id), get_motion(vote.motion_id)),
+        new_rule=profile.name if profile.id != earlier.profile_id else "",
+        has_other_documents=identify_documents(vote.motion_id) != identify_documents(earlier.motion_id),
+        has_other_options=kind is not None and not kind.repeats(kind.get(vote), earlier.id),
+        was_more_guarded=is_guarded(earlier) and not is_guarded(vote),
+    )
+
+
+def _compare(earlier: Motion, later: Motion) -> list[Difference]:
+    # The text is in the cluster's language, so the totals and levels that are written into it must be too.
+    with translated_for():
+        old_words = plain(readable_motion(earlier.text, earlier.id))
+        new_words = plain(readable_motion(later.text, later.id))
+    # A change that the words do not show, such as the address behind a link, is quoted as it was typed.
+    in_text = list_differences(old_words, new_words) or list_differences(earlier.text, later.text)
+    return list_differences(earlier.shown_title, later.shown_title) + in_text
+
+
+def describe_correction(replaced: Replaced) -> list[Part]:
+    """Return the parts of a mail with the reason and the changes, in the language now in force."""
+    if replaced.was_more_guarded:
+        return []
+    changes = []
+    if replaced.new_rule:
+        changes.append(Item(_("The rule is now: %(name)s", name=replaced.new_rule)))
+    if replaced.has_other_documents:
+        changes.append(Item(_("The documents have changed.")))
+    if replaced.has_other_options:
+        changes.append(Item(_("The options have changed.")))
+    changes += [quote_difference(difference) for difference in replaced.differences]
+    parts: list[Part] = [Quote(replaced.reason, _("Reason")), list_of_changes(changes)]
+    if not replaced.differences:
+        parts.append(_("The wording has not changed."))
+    return parts

@@ -1,0 +1,132 @@
+"""Minutes state the notice that the mail server took, and the one that the secretariat says it posted."""
+
+import pytest
+from sqlalchemy import delete, select
+
+from govern.extensions import db
+from govern.kernel.actor import SYSTEM
+from govern.meetings.actions.attendance import record_attendance
+from govern.meetings.actions.item_votes import attach_vote
+from govern.meetings.models import AgendaItem, Meeting
+from govern.meetings.queries.attendance import list_attendance
+from govern.meetings.rules.lifecycle import Presence
+from govern.people.bodies.models import Body
+from govern.services.notifications.models import NoticeParty
+from tests.support.mailbox import Mailbox, send_all
+from tests.support.meetings import plan
+from tests.support.online import adopt_rule, closing_of, draft_vote, instant, on, press, read_english
+from tests.support.pages import has, refusal, text_in, to_do
+from tests.support.room import fields
+
+LETTER = {"posted_on": "2026-11-19", "posted_how": "registered <letter>"}
+
+
+@pytest.fixture
+def cluster(small_cluster):
+    read_english()
+    with on(1):
+        yield small_cluster
+
+
+@pytest.fixture
+def page(cluster):
+    """The address of an assembly on 9 December, which needs 7 days' notice."""
+    meeting = plan({"staff": SYSTEM}, db.session.get(Body, cluster.assembly_id), start=instant(9))
+    db.session.commit()
+    return f"/meetings/{meeting.id}"
+
+
+def call(cluster, page, **fields):
+    press(cluster.secretary, f"{page}/call", competition="y", **fields)
+
+
+def move(cluster, page, day, hour):
+    when = {"day": f"2026-12-{day:02}", "starts": f"{hour}:00", "ends": f"{hour + 2}:00"}
+    press(cluster.secretary, f"{page}/edit", body=cluster.assembly_id, title="Board meeting", mode="hybrid", **when)
+
+
+def minuted(cluster, page):
+    with on(21):
+        return text_in(cluster.secretary.client().get(f"{page}/minutes"), "notice")
+
+
+@pytest.mark.parametrize(
+    ("day", "sent", "said"),
+    [
+        (2, 13, "Days of notice: 7 given, 7 required. It was sent to every member, with the agenda."),
+        (3, 13, "Days of notice: 6 given, 7 required. The notice was emailed late to 13 recipients."),
+        (9, 0, "Days of notice: 0 given, 7 required. The notice was never emailed to 13 recipients."),
+    ],
+)
+def test_notice_counts_from_the_day_on_which_the_mail_server_took_it(cluster, page, day, sent, said):
+    call(cluster, page)
+    with on(day):
+        assert len(send_all()) == sent
+    assert minuted(cluster, page) == said
+
+
+def test_minutes_without_a_record_of_emails_read_as_before(cluster, page):
+    call(cluster, page)
+    db.session.execute(delete(NoticeParty))
+    assert minuted(cluster, page).startswith("Days of notice: 8 given, 7 required. It was sent")
+
+
+def test_the_secretariat_is_warned_and_a_move_gives_new_notice_in_one_email(cluster, page):
+    call(cluster, page)
+    client = cluster.secretary.client()
+    assert not has(client.get(page), "reach")
+    with on(4):
+        assert "told in time" in to_do(client.get("/"))[page]
+        assert "Dental Cañada" in text_in(client.get(page), "reach")
+        assert "Dental Cañada" not in text_in(cluster.liaison.client().get(page), "reach")
+        move(cluster, page, 14, 10)
+        [mail] = Mailbox().take(to=cluster.delegates[1].email)
+        mail.says("Mon 14 Dec 2026", "Room for the secretariat")
+        assert "told in time" not in text_in(client.get("/"), "needs")
+    assert "10 given, 7 required. It was sent" in minuted(cluster, page)
+
+
+def test_minutes_do_not_claim_that_an_unsent_change_was_told(cluster, page):
+    call(cluster, page)
+    send_all()
+    move(cluster, page, 9, 15)
+    assert minuted(cluster, page).endswith("That was not emailed to 13 recipients.")
+
+
+def test_an_earlier_letter_counts_is_printed_as_a_statement_and_can_be_corrected(cluster, page):
+    with on(5):
+        client = cluster.secretary.client()
+        for slip in (
+            {"posted_on": "2026-12-03"},
+            {"posted_on": "2026-12-06"},
+            {"posted_on": "2025-11-19"},
+            {"posted_how": ""},
+        ):
+            assert refusal(client.post(f"{page}/call", data=LETTER | slip | {"competition": "y"}))
+        call(cluster, page, **LETTER)
+        send_all()
+    assert minuted(cluster, page).startswith(
+        "The secretariat states that notice was also given on Thu 19 Nov 2026 (registered <letter>). "
+        "Days of notice: 20 given, 7 required."
+    )
+    press(cluster.secretary, f"{page}/posted-notice")
+    assert minuted(cluster, page).startswith("Days of notice: 4 given, 7 required.")
+
+
+@pytest.mark.parametrize("with_votes", ["y", ""])
+def test_a_prepared_vote_counts_from_the_letter_only_if_its_words_went_too(cluster, page, with_votes):
+    vote_id = draft_vote(cluster, adopt_rule(cluster, notice_days=14))
+    item_id = db.session.scalar(select(AgendaItem.id).order_by(AgendaItem.position))
+    attach_vote(SYSTEM, db.session.get(AgendaItem, item_id), vote_id)
+    db.session.commit()
+    call(cluster, page, short_notice="Urgent", posted_with_votes=with_votes, **LETTER)
+    with on(9, 11):
+        meeting = db.session.scalars(select(Meeting)).one()
+        record_attendance(SYSTEM, meeting, {line.id: Presence.PRESENT for line in list_attendance(meeting.id)})
+        db.session.commit()
+        client = cluster.secretary.client()
+        ballot = f"/meetings/items/{item_id}/ballot"
+        client.post(ballot, data=fields(client.get(ballot).text, room="hands"))
+        assert (closing_of(vote_id) is not None) == bool(with_votes)
+        taken_back = client.post(f"{page}/posted-notice")
+        assert (taken_back.status_code == 303) != bool(with_votes)

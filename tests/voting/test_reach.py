@@ -1,0 +1,131 @@
+"""A voter is told of a vote when the mail server takes the email, and the result says who was not."""
+
+from datetime import timedelta
+
+import pytest
+from sqlalchemy import delete, select
+
+from govern.extensions import db
+from govern.kernel.actor import Capacity, Role
+from govern.people.accounts.actions.people import invite
+from govern.people.accounts.models import Appointment, User
+from govern.services.notifications.models import Mail, NoticeParty
+from tests.support.factories import actor_of
+from tests.support.mailbox import Mailbox, send_all
+from tests.support.online import (
+    TITLE,
+    adopt_rule,
+    draft_vote,
+    extend_until,
+    instant,
+    on,
+    open_until,
+    press,
+    read_english,
+    work,
+)
+from tests.support.pages import figures_in, has, text_in, to_do
+
+
+@pytest.fixture
+def cluster(small_cluster):
+    read_english()
+    with on(1):
+        yield small_cluster
+
+
+@pytest.fixture
+def vote_id(cluster):
+    return open_until(cluster, draft_vote(cluster, adopt_rule(cluster)), 7)
+
+
+@pytest.mark.parametrize("worker_runs", [True, False])
+def test_after_an_outage_nobody_is_called_to_a_closed_vote_and_the_result_says_so(cluster, vote_id, worker_runs):
+    if worker_runs:
+        work()
+    never = "The call to vote was never emailed to 12 voters."
+    with on(9):
+        work()
+        mails = send_all()
+        assert {mail.kind for mail in mails} == {"results"}
+        mails[0].says(never)
+        for address in (f"/votes/{vote_id}", "/decisions/2026-001"):
+            assert "Dental Cañada" in text_in(cluster.auditor.client().get(address), "reach")
+            for_ministry = text_in(cluster.liaison.client().get(address), "reach")
+            assert never in for_ministry
+            assert "Dental Cañada" not in for_ministry
+        assert text_in(cluster.auditor.client().get(f"/votes/{vote_id}/certificate"), "reach") == never
+    assert not db.session.scalars(select(Mail.id).where(Mail.text.contains("/ballot-link/"))).all()
+
+
+@pytest.mark.parametrize("lost", [NoticeParty, Mail])
+def test_a_missing_record_does_not_read_as_never_told(cluster, vote_id, lost):
+    work()
+    db.session.execute(delete(lost))
+    with on(9):
+        work()
+        assert not has(cluster.secretary.client().get(f"/votes/{vote_id}"), "reach")
+
+
+@pytest.mark.parametrize(("day", "hour", "is_late"), [(2, 10, False), (2, 11, True), (6, 10, True)])
+def test_a_worker_that_stood_still_calls_everybody_once_and_the_secretariat_is_asked_to_extend(
+    cluster, vote_id, day, hour, is_late
+):
+    with on(day, hour):
+        work()
+        work()
+        assert [mail.subject for mail in Mailbox().take("vote")] == [f"Vote open: {TITLE}"] * 12
+        client = cluster.secretary.client()
+        assert has(client.get(f"/votes/{vote_id}"), "reach") == is_late
+        assert (f"/votes/{vote_id}" in to_do(client.get("/"))) == is_late
+        extend_until(cluster, vote_id, 20)
+        assert f"/votes/{vote_id}" not in to_do(client.get("/"))
+
+
+def test_an_extension_during_an_outage_leaves_one_call_with_the_new_closing(cluster, vote_id):
+    work()
+    with on(6):
+        work()
+        extend_until(cluster, vote_id, 14)
+    with on(11):
+        work()
+        mails = Mailbox().take(to=cluster.delegates[1].email)
+    assert [(mail.subject, mail.facts["Closes"][:10]) for mail in mails] == [(f"Vote open: {TITLE}", "Mon 14 Dec")]
+
+
+@pytest.mark.parametrize(("opening_day", "is_late"), [(9, True), (10, False)])
+def test_the_days_of_notice_count_from_its_emails_and_nothing_is_refused(cluster, opening_day, is_late):
+    vote_id = draft_vote(cluster, adopt_rule(cluster, notice_days=7))
+    press(cluster.secretary, f"/votes/{vote_id}/notice")
+    with on(3):
+        send_all()
+    late = "The notice was emailed late to 12 recipients."
+    with on(opening_day):
+        client = cluster.secretary.client()
+        assert (late in client.post(f"/votes/{vote_id}/check", data={"closes_on": "2026-12-15"}).text) == is_late
+        open_until(cluster, vote_id, 15)
+    with on(16):
+        work()
+        assert (late in client.get(f"/votes/{vote_id}/certificate").text) == is_late
+
+
+def test_an_invitation_with_the_link_to_the_ballot_counts_as_the_call(cluster):
+    leaver = cluster.delegates[1]
+    db.session.get(Appointment, leaver.appointment_id).valid_to = instant(1).date() - timedelta(days=1)
+    vote_id = open_until(cluster, draft_vote(cluster, adopt_rule(cluster)), 7)
+    work()
+    send_all()
+    with on(1, 12):
+        assert figures_in(cluster.secretary.client().get(f"/votes/{vote_id}"), "reach") == ["1"]
+        staff = actor_of(db.session.get(User, cluster.secretary.id), Capacity.STAFF, Role.SECRETARIAT)
+        post = {"role": Role.DELEGATE, "target": leaver.member_id, "target_name": "", "document": "Letter"}
+        invite(staff, email="nora@example.org", name="Nora Paz", day=instant(1).date(), **post)
+        work()
+        send_all()
+        assert not has(cluster.secretary.client().get(f"/votes/{vote_id}"), "reach")
+
+
+def test_any_other_email_that_was_held_up_says_so(cluster, vote_id):
+    press(cluster.secretary, f"/votes/{vote_id}/withdraw", reason="Not needed")
+    with on(4):
+        send_all()[0].says("This email was held up for 3 days.")
