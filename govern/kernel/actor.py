@@ -51,6 +51,7 @@ class Actor:
     the member's dues.
     ``heeds_conflicts``: Govern took this role for the person, who did not ask for it. Their conflicts of interest then
     hide papers even from an office that reads everything.
+    ``by_ballot_link``: the session began with the link in a mail about a vote, which may have been passed on.
     ``other_roles``: filled only for lists, by ``web.access.reader``. No rule and no action looks at them.
     """
 
@@ -69,6 +70,7 @@ class Actor:
     seats: frozenset[int] = frozenset()
     left_id: int | None = None
     heeds_conflicts: bool = False
+    by_ballot_link: bool = False
     other_roles: tuple["Actor", ...] = ()
 
     @property

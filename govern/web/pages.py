@@ -9,6 +9,7 @@ from flask_login import current_user
 from flask_wtf import FlaskForm
 from jinja2_fragments.flask import render_block
 
+from govern.config import address
 from govern.web import acting, years
 from govern.web.shell import build_shell, take_flashes, wants_fragment, with_mail_warning
 
@@ -68,6 +69,7 @@ def init_app(app: Flask) -> None:
         role_for_links=acting.role_for_links,
         current_role=_current_role,
         offered_years=years.offered_years,
+        full_address=address,
         is_swapped=wants_fragment,
         take_flashes=take_flashes,
     )

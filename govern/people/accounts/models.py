@@ -126,7 +126,7 @@ class SignInLink(Model):
     """A one-time link sent by e-mail (sign-in, invitation, ballot); consumed by POST only.
 
     ``hat_key``: as what the person acts then; "" leaves that as it was. ``appointment_id``: what using it
-    accepts.
+    accepts. A ballot link that was made while its vote was open lasts as long as the vote, whatever ``expires_at`` is.
     """
 
     __tablename__ = "sign_in_link"

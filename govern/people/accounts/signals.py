@@ -1,17 +1,34 @@
 """What packages above this one hear of it, and answer for it."""
 
 from collections.abc import Callable, Iterable, Sequence
-from datetime import date
+from dataclasses import dataclass
+from datetime import date, datetime
 
 from sqlalchemy import Select
 
 from govern.hooks import Signal, Slot
 from govern.kernel.actor import Actor
 from govern.kernel.links import Link
-from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.models import Appointment, SignInLink, User
 from govern.people.accounts.rules.appointments import Days
 from govern.people.accounts.rules.leaving import Belonging, Duty
 from govern.services.notifications.rules.shape import Part
+
+
+@dataclass(frozen=True, slots=True)
+class VoteLinks:
+    """How a vote rules the mailed links to its page. Votes are named by key."""
+
+    list_open: Callable[[], Sequence[int]]
+    is_current: Callable[[int, SignInLink], bool]
+    """Whether an unused link still works."""
+    has_ended_since: Callable[[int, datetime], bool]
+    find_voter: Callable[[int, SignInLink], Appointment | None]
+    """The appointment by which the person of a link may still vote."""
+    mail_new: Callable[[int, Appointment], None]
+
+
+vote_links: Slot[VoteLinks] = Slot()
 
 waiting_ballots: Slot[Callable[[User, Appointment], list[Part]]] = Slot()
 """Names the votes that wait for a person by an appointment, for a mail about it."""

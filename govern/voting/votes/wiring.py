@@ -5,14 +5,15 @@ from flask import Flask
 from govern.database.titles import describe_title_correction
 from govern.holdings import member_holdings
 from govern.pending import pending_items, rare_items
-from govern.people.accounts.signals import readable_votes, waiting_ballots
+from govern.people.accounts.signals import readable_votes, vote_links, waiting_ballots
 from govern.people.bodies.signals import body_renamed
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs, jobs
 from govern.services.notifications.signals import premises, rewriters
 from govern.voting.bylaws.signals import drafter
-from govern.voting.votes.actions.casting import CAST_FOR
+from govern.voting.votes.actions.casting import CAST_FOR, REPLACED_BY_LINK
 from govern.voting.votes.actions.closing import TELL_WITHDRAWAL, tell_withdrawal_late
+from govern.voting.votes.actions.links import VOTE_LINKS, tell_of_replacement
 from govern.voting.votes.actions.mails import tell_delegate
 from govern.voting.votes.actions.proposals import draft_with_motion
 from govern.voting.votes.actions.quorum_warning import rewrite_warning
@@ -41,10 +42,12 @@ def register(app: Flask) -> None:
     premises.fill(app, {"vote": premise_of_vote, "elector": premise_of_elector})
     rewriters.fill(app, {"turnout-low": rewrite_warning})
     rare_items.fill(app, VOTES_AT_RISK)
+    jobs.fill(app, {CAST_FOR: tell_delegate, REPLACED_BY_LINK: tell_of_replacement})
     daily_jobs.fill(app, {"votes.compare_counts": compare_counts})
     readable_votes.fill(app, closed_votes)
     drafter.fill(app, draft_with_motion)
     checks.connect(app, *checks_queries.CHECKS, *TEXT_CHECKS, check_present)
+    vote_links.fill(app, VOTE_LINKS)
     waiting_ballots.fill(app, ballots_waiting)
     app.add_template_global(describe_title_correction)
     pending_items.connect(app, list_pending_items)

@@ -20,6 +20,7 @@ TABLE = {
     "accounts.link_create": ("public: Anybody may sign in", None),
     "accounts.link_sent": ("public: Anybody may sign in", None),
     "accounts.ballot_link": ("public: Whoever holds the link from an email may do what it offers", None),
+    "accounts.renew_ballot_link": ("public: Whoever holds the link from an email may do what it offers", None),
     "accounts.link": ("public: Whoever holds the link from an email may do what it offers", None),
     "accounts.second_step": ("public: Anybody may sign in", None),
     "accounts.second_step_lost": ("public: Anybody may sign in", None),

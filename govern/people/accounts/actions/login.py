@@ -16,11 +16,13 @@ from govern.people.accounts import keys
 from govern.people.accounts.actions import mails
 from govern.people.accounts.models import Appointment, RateWindow, SignInLink, SignInSession, User
 from govern.people.accounts.queries.mailboxes import list_people_at
+from govern.people.accounts.queries.sessions import find_link
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.rules.appointments import Awaits
 from govern.people.accounts.rules.browsers import local_path
 from govern.people.accounts.rules.limits import LONGEST_WINDOW
 from govern.people.accounts.rules.sign_in import (
+    BALLOT,
     BALLOT_LINK_LIFETIME,
     INVITATION,
     INVITATION_LIFETIME,
@@ -29,11 +31,11 @@ from govern.people.accounts.rules.sign_in import (
     LINKS_WINDOW,
     SESSION_LIFETIME,
 )
+from govern.people.accounts.signals import vote_links
 from govern.services.audit.actions import record
 from govern.services.jobs.actions.queue import enqueue
 
 SIGN_IN = "sign_in"
-BALLOT = "ballot"
 ACCEPTING = (INVITATION, BALLOT)
 """What a link can be for that accepts an appointment."""
 LINK_JOB = "accounts.mail_sign_in_link"
@@ -175,6 +177,8 @@ def make_ballot_link(user: User, appointment: Appointment, *, next_url: str, exp
 
     It holds until ``expires_at`` or for a week, whichever ends first. For somebody who has not accepted the role yet it
     accepts that too, and holds until ``expires_at``: the invitation may be too old by then.
+
+    A link to the page of an open vote follows that vote instead, see ``signals.vote_links``.
     """
     token = keys.new_token()
     now = clock.now()
@@ -198,36 +202,16 @@ def make_ballot_link(user: User, appointment: Appointment, *, next_url: str, exp
     return address(f"/ballot-link/{token}")
 
 
-def prolong_accepting_links(next_url: str, expires_at: datetime) -> None:
-    """Let the links to this page that accept an appointment hold until later."""
-    statement = update(SignInLink).where(
-        SignInLink.purpose == BALLOT, SignInLink.next_url == next_url, SignInLink.appointment_id.is_not(None)
-    )
-    db.session.execute(statement.values(expires_at=expires_at))
-
-
 def use_link(token: str, purpose: str) -> tuple[User, str, str] | None:
     """Use a link up: its person, where it leads, and in which capacity; None when it is unknown, used or too old."""
-    now = clock.now()
-    statement = (
-        update(SignInLink)
-        .where(
-            SignInLink.token_hash == keys.token_hash(token),
-            SignInLink.purpose == purpose,
-            SignInLink.used_at.is_(None),
-            SignInLink.expires_at > now,
-        )
-        .values(used_at=now)
-        .returning(SignInLink.user_id, SignInLink.next_url, SignInLink.hat_key)
-    )
+    link = find_link(token, purpose)
+    if link is None:
+        return None
+    unused = update(SignInLink).where(SignInLink.id == link.id, SignInLink.used_at.is_(None))
     # The update itself decides: of two requests with the same link only one changes a row.
-    used = db.session.execute(statement).first()
-    if used is None:
+    if db.session.scalar(unused.values(used_at=clock.now()).returning(SignInLink.id)) is None:
         return None
-    user = db.session.get(User, used.user_id)
-    if user is None or not user.active:
-        return None
-    return user, used.next_url, used.hat_key
+    return link.user, link.next_url, link.hat_key
 
 
 def end_links(user_id: int) -> None:
@@ -251,7 +235,9 @@ def forget_expired(_arguments: Mapping[str, Any]) -> None:
     now = clock.now()
     ended = or_(SignInSession.expires_at < now - KEPT_ENDED, SignInSession.revoked_at < now - KEPT_ENDED)
     db.session.execute(delete(SignInSession).where(ended))
-    db.session.execute(delete(SignInLink).where(SignInLink.expires_at < now - KEPT_ENDED))
+    open_votes = [f"/votes/{vote_id}" for vote_id in vote_links.get().list_open()]
+    old_links = delete(SignInLink).where(SignInLink.expires_at < now - KEPT_ENDED)
+    db.session.execute(old_links.where(SignInLink.next_url.not_in(open_votes)))
     db.session.execute(delete(RateWindow).where(RateWindow.started_at < now - LONGEST_WINDOW))
 
 

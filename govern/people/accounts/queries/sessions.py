@@ -11,6 +11,8 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
 from govern.people.accounts.keys import token_hash
 from govern.people.accounts.models import Appointment, RecoveryCode, SignInLink, SignInSession, User
+from govern.people.accounts.rules.sign_in import BALLOT, vote_in
+from govern.people.accounts.signals import vote_links
 from govern.people.members.models import Succession
 from govern.services.cluster.queries import today_here
 
@@ -34,7 +36,20 @@ def get_session(actor: Actor, session_id: int) -> SignInSession:
 
 
 def find_link(token: str, purpose: str) -> SignInLink | None:
-    """Return the link while it can be used; reading it does not use it up.
+    """Return the link while it can be used; reading it does not use it up."""
+    link = find_issued_link(token, purpose)
+    if link is None or link.used_at is not None:
+        return None
+    vote_id = vote_in(link.next_url)
+    if purpose == BALLOT and vote_id is not None:
+        is_current = vote_links.get().is_current(vote_id, link)
+    else:
+        is_current = clock.now() < link.expires_at
+    return link if is_current else None
+
+
+def find_issued_link(token: str, purpose: str) -> SignInLink | None:
+    """Return the link of an open account, even if it is used or too old.
 
     An invitation to act for a member ends when that member merges. One that only left still has dues to see to.
     """
@@ -50,8 +65,6 @@ def find_link(token: str, purpose: str) -> SignInLink | None:
         .where(
             SignInLink.token_hash == token_hash(token),
             SignInLink.purpose == purpose,
-            SignInLink.used_at.is_(None),
-            SignInLink.expires_at > clock.now(),
             User.active.is_(True),
             ~for_merged.exists(),
         )

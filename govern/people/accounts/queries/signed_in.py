@@ -17,6 +17,7 @@ from govern.people.accounts.keys import token_hash
 from govern.people.accounts.models import Appointment, SignInSession, User
 from govern.people.accounts.queries.validity import has_left, seat_fell_vacant
 from govern.people.accounts.rules.appointments import capacity_key
+from govern.people.accounts.rules.sign_in import is_by_ballot_link
 from govern.people.bodies.models import Seat
 from govern.people.members.models import Member
 from govern.services.cluster.models import Cluster, Department
@@ -62,6 +63,7 @@ class SignedIn:
 
     ``chosen``: the capacity of the session, which counts where a page names no other. ``actor``: the role of this
     request; a page that is only read may take another of ``roles``, of which the first is the one that was asked for.
+    ``stored_role``: the capacity that the session names, even if the person has lost it.
     """
 
     token: str
@@ -75,6 +77,7 @@ class SignedIn:
     signed_in_at: datetime
     has_second_step: bool
     chosen: str
+    stored_role: str
     method: str
     is_authenticated: ClassVar[bool] = True
     is_active: ClassVar[bool] = True
@@ -102,6 +105,8 @@ def load_signed_in(token: str, wanted: str = "") -> SignedIn | None:
     actor = Actor(user_id=first.user_id, name=first.user_name)
     if current is not None:
         actor = _actor_in(current, appointments)
+    if is_by_ballot_link(first.method):
+        actor = replace(actor, by_ballot_link=True)
     chosen = actor.capacity_key
     if wanted:  # it applies to this request only, and does not change what the session has chosen
         chosen = _current_key(_capacities(appointments, first.hat_key))
@@ -119,6 +124,7 @@ def load_signed_in(token: str, wanted: str = "") -> SignedIn | None:
         method=first.method,
         has_second_step=first.has_second_step,
         chosen=chosen,
+        stored_role=first.hat_key,
     )
 
 

@@ -1,21 +1,22 @@
 """Signing in by a mailed link. The link in a mail about a vote leads to the ballot, and never votes."""
 
-from flask import redirect, request
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.kernel.actor import under
+from govern.people.accounts.actions.attempts import count_attempt
 from govern.people.accounts.actions.invited import accept_by_link
-from govern.people.accounts.actions.login import BALLOT, SIGN_IN, use_link
+from govern.people.accounts.actions.login import SIGN_IN, use_link
 from govern.people.accounts.actions.mails import appointment_text
 from govern.people.accounts.actions.proofs import Candidate, check_own
 from govern.people.accounts.forms import OwnForm, ProofForm, secret
-from govern.people.accounts.models import User
+from govern.people.accounts.models import Appointment, SignInLink, User
 from govern.people.accounts.queries.invited import find_link_that_holds
 from govern.people.accounts.queries.mailboxes import has_own_proof, list_sharing, shares_mailbox
 from govern.people.accounts.queries.people import get_appointment
-from govern.people.accounts.queries.sessions import find_link
+from govern.people.accounts.queries.sessions import find_issued_link, find_link
 from govern.people.accounts.routes.blueprint import bp
 from govern.people.accounts.routes.devices import visitor
 from govern.people.accounts.routes.session import (
@@ -24,7 +25,11 @@ from govern.people.accounts.routes.session import (
     first_step_done,
     keep_first_language,
     reach_also,
+    reaches,
 )
+from govern.people.accounts.rules.limits import NEW_BALLOT_LINK, NEW_BALLOT_LINK_DAY
+from govern.people.accounts.rules.sign_in import BALLOT, vote_in
+from govern.people.accounts.signals import vote_links
 from govern.web.access import public
 from govern.web.pages import page
 from govern.web.transaction import release
@@ -87,7 +92,7 @@ def prove(form: FlaskForm, user_id: int, email: str) -> tuple[Candidate, str] | 
 def _ballot_link_page(token: str, form: OwnForm) -> Response:
     found = find_link_that_holds(token, BALLOT)
     if found is None:
-        return page("accounts/ballot_link.html", status=410, token=token, person=None)
+        return _dead_link_page(token)
     shared = shares_mailbox(found.user)
     asks = shared and has_own_proof(found.user) and not _is_here(found.user)
     accepts = ""  # the appointment that using the link accepts too
@@ -110,6 +115,27 @@ def _ballot_link_page(token: str, form: OwnForm) -> Response:
     )
 
 
+def _dead_link_page(token: str) -> Response:
+    """Offer the way on. Anybody may hold an old link, so the page names neither the person nor the matter."""
+    dead = find_issued_link(token, BALLOT)
+    if dead is None:
+        return page("accounts/dead_link.html", status=410, next_url=None, may_renew=False, is_here=False)
+    may_renew = _find_renewal(dead) is not None
+    is_here = may_renew and _is_here(dead.user) and reaches(dead.next_url)
+    return page(
+        "accounts/dead_link.html", status=410, token=token, next_url=dead.next_url, may_renew=may_renew, is_here=is_here
+    )
+
+
+def _find_renewal(dead: SignInLink) -> tuple[int, Appointment] | None:
+    """Return the vote that a link led to, and the appointment by which its person may still vote there."""
+    vote_id = vote_in(dead.next_url)
+    if vote_id is None:
+        return None
+    appointment = vote_links.get().find_voter(vote_id, dead)
+    return (vote_id, appointment) if appointment else None
+
+
 def _is_here(user: User) -> bool:
     here = find_present()
     return here is not None and here.actor.user_id == user.id
@@ -130,7 +156,7 @@ def ballot_link(token: str) -> Response:
         return _ballot_link_page(token, form)
     found = find_link_that_holds(token, BALLOT)
     if found is None:
-        return _ballot_link_page("", form)
+        return _dead_link_page(token)
     accepts = found.appointment_id
     proven = None
     if not _is_here(found.user) and has_own_proof(found.user) and shares_mailbox(found.user):
@@ -141,7 +167,7 @@ def ballot_link(token: str) -> Response:
     keep_first_language(found.user)
     used = use_link(token, BALLOT)
     if used is None:
-        return _ballot_link_page("", form)
+        return _dead_link_page(token)
     user, next_url, capacity_key = used
     if _is_here(user):
         accept_by_link(user, accepts)
@@ -150,3 +176,21 @@ def ballot_link(token: str) -> Response:
     candidate, by = proven or (candidate_of(user), "")
     method = "ballot+code" if by == "code" else "ballot"
     return first_step_done(candidate, method=method, next_url=next_url, capacity_key=capacity_key, accepts=accepts)
+
+
+@bp.post("/ballot-link/<token>/new")
+@public("Whoever holds the link from an email may do what it offers")
+def renew_ballot_link(token: str) -> Response:
+    """Email a new link to the same ballot. It goes to the person's present address, whoever asks."""
+    dead = find_issued_link(token, BALLOT)
+    renewal = _find_renewal(dead) if dead else None
+    if renewal is None:
+        return _dead_link_page(token)
+    vote_id, appointment = renewal
+    whose = f"{appointment.user_id}:{vote_id}"
+    release()
+    count_attempt((NEW_BALLOT_LINK, whose))
+    # Counted apart, so that presses which were refused do not use up the day.
+    count_attempt((NEW_BALLOT_LINK_DAY, whose))
+    vote_links.get().mail_new(vote_id, appointment)
+    return redirect(url_for("accounts.link_sent", to="ballot"), code=303)

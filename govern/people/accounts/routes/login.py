@@ -21,6 +21,7 @@ from govern.people.accounts.routes.devices import remote_address, visitor
 from govern.people.accounts.routes.session import (
     first_step_done,
     half_way,
+    has_lost_vote,
     is_limited,
     let_in,
     onward,
@@ -99,7 +100,8 @@ def link_create() -> Response:
 @bp.get("/sign-in/link-sent")
 @public("Anybody may sign in")
 def link_sent() -> Response:
-    return page("accounts/link_sent.html", minutes=int(LINK_LIFETIME.total_seconds() // 60))
+    minutes = int(LINK_LIFETIME.total_seconds() // 60)
+    return page("accounts/link_sent.html", minutes=minutes, to_ballot=request.args.get("to") == "ballot")
 
 
 @bp.route("/sign-in/second-step", methods=["GET", "POST"])
@@ -169,6 +171,8 @@ def load_person(token: str) -> SignedIn | None:
     if found is None:
         return None
     if is_limited():
+        if has_lost_vote(found):
+            return None
         found.roles = (found.actor,)
     if found.actor.capacity_key != found.chosen:
         acting.name_in_links(found.actor.capacity_key)

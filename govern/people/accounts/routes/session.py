@@ -19,8 +19,10 @@ from govern.people.accounts.queries.sessions import get_session
 from govern.people.accounts.queries.signed_in import SignedIn, load_signed_in
 from govern.people.accounts.routes.devices import remember, remote_address
 from govern.people.accounts.rules.browsers import browser_name, local_path
-from govern.people.accounts.rules.sign_in import SECOND_STEP_LIFETIME
+from govern.people.accounts.rules.sign_in import SECOND_STEP_LIFETIME, vote_in
+from govern.people.accounts.signals import vote_links
 from govern.services.cluster.queries import get_cluster
+from govern.web.access import View
 from govern.web.language import language_asked_for
 
 HALF_WAY = "half_way"
@@ -92,8 +94,32 @@ def let_in(
 
 def reaches(path: str) -> bool:
     """Return whether this session may open the path. The link in a mail about a vote opens only that vote's pages."""
-    only: list[str] | None = session.get(ONLY)
-    return only is None or any(path == vote or path.startswith(f"{vote}/") for vote in only)
+    return not is_limited() or bool(_linked_page(path))
+
+
+def _linked_page(path: str) -> str:
+    """Return where the link led by which this session reaches the path; "" if there was none."""
+    pages: list[str] = session.get(ONLY, [])
+    return next((page for page in pages if path == page or path.startswith(f"{page}/")), "")
+
+
+def outlasts_vote(view: View) -> View:
+    """Declare a view that only says of an ended vote that it has ended, so that the session of a link may still ask."""
+    vars(view)["outlasts_vote"] = True
+    return view
+
+
+def has_lost_vote(person: SignedIn) -> bool:
+    """Tell whether the access that a link gave to the vote of this request has ended, with the vote or the role."""
+    vote_id = vote_in(_linked_page(request.path))
+    if vote_id is None:
+        return False
+    # The session would otherwise fall back on another role of the person, perhaps one that manages the vote.
+    if person.actor.capacity_key not in {person.stored_role, *session.get(ONLY_ROLES, ())}:
+        return True
+    if hasattr(current_app.view_functions.get(request.endpoint or ""), "outlasts_vote"):
+        return False
+    return vote_links.get().has_ended_since(vote_id, person.signed_in_at)
 
 
 def is_limited() -> bool:

@@ -1,5 +1,6 @@
 """Passwords, links, sessions and the second step: how long each holds, and what is good enough."""
 
+import re
 from datetime import datetime, timedelta
 
 from govern.kernel.actor import Actor
@@ -12,6 +13,8 @@ LINKS_AT_ONCE = 3
 LINKS_WINDOW = timedelta(minutes=10)
 INVITATION = "invitation"
 """The purpose of a link that opens an account."""
+BALLOT = "ballot"
+"""The purpose of a link that opens one vote, task or other page."""
 INVITATION_LIFETIME = timedelta(days=14)
 BALLOT_LINK_LIFETIME = timedelta(days=7)
 SESSION_LIFETIME = timedelta(days=14)
@@ -31,12 +34,22 @@ def owes_second_step(actor: Actor, wanted_of: str, *, has_one: bool) -> bool:
     return not has_one and (wanted_of == "all" or (wanted_of == "staff" and actor.is_staff))
 
 
+def is_by_ballot_link(method: str) -> bool:
+    return method.startswith("ballot")
+
+
+def vote_in(path: str) -> int | None:
+    """Return the key of the vote whose own page this is; None for any other page."""
+    found = re.fullmatch(r"/votes/([0-9]+)", path)
+    return int(found[1]) if found else None
+
+
 def is_fresh(method: str, signed_in_at: datetime, now: datetime) -> bool:
     """Return whether the person signed in recently enough to change how they sign in.
 
     The link in a mail about a vote is never enough, because such mails are passed on.
     """
-    return now - signed_in_at <= FRESH and not method.startswith("ballot")
+    return now - signed_in_at <= FRESH and not is_by_ballot_link(method)
 
 
 def asks_present_password(method: str, signed_in_at: datetime, now: datetime) -> bool:

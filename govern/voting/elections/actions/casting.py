@@ -61,7 +61,7 @@ def put_content(actor: Actor, vote_id: int, content: Content, slot: BallotSlot) 
     committed = commitment_of(vote_id, slot.code, written, salt)
     receipt = receipts.receipt(committed)
     values = {"vote_id": vote_id, "content": written.decode(), "salt": salt, "receipt": receipt}
-    if not replace_ballot(OptionBallot, slot, values):
+    if not replace_ballot(actor, OptionBallot, slot, values):
         return None
     action = "marks.replaced" if slot.replaces else "marks.cast"
     record(actor, action, "vote", vote_id, after=slot.audit_values(committed))

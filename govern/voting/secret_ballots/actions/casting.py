@@ -48,7 +48,7 @@ def put_sealed(actor: Actor, vote: Vote, content: Content, slot: BallotSlot, pub
     written = ballots.padded(paper_of_vote(vote), content)
     sealed = sealing.seal(bytes.fromhex(public_key), written, secrecy.ballot_context(vote_id, slot.code))
     committed = secrecy.commitment_to(sealed)
-    if not replace_ballot(BallotReceipt, slot, {"vote_id": vote_id, "commitment": committed}):
+    if not replace_ballot(actor, BallotReceipt, slot, {"vote_id": vote_id, "commitment": committed}):
         return None
     ballot = upsert_into(SealedBallot.__table__).values(elector_id=slot.elector_id, vote_id=vote_id, sealed=sealed)
     db.session.execute(

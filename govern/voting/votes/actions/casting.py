@@ -33,6 +33,7 @@ from govern.voting.votes.rules.lifecycle import Choice, VoteKind, check_elector,
 from govern.voting.votes.rules.receipts import commitment
 
 CAST_FOR = "votes.tell_delegate"
+REPLACED_BY_LINK = "votes.tell_of_replacement"
 _SLOT_COLUMNS = ("block", "cast_at", "user_id", "proxy_id", "rank")
 _COLUMNS = ("vote_id", "choice", "salt", "receipt", *_SLOT_COLUMNS)
 _REASON_COLUMNS = ("elector_id", "vote_id", "receipt", "text", "written_at")
@@ -84,7 +85,9 @@ def until_stored(cast: Callable[[], str | None]) -> str:
     return receipt
 
 
-def replace_ballot(table: type[OptionBallot | BallotReceipt], slot: BallotSlot, values: Mapping[str, object]) -> bool:
+def replace_ballot(
+    actor: Actor, table: type[OptionBallot | BallotReceipt], slot: BallotSlot, values: Mapping[str, object]
+) -> bool:
     """Store an elector's ballot in an election or a secret vote, in the place of any that it has cast before.
 
     ``slot`` says whose ballot it is, and who had cast the earlier one when it was checked. If another ballot has come
@@ -98,12 +101,12 @@ def replace_ballot(table: type[OptionBallot | BallotReceipt], slot: BallotSlot, 
     if db.session.scalar(statement.returning(table.elector_id)) is None:
         return False
     # This stores the member's resolution, and has its delegate told if somebody else has voted.
-    _store_with_ballot(slot)
+    _store_with_ballot(actor, slot)
     return True
 
 
-def _store_with_ballot(slot: BallotSlot, work: Work | None = None) -> None:
-    """Store the resolution that a ballot names, and have the delegate told if somebody else has cast it."""
+def _store_with_ballot(actor: Actor, slot: BallotSlot, work: Work | None = None) -> None:
+    """Store the resolution that a ballot names, and have those told who may not know of the ballot."""
     if slot.resolution:
         _STORE_RESOLUTION.run({"key": slot.elector_id, "given": slot.resolution}, work)
     # The first rank is the delegate's own; deputies and proxies come after it.
@@ -112,6 +115,15 @@ def _store_with_ballot(slot: BallotSlot, work: Work | None = None) -> None:
         arguments = {"elector": slot.elector_id, "user": slot.user_id, "proxy": slot.proxy_id}
         caster = slot.user_id or f"proxy-{slot.proxy_id}"
         enqueue(f"cast-for:{slot.elector_id}:{caster}", CAST_FOR, arguments, work=work)
+    if slot.replaces and actor.by_ballot_link:
+        # The link may be in other hands. The job holds only what the log says of this ballot too.
+        casting = {
+            "elector": slot.elector_id,
+            "user": actor.user_id,
+            "role": actor.capacity_key,
+            "at": slot.cast_at.isoformat(),
+        }
+        enqueue(f"ballot-replaced:{token_hex(8)}", REPLACED_BY_LINK, casting, work=work)
 
 
 @cache
@@ -265,7 +277,7 @@ def put_ballot(  # noqa: PLR0913 - the parts of a ballot
     if not _compile_ballot_upsert(db.engine.dialect.name).run(values, work):
         return None
     # This stores the member's resolution, and has its delegate told if somebody else has voted.
-    _store_with_ballot(slot, work)
+    _store_with_ballot(actor, slot, work)
     after = slot.audit_values(committed)
     if reason:
         reason_row = {

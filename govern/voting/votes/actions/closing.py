@@ -11,7 +11,6 @@ from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.actions.login import prolong_accepting_links
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import day_here, get_cluster
 from govern.services.jobs.actions.periodic import do_each
@@ -103,8 +102,6 @@ def extend_vote(actor: Actor, vote: Vote, *, closes_at: datetime, reason: str) -
     db.session.add(extension)
     vote.closes_at = closes_at
     db.session.flush()
-    # Mailed links that accept an invitation and lead to the ballot must last until the new closing.
-    prolong_accepting_links(f"/votes/{vote.id}", closes_at)
     after = {"closes_at": closes_at, "reason": extension.reason}
     record(actor, "vote.extended", "vote", vote.id, before={"closes_at": extension.closed_at}, after=after)
 

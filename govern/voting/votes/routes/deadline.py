@@ -12,6 +12,7 @@ from werkzeug.wrappers import Response
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.local_time import time_here
+from govern.people.accounts.routes.session import outlasts_vote
 from govern.voting.votes import signals
 from govern.voting.votes.forms.ballots import CHOICES, read_choice
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
@@ -32,6 +33,7 @@ BALLOT_FIELDS = {
 
 @bp.get("/<int:vote_id>/deadline")
 @allow(may_see_vote, vote=get_vote_detail)
+@outlasts_vote
 def deadline(vote: VoteDetail) -> Response:
     """Tell the script of an open ballot page, as JSON, whether the vote is still open and until when.
 
@@ -79,7 +81,7 @@ def or_too_late(view: Callable[..., Any]) -> Callable[..., Any]:
             }
             return page("votes/late.html", fragment="main", status=409, vote=vote, **values)
 
-    return guarded
+    return outlasts_vote(guarded)
 
 
 def _list_written(vote: VoteDetail) -> list[tuple[str, str]]:

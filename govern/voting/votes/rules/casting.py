@@ -82,6 +82,11 @@ def check_gates(actor: Actor, paper: Gates, now: datetime) -> int:
     The rank says whose ballot may replace whose: the delegate's goes before a deputy's, and that before a proxy's.
     """
     check_confirmed(paper.asked_at, paper.confirmed_until, now)
+    return check_caster(actor, paper)
+
+
+def check_caster(actor: Actor, paper: Gates) -> int:
+    """Check those gates that the person cannot open themselves, and return their rank."""
     if paper.bound:
         raise RuleBrokenError(
             _(
