@@ -94,13 +94,13 @@ def let_in(
 
 def reaches(path: str) -> bool:
     """Return whether this session may open the path. The link in a mail about a vote opens only that vote's pages."""
-    return not is_limited() or bool(_linked_page(path))
+    return not is_limited() or _linked_page(path) is not None
 
 
-def _linked_page(path: str) -> str:
-    """Return where the link led by which this session reaches the path; "" if there was none."""
+def _linked_page(path: str) -> str | None:
+    """Return where the link led by which this session reaches the path; None if there was none."""
     pages: list[str] = session.get(ONLY, [])
-    return next((page for page in pages if path == page or path.startswith(f"{page}/")), "")
+    return next((page for page in pages if path == page or path.startswith(f"{page}/")), None)
 
 
 def outlasts_vote(view: View) -> View:
@@ -111,7 +111,7 @@ def outlasts_vote(view: View) -> View:
 
 def has_lost_vote(person: SignedIn) -> bool:
     """Tell whether the access that a link gave to the vote of this request has ended, with the vote or the role."""
-    vote_id = vote_in(_linked_page(request.path))
+    vote_id = vote_in(_linked_page(request.path) or "")
     if vote_id is None:
         return False
     # The session would otherwise fall back on another role of the person, perhaps one that manages the vote.
