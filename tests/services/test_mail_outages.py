@@ -107,7 +107,9 @@ def test_a_fault_of_the_account_in_unknown_words_is_shown_and_loses_no_mail(ada,
 
     assert (cause_in(answer), warnings(ada)) == (None, {False})
     server.refuse = refuse
-    assert (send(*VOTERS), given_up(), warnings(ada)) == (0, [], {True})
+    # A temporary refusal is shown only once it has lasted.
+    hours = -1 if answer.startswith("4") else 0
+    assert (send(*VOTERS, hours=hours), given_up(), warnings(ada)) == (0, [], {True})
     assert " ".join(answer.split()[:2]) in ada.get("/undelivered").text
     assert (send(hours=100), given_up()) == (0, [])
     server.refuse = lambda _step, _address: None

@@ -23,12 +23,18 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.people.installation.rules.mail_server import explain
+from govern.people.members.models import Category
 from govern.services.audit.models import AuditEntry
-from govern.services.notifications.actions import smtp_login
+from govern.services.jobs.signals import daily_jobs
+from govern.services.notifications.actions import sending, smtp_login
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.actions.sending import send_due
 from govern.services.notifications.models import Mail
+from govern.services.notifications.queries import find_pause
+from govern.voting.votes.actions.reminders import remind_due
 from tests.support import factories
+from tests.support import votes as story
+from tests.support.mailbox import Mailbox
 from tests.support.pages import figures, has, refusal, to_do
 
 OFFICE, PASSWORD, SECRET = "office@example.org", "coração§ [1]", "Xy8Q~se.cr+et&"
@@ -41,6 +47,16 @@ class Provider:
     def __init__(self):
         self.got, self.refusals, self.sign_ins = [], {}, 0
         self.password, self.secret, self.tokens, self.takes_tokens = PASSWORD, SECRET, [], True
+        self.limit = None
+        """The step at which it refuses more than 30 mails a minute, and its answer."""
+        self.now, self.taken_at = None, []
+
+    def keep_limit(self, server):
+        step, answer = self.limit
+        recent = [at for at in self.taken_at if at > self.now - timedelta(minutes=1)]
+        self.refusals = {step: answer} if len(recent) >= 30 else {}
+        if self.refusals and answer.startswith("421"):
+            server.loop.call_soon(server.transport.close)
 
     def authenticate(self, _server, _session, _envelope, _how, data):
         self.sign_ins += 1
@@ -54,7 +70,9 @@ class Provider:
         assert await server.challenge_auth(b64encode(b'{"status":"401"}'), encode_to_b64=False) == b""
         return AuthResult(success=False, handled=False, message="535 5.7.3 Authentication unsuccessful")
 
-    async def handle_MAIL(self, _server, _session, envelope, address, _options):
+    async def handle_MAIL(self, server, _session, envelope, address, _options):
+        if self.limit:
+            self.keep_limit(server)
         if "MAIL" not in self.refusals:
             envelope.mail_from = address
         return self.refusals.get("MAIL", "250 OK")
@@ -69,6 +87,8 @@ class Provider:
             return "550 5.7.1 not RFC 5322 compliant"
         if "DATA" not in self.refusals:
             self.got.append(message)
+            if self.limit:
+                self.taken_at.append(self.now)
         return self.refusals.get("DATA", "250 OK")
 
 
@@ -255,3 +275,116 @@ def test_what_is_about_one_recipient_holds_up_nobody_else(administrator, provide
     assert send("full", "a") == 1
     assert "1 email address" in to_do(administrator.get("/"))["/undelivered"]
     assert send("odd", "b", "c") == 2
+
+
+def work_until_sent(provider, count, *, minutes):
+    """Let the worker come round every few seconds, and find no alarm meanwhile."""
+    provider.got.clear()
+    start = clock.now()
+    for second in range(0, minutes * 60, 7):
+        provider.now = start + timedelta(seconds=second)
+        with clock.frozen_at(provider.now):
+            send()
+            assert find_pause() is None
+        if len(provider.got) >= count:
+            break
+    db.session.rollback()
+    return sorted(message["To"] for message in provider.got)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("at_d")
+def test_a_call_to_240_members_is_out_in_12_minutes_at_30_a_minute(lite_app, provider):
+    house = story.found(members=["M01"], weights=False)
+    category = db.session.get(Category, house.members["M01"].category_id)
+    people = [house.delegates["M01"], *(factories.delegate(factories.member(category)) for _ in range(239))]
+    addresses = sorted(person.email for person in people)
+    story.open_now(house, story.prepare(house, story.adopt(house, story.simple())))
+    remind_due()
+    account = {"GOVERN_MAIL_URL": f"smtp://127.0.0.1:{provider.port}", "GOVERN_MAIL_FROM": OFFICE}
+    config.store(lite_app.config["GOVERN"].instance, account)
+    provider.limit = ("MAIL", "421 4.4.2 submission rate too high")
+    assert work_until_sent(provider, 240, minutes=12) == addresses
+    assert provider.now - clock.now() > timedelta(minutes=7)
+    assert [message["Date"].datetime for message in provider.got] == provider.taken_at
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("step", ["MAIL", "RCPT", "DATA"])
+def test_an_old_queue_moves_without_alarm_whatever_the_words_of_the_limit(administrator, provider, step):
+    save(administrator, provider)
+    addresses = sorted(f"{number}@example.org" for number in range(36))
+    with clock.frozen_at(clock.now() - timedelta(days=1)):
+        for address in addresses:
+            queue_mail(key=address, to=address, subject="Hello", text="Hello")
+    provider.limit = (step, "451 4.7.0 Not now")
+    assert work_until_sent(provider, 36, minutes=2) == addresses
+
+
+@pytest.mark.usefixtures("at_d")
+def test_a_temporary_refusal_that_lasts_is_tried_less_often_and_shown(administrator, provider):
+    save(administrator, provider)
+    provider.refusals = {"MAIL": "451 4.7.1 Rate limit exceeded"}
+    tried, shown = [], []
+    for minute in range(30):
+        provider.sign_ins = 0
+        with clock.frozen_at(clock.now() + timedelta(minutes=minute, seconds=minute / 1000)):
+            send("a")
+            if provider.sign_ins:
+                tried.append(minute)
+            if find_pause():
+                shown.append(minute)
+    assert tried[:2] == [0, 1]
+    assert len(tried) <= 7
+    assert shown == list(range(10, 30))
+
+
+@pytest.mark.usefixtures("at_d")
+def test_a_link_that_meets_the_limit_goes_first_and_delays_nobody(administrator, provider):
+    save(administrator, provider)
+    provider.refusals = {"MAIL": "421 4.4.2 submission rate too high"}
+    assert send("a") + send("link", after=timedelta(seconds=50), urgent=True) == 0
+    provider.refusals = {}
+    assert send(after=timedelta(seconds=61)) == 2
+    assert provider.got[1]["To"] == "link@example.org"
+
+
+def test_the_test_goes_to_the_address_that_is_typed(administrator, provider):
+    save(administrator, provider)
+    for typed, status in (("a@example.net, b@example.net", 422), (" far@example.net ", 303), ("", 303)):
+        assert administrator.post("/settings/mail/test", data={"to": typed}).status_code == status
+    assert [message["To"] for message in provider.got[1:]] == ["far@example.net", "ada@example.org"]
+
+
+def test_a_port_that_swallows_connections_is_named(administrator, provider, monkeypatch):
+    monkeypatch.setattr(sending, "CONNECT_SECONDS", 0.1)
+    # With its backlog full, a socket drops what comes, as a firewall does.
+    with socket.create_server(("127.0.0.1", 0), backlog=0) as wall, socket.create_connection(wall.getsockname()):
+        port = wall.getsockname()[1]
+        assert f"Port {port} seems to be blocked" in refusal(save(administrator, provider, port=port))
+
+
+def test_who_uses_microsoft_365_is_not_told_to_choose_it(administrator, provider):
+    provider.refusals = {"MAIL": "535 5.7.139 SMTP sign-in is switched off for this tenant"}
+    assert "Use Microsoft 365" in refusal(save(administrator, provider))
+    assert "security defaults" in refusal(administrator.post("/settings/mail/microsoft", data=APPLICATION))
+
+
+@pytest.mark.usefixtures("at_d")
+@pytest.mark.reads_back("mail:secret-expires")
+def test_a_secret_that_runs_out_is_announced_in_time(administrator, provider):
+    administrator.post("/settings/mail/microsoft", data=APPLICATION | {"expires_on": "2026-12-21"})
+    assert "Renew the secret" not in administrator.get("/").text
+    with clock.frozen_at(clock.now() + timedelta(days=1)):
+        assert "Renew the secret" in to_do(administrator.get("/"))["/settings/mail"]
+        assert "expiry date" in administrator.get("/settings/").text
+    warned = []
+    for days_left in (31, 30, 29, 8, 7, 2, 1, 0):
+        with clock.frozen_at(clock.now() + timedelta(days=31 - days_left)):
+            daily_jobs.get("installation.warn_of_expiry")({})
+            for mail in Mailbox().take("secret-expires"):
+                mail.says("21 Dec 2026")
+                warned.append(days_left)
+    assert warned == [30, 7, 1]
+    administrator.post("/settings/mail/microsoft", data=APPLICATION | {"secret": "", "expires_on": "2028-01-31"})
+    assert 'value="2028-01-31"' in administrator.get("/settings/mail/microsoft").text

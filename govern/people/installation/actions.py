@@ -1,7 +1,9 @@
 """Choose the mail server and try it; note that the worker runs; raise and end alarms."""
 
+from collections.abc import Mapping
 from dataclasses import replace
 from email.errors import MessageError
+from typing import Any
 
 from sqlalchemy import delete
 
@@ -9,13 +11,14 @@ from govern import config, database
 from govern.config import Settings, SettingsError
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Actor, Role
+from govern.kernel.actor import STAFF_ROLES, Actor, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.queries.people import list_holders
 from govern.people.installation.models import ServerEvent
-from govern.people.installation.queries import awaits_confirmation, find_instant, find_server
+from govern.people.installation.queries import awaits_confirmation, find_instant, find_near_expiry, find_server
 from govern.people.installation.rules.alarms import ALARMS, SHOWN_IN_SYSTEM, Event, alarm_sign
+from govern.people.installation.rules.expiry import HEADLINE, expiry_advice, warning_stage
 from govern.people.installation.rules.mail_server import asks_for_tls, explain
 from govern.people.installation.rules.signs import ROUND_NOTED
 from govern.services.audit.actions import record
@@ -130,7 +133,8 @@ def try_server(settings: Settings, to: str, *, language: str, upgrade: bool = Fa
             encrypted = replace(settings, mail_url=STARTTLS + settings.mail_url.removeprefix(PLAIN))
             return try_server(encrypted, to, language=language)
         has_account = "@" in settings.mail_url
-        raise InputError(explain(error, answer, may_be_relay=was_plain or not has_account)) from None
+        advice = explain(error, answer, server=find_server(settings), may_be_relay=was_plain or not has_account)
+        raise InputError(advice) from None
     end_pause()
     return settings
 
@@ -141,3 +145,25 @@ def set_mail(actor: Actor, settings: Settings) -> None:
     server = find_server()
     place = f"{server.host}:{server.port}" if server else ""
     record(actor, "mail.set", "cluster", 1, after={"server": place, "sender": settings.mail_from})
+
+
+def warn_of_expiry(_arguments: Mapping[str, Any]) -> None:
+    """Daily job: tell the secretariat and the administrators that the secret for Microsoft 365 is running out."""
+    if find_cluster() is None:
+        return
+    today = today_here()
+    expires_on = find_near_expiry(today)
+    # A later warning would arrive only once it is no longer needed.
+    if expires_on is None or expires_on <= today:
+        return
+    stage = warning_stage(expires_on, today)
+    for user in list_holders(STAFF_ROLES, today):
+        with translated_for(user):
+            queue_mail(
+                key=f"secret-expires:{expires_on}:{stage}:{user.id}",
+                to=user.email,
+                subject=str(HEADLINE),
+                text=expiry_advice(expires_on),
+                button=(_("See what to do"), link("/settings/", "staff")),
+                user_id=user.id,
+            )

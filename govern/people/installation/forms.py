@@ -7,11 +7,12 @@ from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
 from wtforms import IntegerField, PasswordField, RadioField, StringField, ValidationError
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
-from wtforms.validators import InputRequired, Length, NumberRange, Regexp
+from wtforms.validators import InputRequired, Length, NumberRange, Optional, Regexp
 
 from govern.kernel.errors import InputError
 from govern.people.installation.rules.restoring import SERIES, LastNumbers, Series
 from govern.services.cluster.queries import last_number
+from govern.web.dates import DateField
 from govern.web.forms import EditForm, Required, text_value
 
 LONG = 300
@@ -54,7 +55,14 @@ class MicrosoftForm(EditForm):
     tenant = StringField(_l("Directory (tenant) ID"), IDENTIFIER)
     client = StringField(_l("Application (client) ID"), IDENTIFIER)
     secret = PasswordField(_l("Client secret"), [Length(max=LONG)])
+    expires_on = DateField(_l("The secret expires on"), [Optional()])
     mailbox = StringField(_l("Mailbox"), ADDRESS)
+
+
+class TrialForm(FlaskForm):
+    """Where a test mail goes. Without an address it goes to whoever asks."""
+
+    to = StringField(_l("Email address"), [Optional(), Length(max=LONG), *ADDRESS])
 
 
 class LastNumberField(StringField):

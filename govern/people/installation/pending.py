@@ -1,4 +1,4 @@
-"""To-do items about the server: a backup or a check that failed."""
+"""To-do items about the server: a backup or a check that failed, a secret that expires."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -12,12 +12,18 @@ from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.pending import PendingItem, PendingKind
 from govern.people.installation.models import ServerEvent
+from govern.people.installation.queries import find_near_expiry
 from govern.people.installation.rules.alarms import ALARMS, SHOWN_IN_SYSTEM, Event, may_answer_alarms
+from govern.people.installation.rules.expiry import HEADLINE
+from govern.people.installation.rules.mail_server import may_set_mail
 
 ALARM = PendingKind(name="alarm", menu_entry="settings", icon="triangle-alert", action=_("See what to do"), urgent=True)
 
 
-def list_pending_items(actor: Actor, _today: date) -> Iterator[PendingItem]:
+def list_pending_items(actor: Actor, today: date) -> Iterator[PendingItem]:
+    if actor.is_staff and (expires_on := find_near_expiry(today)):
+        endpoint = "installation.mail" if may_set_mail(actor) else "cluster.index"
+        yield PendingItem(ALARM, HEADLINE, link_to(endpoint), due_on=expires_on)
     if not may_answer_alarms(actor):
         return
     for alarm in fetch_rows(_select_alarms()):

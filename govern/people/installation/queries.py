@@ -4,7 +4,7 @@ import shutil
 from collections.abc import Iterator, Sequence
 from ctypes.util import find_library
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import date, datetime
 from pathlib import Path
 
 from sqlalchemy import Executable, ScalarSelect, exists, func, select
@@ -17,9 +17,11 @@ from govern.database.old_database import find_old_database
 from govern.database.statements import build_once, fetch_rows
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.local_time import time_here
 from govern.people.installation import signals
 from govern.people.installation.models import ServerEvent
 from govern.people.installation.rules.alarms import ALARMS, Event, alarm_sign
+from govern.people.installation.rules.expiry import expiry_advice, warning_stage
 from govern.people.installation.rules.outages import Outage
 from govern.people.installation.rules.signs import (
     BAD,
@@ -56,6 +58,7 @@ def list_signs(settings: Settings) -> list[Sign]:
     return [
         address_sign(settings.origin, https=settings.https, proxies=settings.proxies),
         *list_watched_signs(settings),
+        *_expiring_secret(),
         *signals.unwatched_signs.send(),
         *_database_signs(settings),
         paper_sign(able=all(map(find_library, LIBRARIES))),
@@ -193,9 +196,24 @@ def _unsealed() -> Iterator[Sign]:
         yield unsealed_sign(failure.reason)
 
 
-def find_server() -> Server | None:
-    """Return the mail server that is set now; None without one, or when GOVERN_MAIL_URL is malformed."""
+def _expiring_secret() -> Iterator[Sign]:
+    """Yield a sign while the secret is running out. Monitors do not watch it: they would be red for a month."""
+    today = time_here(clock.now()).date()
+    if expires_on := find_near_expiry(today):
+        yield Sign(WARN, "mail", expiry_advice(expires_on))
+
+
+def find_near_expiry(today: date) -> date | None:
+    """Return the day on which the secret for Microsoft 365 expires, once it is time to warn."""
+    server = find_server()
+    if server is None or server.expires_on is None:
+        return None
+    return server.expires_on if warning_stage(server.expires_on, today) else None
+
+
+def find_server(settings: Settings | None = None) -> Server | None:
+    """Return the mail server of these or the present settings; None without one, or when its URL is malformed."""
     try:
-        return read_server(config.current().mail_url)
+        return read_server((settings or config.current()).mail_url)
     except SettingsError:
         return None

@@ -3,11 +3,13 @@
 from flask import Flask
 
 from govern.pending import pending_items
+from govern.people.installation.actions import warn_of_expiry
 from govern.people.installation.pending import list_pending_items
 from govern.people.installation.queries import list_signs, select_unconfirmed_restore
 from govern.people.installation.routes.blueprint import bp
 from govern.services.audit.signals import unconfirmed_restore
 from govern.services.cluster.signals import server_signs
+from govern.services.jobs.signals import daily_jobs
 
 
 def register(app: Flask) -> None:
@@ -15,3 +17,4 @@ def register(app: Flask) -> None:
     server_signs.fill(app, list_signs)
     unconfirmed_restore.fill(app, select_unconfirmed_restore)
     pending_items.connect(app, list_pending_items)
+    daily_jobs.fill(app, {"installation.warn_of_expiry": warn_of_expiry})

@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from sqlalchemy import ColumnElement, and_, exists, func, or_, select
+from sqlalchemy.orm import aliased
 
 from govern.database import Folded, at_this_instant
 from govern.extensions import db
@@ -15,8 +16,9 @@ from govern.services.notifications.rules.notices import Telling
 
 LATE = timedelta(hours=4)
 """A mail that the server has not taken for so long is shown; shorter troubles end by themselves."""
-AWAY_SHOWN = timedelta(minutes=10)
-"""A server that does not answer is shown after so long; a restart takes less."""
+STANDSTILL = timedelta(minutes=10)
+"""A server that is away or asks to wait is shown once it has taken nothing for so long; a restart takes less."""
+_OTHER = aliased(Mail)
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,9 +58,13 @@ def is_undelivered() -> ColumnElement[bool]:
 
 
 def _paused() -> ColumnElement[bool]:
-    """Condition: it waits in a pause that people should know of. A server that is away is often back soon."""
-    lasts = or_(Mail.paused_by != Cause.AWAY, Mail.created_at < at_this_instant(-AWAY_SHOWN))
-    return and_(Mail.sent_at.is_(None), Mail.paused_by.is_not(None), lasts)
+    """Condition: it waits in a pause that people should know of. A queue that is moving is no reason for alarm."""
+    is_moving = exists().where(was_taken(_OTHER), _OTHER.sent_at >= at_this_instant(-STANDSTILL))
+    soon_over = or_(Mail.paused_by == Cause.AWAY, Mail.paused_by == Cause.PACE)
+    stands_still = and_(Mail.created_at < at_this_instant(-STANDSTILL), ~is_moving)
+    # After its pause, a mail keeps the cause until its turn comes.
+    account_fails = and_(~soon_over, or_(Mail.not_before > at_this_instant(), ~is_moving))
+    return and_(Mail.sent_at.is_(None), Mail.paused_by.is_not(None), or_(is_held(), account_fails, stands_still))
 
 
 def is_paused() -> ColumnElement[bool]:

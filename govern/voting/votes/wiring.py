@@ -37,12 +37,13 @@ def register(app: Flask) -> None:
     app.register_blueprint(bp)
     body_renamed.connect(app, follow_body_name)
     add_filters(app)
-    jobs.fill(app, {CAST_FOR: tell_delegate, TELL_WITHDRAWAL: tell_withdrawal_late})
+    jobs.fill(
+        app, {CAST_FOR: tell_delegate, REPLACED_BY_LINK: tell_of_replacement, TELL_WITHDRAWAL: tell_withdrawal_late}
+    )
     opened.connect(app, begin_call)
     premises.fill(app, {"vote": premise_of_vote, "elector": premise_of_elector})
     rewriters.fill(app, {"turnout-low": rewrite_warning})
     rare_items.fill(app, VOTES_AT_RISK)
-    jobs.fill(app, {CAST_FOR: tell_delegate, REPLACED_BY_LINK: tell_of_replacement})
     daily_jobs.fill(app, {"votes.compare_counts": compare_counts})
     readable_votes.fill(app, closed_votes)
     drafter.fill(app, draft_with_motion)

@@ -12,7 +12,7 @@ from govern.config import Settings
 from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts.queries.people import get_user
 from govern.people.installation import actions, queries
-from govern.people.installation.forms import MailForm, MicrosoftForm
+from govern.people.installation.forms import MailForm, MicrosoftForm, TrialForm
 from govern.people.installation.routes.blueprint import bp
 from govern.people.installation.rules.mail_server import may_set_mail, why_fixed
 from govern.services.notifications.actions import smtp_login
@@ -49,7 +49,7 @@ def mail() -> Response:
 
     is_first = queries.find_server() is None
     if form.validate_on_submit() and accepted(form, act):
-        return _sent(is_first=is_first)
+        return _sent(_email(), is_first=is_first)
     return _mail(form)
 
 
@@ -66,10 +66,12 @@ def _stored() -> dict[str, object]:
     return {"host": server.host, "port": server.port, "user": server.user, "sender": config.sender()}
 
 
-def _mail(form: MailForm) -> Response:
+def _mail(form: MailForm, refused_trial: TrialForm | None = None) -> Response:
     return page(
         "installation/mail.html",
-        form=form,
+        form=refused_trial or form,
+        account=form,
+        trial=refused_trial or TrialForm(formdata=None, to=_email()),
         server=queries.find_server(),
         sender=config.sender(),
         fixed=_fixed(),
@@ -90,10 +92,15 @@ def microsoft() -> Response:
     server = queries.find_server()
     stored = {}
     if server is not None and server.tenant:
-        stored = {"tenant": server.tenant, "client": server.client, "mailbox": server.user}
+        stored = {
+            "tenant": server.tenant,
+            "client": server.client,
+            "mailbox": server.user,
+            "expires_on": server.expires_on,
+        }
     form = editing(MicrosoftForm, data=stored)
     if form.validate_on_submit() and accepted(form, lambda: _set_microsoft(form)):
-        return _sent(is_first=server is None)
+        return _sent(_email(), is_first=server is None)
     return page("installation/microsoft.html", form=form, has_secret=bool(stored))
 
 
@@ -106,25 +113,24 @@ def _set_microsoft(form: MicrosoftForm) -> None:
         tenant=text_value(form.tenant),
         client=text_value(form.client),
     )
-    _try_and_save(server, mailbox)
+    _try_and_save(replace(server, expires_on=form.expires_on.data), mailbox)
 
 
 def _try_and_save(server: Server, sender: str) -> None:
     wanted = replace(config.current(), mail_url=server_url(server), mail_from=sender)
-    working = _try(wanted, upgrade=True)
+    working = _try(wanted, _email(), upgrade=True)
     actions.set_mail(actor(), working)
 
 
-def _try(settings: Settings, *, upgrade: bool = False) -> Settings:
-    """Send a test mail to the person who is signed in, and return the settings that worked."""
-    to = _email()
+def _try(settings: Settings, to: str, *, upgrade: bool = False) -> Settings:
+    """Send a test mail, and return the settings that worked."""
     language = str(get_locale())
     release()  # the server may take its time, and others want to write
     return actions.try_server(settings, to, language=language, upgrade=upgrade)
 
 
-def _sent(*, is_first: bool = False) -> Response:
-    flash_message(_("A test email has been sent to %(email)s. Check your inbox.", email=_email()))
+def _sent(to: str, *, is_first: bool = False) -> Response:
+    flash_message(_("A test email has been sent to %(email)s. Check your inbox.", email=to))
     if is_first:
         # Home has the next step of setting up.
         return redirect(url_for("overview.home"), code=303)
@@ -134,7 +140,8 @@ def _sent(*, is_first: bool = False) -> Response:
 @bp.post("/settings/mail/test")
 @allow(may_set_mail)
 def try_mail() -> Response:
-    form = MailForm(formdata=None, data=_stored())
-    if accepted(form, lambda: _try(config.current())):
-        return _sent()
-    return _mail(form)
+    trial = TrialForm()
+    to = text_value(trial.to) or _email()
+    if trial.validate_on_submit() and accepted(trial, lambda: _try(config.current(), to)):
+        return _sent(to)
+    return _mail(MailForm(formdata=None, data=_stored()), trial)

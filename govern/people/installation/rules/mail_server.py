@@ -1,5 +1,6 @@
 """Who sets the mail server, and what its refusals mean."""
 
+import errno
 import smtplib
 import socket
 import ssl
@@ -7,7 +8,7 @@ import ssl
 from govern.kernel.actor import Actor, Role
 from govern.kernel.messages import gettext as _
 from govern.services.notifications.rules.delivery import Cause, cause_in
-from govern.services.notifications.rules.server import TokenError, TokenRefusedError
+from govern.services.notifications.rules.server import Server, TokenError, TokenRefusedError
 
 
 def may_set_mail(actor: Actor) -> bool:
@@ -29,9 +30,21 @@ def asks_for_tls(error: Exception, answer: str) -> bool:
     return isinstance(error, smtplib.SMTPNotSupportedError) or "STARTTLS" in answer.upper()
 
 
-def explain(error: Exception, answer: str, *, may_be_relay: bool = False) -> str:
+def explain(error: Exception, answer: str, *, server: Server | None = None, may_be_relay: bool = False) -> str:
     """Say what a mail server's refusal means and what to do. ``answer``: its own words, or those of the error."""
     advice = _advice(error, answer)
+    if server and _is_blocked(error):
+        advice = _(
+            "Port %(port)s seems to be blocked: Govern cannot reach %(host)s there. If the name and port are right, "
+            "ask your hosting company to open the port, or use a relay as described in the manual.",
+            port=str(server.port),
+            host=server.host,
+        )
+    elif server and server.tenant and _refuses_method(answer):
+        advice = _(
+            "Microsoft has switched off SMTP sign-in for this mailbox or tenant. Ask your Microsoft administrator to "
+            "check that and the “security defaults”, or use a relay as described in the manual."
+        )
     # In a container nothing answers at localhost, and under the machine's own name Govern insists on encryption.
     if may_be_relay and isinstance(error, ConnectionRefusedError | smtplib.SMTPNotSupportedError):
         advice = _(
@@ -42,9 +55,20 @@ def explain(error: Exception, answer: str, *, may_be_relay: bool = False) -> str
     return _("%(advice)s The message was: %(answer)s", advice=advice, answer=answer)
 
 
+def _is_blocked(error: Exception) -> bool:
+    """Tell whether no connection came about, in one of the ways of a firewall. A server without the port says so."""
+    if isinstance(error, TimeoutError):
+        return True
+    return isinstance(error, OSError) and error.errno in {errno.ENETUNREACH, errno.EHOSTUNREACH}
+
+
+def _refuses_method(answer: str) -> bool:
+    return "5.7.139" in answer or "5.7.30 " in answer
+
+
 def _advice(error: Exception, answer: str) -> str:
     """Say what to do about a failure: by the status code of a known provider if there is one, else by its type."""
-    if "5.7.139" in answer or "5.7.30 " in answer:
+    if _refuses_method(answer):
         return _("Microsoft does not accept this sign-in method. Choose “Use Microsoft 365” and follow the manual.")
     if "5.7.3 " in answer:
         return _(
@@ -53,7 +77,7 @@ def _advice(error: Exception, answer: str) -> str:
     if "5.7.9 " in answer:
         return _("Google needs an app password here, not the account password.")
     cause = cause_in(answer)
-    if cause is Cause.LIMIT:
+    if cause in {Cause.LIMIT, Cause.PACE}:
         return _("The mail account has reached its provider's limit. Try again later.")
     # Some servers refuse the sender only after the recipient or the text, where smtplib raises another error.
     error_type = smtplib.SMTPSenderRefused if cause is Cause.SENDER else type(error)
@@ -71,7 +95,7 @@ ADVICE: tuple[tuple[type[Exception], str], ...] = (
         smtplib.SMTPSenderRefused,
         _("The mail server will not send emails from this sender. Use the account's own address."),
     ),
-    (smtplib.SMTPRecipientsRefused, _("The mail server is rejecting emails to your address.")),
+    (smtplib.SMTPRecipientsRefused, _("The mail server is rejecting emails to this address.")),
     (smtplib.SMTPNotSupportedError, _("The mail server does not support encryption on this port. Try port 465.")),
     (
         ssl.SSLCertVerificationError,

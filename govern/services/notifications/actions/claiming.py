@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from flask_babel import force_locale, ngettext
-from sqlalchemy import and_, exists, or_, select, update
+from sqlalchemy import Connection, and_, exists, func, or_, select, update
 from sqlalchemy.orm import aliased
 
 from govern import database
@@ -23,6 +23,7 @@ from govern.services.notifications.rules.delivery import (
     MOST_TRIES,
     PAUSES,
     Cause,
+    back_off,
     gist_of,
     names_recipient,
 )
@@ -248,8 +249,8 @@ def pause(cause: Cause, why: str, offered: DueMail | None = None) -> None:
     ``offered``: the mail that met the refusal. It goes behind the others, in case the refusal was about it after all.
     """
     now = clock.now()
-    resume_at = now + PAUSES[cause]
     with database.short_write() as connection:
+        resume_at = _end_of_back_off(connection, now) if cause is Cause.PACE else now + PAUSES[cause]
         waiting = update(Mail).where(*_waiting(now))
         connection.execute(waiting.values(paused_by=cause, last_error=why, not_before=resume_at))
     if offered is not None:
@@ -261,6 +262,18 @@ def pause(cause: Cause, why: str, offered: DueMail | None = None) -> None:
             last_error=why,
             not_before=resume_at + timedelta(microseconds=1),
         )
+
+
+def _end_of_back_off(connection: Connection, now: datetime) -> datetime:
+    is_queued = and_(Mail.sent_at.is_(None), Mail.given_up_at.is_(None))
+    running = select(func.min(Mail.not_before)).where(is_queued, Mail.paused_by == Cause.PACE, Mail.not_before > now)
+    # Urgent mails are tried during a pause. Their refusal must not prolong it for all the others.
+    if resume_at := connection.scalar(running):
+        return resume_at
+    oldest_due = select(func.min(Mail.created_at)).where(is_queued, Mail.not_before <= now)
+    still_since = connection.scalar(oldest_due) or now
+    last_taken = connection.scalar(select(func.max(Mail.sent_at)).where(was_taken(), Mail.sent_at > still_since))
+    return now + back_off(now - (last_taken or still_since))
 
 
 def end_pause() -> None:

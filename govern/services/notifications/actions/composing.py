@@ -13,6 +13,7 @@ from sqlalchemy import func, select
 
 from govern import database
 from govern.config import SettingsError
+from govern.kernel import clock
 from govern.kernel.canonical import instant_text
 from govern.services.audit.models import AuditEntry
 from govern.services.audit.rules.gaps import RENAMED
@@ -85,7 +86,7 @@ def compose(mail: DueMail, sender: str, head: Letterhead, file: Enclosure | None
         user, _at, host = _with_ascii_domain(head.answers_to).rpartition("@")
         message["Reply-To"] = Address(head.name, user, host)
     message["Subject"] = mail.subject
-    message["Date"] = format_datetime(mail.created_at)
+    message["Date"] = format_datetime(clock.now())  # it may have waited for days, and is read as proof of notice
     message["Message-ID"] = f"<{message_id(mail.key, head)}@{from_address.domain}>"
     message["Auto-Submitted"] = "auto-generated"  # no out-of-office replies (RFC 3834)
     if mail.unsubscribe:

@@ -156,7 +156,7 @@ def _note_refusal(mail: DueMail, error: Exception, settings: Settings) -> None:
     if cause is not None:
         if is_of_address and _takes_other_addresses(settings):
             # A limit may apply to outside addresses alone, or be the recipient's own.
-            postpone(mail, reason, is_held=True)
+            postpone(mail, reason, is_held=cause is not Cause.PACE or mail.tries >= BROKEN_TRIES)
         else:
             log.warning("mail account refused", error=reason)
             pause(cause, reason, mail)
@@ -175,7 +175,7 @@ def _note_refusal(mail: DueMail, error: Exception, settings: Settings) -> None:
         postpone(mail, reason, is_held=True)
     else:
         log.warning("mail account refused", error=reason)
-        pause(Cause.ACCOUNT, reason, mail)
+        pause(Cause.ACCOUNT if is_final else Cause.PACE, reason, mail)
 
 
 def _passes_probe(mail: DueMail, error: Exception, settings: Settings) -> bool | None:

@@ -1,6 +1,7 @@
 """Read and write the address of the mail server, as GOVERN_MAIL_URL holds it."""
 
 from dataclasses import replace
+from datetime import date
 from urllib.parse import parse_qsl, quote, unquote, urlencode, urlsplit
 
 from govern.config import SettingsError
@@ -47,12 +48,20 @@ def read_server(url: str) -> Server:
         password=unquote(parts.password or ""),
         tenant=query.get("tenant", ""),
         client=query.get("client", ""),
+        expires_on=_read_expiry(query.get("expires", "")),
     )
     if server.tenant or server.client:
         is_complete = all((server.tenant, server.client, server.user, server.password))
         if not is_complete or not server.user.isascii():
             raise SettingsError("GOVERN_MAIL_URL: Microsoft 365 needs MAILBOX:SECRET@HOST:PORT?tenant=ID&client=ID.")
     return server
+
+
+def _read_expiry(text: str) -> date | None:
+    try:
+        return date.fromisoformat(text) if text else None
+    except ValueError:
+        raise SettingsError("GOVERN_MAIL_URL: write the secret's expiry date as expires=2028-12-31.") from None
 
 
 def guess_server(place: str) -> Server:
@@ -75,4 +84,6 @@ def server_url(server: Server) -> str:
     url += f"{host}:{server.port}"
     if server.tenant:
         url += "?" + urlencode({"tenant": server.tenant, "client": server.client})
+        if server.expires_on:
+            url += f"&expires={server.expires_on.isoformat()}"
     return url

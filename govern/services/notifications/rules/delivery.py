@@ -30,6 +30,8 @@ class Cause(StrEnum):
     SIGN_IN = "sign_in"
     SENDER = "sender"
     LIMIT = "limit"
+    PACE = "pace"
+    """The server refuses for the moment, as one does that takes only so many mails a minute."""
     ACCOUNT = "account"
     """The server refuses a mail to the cluster's own address too."""
     HELD = "held"
@@ -40,11 +42,18 @@ PAUSES = {
     Cause.AWAY: timedelta(minutes=1),
     Cause.SIGN_IN: timedelta(minutes=15),  # providers lock an account that is tried too often
     Cause.SENDER: timedelta(minutes=15),
+    Cause.PACE: timedelta(minutes=1),
     Cause.LIMIT: timedelta(minutes=30),
     Cause.ACCOUNT: timedelta(minutes=15),
 }
 """How long it is until the next try."""
+LONGEST_BACK_OFF = timedelta(minutes=10)
+"""Less than a link for signing in lasts."""
 REMEDIES = {
+    Cause.PACE: _(
+        "The mail server keeps asking Govern to try later. If this goes on, show the reason it gives to the person "
+        "who looks after the mail account."
+    ),
     Cause.AWAY: _("The mail server is not responding. Tell the person who runs it."),
     Cause.SIGN_IN: _(
         "Govern cannot sign in to the mail account. The administrator can enter a new password or secret under "
@@ -69,6 +78,10 @@ REMEDIES = {
 # Providers answer for the account with the codes that mean "no such mailbox" too. A full mailbox also "exceeds a
 # quota", so only words about sending count.
 _OF_THE_ACCOUNT = {
+    Cause.PACE: re.compile(
+        r"^4\d\d (?!.*(daily|hourly|per (day|hour))).*((sending|submission|relay) (limit|rate)|rate.?limit)",
+        re.IGNORECASE,
+    ),
     Cause.LIMIT: re.compile(
         r"\b5\.4\.5\b|\b5\.7\.23[23]\b|SubmissionQuotaExceeded|(sending|submission|relay) (limit|quota|rate)"
         r"|(daily|hourly) (message |e?-?mail )?(limit|quota)|max e?mails per",
@@ -77,6 +90,11 @@ _OF_THE_ACCOUNT = {
     Cause.SIGN_IN: re.compile(r"^53[045] |authentication (is )?required", re.IGNORECASE),
     Cause.SENDER: re.compile(r"\b5\.1\.[78]\b|\b5\.7\.60\b|SendAsDenied|sender address rejected", re.IGNORECASE),
 }
+
+
+def back_off(stood_still: timedelta) -> timedelta:
+    """Return the wait after a temporary refusal: as long again as the queue has stood still, so that waits double."""
+    return min(max(stood_still, PAUSES[Cause.PACE]), LONGEST_BACK_OFF)
 
 
 def cause_in(answer: str) -> Cause | None:

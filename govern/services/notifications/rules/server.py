@@ -1,6 +1,7 @@
 """The mail server, and its address as GOVERN_MAIL_URL writes it."""
 
 from dataclasses import dataclass, field
+from datetime import date
 
 
 @dataclass(frozen=True, slots=True)
@@ -17,6 +18,8 @@ class Server:
     password: str = field(default="", repr=False)
     tenant: str = ""
     client: str = ""
+    expires_on: date | None = field(default=None, compare=False)
+    """When the secret expires, as somebody has entered it. It serves only to warn."""
 
 
 class TokenError(OSError):

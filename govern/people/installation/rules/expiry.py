@@ -1,0 +1,23 @@
+"""When to warn that the secret for Microsoft 365 expires. No email can say so afterwards."""
+
+from datetime import date
+
+from govern.kernel.messages import gettext as _
+
+WARNING_DAYS = (30, 7, 1)
+"""So many days ahead an email warns. Pages do from the first of them on."""
+HEADLINE = _("Renew the secret for Microsoft 365")
+
+
+def warning_stage(expires_on: date, today: date) -> int | None:
+    """Return the last of ``WARNING_DAYS`` that is reached; None while it is too early."""
+    days_left = (expires_on - today).days
+    return min((days for days in WARNING_DAYS if days_left <= days), default=None)
+
+
+def expiry_advice(day: date) -> str:
+    return _(
+        "The expiry date of the secret for Microsoft 365 is %(day)s. Without a new one, no email goes out from then "
+        "on. The administrator enters it, with its date, under Settings > Email.",
+        day=day,
+    )
