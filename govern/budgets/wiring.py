@@ -5,7 +5,7 @@ from flask_babel import gettext as _
 from sqlalchemy import exists
 
 from govern.budgets.actions.costs import follow_entry
-from govern.budgets.actions.drafts import enter_lines
+from govern.budgets.actions.drafts import enter_lines, keep_year
 from govern.budgets.actions.on_paper import BUDGET_DRAFT
 from govern.budgets.models import Budget, Limit
 from govern.budgets.pending import INCOME_TO_CHECK, list_pending_items
@@ -31,7 +31,7 @@ from govern.services.cluster.queries import has_data
 from govern.services.cluster.rules.settings import Extra
 from govern.services.cluster.signals import extra_data
 from govern.tasks.signals import line_titles
-from govern.voting.votes.signals import before_notice, before_opening, before_settling, declared, notations
+from govern.voting.votes.signals import advised, before_notice, before_opening, before_settling, notations, settled
 from govern.web.navigation import NavEntry
 from govern.web.signals import nav_entries
 
@@ -56,7 +56,8 @@ def register(app: Flask) -> None:
     before_settling.connect(app, check_subjects)
     before_notice.connect(app, find_income_faults)
     before_opening.connect(app, check_opening)
-    declared.connect(app, enter_lines)
+    advised.connect(app, keep_year)
+    settled.connect(app, enter_lines)
     draft_kinds.fill(app, {"budget": BUDGET_DRAFT})
     notations.fill(app, {"budgets": NOTATION})
     share_limits.connect(app, describe_limits)

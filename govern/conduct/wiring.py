@@ -29,7 +29,7 @@ from govern.people.members.signals import merger_changed, sanctioned, standing_c
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs
 from govern.standards.signals import edition_cited
-from govern.voting.votes.signals import annulled, declared, needs_count, undeclared_ties
+from govern.voting.votes.signals import annulled, needs_count, settled, undeclared_ties
 
 
 def register(app: Flask) -> None:
@@ -47,7 +47,7 @@ def register(app: Flask) -> None:
     confidential_holdings.connect(app, list_holdings)
     undeclared_ties.connect(app, tie_accused)
     edition_cited.connect(app, is_cited)
-    declared.connect(app, follow_decision)
+    settled.connect(app, follow_decision)
     needs_count.connect(app, is_exclusion)
     annulled.connect(app, follow_annulment)
     rare_items.fill(app, {"case": WAITING_CASES})

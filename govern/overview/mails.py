@@ -50,8 +50,8 @@ from govern.voting.votes.queries.reach import VoteReach, reach_of_vote
 from govern.voting.votes.queries.roll import roll_of_prepared
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.queries.wording import readable_motion
-from govern.voting.votes.routes.labels import OUTCOMES
-from govern.voting.votes.rules.decisions import NOT_COUNTED
+from govern.voting.votes.routes.labels import as_advice, outcome_tag, stricter_words
+from govern.voting.votes.rules.decisions import NOT_COUNTED, ONLY_ADVICE
 from govern.voting.votes.rules.results import winners_of
 
 LONGEST_WAIT = timedelta(hours=12)
@@ -64,6 +64,7 @@ FOLLOWS = {
     DecisionState.IN_FORCE: _("The decision is in force."),
     DecisionState.UNDER_REVIEW: _("The departments will review it first. Until then it is not fully in force."),
     DecisionState.OBJECTED: _("A department has objected. The decision is not fully in force."),
+    DecisionState.ADVICE: ONLY_ADVICE,
     DecisionState.ANNULLED: _("The decision has since been annulled."),
 }
 
@@ -222,7 +223,8 @@ def _describe(user: User, result: Result, most_characters: int) -> tuple[Outcome
     """Return the outcome of one decision, whose text can serve as a subject, and the parts below it."""
     decision = result.decision
     if _is_kept_from(user, result):
-        return Outcome(str(_("Decision %(number)s has been taken", number=decision.number))), []
+        taken = str(_("Decision %(number)s has been taken", number=decision.number))
+        return Outcome(as_advice(taken) if decision.advisory else taken), []
 
     count = decision.shown_result
     details = []
@@ -235,14 +237,17 @@ def _describe(user: User, result: Result, most_characters: int) -> tuple[Outcome
     elif winners := ", ".join(winners_of(count)):
         details.append(winners)
     details += result.reach.sentences
-    tone, word, _icon = OUTCOMES[decision.outcome]
+    if stricter := stricter_words(result.vote):
+        details.append(stricter)
+    tone, word, _icon = outcome_tag(decision.outcome, advisory=decision.advisory)
     outcome = Outcome(f"{word}: {decision.shown_title} ({decision.number})", "\n".join(details), GOOD.get(tone))
     return outcome, [*_quote_words(result, most_characters), *name_documents(result.documents), *result.consequences]
 
 
 def _quote_words(result: Result, most_characters: int) -> list[Part]:
     """Quote what was voted on. A long text is cut after a whole line, so that no amount is cut in half."""
-    heading = _("What was decided") if result.decision.outcome == ADOPTED else _("What was put to the vote")
+    is_decided = result.decision.outcome == ADOPTED and not result.decision.advisory
+    heading = _("What was decided") if is_decided else _("What was put to the vote")
     if len(result.words) <= most_characters:
         return [Quote(result.words, heading)]
     pointer = _("The full text is on the decision's page.")

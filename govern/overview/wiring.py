@@ -26,7 +26,7 @@ from govern.overview.routes.setup import find_next_page
 from govern.overview.routes.shelf import SHELF
 from govern.overview.routes.summaries import send_summaries
 from govern.pending import list_rare_items, pending_items
-from govern.people.members.handlers import decide_application
+from govern.people.members.handlers import decide_application, release_application
 from govern.people.members.signals import admission_proposer, shortfall
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks, object_names, readable_objects
@@ -36,7 +36,7 @@ from govern.services.files.signals import makers
 from govern.services.jobs.signals import daily_jobs
 from govern.tasks.signals import meeting_items, readable_sources, source_links
 from govern.voting.votes.rules.decisions import CERTIFICATE_DOCUMENT
-from govern.voting.votes.signals import annulled, declared, miscounted
+from govern.voting.votes.signals import advised, annulled, declared, miscounted, settled
 from govern.web.signals import coming_roles
 
 
@@ -57,7 +57,8 @@ def register(app: Flask) -> None:
     shortfall.connect(app, answer_shortfall)
     exclusions_proposed.connect(app, propose_exclusions)
     # Dues and members stand below votes, and cannot connect to its signals themselves.
-    declared.connect(app, adopt_tariffs, decide_application)
+    settled.connect(app, adopt_tariffs, decide_application)
+    advised.connect(app, release_application)
     declared.connect(app, note_result, certificates.fix_certificate)
     kinds.fill(app, {CERTIFICATE_DOCUMENT: certificates.KIND})
     miscounted.connect(app, hold_back_result)

@@ -14,12 +14,12 @@ from govern.reviews.rules.clock import CERTIFICATE_DOCUMENT
 from govern.services.audit.signals import checks
 from govern.services.documents.signals import kinds
 from govern.services.jobs.signals import jobs
-from govern.voting.votes.signals import annulled, declared
+from govern.voting.votes.signals import annulled, settled
 
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
-    declared.connect(app, start_reviews)
+    settled.connect(app, start_reviews)
     annulled.connect(app, withdraw_reviews)
     jobs.fill(app, {CERTIFICATE_JOB: fix_certificate})
     kinds.fill(app, {CERTIFICATE_DOCUMENT: KIND})

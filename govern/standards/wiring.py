@@ -36,7 +36,7 @@ from govern.standards.routes.notation import NOTATION
 from govern.standards.routes.search import find_clauses
 from govern.standards.rules.access import may_manage_standards, may_read_standards
 from govern.tasks.signals import source_links
-from govern.voting.votes.signals import before_notice, declared, notations, replaced_editions
+from govern.voting.votes.signals import before_notice, notations, replaced_editions, settled
 from govern.web.navigation import NavEntry
 from govern.web.signals import nav_entries
 
@@ -76,7 +76,7 @@ def register(app: Flask) -> None:
     draft_kinds.fill(app, {"standard": EDITION_DRAFT})
     notations.fill(app, {"standards": NOTATION})
     replaced_editions.fill(app, list_replaced)
-    declared.connect(app, enter_adopted)
+    settled.connect(app, enter_adopted)
     consequences.connect(app, say_in_force)
     holders.fill(app, {"evidence": PAPERS})
     source_links.fill(app, {CHANGED: lambda _key: url_for("standards.laws"), SOURCE: _link_to_standard})

@@ -17,14 +17,14 @@ from govern.tasks.holdings import list_holdings
 from govern.tasks.pending import list_pending_items
 from govern.tasks.routes.blueprint import bp
 from govern.tasks.rules import due_words
-from govern.voting.votes.signals import declared
+from govern.voting.votes.signals import settled
 
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
     app.add_template_filter(due_words)
     daily_jobs.fill(app, {"tasks.repeat": repeat_tasks, "tasks.remind": remind_of_tasks})
-    declared.connect(app, task_of_vacancy, meet_objections)
+    settled.connect(app, task_of_vacancy, meet_objections)
     became_reachable.connect(app, send_missed_tasks)
     merged.connect(app, follow_merged_person)
     renamed.connect(app, follow_person_name)

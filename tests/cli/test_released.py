@@ -38,12 +38,14 @@ from govern.finance.invoices.rules.claims import DOCUMENT
 from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.rules.chart import BANK
 from govern.kernel import clock
+from govern.kernel.actor import Role
 from govern.meetings.models import Correction, Meeting, MinutesUpload, OldMinutes
 from govern.meetings.queries.meetings import list_items
 from govern.meetings.queries.votes import list_votes
 from govern.meetings.rules.document import MINUTES_FILE
 from govern.meetings.rules.old_minutes import OLD_MINUTES
 from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.people import list_holders
 from govern.people.bodies.models import Seat
 from govern.people.bodies.queries import list_seat_doubts
 from govern.people.members.models import Member
@@ -63,7 +65,7 @@ from tests.support.commands import invoke
 from tests.support.dues import billed
 from tests.support.moving_in import stored
 from tests.support.ownership import same_owner
-from tests.support.pages import to_do
+from tests.support.pages import text_in, to_do
 from tests.support.seats import can_chair, correct_seat, holders_shown, leave
 
 SAMPLES = Path(__file__).parents[1] / "samples"
@@ -465,6 +467,16 @@ def test_its_standard_that_an_advisory_vote_adopted_stays_in_force():
     assert (decision.outcome, terms_of(vote).binding) == ("adopted", False)
     assert "Adverts name the clinic." in vote.text
     assert {adopted.standard.code for adopted in in_force(TODAY)} == {"ADS", "CARE"}
+
+
+def test_its_secretariat_is_asked_once_about_that_advice(sierra):
+    secretary = sierra.test_client().as_user(list_holders({Role.SECRETARIAT}, TODAY)[0].id, "staff")
+    address = "/votes/earlier-advice"
+    assert "earlier advisory votes" in secretary.get("/").text
+    assert "2026-002" in text_in(secretary.get(address), "earlier-advice")
+    assert secretary.post(address).status_code == 303
+    assert "earlier advisory votes" not in secretary.get("/").text
+    assert "treated it as binding" in secretary.get("/decisions/2026-002").text
 
 
 def test_its_proposed_standard_is_still_under_discussion(sierra):

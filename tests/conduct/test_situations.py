@@ -33,7 +33,7 @@ from govern.standards.actions.answers import answer_clauses
 from govern.standards.models import Standard
 from govern.standards.queries.questions import get_catalogue
 from govern.standards.rules.commitments import Choice
-from govern.voting.bylaws.actions.versions import adopt_ordinary
+from govern.voting.bylaws.actions.versions import adopt_ordinary, set_outside_meeting
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.actions.casting import cast_by_key
 from govern.voting.votes.actions.declaring import declare_due
@@ -337,6 +337,22 @@ def test_the_motion_on_an_exclusion_does_not_lead_to_an_anonymous_report(cluster
     quoted = [each for each in ("C-2026-001", "Anonymous.", "C-2026-002", "It went on.") if each in sheet.text]
     assert quoted == ["C-2026-002", "It went on."]
     assert _roll(_open(staff, sheet.vote))[cluster.members["clinic"]] is False
+
+
+def test_advice_excludes_nobody(cluster):
+    staff, rule = _voting(cluster)
+    set_outside_meeting(staff, rule, "advice")
+    case = cluster.complain().hear().rule(5).accept().publish().do("office", "propose")
+    key = _open(staff, get_vote_detail(case.row.vote_id).vote)
+    for name in ("rival", "third"):
+        user = get_user(cluster.people[name])
+        cast_by_key(
+            make.actor_of(user, Capacity.MEMBER, Role.DELEGATE, member_id=cluster.members[name]), key, Ballot.YES
+        )
+    with on(2026, 12, 20):
+        declare_due()
+        assert get_vote_detail(key).decision.outcome == "adopted"
+        assert case.refuses("office", "exclude")
 
 
 def _voting(cluster):

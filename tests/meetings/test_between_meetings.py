@@ -3,12 +3,13 @@
 from datetime import timedelta
 
 import pytest
+from lxml import html
 
 from govern.kernel import clock
 from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.queries.meetings import list_items
 from govern.voting.votes.actions.declaring import declare
-from tests.support.meetings import START, found, hold, pressed, vote_on
+from tests.support.meetings import START, found, hold, plan, pressed, vote_on
 
 NOTED = ["Decision taken online: 2026-001"]
 
@@ -31,3 +32,17 @@ def test_a_closed_decision_is_proposed_once_and_by_its_number_alone(app, at_d, d
         pressed(staff, form, "Plan a meeting")
         assert [item.title for item in list_items(key + 1)[1:]] == titles
         assert "2026-001" not in staff.get(f"/meetings/new?after={key + 1}").text
+
+
+@pytest.mark.parametrize(("advisory", "title"), [(False, NOTED[0]), (True, "Advice given online: 2026-001")])
+def test_a_first_meeting_is_offered_what_its_agenda_lacks(app, at_d, advisory, title):
+    house = found()
+    key = plan(house).id
+    vote = vote_on(house)
+    with clock.frozen_at(vote.closes_at):
+        declare(house["staff"], vote).advisory = advisory
+    staff = app.test_client().as_user(house.people["petra"])
+    [form] = html.fromstring(staff.get(f"/meetings/{key}").text).xpath("//*[@id='online-1']//form")
+    staff.post(form.action, data=dict(form.form_values()))
+    assert list_items(key)[-1].title == title
+    assert "online-1" not in staff.get(f"/meetings/{key}").text

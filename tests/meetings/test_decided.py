@@ -1,6 +1,7 @@
 """Decisions that are written under an item days later, and confirmed by the chair."""
 
 import json
+from dataclasses import replace
 from datetime import date, timedelta
 from types import SimpleNamespace
 
@@ -36,6 +37,7 @@ from govern.standards.actions.standards import found_standard
 from govern.standards.queries.editions import in_force
 from govern.voting.bylaws.actions.versions import store_version
 from govern.voting.bylaws.queries.profiles import find_profile_in_force
+from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.preparing import prepare_vote
 from govern.voting.votes.actions.proposals import draft_with_motion, propose_tariff
@@ -320,6 +322,19 @@ def test_a_prepared_vote_takes_effect_and_every_member_hears(house, people, prep
     assert effect() == expected
     results()["grace"].never_says(WORDS)
     assert "not held" not in people.petra.get(f"/meetings/{meeting}/minutes").text
+    assert faults_of_check() == []
+
+
+@pytest.mark.parametrize(
+    ("terms", "tariffs_in_force"), [(Terms(binding=False), 0), (Terms(outside_meeting="advice"), 1)]
+)
+def test_advice_in_the_minutes_settles_nothing(house, people, terms, tariffs_in_force):
+    store_version(house["staff"], replace(rule_draft(house.assembly, "ordinary", simple()), terms=terms))
+    meeting, item, vote = held_with(house, prepare_tariff)
+    write(people.petra, item, vote=vote)
+    assert confirm(people.irene, meeting).status_code == 303
+    assert len(stored(Tariff)) == tariffs_in_force
+    assert ("not binding" in people.petra.get(f"/meetings/{meeting}/minutes").text) != terms.binding
     assert faults_of_check() == []
 
 

@@ -9,7 +9,7 @@ STEPS = {
     "bodies": """abolish_seat agree_to_correction confirm_seat correct_seat delete delete_seat edit edit_seat limit
         notice refuse_correction""",
     "budgets": "assign_cost check_income draft_sums end_order held remove_limit",
-    "bylaws": "check preview retire",
+    "bylaws": "check preview retire set_up",
     "cluster": "delete_department edit edit_department end_department extras logo remove_holiday",
     "conduct": "by_laws show",
     "direct_debits": """book_batch end_mandate last_collection refuse_debit remake_batch renew_reference return_debit
@@ -65,5 +65,5 @@ STEPS = {
     "system": "ask_for_key back_up check download prepare_download",
     "tasks": "add_parts answer_longer cancel close_goal complete edit judge reassign remind reopen stop",
     "votes": """annul check check_extension confirm_address contest_recusal delete edit extension notice
-        remind remind_invited rule_recusal tell_recused withdraw""",
+        earlier_advice remind remind_invited rule_recusal tell_recused withdraw""",
 }

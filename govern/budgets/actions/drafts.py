@@ -20,7 +20,6 @@ from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.actions.motions import REVISED, draft_motion, revise_motion
 from govern.voting.votes.models import Decision, Motion, Vote
 from govern.voting.votes.queries.subjects import subjects_of
-from govern.voting.votes.rules.decisions import TAKES_EFFECT
 from govern.voting.votes.rules.figures import BUDGET_LINE
 from govern.voting.votes.rules.subjects import SubjectDraft
 
@@ -59,6 +58,13 @@ def save_draft(  # noqa: PLR0913 - the fields of a motion
     )
 
 
+def keep_year(_decision: Decision, vote: Vote, subjects: Sequence[SubjectDraft]) -> None:
+    """Store the year of lines on which advice was given, so that the next draft of that year begins with them."""
+    if any(subject.kind == BUDGET_LINE for subject in subjects):
+        year = year_of(db.session.get_one(Motion, vote.motion_id))
+        db.session.merge(Budget(motion_id=vote.motion_id, year=year))
+
+
 def enter_lines(decision: Decision, vote: Vote, _profile: RuleProfile, subjects: Sequence[SubjectDraft]) -> None:
     """Enter a decision on budget lines in the budget of its year, and report a line that it cuts below its use."""
     codes = {subject.code for subject in subjects if subject.kind == BUDGET_LINE}
@@ -69,7 +75,7 @@ def enter_lines(decision: Decision, vote: Vote, _profile: RuleProfile, subjects:
     budget.income_checked = not list_doubted_payers(year)
     earlier_lines = read_years({year}, today_here(), reviewed=False, before=vote.motion_id)[year]
     before = {line.code: line for line in earlier_lines if line.code in codes}
-    if decision.outcome not in TAKES_EFFECT or not before:
+    if not decision.takes_effect or not before:
         return
     changed = [line for line in list_lines(year, today_here()) if line.code in before]
     usage = list_usage(year, changed)

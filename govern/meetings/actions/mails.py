@@ -21,6 +21,7 @@ from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.formats import link
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Quote
+from govern.voting.votes.rules.decisions import ONLY_ADVICE
 from govern.voting.votes.rules.results import winners_of
 
 MOST_DECISIONS = 20
@@ -77,7 +78,9 @@ def _list_decisions(lines: Sequence[ItemLine]) -> tuple[Listing, str]:
         if not result:
             # Any other outcome is that of an election.
             result = "; ".join(winners_of(loads(decision.result))) or _("vacant")
-        items.append(Item(f"{decision.number} {decision.title}: {result}"))
+        items.append(
+            Item(f"{decision.number} {decision.title}: {result}", note=ONLY_ADVICE if decision.advisory else "")
+        )
     for line in lines:
         for decided in line.decided:
             if decided.decision is None:

@@ -6,7 +6,7 @@ from datetime import datetime
 
 from flask_babel import gettext as _
 from flask_babel import ngettext
-from sqlalchemy import func, or_, select
+from sqlalchemy import ColumnElement, Row, func, or_, select
 
 from govern.extensions import db
 from govern.meetings.models import AgendaItem, Meeting
@@ -16,6 +16,7 @@ from govern.meetings.rules.lifecycle import ItemKind
 from govern.voting.bylaws.rules.calls import NO_QUORUM
 from govern.voting.votes.models import Decision, Vote
 
+Moment = datetime | ColumnElement[datetime]
 NUMBERS_IN_A_TITLE = 10
 """More could make it longer than a title may be."""
 
@@ -25,21 +26,43 @@ def propose_taking_note(last: Meeting) -> list[ItemText]:
 
     They give only numbers, which everybody may know even of a closed decision.
     """
-    since = _look_back_to(last)
-    named = _list_named_numbers(last, since)
-    numbers = [number for number in _list_online_numbers(last.body_id, since) if number not in named]
+    return _propose(last, _look_back_to(last))
+
+
+def list_missing_notes(meeting: Meeting) -> list[ItemText]:
+    """Return such items for a meeting that is being prepared, however it was planned."""
+    before = select(Meeting.starts_at).where(
+        Meeting.body_id == meeting.body_id, Meeting.cancelled_at.is_(None), Meeting.starts_at < meeting.starts_at
+    )
+    last_but_one = before.order_by(Meeting.starts_at.desc()).offset(1).limit(1).correlate(None).scalar_subquery()
+    first_result = select(func.min(Decision.declared_at)).correlate(None).scalar_subquery()
+    return _propose(meeting, func.coalesce(last_but_one, first_result))
+
+
+def _propose(meeting: Meeting, since: Moment) -> list[ItemText]:
+    results = _list_online_results(meeting.body_id, since)
+    if not results:
+        return []
+    named = _list_named_numbers(meeting, since)
     items = []
-    for first in range(0, len(numbers), NUMBERS_IN_A_TITLE):
-        batch = numbers[first : first + NUMBERS_IN_A_TITLE]
+    for advisory in (False, True):
+        numbers = [row.number for row in results if row.advisory == advisory and row.number not in named]
+        for first in range(0, len(numbers), NUMBERS_IN_A_TITLE):
+            items.append(_write_item(numbers[first : first + NUMBERS_IN_A_TITLE], advisory=advisory))
+    return items
+
+
+def _write_item(batch: Sequence[str], *, advisory: bool) -> ItemText:
+    numbers = ", ".join(batch)
+    if advisory:
+        title = _("Advice given online: %(numbers)s", numbers=numbers)
+        purpose = _("The result is advice and not binding.")
+    else:
         title = ngettext(
-            "Decision taken online: %(numbers)s",
-            "Decisions taken online: %(numbers)s",
-            len(batch),
-            numbers=", ".join(batch),
+            "Decision taken online: %(numbers)s", "Decisions taken online: %(numbers)s", len(batch), numbers=numbers
         )
         purpose = _("Take note of what was decided between meetings.")
-        items.append(ItemText(title, purpose, minutes_planned=5, kind=ItemKind.INFORMATION))
-    return items
+    return ItemText(title, purpose, minutes_planned=5, kind=ItemKind.INFORMATION)
 
 
 def _look_back_to(last: Meeting) -> datetime:
@@ -56,7 +79,7 @@ def _look_back_to(last: Meeting) -> datetime:
     return min(last.starts_at, last.called_at or last.starts_at)
 
 
-def _list_named_numbers(last: Meeting, since: datetime) -> set[str]:
+def _list_named_numbers(last: Meeting, since: Moment) -> set[str]:
     """Return the numbers of decisions in the titles of the body's agendas since then."""
     # If the last meeting was cancelled, all its items are proposed again anyway.
     counts = or_(Meeting.cancelled_at.is_(None), Meeting.id == last.id)
@@ -69,14 +92,14 @@ def _list_named_numbers(last: Meeting, since: datetime) -> set[str]:
     return set(re.findall(r"\d{4}-\d+", titles))
 
 
-def _list_online_numbers(body_id: int, since: datetime) -> Sequence[str]:
+def _list_online_results(body_id: int, since: Moment) -> Sequence[Row[str, bool]]:
     """Return the numbers of what the body has decided online, except under an item, whose minutes give the result."""
     statement = (
-        select(Decision.number)
+        select(Decision.number, Decision.advisory)
         .join(Vote, Vote.id == Decision.vote_id)
         .where(Vote.body_id == body_id, Vote.room.is_(None), ~Vote.recorded, Vote.id.not_in(select_taken()))
         .where(Decision.numbered, Decision.outcome != NO_QUORUM, Vote.annulled_at.is_(None))
         .where(Decision.declared_at >= since)
         .order_by(Decision.year, Decision.sequence)
     )
-    return db.session.scalars(statement).all()
+    return db.session.execute(statement).all()

@@ -151,6 +151,7 @@ class DecisionChecker:
             recused=[self._name_recused(line) for line in roll if line.recused],
             documents=list_documents(vote.motion_id) if vote else [],
             binds_members=binds_members,
+            advisory=not terms.binding,
         )
         confidential = decided.item.confidential or any(each.confidential for each in item_votes)
         return CheckedDecision(decided, profile, rule, roll, conflicts, voters, result, confidential)

@@ -295,6 +295,8 @@ def _vote(meeting: Meeting, line: VoteLine) -> dict[str, object]:
     if decision is not None:
         sealed["number"] = line.detail.number
         sealed["outcome"] = decision.outcome
+        if decision.advisory:
+            sealed["advisory"] = True
         sealed["result"] = decision.result
         sealed["result_hash"] = decision.result_hash
         if corrections := decision.count_corrections:

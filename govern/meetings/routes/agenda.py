@@ -9,12 +9,15 @@ from govern.meetings.actions.agenda import add_item, change_item
 from govern.meetings.actions.item_votes import attach_vote, detach_vote
 from govern.meetings.forms.planning import ItemForm, LateItemForm, VoteForm
 from govern.meetings.models import AgendaItem, Meeting
+from govern.meetings.queries.between_meetings import list_missing_notes
 from govern.meetings.queries.meetings import get_item, get_meeting
 from govern.meetings.queries.votes import is_confidential, list_free_votes, list_votes
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.rules.access import may_manage_meetings
+from govern.meetings.rules.agenda_text import ItemText
 from govern.meetings.rules.lifecycle import MeetingState
 from govern.meetings.rules.planning import check_prepared
+from govern.services.cluster.queries import translated_for
 from govern.web.access import actor, allow
 from govern.web.forms import editing, flash_message, submitted
 from govern.web.pages import page
@@ -118,3 +121,10 @@ def remove_vote(agenda_item: AgendaItem) -> Response:
 def back_to_agenda(agenda_item: AgendaItem) -> Response:
     anchor = f"item-{agenda_item.id}"
     return redirect(url_for(".show", meeting_id=agenda_item.meeting.id, _anchor=anchor), code=303)
+
+
+@bp.app_template_global()
+def propose_online_notes(meeting: Meeting) -> list[ItemText]:
+    """Return the items on online votes that the agenda lacks, in the cluster's language."""
+    with translated_for():
+        return list_missing_notes(meeting)

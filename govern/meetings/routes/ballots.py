@@ -20,6 +20,7 @@ from govern.meetings.rules.voting import may_correct_count, may_count_again
 from govern.voting.bylaws.rules.calls import NO_QUORUM
 from govern.voting.elections.routes.labels import remarks
 from govern.voting.votes import signals
+from govern.voting.votes.models import Decision
 from govern.voting.votes.queries.proposals import filter_fixed_wordings
 from govern.voting.votes.queries.room import Amendments, WaitingAmendment
 from govern.voting.votes.queries.votes import VoteDetail, terms_of_vote
@@ -84,6 +85,10 @@ def ballot_of(line: VoteLine) -> Ballot:
     return replace(ballot, decision_href=url_for("overview.decision", decision_id=ballot.number))
 
 
+def _qualify(headline: str, decision: Decision) -> str:
+    return vote_words.as_advice(headline) if decision.advisory else headline
+
+
 def ballot_in_words(line: VoteLine) -> Ballot:
     """Put the vote into words without any link, as paper shows it. Its figures appear only once it is declared."""
     vote = line.detail
@@ -102,7 +107,7 @@ def ballot_in_words(line: VoteLine) -> Ballot:
     ballot = Ballot(
         line=line,
         tag=vote_words.tag_of(vote.vote, decision.outcome),
-        headline=vote_words.result_words(stored),
+        headline=_qualify(vote_words.result_words(stored), decision),
         text=text,
         options=options,
         turnout=turnout_in_words(stored),
@@ -119,7 +124,7 @@ def ballot_in_words(line: VoteLine) -> Ballot:
     absent = max(first.base - first.yes - first.no - first.abstain, Fraction(0))
     return replace(
         ballot,
-        headline=vote_words.headline(vote.rule, result),
+        headline=_qualify(vote_words.headline(vote.rule, result), decision),
         figures=figures_in_words(vote.rule, result),
         bar=vote_words.bar_of(vote.rule.criteria[0], first, absent),
     )

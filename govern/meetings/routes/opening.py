@@ -22,11 +22,13 @@ from govern.meetings.rules.competition import blocking_sentences, sensitive_word
 from govern.meetings.rules.lifecycle import Presence, is_running
 from govern.meetings.rules.voting import find_named_purpose, propose_wording
 from govern.services.cluster.queries import today_here
-from govern.voting.bylaws.queries.profiles import find_profile_for, get_profile
+from govern.voting.bylaws.models import RuleProfile
+from govern.voting.bylaws.queries.profiles import find_profile_for, get_profile, terms_of
 from govern.voting.secret_ballots.queries.boxes import key_ring_of
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.recusals import get_recusals, list_entered_recusals
-from govern.voting.votes.queries.votes import get_vote, terms_of_vote
+from govern.voting.votes.queries.votes import bylaw_of_vote, get_vote, terms_of_vote
+from govern.voting.votes.routes.labels import as_advice
 from govern.voting.votes.rules.lifecycle import Room, VoteKind
 from govern.voting.votes.rules.recusals import ProposedRecusal
 from govern.web.access import actor
@@ -70,6 +72,7 @@ def show_opening(line: ItemLine, chosen: VoteLine | None, tried: OpeningForm | N
         options=chosen.options,
         floor=floor,
         online=online,
+        is_advice=not bylaw_of_vote(chosen.detail).terms.binding and not chosen.vote.amends_id,
     )
 
 
@@ -86,8 +89,12 @@ def make_opening_form(line: ItemLine, chosen: VoteLine | None) -> OpeningForm:
     decided = sum(1 for vote in line.held if vote.vote.declared_at and not vote.vote.annulled_at)
     title, text = propose_wording(item.title, item.purpose, decided)
     form = MotionForm(title=title, text=text, **options)
-    form.offer([(rule.id, rule.name) for rule in rules_of(item.body_id)])
+    form.offer([(rule.id, _name_rule(rule)) for rule in rules_of(item.body_id)])
     return form
+
+
+def _name_rule(rule: RuleProfile) -> str:
+    return rule.name if terms_of(rule).binding else as_advice(rule.name)
 
 
 def _recused_before(item: AgendaItem, chosen: VoteLine | None) -> str:

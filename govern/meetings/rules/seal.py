@@ -110,6 +110,8 @@ def _describe_vote(vote: Mapping[str, Any]) -> Iterator[str]:
     outcome = "annulled" if vote["annulled"] else vote["outcome"]
     if vote["winners"]:
         outcome += ": " + "; ".join(vote["winners"])
+    if vote.get("advisory"):
+        outcome += " (advice only)"
     yield f"  {number}, {vote['title']}: {outcome}"
     # Earlier releases sealed no particulars of elections.
     if election := vote.get("election"):

@@ -231,6 +231,8 @@ def list_decision_rows(actor: Actor) -> Iterator[Cells]:
 
 def _name_result(decision: Decision, state: DecisionState, today: date) -> str:
     """Return the result, unless it alone would say that a decision applies which does not, or soon will not."""
+    if decision.advisory:
+        return f"{decision.outcome.replace('_', ' ')} (advice only)"
     if state in HELD_UP:
         return HELD_UP[state]
     if state is DecisionState.IN_FORCE:

@@ -47,7 +47,7 @@ def end_tasks(actor: Actor, decision: Decision, reason: str) -> list[str]:
 
 def _describe_admissions(decision: Decision) -> list[str]:
     """Name each member that the decision admitted. An annulment does not end a membership: the board must decide."""
-    if decision.outcome != "adopted":
+    if not decision.takes_effect:
         return []
     sentences: list[str] = []
     for subject in subjects_of(get_vote(decision.vote_id).motion_id):

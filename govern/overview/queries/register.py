@@ -70,12 +70,14 @@ def _mentions(by_role: Mapping[Actor, Barred], text: str) -> ColumnElement[bool]
 
 def _in_state(state: DecisionState, day: date) -> ColumnElement[bool]:
     """Return the condition that a decision is in this state. It is ``decision_state_of`` for the database."""
-    if state is DecisionState.ANNULLED:
-        return is_annulled()
-    if state is DecisionState.STEP:
-        return Vote.amends_id.is_not(None) & ~is_annulled()
-    if state is DecisionState.NONE:
-        return without_effect()
+    on_any_day = {
+        DecisionState.ANNULLED: is_annulled(),
+        DecisionState.STEP: Vote.amends_id.is_not(None) & ~is_annulled(),
+        DecisionState.ADVICE: Decision.advisory & ~is_annulled(),
+        DecisionState.NONE: without_effect(),
+    }
+    if state in on_any_day:
+        return on_any_day[state]
     if state is DecisionState.RESCINDED:
         return has_act_in_force(ActKind.RESCINDED, day)
     is_outdated = has_later_edition(day)
@@ -103,6 +105,7 @@ def states_on(decisions: Sequence[Decision], day: date) -> Mapping[int, tuple[De
             act=status.kind,
             effect=effect.overall.state,
             amends=status.amends,
+            advisory=decision.advisory,
         )
         states[decision.id] = (state, effect)
     return states

@@ -79,4 +79,6 @@ def _matches_certificate(detail: VoteDetail, decision: Decision, entry: Mapping[
         "vote": detail.vote.id,
     }
     certified = loads(certificate.document)
+    if certified.get("advisory", False) != decision.advisory:
+        return False
     return all(certified[name] == value for name, value in loads(canonical_text(stored)).items())

@@ -46,6 +46,7 @@ def read_setup(day: date) -> Setup:
         senders=row.senders,
         bodies=row.bodies,
         voting_rules=row.voting_rules,
+        default_rules=row.default_rules,
         departments=row.departments,
     )
     skipped = frozenset((row.skipped or "").split(","))
@@ -86,6 +87,7 @@ def _select_counts(day: date) -> Select[*tuple[Any, ...]]:
         _count(Billing).label("senders"),
         _count(Body).label("bodies"),
         _count(RuleProfile).label("voting_rules"),
+        _count(RuleProfile, RuleProfile.is_default.expression).label("default_rules"),
         _count(Department, Department.reviews.expression).label("departments"),
         skipped.label("skipped"),
     )

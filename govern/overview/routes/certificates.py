@@ -15,7 +15,6 @@ from govern.kernel.messages import gettext as _
 from govern.kernel.texts import in_fours
 from govern.overview.queries.dossier import DeclaredVote, decision_of, get_counted_head
 from govern.overview.routes.blueprint import bp
-from govern.overview.routes.decision_rows import OUTCOMES
 from govern.overview.rules.access import may_read_dossier
 from govern.reviews.queries.reviews import reviews_of
 from govern.services.audit.queries.checkpoints import list_cosignatures, prove_witnessed
@@ -35,6 +34,7 @@ from govern.voting.votes.queries.decisions import get_decision
 from govern.voting.votes.queries.votes import find_certificate, get_vote_detail
 from govern.voting.votes.routes.certificates import describe_certificate, tell_annulment
 from govern.voting.votes.routes.figures import describe_corrections
+from govern.voting.votes.routes.labels import outcome_tag
 from govern.voting.votes.rules.decisions import CERTIFICATE_DOCUMENT
 from govern.web.access import actor, allow
 
@@ -62,7 +62,7 @@ def _draft(decision: Decision) -> Wording:
     detail = get_vote_detail(decision.vote_id)
     context = describe_certificate(detail, decision, certificate) | {
         "vote": detail,
-        "outcome": OUTCOMES[decision.outcome].word,
+        "outcome": outcome_tag(decision.outcome, advisory=decision.advisory).word,
         "sender": letterhead_on(day_here(certificate.certified_at)),
         "say": contest_words,
         "terms_of_office": [line for candidate in _list_candidates(decision) if (line := term_words(candidate))],

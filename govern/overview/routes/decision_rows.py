@@ -33,6 +33,7 @@ EFFECTS = {
     DecisionState.RESCINDED: Tag("mute", lazy("Revoked")),
     DecisionState.ANNULLED: Tag("bad", lazy("Annulled")),
     DecisionState.STEP: Tag("mute", lazy("Step of a motion")),
+    DecisionState.ADVICE: Tag("info", lazy("Advice only")),
     DecisionState.NONE: Tag("mute", lazy("No effect")),
 }
 

@@ -240,7 +240,7 @@ def _subject_rows(dossier: Dossier) -> list[SubjectRow]:
     rows = []
     state: DecisionState
     for subject in dossier.detail.beside(dossier.papers.subjects):
-        if dossier.state in {DecisionState.ANNULLED, DecisionState.NONE, *BY_ACT.values()}:
+        if dossier.state in {DecisionState.ANNULLED, DecisionState.ADVICE, DecisionState.NONE, *BY_ACT.values()}:
             state = dossier.state
         else:
             # Departments review each line by itself, so one can be in force while another is not.

@@ -84,9 +84,9 @@ WAYS = {
         "banknote",
     ),
     SetupStep.RULES: Way(
-        lambda: _("Choose rules"),
+        lambda: _("Compare the voting rules with your statutes"),
         lambda: _("who votes, and what majority and quorum apply"),
-        "bylaws.index",
+        "bylaws.set_up",
         "scale",
     ),
     SetupStep.EXTRAS: Way(

@@ -17,6 +17,7 @@ class DecisionState(StrEnum):
     RESCINDED = "rescinded"
     ANNULLED = "annulled"
     STEP = "amendment"
+    ADVICE = "advice"
     NONE = "none"
 
 
@@ -33,14 +34,22 @@ BY_REVIEW = {
 }
 
 
-def decision_state_of(
-    outcome: str, *, annulled: bool, act: ActKind | None, effect: EffectState, amends: bool = False
+def decision_state_of(  # noqa: PLR0913 - all that a state rests on
+    outcome: str,
+    *,
+    annulled: bool,
+    act: ActKind | None,
+    effect: EffectState,
+    amends: bool = False,
+    advisory: bool = False,
 ) -> DecisionState:
     """Return the state of a decision. ``act`` is the entry of the register in force, ``effect`` what reviews say."""
     if annulled:
         return DecisionState.ANNULLED
     if amends:
         return DecisionState.STEP
+    if advisory:
+        return DecisionState.ADVICE
     if outcome not in TAKES_EFFECT:
         return DecisionState.NONE
     # A decision that was revoked, replaced or suspended does not apply, whatever the departments answered.

@@ -23,7 +23,7 @@ SKIPPABLE = frozenset({SetupStep.HOLIDAYS, SetupStep.TARIFF, SetupStep.DEPARTMEN
 """The steps that a cluster may not need: it may have no deadlines in working days, no dues, or no departments."""
 FOR_MINISTRIES = frozenset({SetupStep.DEPARTMENTS, SetupStep.HOLIDAYS})
 """The steps that only a cluster which works with ministries is shown."""
-ONLY_IF_OPEN = frozenset({SetupStep.CATEGORIES, SetupStep.RULES})
+ONLY_IF_OPEN = frozenset({SetupStep.CATEGORIES})
 """The steps that founding usually does by itself, so that nobody has done them."""
 DAYS_OF_SETTING_UP = 365
 
@@ -43,6 +43,7 @@ class SetupCounts:
     bodies: int
     voting_rules: int
     departments: int
+    default_rules: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,7 +71,8 @@ def list_open_steps(counts: SetupCounts, skipped: frozenset[str]) -> list[StepSt
         SetupStep.PEOPLE: counts.members > 0 and counts.members_without_delegate == 0,
         SetupStep.TARIFF: counts.tariffs > 0,
         SetupStep.BILLING: counts.senders > 0,
-        SetupStep.RULES: counts.bodies > 0 and counts.voting_rules > 0,
+        # A rule that Govern gave must be compared with the statutes. That page then notes the step as done.
+        SetupStep.RULES: counts.bodies > 0 and counts.voting_rules > 0 and counts.default_rules == 0,
         SetupStep.DEPARTMENTS: counts.departments > 0,
     }
     left = {

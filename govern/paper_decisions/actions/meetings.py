@@ -24,15 +24,13 @@ from govern.services.audit.actions import record
 from govern.services.cluster.actions import draw_number
 from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.voting.bylaws.actions.paper_votes import check_latest
-from govern.voting.bylaws.actions.versions import settle_draft
 from govern.voting.bylaws.models import PaperVote
 from govern.voting.bylaws.queries.profiles import find_draft
 from govern.voting.bylaws.rules.roll import FROZEN
-from govern.voting.votes import signals
+from govern.voting.votes.actions.declaring import carry_out
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.preparing import prepare_vote
 from govern.voting.votes.models import Conflict, Decision, Elector, PaperDecision, Vote
-from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import lock_motion, lock_vote
 from govern.voting.votes.rules.decisions import SERIES
 from govern.voting.votes.rules.lifecycle import decision_number
@@ -75,11 +73,9 @@ def _confirm(actor: Actor, checked: CheckedDecision) -> None:
     after = {"number": decision.number, "outcome": decision.outcome, "text_hash": vote.text_hash, "vote": vote.id}
     record(actor, "decision.recorded", "decision", decision.id, after=after)
 
-    adopted_on = vote.record_date if checked.result.is_adopted else None
-    if adopted_on and (rule_draft := find_draft(vote.motion_id)):
+    if decision.takes_effect and (rule_draft := find_draft(vote.motion_id)):
         check_latest(rule_draft.profile, today_here())
-    settle_draft(vote.motion_id, decision.number, adopted_on=adopted_on)
-    signals.declared.send(decision, vote, checked.profile, subjects_of(vote.motion_id))
+    carry_out(decision, vote, day_of_meeting(decided.item.meeting))
 
 
 def _create_vote(actor: Actor, checked: CheckedDecision) -> Vote:
@@ -127,6 +123,7 @@ def _create_decision(actor: Actor, vote: Vote, checked: CheckedDecision) -> Deci
         title=checked.decided.title,
         outcome="adopted" if checked.result.is_adopted else "rejected",
         result=checked.result.to_text(),
+        advisory=checked.result.advisory,
         result_hash="",
         decided_at=meeting.starts_at,
         declared_at=clock.now(),

@@ -11,10 +11,19 @@ from govern.services.cluster.queries import get_cluster
 
 
 def decide_application(decision: Any, vote: Any, _profile: object, subjects: Sequence[Any]) -> None:
-    """Receive the signal ``declared`` of votes, and admit or refuse each applicant among the vote's subjects.
+    """Receive the signal ``settled`` of votes, and admit or refuse each applicant among the vote's subjects.
 
     The types of the arguments belong to the package of votes, which lies above this one.
     """
+    _conclude(decision, vote, subjects, str(decision.outcome))
+
+
+def release_application(decision: Any, vote: Any, subjects: Sequence[Any]) -> None:
+    """Receive the signal ``advised``: the application is undecided, and can be put to the vote again."""
+    _conclude(decision, vote, subjects, "advice")
+
+
+def _conclude(decision: Any, vote: Any, subjects: Sequence[Any], outcome: str) -> None:
     on = clock.local_day(decision.decided_at, get_cluster().zone)
     for subject in subjects:
         if subject.kind == SUBJECT:
@@ -22,7 +31,7 @@ def decide_application(decision: Any, vote: Any, _profile: object, subjects: Seq
                 SYSTEM,
                 subject.code,
                 vote_id=vote.id,
-                outcome=str(decision.outcome),
+                outcome=outcome,
                 decision=decision.number,
                 on=on,
             )

@@ -42,7 +42,6 @@ from govern.voting.votes.actions.preparing import prepare_vote
 from govern.voting.votes.models import Decision, Motion, Vote
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion
-from govern.voting.votes.rules.decisions import TAKES_EFFECT
 from govern.voting.votes.rules.figures import split
 from govern.voting.votes.rules.subjects import SubjectDraft
 
@@ -229,7 +228,7 @@ def update_reviewers(actor: Actor, standard: Standard) -> None:
 def enter_adopted(decision: Decision, vote: Vote, _profile: RuleProfile, subjects: Sequence[SubjectDraft]) -> None:
     """When a motion on a standard is adopted, enter it in the register, unless it was drafted there already."""
     subject = next((subject for subject in subjects if subject.kind == "standard"), None)
-    if subject is None or decision.outcome not in TAKES_EFFECT:
+    if subject is None or not decision.takes_effect:
         return
     count_soon(f"decision:{decision.id}")
     code, label = parts_of(subject.code)

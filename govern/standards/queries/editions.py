@@ -24,7 +24,7 @@ from govern.standards.rules.editions import starts_on
 from govern.voting.votes.models import Decision, Motion, Vote
 from govern.voting.votes.queries.register import has_act_in_force
 from govern.voting.votes.queries.votes import get_motion
-from govern.voting.votes.rules.decisions import PRECEDENCE, TAKES_EFFECT
+from govern.voting.votes.rules.decisions import PRECEDENCE
 from govern.voting.votes.rules.figures import split
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
 
@@ -138,8 +138,8 @@ class Course:
 
     @property
     def is_given_up(self) -> bool:
-        """Whether the vote on it was withdrawn or lost."""
-        if self.decision and self.decision.outcome in TAKES_EFFECT:
+        """Whether the vote on it was withdrawn, lost or only advice."""
+        if self.decision and self.decision.takes_effect:
             return False
         return not (self.adoptions or self.is_draft or self.is_ahead)
 
@@ -155,7 +155,7 @@ class Course:
         if not (vote.announced_at or vote.opens_at):
             return False
         # An edition that was adopted is not among the adoptions while its reviews are running.
-        return self.decision is None or self.decision.outcome in TAKES_EFFECT
+        return self.decision is None or self.decision.takes_effect
 
 
 def list_courses(day: date) -> list[Course]:
@@ -265,7 +265,7 @@ def _find_adoption(row: Row[*tuple[Any, ...]], effects: Mapping[int, Effect]) ->
         return AdoptedEdition(
             standard=row.Standard, edition=edition, text=edition.text, adopted_on=edition.adopted_on, since=since
         )
-    if decision is None or decision.outcome not in TAKES_EFFECT:
+    if decision is None or not decision.takes_effect:
         return None
     reviewed = effects[decision.id].overall
     if reviewed.state is not EffectState.EFFECTIVE:

@@ -10,7 +10,7 @@ from govern.standards.rules.clauses import Clause
 from govern.standards.rules.laws import Reach
 from govern.standards.rules.levels import Level
 from govern.texts.asides import Why
-from govern.voting.votes.routes.labels import Tag, tag_of
+from govern.voting.votes.routes.labels import Tag, outcome_tag, tag_of
 
 LEVELS = {
     Level.MUST: ("info", LEVEL_NAMES[Level.MUST], "circle-dot"),
@@ -54,6 +54,8 @@ def state(course: Course, now: AdoptedEdition | None) -> Tag:
         return Tag("ok", _("In force"), "badge-check")
     if course.adoptions and not course.is_ahead:
         return Tag("mute", _("No longer in force"), "archive")
+    if course.decision and course.decision.advisory:
+        return outcome_tag(course.decision.outcome, advisory=True)
     if course.vote is not None:
         outcome = course.decision.outcome if course.decision else None
         return tag_of(course.vote, outcome)

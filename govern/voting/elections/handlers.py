@@ -43,6 +43,7 @@ from govern.voting.secret_ballots.actions.destruction import delete_sealed_ballo
 from govern.voting.secret_ballots.queries.boxes import find_box, list_holders
 from govern.voting.votes.actions.closing import end_undecided
 from govern.voting.votes.models import Decision, Vote
+from govern.voting.votes.queries.advice import is_advice
 from govern.voting.votes.queries.roll import Opening
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.ballots import BallotPaper
@@ -90,11 +91,15 @@ class Options:
         return {"contest": contest_to_dict(asked.frozen, result, lot_of(asked.contest))}
 
 
+def fill_seats(decision: Decision, vote: Vote, _profile: RuleProfile, _subjects: Sequence[SubjectDraft]) -> None:
+    if vote.kind is VoteKind.OPTIONS:
+        seat_winners(SYSTEM, decision)
+
+
 def follow_up(decision: Decision, vote: Vote, _profile: RuleProfile, _subjects: Sequence[SubjectDraft]) -> None:
-    """Seat the winners, prepare the further ballot that is called for, and delete what is left of the vote's key."""
+    """Prepare the further ballot that is called for, and delete what is left of the vote's key."""
     if vote.kind is not VoteKind.OPTIONS:
         return
-    seat_winners(SYSTEM, decision)
     count = loads(decision.result)["count"]
     if "further" in count and decision.outcome != NO_QUORUM:
         prepare_further(vote, count)
@@ -120,6 +125,17 @@ def check_room(vote: Vote, planned: Opening) -> None:
         raise RuleBrokenError(
             _("Ranks, points and votes weighted by dues cannot be counted by entering totals. Vote on phones.")
         )
+
+
+def check_further(vote: Vote, planned: Opening) -> None:
+    """Refuse a binding run-off after advice, which would thereby have settled who is in it."""
+    if vote.kind is not VoteKind.OPTIONS or not planned.terms.binding or not planned.asked.contest.follows:
+        return
+    earlier = vote
+    while earlier.declared_at is None and earlier.follows_id is not None:
+        earlier = get_vote(earlier.follows_id)
+    if is_advice(earlier):
+        raise RuleBrokenError(_("The ballot before this one was only advice. Prepare a new election."))
 
 
 def empty_seats(actor: Actor, decision: Decision, _reason: str) -> Sequence[str]:

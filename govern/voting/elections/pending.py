@@ -110,6 +110,7 @@ def _select_unseated(today: date) -> Select[*tuple[Any, ...]]:
         .join(Contest, Contest.vote_id == Vote.id)
         .where(
             Decision.outcome == "elected",
+            ~Decision.advisory,
             Decision.declared_at > at_this_instant(-SOON),
             Vote.annulled_at.is_(None),
             or_(somebody_waits, is_declined, and_(has_vacant_seat, ~were_seated)),

@@ -12,11 +12,13 @@ from govern.voting.elections.actions.opening import freeze_contest
 from govern.voting.elections.actions.preparing import forget_addresses
 from govern.voting.elections.handlers import (
     Options,
+    check_further,
     check_key_holders,
     check_room,
     check_seats,
     drop_further,
     empty_seats,
+    fill_seats,
     follow_up,
 )
 from govern.voting.elections.holdings import list_holdings
@@ -28,15 +30,16 @@ from govern.voting.elections.queries.tenures import is_any_elected
 from govern.voting.elections.routes import marking
 from govern.voting.elections.routes.blueprint import bp
 from govern.voting.votes.rules.lifecycle import VoteKind
-from govern.voting.votes.signals import annulled, before_opening, declared, kind_pages, opened, vote_kinds
+from govern.voting.votes.signals import annulled, before_opening, declared, kind_pages, opened, settled, vote_kinds
 
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
     vote_kinds.fill(app, {VoteKind.OPTIONS: Options()})
     kind_pages.fill(app, {VoteKind.OPTIONS: marking.PAGES})
-    before_opening.connect(app, check_room, check_key_holders, check_seats)
+    before_opening.connect(app, check_further, check_room, check_key_holders, check_seats)
     opened.connect(app, freeze_contest)
+    settled.connect(app, fill_seats)
     declared.connect(app, follow_up)
     annulled.connect(app, empty_seats, drop_further)
     daily_jobs.fill(app, {"elections.forget_addresses": forget_addresses})

@@ -16,7 +16,7 @@ from govern.services.audit.models import certified
 from govern.voting.bylaws.models import PaperVote
 from govern.voting.bylaws.rules.roll import ElectorKind
 from govern.voting.votes.rules.count_corrections import CountCorrection
-from govern.voting.votes.rules.decisions import ActKind
+from govern.voting.votes.rules.decisions import TAKES_EFFECT, ActKind
 from govern.voting.votes.rules.lifecycle import BY_NUMBERS, Choice, Room, VoteKind
 from govern.voting.votes.rules.minuted import StatedResult, read_stated_result
 from govern.voting.votes.rules.reminders import ReminderStage
@@ -195,6 +195,8 @@ class Vote(Model):
     completed_at: Mapped[datetime | None] = mapped_column(Instant)
     # Held outside Govern. It has no roll, ballots or pages, and only ties its decision to a motion and a body.
     recorded: Mapped[bool] = mapped_column(default=False, server_default=false())
+    # It opened as advice under a release in which advice took effect, and the secretariat has yet to look at it.
+    advice_unchecked: Mapped[bool] = mapped_column(default=False, server_default=false())
 
     @property
     def minuted(self) -> bool:
@@ -352,8 +354,15 @@ class Decision(CorrectableTitle, Model):
     declared_by: Mapped[str] = mapped_column(default="")
     # JSON: the ``count_corrections``. They are only ever added to.
     corrected_counts: Mapped[str | None]
+    # It settles nothing. Stored, because the advice of earlier releases took effect and keeps it.
+    advisory: Mapped[bool] = mapped_column(default=False, server_default=false())
 
     acts: Mapped[list["RegisterAct"]] = relationship(foreign_keys="RegisterAct.decision_id", viewonly=True)
+
+    @property
+    def takes_effect(self) -> bool:
+        """Whether it adopted or chose something, and binds. ``queries.register.took_effect`` asks the database."""
+        return self.outcome in TAKES_EFFECT and not self.advisory
 
     @property
     def count_corrections(self) -> list[CountCorrection]:

@@ -61,7 +61,14 @@ before_opening: Signal[[Vote, Opening], None] = Signal()
 opened: Signal[[Actor, Vote, Opening, str], None] = Signal()
 """A vote has opened, with this hash of its roll, and nobody can have voted yet."""
 declared: Signal[[Decision, Vote, RuleProfile, Sequence[SubjectDraft]], object] = Signal()
-"""A decision is declared, or confirmed in the minutes of a meeting (``decision.recorded``)."""
+"""A decision is declared, or confirmed in the minutes of a meeting (``decision.recorded``).
+
+It may be advice. Whatever gives a result its effect listens to ``settled``.
+"""
+settled: Signal[[Decision, Vote, RuleProfile, Sequence[SubjectDraft]], object] = Signal()
+"""Sent before ``declared`` for a result that binds, whatever its outcome."""
+advised: Signal[[Decision, Vote, Sequence[SubjectDraft]], object] = Signal()
+"""Sent in its place for advice, so that what waited for the vote can go to another one."""
 amendment_decided: Signal[[Decision, Vote], None] = Signal()
 """The result of the vote on an amendment is declared."""
 miscounted: Signal[[Decision], bool] = Signal()

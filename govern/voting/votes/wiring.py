@@ -20,6 +20,7 @@ from govern.voting.votes.actions.quorum_warning import rewrite_warning
 from govern.voting.votes.actions.recounts import compare_counts
 from govern.voting.votes.actions.reminders import ballots_waiting, begin_call
 from govern.voting.votes.actions.renaming import follow_body_name
+from govern.voting.votes.handlers.earlier_advice import ADVICE_TO_CHECK
 from govern.voting.votes.holdings import list_holdings
 from govern.voting.votes.pending import VOTES_AT_RISK, list_pending_items
 from govern.voting.votes.queries import checks as checks_queries
@@ -52,4 +53,5 @@ def register(app: Flask) -> None:
     waiting_ballots.fill(app, ballots_waiting)
     app.add_template_global(describe_title_correction)
     pending_items.connect(app, list_pending_items)
+    rare_items.fill(app, {"advice": ADVICE_TO_CHECK})
     member_holdings.connect(app, list_holdings)

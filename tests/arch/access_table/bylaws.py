@@ -8,6 +8,7 @@ TABLE = {
     "bylaws.show": ("may_read_bylaws", EVERYBODY),
     "bylaws.preview": ("may_write_bylaws", STAFF),
     "bylaws.retire": ("may_write_bylaws", STAFF),
+    "bylaws.set_up": ("may_write_bylaws", STAFF),
     "bylaws.check": ("may_write_bylaws", STAFF),
     "bylaws.new": ("may_write_bylaws", STAFF),
     "paper_votes.enter_tariff": ("may_write_bylaws", STAFF),

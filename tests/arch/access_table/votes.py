@@ -21,6 +21,7 @@ SPEAKERS = EVERYBODY - {"dues_contact", "treasurer", "auditor", "observer"}
 TABLE = {
     "votes.index": ("may_list_votes", EVERYBODY),
     "votes.export": ("may_list_votes", EVERYBODY),
+    "votes.earlier_advice": ("may_manage_register", STAFF),
     "votes.new": ("may_manage_votes", STAFF),
     "votes.propose_tariff": ("may_manage_votes", STAFF),
     "votes.show": ("may_see_vote", EVERYBODY),

@@ -48,7 +48,10 @@ def check_certificate(
     certifier = certificate["certified_by"]
     if faults:
         return [], faults
-    return [f"Decision {decision['number']} is certified by {certifier}, signed with {fingerprint(key)}."], []
+    checked = [f"Decision {decision['number']} is certified by {certifier}, signed with {fingerprint(key)}."]
+    if document.get("advisory"):
+        checked.append(f"Decision {decision['number']} is advice and not binding.")
+    return checked, []
 
 
 def _steps(document: Mapping[str, Any], decision: Mapping[str, Any]) -> object:

@@ -461,6 +461,7 @@ ACTIONS = {
     "user.added": _("Person added"),
     "user.address_corrected": _("Email address corrected"),
     "user.changed": _("Person's details changed"),
+    "vote.advice_checked": _("Earlier advisory vote checked"),
     "vote.announced": _("Notice of a vote sent"),
     "vote.call_planned": _("Opening of a vote scheduled"),
     "vote.closed": _("Vote closed"),

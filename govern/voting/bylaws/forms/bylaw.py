@@ -38,7 +38,17 @@ LONGEST_CODE = 40
 RESERVE = "reserve_"
 CLASS = "class:"
 FIRST = frozenset(
-    {"body", "purpose", "opening_days", "notice_days", "secrecy", "review_days", "ends_early", "ends_day_after"}
+    {
+        "body",
+        "purpose",
+        "opening_days",
+        "notice_days",
+        "secrecy",
+        "review_days",
+        "ends_early",
+        "ends_day_after",
+        "outside_meeting",
+    }
 )
 """Parameters asked before all others, beside the first condition and quorum."""
 TITLES = dict(

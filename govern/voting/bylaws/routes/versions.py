@@ -124,6 +124,7 @@ def new() -> Response:
     if newest is None:
         data = _data_of_pattern(like if like in PATTERNS else USUAL, bodies)
         data["body"] = request.args.get("body", data["body"], type=int)
+        data["outside_meeting"] = _propose_outside(data["body"], data["purpose"])
     else:
         data = _data_of_version(newest)
         data["adoption"] = _usual_adoption(newest)
@@ -165,6 +166,15 @@ def _usual_adoption(profile: RuleProfile) -> str:
 
 def _find_ordinary(body_id: int) -> RuleProfile | None:
     return find_profile_for(USUAL, today_here(), body_id=body_id)
+
+
+def _propose_outside(body_id: int, purpose: str) -> str:
+    """Return what the body's ordinary rule says of online votes, so that a new rule does not drop it unnoticed."""
+    ordinary = _find_ordinary(body_id)
+    outside = terms_of(ordinary).outside_meeting if ordinary else "same"
+    if purpose == "election" and outside != "same":
+        return "advice"
+    return outside
 
 
 def _find_version_to_copy(code: str) -> RuleProfile | None:

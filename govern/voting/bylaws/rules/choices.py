@@ -18,6 +18,7 @@ DayKind = Literal["calendar", "working"]
 Secrecy = Literal["named", "secret"]
 Declaring = Literal["clock", "officer"]
 Annulling = Literal["nobody", "chair", "secretariat", "appeal"]
+OutsideMeeting = Literal["same", "majority_of_all", "all_vote", "all_agree", "advice"]
 PURPOSES = {
     "ordinary": _("Ordinary decisions"),
     "budget": _("Budget"),
@@ -59,6 +60,18 @@ ANNULLED = {
     "chair": _("The chair may annul a declared result, with a reason."),
     "secretariat": _("The secretariat may annul a declared result, with a reason."),
     "appeal": _("The chair of an appeal body may annul a declared result, with a reason."),
+}
+OUTSIDE_MEETING = {
+    "same": _("the same rule applies"),
+    "majority_of_all": _("a majority of all is needed"),
+    "all_vote": _("everybody must vote"),
+    "all_agree": _("everybody must agree"),
+    "advice": _("a vote is only advice"),
+}
+STRICTER = {
+    "majority_of_all": _("Outside a meeting, more than half of all votes that could be cast must be in favour."),
+    "all_vote": _("Outside a meeting, everybody who may vote must take part."),
+    "all_agree": _("Outside a meeting, everybody who may vote must vote in favour."),
 }
 ELECTIONS = {
     "plurality": _("Plurality: one mark, most marks win"),

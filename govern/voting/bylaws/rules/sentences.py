@@ -88,6 +88,13 @@ def deciding(bylaw: Bylaw) -> list[str]:
     return [*bylaw.rule.quorums(bylaw.noun), *_election(bylaw.terms)]
 
 
+def provisos(bylaw: Bylaw) -> list[str]:
+    """Return what qualifies the majority and quorum of a vote that may yet be held online or in a meeting."""
+    if not bylaw.terms.binding:
+        return [_("The result is advice and not binding.")]
+    return list(bylaw.terms.said(bylaw, "count"))
+
+
 def _election(terms: Terms) -> list[str]:
     method = _("Method: %(method)s.", method=METHODS[terms.method])
     if terms.method == "equal-shares":

@@ -28,13 +28,16 @@ from govern.voting.bylaws.rules.choices import (
     MAJORITIES,
     METHODS,
     ONE_SEAT,
+    OUTSIDE_MEETING,
     PURPOSES,
     REPEATED_TIE,
     RESERVING,
     SECRECY,
+    STRICTER,
     Annulling,
     DayKind,
     Declaring,
+    OutsideMeeting,
     Secrecy,
 )
 
@@ -110,6 +113,17 @@ def _electorate_sentence(electorate: str, of: Any) -> Message:
     return _("Who can vote (%(body)s): %(who)s in good standing on the record date.", body=of.body, who=who)
 
 
+def _outside_sentences(outside: str, of: Any) -> list[Message]:
+    if outside == "same":
+        # Motions on stored rules are compared with their sentences, so these must stay as they are.
+        return []
+    if outside == "advice":
+        return [_("Outside a meeting, a vote is only advice.")]
+    if of.terms.second_call:
+        return [STRICTER[outside], _("A vote that is repeated outside a meeting needs as much as the first.")]
+    return [STRICTER[outside]]
+
+
 def _day_after_sentence(ends: object, of: Any) -> Message | None:
     # A vote that ends with the last ballot never reaches the day after.
     if not ends or of.terms.ends_early:
@@ -178,6 +192,15 @@ class Terms(Declared):
         lambda binding, _of: None if binding else _("The result is advice and not binding."),
         default=True,
         part="who",
+    )
+    outside_meeting: OutsideMeeting = declare(
+        Choice(OUTSIDE_MEETING),
+        _("Outside a meeting"),
+        _outside_sentences,
+        default="same",
+        hint=_("Your statutes or the law may ask more of an online vote."),
+        part="count",
+        rare=True,
     )
     member_cap: Fraction | None = declare(
         Share(null=True),
@@ -326,12 +349,17 @@ class Terms(Declared):
         _("Final after (days)"),
         lambda n, _of: n and _("The result is final %(days)s after closing.", days=days(n)),
         default=0,
+        hint=_("After that only an appeal body can annul it, if the rule allows. 0 sets no limit."),
         part="after",
     )
 
     @property
     def is_ordinary(self) -> bool:
         return self.purpose == "ordinary" and self.method == "motion"
+
+    @property
+    def is_for_elections(self) -> bool:
+        return self.purpose == "election" or self.method != "motion"
 
     @property
     def has_further_ballots(self) -> bool:
@@ -360,7 +388,7 @@ def parse_terms(data: dict[str, Any]) -> Terms:
 
 def check_terms(terms: Terms) -> None:
     """Raise InputError with every contradiction in the terms, each saying what to change."""
-    faults = [*_days_faults(terms), *_election_faults(terms)]
+    faults = [*_days_faults(terms), *_election_faults(terms), *_outside_faults(terms)]
     names_a_group = terms.electorate.startswith(ELECTORATES) and terms.electorate not in ELECTORATES
     if terms.electorate != ALL and not names_a_group:
         faults.append(_("Who can vote: choose all in good standing, or name a college, a category or a class."))
@@ -383,7 +411,7 @@ def check_body(rule: Rule, terms: Terms, *, by_seats: bool) -> None:
         faults.append(_("In a body with seats nobody votes by proxy. Set the number of proxies to 0."))
     if by_seats and terms.electorate.startswith(("category:", "class:")):
         faults.append(_("Seats have no category and no class. Let all in good standing vote, or one college."))
-    if rule.weight_cap is not None and (terms.purpose == "election" or terms.method != "motion"):
+    if rule.weight_cap is not None and terms.is_for_elections:
         faults.append(_("Elections do not limit what one member counts for. Leave that limit out."))
     if faults:
         raise InputError(faults)
@@ -399,6 +427,14 @@ def _days_faults(terms: Terms) -> list[str]:
         _("%(days)s days are more than %(most)s. Enter fewer.", days=n, most=MOST_DAYS) for n in asked if n > MOST_DAYS
     ]
     return faults
+
+
+def _outside_faults(terms: Terms) -> list[str]:
+    if terms.is_for_elections and terms.outside_meeting in STRICTER:
+        return [_("Outside a meeting, an election follows the same rule or is only advice. Choose one of the two.")]
+    if terms.binding and terms.least_days and terms.outside_meeting == "advice":
+        return [_("Only a meeting can decide under this rule. Set the minimum voting period to 0.")]
+    return []
 
 
 def _election_faults(terms: Terms) -> list[str]:

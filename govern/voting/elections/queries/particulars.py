@@ -39,10 +39,11 @@ def describe_elections(vote_ids: Collection[int]) -> dict[int, Election]:
         fixed = particulars_of(loads(frozen))
         if option.vote_id not in elections:
             elections[option.vote_id] = Election(fixed.get("body", ""), fixed.get("office", ""), candidates=[])
+        is_binding = decision is not None and not decision.advisory
         candidate = Candidate(
             name=option.label,
             organisation=fixed.get("organisations", {}).get(option.label, ""),
-            elected=decision is not None and option.label in winners_of(loads(decision.result)),
+            elected=is_binding and option.label in winners_of(loads(decision.result)),
             from_floor=option.from_floor,
             declined_on=day_at_the_time(option.declined_at).isoformat() if option.declined_at else "",
             successor=option.successor,

@@ -47,7 +47,7 @@ class Place:
 
 def elected_of(decision: Decision, detail: ContestDetail) -> list[str]:
     """Return the names of the persons elected, in order of election. Successors replace those who declined."""
-    if decision.outcome != "elected" or detail.contest.asked is not OptionKind.PERSONS:
+    if decision.advisory or decision.outcome != "elected" or detail.contest.asked is not OptionKind.PERSONS:
         return []
     winners: list[str] = loads(decision.result)["count"]["winners"]
     successors = {option.label: option.successor for option in detail.declined}
@@ -142,6 +142,7 @@ def is_left_open() -> ColumnElement[bool]:
         later_office.scalar_subquery().is_not_distinct_from(own_office.scalar_subquery()),
         later_vote.id == later.vote_id,
         later_vote.withdrawn_at.is_(None),
+        later_vote.id.not_in(select(Decision.vote_id).where(Decision.advisory).correlate(None)),
     )
     is_declined = and_(ContestOption.declined_at.is_not(None), ContestOption.successor == "")
     return and_(is_declined, Vote.annulled_at.is_(None), ~by_election)

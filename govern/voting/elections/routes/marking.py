@@ -346,7 +346,7 @@ def _show_result(vote: VoteDetail, own: OwnElector, detail: ContestDetail) -> Re
     further = None
     if "further" in result.count.figures:
         further = find_further(vote.vote)
-    is_in_force = vote.decision is not None and vote.vote.annulled_at is None
+    is_in_force = vote.decision is not None and vote.decision.takes_effect and vote.vote.annulled_at is None
     fills_seats = is_in_force and result.outcome == "elected" and detail.contest.body_id is not None
     places = []
     if vote.decision is not None and fills_seats:

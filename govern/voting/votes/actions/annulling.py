@@ -3,7 +3,7 @@
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
-from govern.kernel.errors import InputError
+from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here
@@ -18,6 +18,7 @@ from govern.voting.votes.queries.register import list_done_by
 from govern.voting.votes.queries.votes import get_vote, get_vote_detail, list_appeal_bodies, lock_vote
 from govern.voting.votes.rules.access import check_annulling
 from govern.voting.votes.rules.decisions import ActKind
+from govern.voting.votes.rules.lifecycle import Stage, stage_of
 
 
 def annul_decision(actor: Actor, decision: Decision, *, reason: str) -> Annulment:
@@ -30,6 +31,10 @@ def annul_decision(actor: Actor, decision: Decision, *, reason: str) -> Annulmen
     terms = terms_of(vote)
     detail = get_vote_detail(vote.id)
     check_annulling(actor, terms.annulling, detail, list_appeal_bodies(), annulled=vote.annulled_at is not None)
+    # An appeal that was lodged in time may be heard much later.
+    has_time_limit = terms.contest_days > 0 and terms.annulling != "appeal"
+    if has_time_limit and stage_of(vote, clock.now(), terms.contest_days) is Stage.FINAL:
+        raise RuleBrokenError(_("This result is final under its rule. Only a new vote can change it."))
     return annul(actor, decision, reason=reason)
 
 

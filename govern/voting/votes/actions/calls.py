@@ -44,6 +44,9 @@ def plan_next_call(vote: Vote) -> Vote | None:
     if vote.room and minutes_to_second_call(terms):
         # The second call is then the same meeting some minutes later, and no new vote.
         return None
+    if vote.room and terms.outside_meeting != "same":
+        # The worker could only open it online, where it would be no second call. It waits for the next meeting.
+        return None
     if vote.closes_at is None:
         raise AssertionError("a declared vote has a closing time")
     motion = get_motion(vote.motion_id)

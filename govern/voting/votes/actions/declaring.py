@@ -1,5 +1,7 @@
 """Declare the result of a closed vote as a numbered, certified decision."""
 
+from datetime import date
+
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor
@@ -20,6 +22,7 @@ from govern.voting.bylaws.rules.days import last_moment
 from govern.voting.votes import signals
 from govern.voting.votes.actions.calls import plan_next_call
 from govern.voting.votes.models import Ballot, BallotReason, Certificate, Decision, Vote
+from govern.voting.votes.queries.advice import is_advice
 from govern.voting.votes.queries.certificates import certificate_document, hash_verdict
 from govern.voting.votes.queries.counting import verdict_of
 from govern.voting.votes.queries.decisions import find_decision_of, find_highest_in_use, list_amendment_results
@@ -99,24 +102,28 @@ def declare(actor: Actor, vote: Vote, *, seen: str = "") -> Decision:
         return decision
     certify(actor, decision)
 
-    further_call = None
     if decision.outcome == NO_QUORUM:
-        further_call = plan_next_call(vote)
-    if further_call is None:
-        # A drafted by-law is settled only by the last call; until then it moves on with the motion.
-        _settle_bylaw(decision, vote)
-    signals.declared.send(decision, vote, get_profile(vote.profile_id), subjects_of(vote.motion_id))
+        # A drafted by-law or an application moves on to the further call, so this one does not settle it.
+        plan_next_call(vote)
+    # The closing is the first instant that is too late, so a vote until 24:00 changes a by-law the next day.
+    carry_out(decision, vote, clock.local_day(vote.closes_at or decision.decided_at, get_cluster().zone))
     return decision
 
 
-def _settle_bylaw(decision: Decision, vote: Vote) -> None:
-    """Bring the version of a by-law that the motion carries into force, or drop it if the motion failed."""
-    adopted_on = None
-    if decision.outcome == ADOPTED:
-        # The closing is the first instant that is too late, so a vote until 24:00 changes the by-law the next day.
-        adopted_on = clock.local_day(vote.closes_at or decision.decided_at, get_cluster().zone)
-    # This does nothing for the usual motion, which carries no by-law.
-    settle_draft(vote.motion_id, decision.number, adopted_on=adopted_on)
+def carry_out(decision: Decision, vote: Vote, day: date) -> None:
+    """Give a new decision, counted or minuted, its effect unless it is advice; then make it known.
+
+    ``day``: the first on which a by-law that it adopts can be in force.
+    """
+    profile = get_profile(vote.profile_id)
+    subjects = subjects_of(vote.motion_id)
+    if decision.advisory:
+        signals.advised.send(decision, vote, subjects)
+    else:
+        # This does nothing for the usual motion, which carries no by-law.
+        settle_draft(vote.motion_id, decision.number, adopted_on=day if decision.outcome == ADOPTED else None)
+        signals.settled.send(decision, vote, profile, subjects)
+    signals.declared.send(decision, vote, profile, subjects)
 
 
 def _forget_replaced_reasons(vote: Vote) -> None:
@@ -154,6 +161,7 @@ def _create_decision(actor: Actor, vote: Vote) -> Decision:
         corrected_title=motion.corrected_title,
         title_corrected_on=motion.title_corrected_on,
         outcome=verdict.outcome,
+        advisory=is_advice(vote),
         result=result,
         result_hash=sha256_hex(result.encode()),
         decided_at=decided_at,

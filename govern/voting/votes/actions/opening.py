@@ -15,6 +15,7 @@ from govern.kernel.messages import gettext as _
 from govern.services.attachments.queries import describe_papers
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language
+from govern.voting.bylaws.queries.profiles import read_rule, terms_of
 from govern.voting.bylaws.rules.roll import FROZEN, Block, RollLine, block_of
 from govern.voting.votes import signals
 from govern.voting.votes.actions.recusals import tell_recused
@@ -24,6 +25,7 @@ from govern.voting.votes.queries.recusals import list_conflicts
 from govern.voting.votes.queries.roll import Opening, plan_opening
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import lock_motion, lock_vote
+from govern.voting.votes.rules.lifecycle import VoteState, state_of
 from govern.voting.votes.rules.room import InMeeting
 from govern.voting.votes.rules.subjects import check_confidential
 
@@ -38,14 +40,19 @@ def seal_roll(vote: Vote, planned: Opening) -> None:
         _ask_for_mandates(vote, planned)
     stored_call = find_call(vote.id)
     if stored_call is not None and planned.call == 1:
-        # It was planned as a further call, but its words have changed since, so it is a first call again.
+        # It was planned as a further call, but its words or its footing have changed, so it is a first call again.
         db.session.delete(stored_call)
     elif stored_call is None and planned.call > 1:
         # Somebody has put the same words to the vote by hand, and that vote becomes the further call.
-        earlier = find_earlier_call(planned.motion, planned.profile.code, before=vote.id)
+        earlier = find_earlier_call(planned.motion, planned.profile.code, planned.footing, before=vote.id)
         if earlier is not None:
             _withdraw_planned_call(vote, earlier.vote_id)
             add_call(vote, earlier.vote_id, planned.call, vote.text_hash)
+    elif stored_call is None and vote.room and vote.follows_id and planned.terms.outside_meeting != "same":
+        # A meeting takes the matter up as its first call, so the online vote must not be repeated beside it.
+        waiting = find_call_after(vote.follows_id)
+        if waiting is not None and state_of(lock_vote(waiting.vote_id), clock.now()) is VoteState.PREPARED:
+            _withdraw_planned_call(vote, vote.follows_id)
     vote.roll_frozen = True
     db.session.flush()
 
@@ -131,13 +138,13 @@ def _freeze(vote: Vote, planned: Opening) -> None:
     vote.profile_id = profile.id
     vote.body_id = profile.body_id
     vote.counting = profile.counting
-    if planned.counted_as > 1:
-        # A further call has a quorum of its own.
+    # What is not derived is copied as it is stored, and so keeps its hash.
+    if planned.rule != read_rule(profile.rule):
         vote.rule = canonical_text(planned.rule.to_dict())
     else:
         vote.rule = profile.rule
     vote.rule_hash = sha256_hex(vote.rule.encode())
-    if vote.made_secret:
+    if planned.terms != terms_of(profile):
         vote.terms = canonical_text(planned.terms.to_dict())
     else:
         vote.terms = profile.terms

@@ -10,6 +10,7 @@ from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster
 from govern.voting.votes.models import Decision, RegisterAct
+from govern.voting.votes.queries.advice import list_unchecked_advice
 from govern.voting.votes.queries.decisions import get_decision, get_decision_by_number
 from govern.voting.votes.queries.register import acts_of, statuses_of
 from govern.voting.votes.queries.votes import get_vote, lock_vote
@@ -36,7 +37,7 @@ def enter_act(  # noqa: PLR0913 - the fields of an act
     zone = get_cluster().zone
     check_act(
         kind,
-        outcome=decision.outcome,
+        takes_effect=decision.takes_effect,
         annulled=vote.annulled_at is not None,
         reason=reason,
         effective_on=effective_on,
@@ -79,7 +80,7 @@ def _get_later_decision(decision: Decision, number: str) -> Decision:
     vote = get_vote(other.vote_id)
     check_other(
         own=other.id == decision.id,
-        outcome=other.outcome,
+        takes_effect=other.takes_effect,
         annulled=vote.annulled_at is not None,
         earlier=(other.decided_at, other.id) < (decision.decided_at, decision.id),
     )
@@ -112,3 +113,10 @@ def end_act(actor: Actor, act: RegisterAct, *, reason: str, effective_on: date) 
     after = {"act": end.id, "ends": act.id, "reason": end.reason, "effective_on": effective_on}
     record(actor, "decision.act_ended", "decision", decision.id, before={"act": act.id, "kind": act.kind}, after=after)
     return end
+
+
+def note_advice_checked(actor: Actor) -> None:
+    """Note that the secretariat has seen the advice from earlier releases. No effect changes."""
+    for detail in list_unchecked_advice(actor):
+        detail.vote.advice_unchecked = False
+        record(actor, "vote.advice_checked", "vote", detail.vote.id)

@@ -8,17 +8,20 @@ from sqlalchemy.orm import aliased
 from govern.extensions import db
 from govern.kernel.canonical import sha256_hex
 from govern.voting.bylaws.models import RuleProfile
+from govern.voting.bylaws.queries.profiles import terms_of
 from govern.voting.bylaws.rules.calls import NO_QUORUM, EarlierCall
+from govern.voting.bylaws.rules.outside import footing_of
 from govern.voting.votes.models import BallotMandate, Decision, Elector, Motion, Vote, VoteCall
 from govern.voting.votes.queries.lists import in_state
 from govern.voting.votes.queries.votes import votes_of
 from govern.voting.votes.rules.lifecycle import VoteState
 
 
-def find_earlier_call(motion: Motion, code: str, *, before: int | None = None) -> EarlierCall | None:
+def find_earlier_call(motion: Motion, code: str, footing: str, *, before: int | None = None) -> EarlierCall | None:
     """Find the last counted vote on the same words under the rule ``code``, on this motion or on one that it follows.
 
     ``before``: a vote to leave out. One changed character makes other words, and so a first call.
+    Only a vote on the same ``footing`` counts: advice, or a stricter vote online, lowers no meeting's quorum.
     """
     motion_ids = [motion.id]
     parent_id = motion.follows_id
@@ -28,7 +31,7 @@ def find_earlier_call(motion: Motion, code: str, *, before: int | None = None) -
     # A vote closed in a meeting without quorum has no decision: it is tallied and then withdrawn.
     inquorate_in_meeting = and_(Vote.withdrawn_at.is_not(None), Vote.tallied_at.is_not(None))
     statement = (
-        select(Vote.id, VoteCall.call, Decision.outcome, Vote.closes_at)
+        select(Vote, VoteCall.call, Decision.outcome)
         .outerjoin(Decision, Decision.vote_id == Vote.id)
         .join(RuleProfile, RuleProfile.id == Vote.profile_id)
         .outerjoin(VoteCall, VoteCall.vote_id == Vote.id)
@@ -42,13 +45,12 @@ def find_earlier_call(motion: Motion, code: str, *, before: int | None = None) -
             or_(Decision.id.is_not(None), inquorate_in_meeting),
         )
         .order_by(Vote.closes_at.desc(), Vote.id.desc())
-        .limit(1)
     )
-    row = db.session.execute(statement).one_or_none()
-    if row is None:
-        return None
-    # A vote without a stored call was a first call, and one without a decision lacked its quorum.
-    return EarlierCall(row.id, row.call or 1, row.outcome or NO_QUORUM, row.closes_at)
+    for vote, call, outcome in db.session.execute(statement).all():
+        if vote.closes_at and footing_of(terms_of(vote), in_meeting=vote.room is not None) == footing:
+            # A vote without a stored call was a first call, and one without a decision lacked its quorum.
+            return EarlierCall(vote.id, call or 1, outcome or NO_QUORUM, vote.closes_at)
+    return None
 
 
 def find_call(vote_id: int) -> VoteCall | None:

@@ -50,6 +50,7 @@ def certificate_document(decision: Decision, *, declared_as: str) -> dict[str, o
     ]
     proxies = [{"code": code, "label": label, "holder": holder} for code, label, holder in list_carriers(vote.id)]
     resolutions = {code: number for code, _label, number in list_mandates(vote.id) if number}
+    advice = {"advisory": True} if decision.advisory else {}
     waiver = {"notice_waived": True} if vote.notice_waived else {}
     # A meeting's second call is no further vote, but the same one with another quorum in its frozen rule.
     has_lower_quorum = vote.room is not None and call is None and vote.rule != detail.profile.rule
@@ -64,6 +65,7 @@ def certificate_document(decision: Decision, *, declared_as: str) -> dict[str, o
         **fields_of_kind,
         **documents,
         **waiver,
+        **advice,
         **second_call,
         "format": FORMAT,
         "number": decision.number,

@@ -162,6 +162,7 @@ def _tariff_replaced(day: date) -> ColumnElement[bool]:
     return exists().where(
         vote.id == Decision.vote_id,
         Decision.outcome == "adopted",
+        ~Decision.advisory,
         subject.motion_id == vote.motion_id,
         subject.kind == TARIFF,
         subject.code == cast(TariffDraft.id, String),
@@ -185,8 +186,12 @@ def is_in_force(day: date) -> ColumnElement[bool]:
 
 
 def took_effect() -> ColumnElement[bool]:
-    """Return the condition on Decision and Vote that it adopted or chose something and is not annulled."""
-    return and_(Decision.outcome.in_(sorted(TAKES_EFFECT)), Vote.annulled_at.is_(None), Vote.amends_id.is_(None))
+    """Return the condition on Decision and Vote that it adopted or chose something, binds and is not annulled."""
+    return and_(Decision.outcome.in_(sorted(TAKES_EFFECT)), _binds())
+
+
+def _binds() -> ColumnElement[bool]:
+    return and_(~Decision.advisory, Vote.annulled_at.is_(None), Vote.amends_id.is_(None))
 
 
 def is_annulled() -> ColumnElement[bool]:
@@ -195,8 +200,8 @@ def is_annulled() -> ColumnElement[bool]:
 
 
 def without_effect() -> ColumnElement[bool]:
-    """Return the condition on Decision and Vote that it adopted or chose nothing and is not annulled."""
-    return and_(Decision.outcome.not_in(sorted(TAKES_EFFECT)), Vote.annulled_at.is_(None), Vote.amends_id.is_(None))
+    """Return the condition on Decision and Vote that it adopted or chose nothing, binds and is not annulled."""
+    return and_(Decision.outcome.not_in(sorted(TAKES_EFFECT)), _binds())
 
 
 _ACT_AND_END = aliased(RegisterAct), aliased(RegisterAct)

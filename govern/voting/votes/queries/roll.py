@@ -19,17 +19,19 @@ from govern.people.bodies.queries import get_body_by_id
 from govern.people.members.models import Member
 from govern.people.members.queries.register import on_the_roll
 from govern.services.cluster.queries import find_stage, get_cluster, list_holidays, today_here
-from govern.services.cluster.rules.stages import check_binding
+from govern.services.cluster.rules.stages import Stage, check_binding
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import find_last_wording, get_profile, read_rule, terms_of
 from govern.voting.bylaws.queries.roll import draw_up_roll
 from govern.voting.bylaws.rules import roll as roll_rules
 from govern.voting.bylaws.rules.calls import call_number
 from govern.voting.bylaws.rules.days import check_days, check_notice, days_between
+from govern.voting.bylaws.rules.outside import footing_of, rule_outside, terms_outside
 from govern.voting.bylaws.rules.roll import BY_WEIGHT, RollLine, check_mandates, check_roll, recuse
 from govern.voting.bylaws.rules.terms import Terms, rule_of_call
 from govern.voting.votes import signals
 from govern.voting.votes.models import Motion, Vote
+from govern.voting.votes.queries.advice import is_advice
 from govern.voting.votes.queries.calls import find_earlier_call
 from govern.voting.votes.queries.documents import has_other_documents
 from govern.voting.votes.queries.proposals import check_proposal
@@ -64,6 +66,11 @@ class Opening:
     second_call: bool = False
     room: Room | None = None
     notice_waived: bool = False
+    stage: Stage | None = None
+
+    @property
+    def footing(self) -> str:
+        return footing_of(self.terms, in_meeting=self.room is not None)
 
     @property
     def sealed(self) -> bool:
@@ -77,8 +84,11 @@ class Opening:
 
     @property
     def rule(self) -> Rule:
-        """The rule that would be frozen; a further call has its own quorum."""
-        return rule_of_call(read_rule(self.profile.rule), self.terms, self.counted_as)
+        """The rule that would be frozen: outside a meeting it may be stricter, and a further call has its quorum."""
+        rule = read_rule(self.profile.rule)
+        if self.room is None:
+            rule = rule_outside(rule, self.terms)
+        return rule_of_call(rule, self.terms, self.counted_as)
 
 
 def profile_for_opening(vote: Vote, day: date) -> RuleProfile:
@@ -113,12 +123,15 @@ def plan_opening(
     check_rule(vote, day, subjects)
     profile = profile_for_opening(vote, day)
     terms = terms_for_opening(vote, profile)
+    if held is None:
+        terms = terms_outside(terms, read_rule(profile.rule), asks_motion=vote.kind is VoteKind.MOTION)
     # The stage that the cluster has reached may not allow binding votes yet.
-    stage = find_stage(day)
-    check_binding(stage.stage if stage else None, binding=terms.binding)
+    reached = find_stage(day)
+    stage = reached.stage if reached else None
+    check_binding(stage, binding=terms.binding)
     roll_rules.check_method(terms, asks_motion=vote.kind is VoteKind.MOTION)
     # If the same words lacked their quorum before, this is a further call, with a quorum of its own.
-    earlier = find_earlier_call(motion, profile.code, before=vote.id)
+    earlier = find_earlier_call(motion, profile.code, footing_of(terms, in_meeting=held is not None), before=vote.id)
     if earlier and has_other_documents(motion.id, get_vote(earlier.vote_id).motion_id):
         earlier = None
     roll = _draw_roll_with_recusals(vote, profile, day, recusals)
@@ -147,6 +160,7 @@ def plan_opening(
         asked=question,
         second_call=held is not None and is_second_call(terms, held.waited),
         room=held.room if held else None,
+        stage=stage,
     )
     if held and held.waives_notice and not _has_notice(vote, planned, zone):
         planned = replace(planned, notice_waived=True)
@@ -270,10 +284,11 @@ def days_proposed(detail: VoteDetail) -> int:
 
 
 def _is_second_call(motion: Motion) -> bool:
-    """Return whether the same text was put to the vote before, on this motion or on the one that it follows."""
+    """Return whether the same text was put to a binding vote before, on this motion or on the one that it follows."""
     votes = list(votes_of(motion.id))
     if motion.follows_id:
         votes += votes_of(motion.follows_id)
     text_hash = sha256_hex(motion.text.encode())
     now = clock.now()
-    return any(vote.text_hash == text_hash and state_of(vote, now) is not VoteState.WITHDRAWN for vote in votes)
+    binding = [vote for vote in votes if not is_advice(vote)]
+    return any(vote.text_hash == text_hash and state_of(vote, now) is not VoteState.WITHDRAWN for vote in binding)

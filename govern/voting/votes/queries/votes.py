@@ -202,6 +202,9 @@ def bylaw_of_vote(detail: VoteDetail) -> Bylaw:
         in_force = find_last_wording(detail.profile.code, today_here()) or detail.profile
         return replace(bylaw_of(in_force), terms=terms_for_opening(detail.vote, in_force))
     says = bylaw_of(detail.profile)
+    is_reviewed = not detail.decision.advisory if detail.decision else terms_of(detail.vote).binding
+    if not is_reviewed:
+        says = replace(says, review_days=0)
     return replace(says, rule=detail.rule, terms=terms_of_vote(detail), counting=detail.vote.counting)
 
 

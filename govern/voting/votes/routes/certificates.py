@@ -30,7 +30,7 @@ from govern.voting.votes.routes import labels
 from govern.voting.votes.routes.blueprint import bp
 from govern.voting.votes.routes.figures import figures_in_words, turnout_in_words
 from govern.voting.votes.rules.access import may_read_certificate, may_read_recusal_grounds
-from govern.voting.votes.rules.decisions import CERTIFICATE_DOCUMENT
+from govern.voting.votes.rules.decisions import CERTIFICATE_DOCUMENT, ONLY_ADVICE
 from govern.voting.votes.rules.lifecycle import VoteKind
 from govern.voting.votes.rules.results import read_motion_result
 from govern.web.access import actor, allow
@@ -55,6 +55,7 @@ def describe_certificate(detail: VoteDetail, decision: Decision, certificate: Ce
         "document": document,
         "headline": headline,
         "missed": describe_certified_counts(document.get("missed", {})),
+        "footing": ONLY_ADVICE if decision.advisory else labels.stricter_words(detail.vote),
         "tallies": figures,
         "turnout": turnout_in_words(stored, in_room=detail.vote.room is not None),
         "subjects": detail.beside(list_subject_lines(detail.motion.id)),
@@ -92,7 +93,7 @@ def certificate(vote: VoteDetail) -> Response:
         raise NotFoundError
     values: dict[str, Any] = {
         "vote": vote,
-        "outcome": labels.OUTCOMES[decision.outcome],
+        "outcome": labels.outcome_tag(decision.outcome, advisory=decision.advisory),
         "annulment": find_annulment(decision.id) if vote.vote.annulled_at else None,
         "hidden": barred_for(actor(), vote.vote).hides(vote.vote.id),
     }

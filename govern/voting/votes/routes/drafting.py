@@ -12,6 +12,8 @@ from werkzeug.wrappers import Response
 from govern.finance.dues.models import TariffDraft
 from govern.finance.dues.queries.declarations import get_draft
 from govern.kernel.errors import InputError
+from govern.people.members.models import Application
+from govern.people.members.queries.applications import find_application
 from govern.services.attachments.actions import carry_papers
 from govern.services.cluster.queries import list_departments, today_here
 from govern.voting.bylaws.models import RuleProfile
@@ -48,6 +50,9 @@ def new() -> Response:
     """
     earlier_id = request.values.get("follows", type=int)
     earlier = get_any_vote_detail(earlier_id) if earlier_id else None
+    if earlier and (application := _find_advised_application(earlier)):
+        # A copy of the motion would admit nobody.
+        return redirect(url_for("members.application", application_id=application.id), code=303)
     if request.method == "POST":
         form = _make_form(earlier)
     elif earlier:
@@ -200,8 +205,7 @@ def _make_form(source: VoteDetail | None, data: dict[str, object] | None = None)
 
 
 def _is_election_rule(rule: RuleProfile) -> bool:
-    terms = terms_of(rule)
-    return terms.purpose == "election" or terms.method != "motion"
+    return terms_of(rule).is_for_elections
 
 
 def _is_announced(vote: VoteDetail) -> bool:
@@ -245,7 +249,7 @@ def _draft_from_form(form: MotionForm, earlier: VoteDetail | None) -> Vote:
     """Create the motion and its vote from the validated form. ``earlier`` is the vote whose matter it takes up."""
     # Only a vote that decided nothing hands on its conflicts of interest, its confidentiality and its documents.
     follows = None
-    if earlier and (not earlier.decision or earlier.vote.annulled_at or earlier.decision.outcome == NO_QUORUM):
+    if earlier and _has_decided_nothing(earlier):
         follows = earlier.vote
     rule = chosen_rule(form.profile.data)
     mover = form.mover.data or ""
@@ -266,6 +270,19 @@ def _draft_from_form(form: MotionForm, earlier: VoteDetail | None) -> Vote:
         carry_papers(actor(), "motion", follows.motion_id, vote.motion_id)
     set_confidential(actor(), vote, confidential=form.confidential.data)
     return vote
+
+
+def _find_advised_application(vote: VoteDetail) -> Application | None:
+    if vote.decision is None or not vote.decision.advisory:
+        return None
+    numbers = [subject.code for subject in subjects_of(vote.motion.id) if subject.kind == "admission"]
+    return find_application(numbers[0]) if numbers else None
+
+
+def _has_decided_nothing(vote: VoteDetail) -> bool:
+    if vote.decision is None or vote.vote.annulled_at:
+        return True
+    return vote.decision.advisory or vote.decision.outcome == NO_QUORUM
 
 
 def _subjects(form: MotionForm, source: VoteDetail | None) -> list[SubjectDraft]:

@@ -19,9 +19,13 @@ from govern.counting.rule import Criterion, Rule
 from govern.kernel import clock
 from govern.people.bodies.rules import BodyKind
 from govern.people.interests.rules import is_due
+from govern.voting.bylaws.queries.profiles import terms_of
 from govern.voting.bylaws.rules.calls import NO_QUORUM
+from govern.voting.bylaws.rules.choices import STRICTER
+from govern.voting.bylaws.rules.outside import footing_of
 from govern.voting.bylaws.rules.roll import explain_no_vote
 from govern.voting.votes.models import Elector, Vote
+from govern.voting.votes.queries.advice import is_advice
 from govern.voting.votes.queries.ballots import OwnElector
 from govern.voting.votes.queries.counting import Turnout
 from govern.voting.votes.queries.votes import VoteDetail, terms_of_vote
@@ -72,6 +76,22 @@ VOTED = {
 }
 
 
+def outcome_tag(outcome: str, *, advisory: bool) -> Tag:
+    tag = OUTCOMES[outcome]
+    if advisory:
+        return Tag("info", as_advice(str(tag.word)), "info")
+    return tag
+
+
+def as_advice(result: str) -> str:
+    return str(_("%(result)s (advice only)", result=result))
+
+
+def stricter_words(vote: Vote) -> str:
+    """Say why a vote that has opened needs more than it would in a meeting; "" if it does not."""
+    return str(STRICTER.get(footing_of(terms_of(vote), in_meeting=vote.room is not None), ""))
+
+
 def tag_of(vote: Vote, outcome: str | None) -> Tag:
     """Return the tag of a vote in a list: its outcome once it has one that is not annulled, otherwise its stage."""
     now = clock.now()
@@ -79,7 +99,7 @@ def tag_of(vote: Vote, outcome: str | None) -> Tag:
     if vote.inquorate:
         tag = OUTCOMES[NO_QUORUM]
     elif outcome and vote.annulled_at is None:
-        tag = OUTCOMES[outcome]
+        tag = outcome_tag(outcome, advisory=is_advice(vote))
     else:
         tag = STAGES.get(stage_of(vote, now)) or STATES[state_of(vote, now)]
     return tag._replace(word=str(tag.word))
@@ -330,14 +350,23 @@ def secrecy_words(*, secret: bool) -> str:
 
 
 def majority(rule: Rule, body: BodyKind) -> str:
-    """Say in one sentence what a motion needs to pass, for its ballot.
+    """Say what a motion needs to pass, for its ballot.
 
     Only the rule's first condition is given, and "" if that is not about the votes in favour.
     """
     criterion = rule.criteria[0]
-    share = needed_share(criterion)
     if criterion.of != "yes":
         return ""
+    words = _passing_words(criterion, body)
+    if len(rule.criteria) > 1 or rule.colleges:
+        words += " " + _("The rule's other conditions must also be met.")
+    return words
+
+
+def _passing_words(criterion: Criterion, body: BodyKind) -> str:
+    share = needed_share(criterion)
+    if criterion.base == "entitled" and criterion.threshold == 1 and criterion.within is None:
+        return str(_("It passes only if everybody votes in favour."))
     if criterion.count == "heads" and criterion.base == "entitled":
         if body is not BodyKind.ASSEMBLY:
             return str(_("It passes if %(share)s of all seats vote in favour.", share=share))

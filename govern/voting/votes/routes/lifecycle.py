@@ -17,6 +17,7 @@ from govern.voting.votes.actions.deleting import delete_draft, deletion_of_draft
 from govern.voting.votes.actions.preparing import announce_vote
 from govern.voting.votes.actions.proposals import copy_to_correct
 from govern.voting.votes.forms.lifecycle import ExtensionForm, NoticeForm, ReasonForm, WithdrawalForm
+from govern.voting.votes.queries.advice import is_advice
 from govern.voting.votes.queries.certificates import hash_verdict
 from govern.voting.votes.queries.counting import verdict_of
 from govern.voting.votes.queries.proposals import find_proposed
@@ -113,7 +114,7 @@ def certification(vote: VoteDetail) -> Response:
         "votes/certification.html",
         vote=vote,
         steps=steps_of(verdict.to_dict()),
-        outcome=labels.OUTCOMES[verdict.outcome],
+        outcome=labels.outcome_tag(verdict.outcome, advisory=is_advice(vote.vote)),
         # The page sends this hash back, so that nobody certifies another result than the one they read.
         seen=hash_verdict(verdict),
         officer=actor().signature,

@@ -36,6 +36,7 @@ from govern.voting.votes.queries.subjects import list_reviewing_departments
 from govern.voting.votes.queries.unreached import list_unreached
 from govern.voting.votes.queries.votes import VoteDetail, get_motion, get_vote, get_vote_detail
 from govern.voting.votes.routes import labels
+from govern.voting.votes.routes.advice import remark_on_footing
 from govern.voting.votes.routes.blueprint import bp
 from govern.voting.votes.routes.page_parts import values_of_parts
 from govern.voting.votes.routes.remarks import Remark, list_closing_remarks, list_notice_remarks
@@ -217,9 +218,9 @@ def _check_page_values(planned: Opening, vote: VoteDetail) -> dict[str, Any]:
         )
         for line in voting
     ]
-    bylaw = replace(bylaw_of(planned.profile), rule=planned.rule)
+    bylaw = replace(bylaw_of(planned.profile), rule=planned.rule, terms=planned.terms)
     reviewing: Sequence[str] = []
-    if planned.subjects:
+    if planned.subjects and planned.terms.binding:
         reviewing = list_reviewing_departments(planned.motion.id, planned.profile.review_days)
     # No department reviews this motion, so the sentences leave out the days for that.
     if not reviewing:
@@ -250,6 +251,7 @@ def _check_page_values(planned: Opening, vote: VoteDetail) -> dict[str, Any]:
         "vote_labels": labels,
         "unreached": list_unreached(vote.vote.body_id),
         "remarks": [
+            *remark_on_footing(planned, vote),
             *unreviewed,
             *_remark_on_no_effect(planned),
             *_remark_on_arrears(planned),
@@ -345,7 +347,7 @@ def _remark_on_missing_delegates(planned: Opening) -> list[Remark]:
 def _remark_on_no_review(planned: Opening, reviewing: Sequence[str]) -> list[Remark]:
     """Warn of a standard that would take effect unreviewed in a cluster that has its decisions reviewed."""
     is_standard = any(subject.kind == "standard" for subject in planned.subjects)
-    if reviewing or not is_standard or not uses(Extra.MINISTRIES):
+    if reviewing or not is_standard or not planned.terms.binding or not uses(Extra.MINISTRIES):
         return []
     return [Remark(_("No department will review this"), _say_how_to_add_review(planned))]
 
@@ -353,6 +355,8 @@ def _remark_on_no_review(planned: Opening, reviewing: Sequence[str]) -> list[Rem
 def _say_how_to_add_review(planned: Opening) -> str:
     """Say what would give the motion a review."""
     kinds = {subject.kind for subject in planned.subjects}
+    if not planned.terms.binding:
+        return ""
     if not planned.profile.review_days:
         return str(_("The rule of this vote gives departments no time for a review."))
     if "standard" in kinds:

@@ -8,7 +8,7 @@ from flask import url_for
 from flask_login import current_user
 
 from govern.voting.bylaws.queries.profiles import as_shown
-from govern.voting.bylaws.rules.sentences import deciding, sentences
+from govern.voting.bylaws.rules.sentences import deciding, provisos, sentences
 from govern.voting.votes import signals
 from govern.voting.votes.queries.access import find_ground
 from govern.voting.votes.queries.ballots import OwnElector
@@ -100,7 +100,7 @@ def vote_page_values(vote: VoteDetail) -> dict[str, Any]:
         "stage": labels.stage_of_vote(vote),
         "rule": sentences(bylaw),
         "review_days": bylaw.review_days,
-        "deciding": deciding(bylaw),
+        "deciding": deciding(bylaw) if vote.opened else [*deciding(bylaw), *provisos(bylaw)],
         "may_manage": may_manage_votes(actor()),
         # A function, so that only the templates that show it pay for the query.
         "read_reach": partial(reach_of_vote, vote.vote),

@@ -16,6 +16,7 @@ from govern.kernel.messages import gettext as _
 
 NOT_COUNTED = _("Recorded, not counted by Govern")
 """The mark of a decision that was taken outside Govern, wherever it is shown."""
+ONLY_ADVICE = _("The result is advice and not binding.")
 SERIES = "decision"
 """The series from which decisions draw their numbers."""
 TAKES_EFFECT = frozenset({"adopted", "elected", "chosen", "selected"})
@@ -74,7 +75,7 @@ def may_manage_register(actor: Actor, *_: object) -> bool:
 def check_act(  # noqa: PLR0913 - all that an act rests on
     kind: ActKind,
     *,
-    outcome: str,
+    takes_effect: bool,
     annulled: bool,
     reason: str,
     effective_on: date,
@@ -84,7 +85,7 @@ def check_act(  # noqa: PLR0913 - all that an act rests on
     """Refuse an entry in the register unless it has a reason, fitting days, and a decision that was in force."""
     if kind is ActKind.ENDED:
         raise InputError(_("Choose what happened."))
-    if outcome not in TAKES_EFFECT:
+    if not takes_effect:
         raise RuleBrokenError(_("This decision was never in force."))
     if annulled:
         raise RuleBrokenError(_("This decision has been annulled. It can no longer be changed."))
@@ -96,11 +97,11 @@ def check_act(  # noqa: PLR0913 - all that an act rests on
         raise InputError(_("The last day is before the first. Change one of them."))
 
 
-def check_other(*, own: bool, outcome: str, annulled: bool, earlier: bool) -> None:
+def check_other(*, own: bool, takes_effect: bool, annulled: bool, earlier: bool) -> None:
     """Refuse another decision as the one that replaces this one unless it is later and was in force."""
     if own:
         raise RuleBrokenError(_("Enter the number of the later decision, not of this one."))
-    if outcome not in TAKES_EFFECT or annulled:
+    if not takes_effect or annulled:
         raise RuleBrokenError(_("The later decision was never in force. Enter another one."))
     if earlier:
         raise RuleBrokenError(_("This decision is the older one. Enter the number of the later decision."))

@@ -16,6 +16,7 @@ from govern.kernel.canonical import canonical_text
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.voting.bylaws.rules.roll import BY_HEADS
+from govern.voting.votes.rules.decisions import ONLY_ADVICE
 from govern.voting.votes.rules.room import Numbers, counts_heads
 
 
@@ -64,6 +65,7 @@ class StatedResult:
     binds_members: bool = False
     corrections: Sequence[Sequence[str]] = ()
     """The day of each correction of the figures, and the headline until then."""
+    advisory: bool = False
 
     @property
     def is_adopted(self) -> bool:
@@ -85,6 +87,8 @@ class StatedResult:
     def remarks(self) -> list[str]:
         """The sentences that follow the headline, wherever it is shown."""
         remarks = []
+        if self.advisory:
+            remarks.append(str(ONLY_ADVICE))
         if self.weighted:
             remarks.append(str(_("The figures are weighted votes.")))
         if self.secret:
@@ -96,7 +100,11 @@ class StatedResult:
         return remarks + self.warnings
 
     def to_text(self) -> str:
-        return canonical_text({"stated": asdict(self)})
+        values = asdict(self)
+        if not self.advisory:
+            # Results that were stored without this key keep their text, which minutes seal.
+            del values["advisory"]
+        return canonical_text({"stated": values})
 
 
 def read_stated_result(stored: str) -> StatedResult:

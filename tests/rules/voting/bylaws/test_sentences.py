@@ -23,6 +23,7 @@ TERMS = {
     "ends_day_after": True,
     "purpose": "statutes",
     "electorate": "college:II",
+    "outside_meeting": "all_agree",
     "binding": False,
     "member_cap": THIRD,
     "notice_days": 21,

@@ -48,7 +48,7 @@ def test_the_act_that_counts_on_the_tenth(acts, key):
         ({}, ""),
         ({"ends_on": may(5)}, ""),
         ({"kind": ActKind.ENDED}, "Choose what happened"),
-        ({"outcome": "rejected"}, "This decision was never in force"),
+        ({"takes_effect": False}, "This decision was never in force"),
         ({"annulled": True}, "This decision has been annulled"),
         ({"reason": " "}, "Give a reason"),
         ({"effective_on": may(4)}, "Choose a date on or after the date of the decision"),
@@ -56,7 +56,7 @@ def test_the_act_that_counts_on_the_tenth(acts, key):
     ],
 )
 def test_entering_an_act(change, expected):
-    stay = {"kind": ActKind.STAYED, "outcome": "adopted", "annulled": False, "reason": "Appeal"}
+    stay = {"kind": ActKind.STAYED, "takes_effect": True, "annulled": False, "reason": "Appeal"}
     days = {"effective_on": may(5), "ends_on": None, "decided_on": may(5)}
     assert says(refusal(decisions.check_act, **stay | days | change), expected)
 
@@ -66,13 +66,13 @@ def test_entering_an_act(change, expected):
     [
         ({}, ""),
         ({"own": True}, "Enter the number of the later decision"),
-        ({"outcome": "no_quorum"}, "The later decision was never in force"),
+        ({"takes_effect": False}, "The later decision was never in force"),
         ({"annulled": True}, "The later decision was never in force"),
         ({"earlier": True}, "This decision is the older one"),
     ],
 )
 def test_which_decision_can_replace_another(change, expected):
-    later = {"own": False, "outcome": "adopted", "annulled": False, "earlier": False}
+    later = {"own": False, "takes_effect": True, "annulled": False, "earlier": False}
     assert says(refusal(decisions.check_other, **later | change), expected)
 
 

@@ -1,0 +1,1 @@
+"""What votes answer when other parts of the application ask."""

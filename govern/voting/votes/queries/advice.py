@@ -1,0 +1,30 @@
+"""Which votes are only advice."""
+
+from collections.abc import Sequence
+
+from sqlalchemy import and_, or_
+
+from govern.extensions import db
+from govern.kernel.actor import Actor
+from govern.voting.bylaws.queries.profiles import terms_of
+from govern.voting.bylaws.rules.calls import NO_QUORUM
+from govern.voting.votes.models import Decision, Vote
+from govern.voting.votes.queries.access import barred_for
+from govern.voting.votes.queries.votes import VoteDetail, select_details
+
+IS_UNCHECKED = and_(Vote.advice_unchecked, Vote.withdrawn_at.is_(None), Vote.annulled_at.is_(None))
+
+
+def is_advice(vote: Vote) -> bool:
+    """Return whether a vote opened as advice. That on an amendment never does: it changes only a draft."""
+    return vote.amends_id is None and not terms_of(vote).binding
+
+
+def list_unchecked_advice(actor: Actor) -> Sequence[VoteDetail]:
+    """Return the advice from earlier releases that was treated as binding, or was opened when it would have been."""
+    statement = select_details().where(
+        IS_UNCHECKED,
+        or_(Decision.id.is_(None), Decision.outcome != NO_QUORUM),
+        Vote.id.not_in(barred_for(actor).votes),
+    )
+    return [VoteDetail.of(row) for row in db.session.execute(statement.order_by(Vote.id))]

@@ -1,0 +1,64 @@
+"""Say that a vote is advice, and how to get a binding one. Show the advice that earlier releases treated as binding."""
+
+from flask import redirect, url_for
+from flask_babel import gettext as _
+from flask_wtf import FlaskForm
+from werkzeug.wrappers import Response
+
+from govern.services.cluster.rules.stages import Stage
+from govern.voting.bylaws.queries.profiles import terms_of
+from govern.voting.bylaws.rules.choices import STRICTER
+from govern.voting.votes import signals
+from govern.voting.votes.actions.register import note_advice_checked
+from govern.voting.votes.queries.advice import is_advice, list_unchecked_advice
+from govern.voting.votes.queries.roll import Opening
+from govern.voting.votes.queries.votes import VoteDetail
+from govern.voting.votes.routes.blueprint import bp
+from govern.voting.votes.routes.labels import stricter_words
+from govern.voting.votes.routes.remarks import Remark
+from govern.voting.votes.rules.decisions import ONLY_ADVICE, may_manage_register
+from govern.web.access import actor, allow
+from govern.web.forms import submitted
+from govern.web.pages import page
+
+
+@bp.app_template_global()
+def describe_footing(vote: VoteDetail) -> str:
+    """Say that a vote which has opened is advice, or has a stricter rule than a meeting; "" for the usual vote."""
+    if not is_advice(vote.vote):
+        return stricter_words(vote.vote)
+    if vote.decision and not vote.decision.advisory:
+        return str(_("This was advice, but an earlier version of Govern treated it as binding."))
+    return str(ONLY_ADVICE)
+
+
+@bp.app_template_global()
+def binding_vote_href(advice: VoteDetail) -> str:
+    """Return where the matter of an advisory vote is put to the vote again."""
+    if kind_pages := signals.kind_pages.find(advice.vote.kind):
+        return url_for(kind_pages.new, follows=advice.vote.id)
+    return url_for("votes.new", follows=advice.vote.id)
+
+
+def remark_on_footing(planned: Opening, vote: VoteDetail) -> list[Remark]:
+    """Warn before opening that a vote needs more than in a meeting, or settles nothing, and give the way on."""
+    if planned.footing in STRICTER:
+        return [Remark(_("A stricter rule applies online"), STRICTER[planned.footing])]
+    if planned.terms.binding or vote.vote.amends_id is not None:
+        return []
+    ways = []
+    if planned.stage is Stage.EXPLORING:
+        ways.append(_("No vote is binding until you record your statutes under Settings > Stage."))
+    if terms_of(planned.profile).binding:
+        ways.append(_("For a binding vote, put it on the agenda of a meeting and open it there."))
+    else:
+        ways.append(_("For a binding vote, choose another rule or change this one under Voting > Rules."))
+    return [Remark(_("This vote is only advice and will settle nothing"), " ".join(ways))]
+
+
+@bp.route("/earlier-advice", methods=["GET", "POST"])
+@allow(may_manage_register)
+def earlier_advice() -> Response:
+    if submitted(FlaskForm(), lambda: note_advice_checked(actor()), _("Saved.")):
+        return redirect(url_for("overview.home"), code=303)
+    return page("votes/earlier_advice.html", votes=list_unchecked_advice(actor()))
