@@ -20,9 +20,12 @@ from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.formats import link, moment_with_zone
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Part
-from govern.voting.votes.actions.reminders import list_invited_to, title_for
+from govern.voting.votes.actions.ballot_mails import title_for
+from govern.voting.votes.actions.mails import list_invited_for
 from govern.voting.votes.models import Elector, Vote
 from govern.voting.votes.queries.links import has_ended_since, is_link_current, list_open_vote_ids, may_still_vote
+from govern.voting.votes.queries.premises import premise_of_vote
+from govern.voting.votes.queries.reminders import list_silent
 from govern.voting.votes.queries.votes import get_motion, get_vote
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
 
@@ -36,14 +39,15 @@ def find_voting_appointment(vote_id: int, dead: SignInLink) -> Appointment | Non
     for appointment in list_acting_as(dead.user_id, today_here()):
         if actor and capacity_of(appointment) == dead.hat_key:
             return appointment if may_still_vote(actor, vote) else None
-    for invitation, user in list_invited_to(vote):
+    silent = [(elector.member_id, elector.seat_id) for elector in list_silent(vote.id)]
+    for invitation, user in list_invited_for(silent):
         if user.id == dead.user_id and capacity_of(invitation) == dead.hat_key:
             return invitation
     return None
 
 
 def mail_new_link(vote_id: int, appointment: Appointment) -> None:
-    """Queue a new link to the ballot. The mail names no closing time, so that it stays true if it has to wait."""
+    """Queue a new link to the ballot."""
     vote = get_vote(vote_id)
     if vote.closes_at is None:
         raise AssertionError("an open vote closes")
@@ -66,6 +70,7 @@ def mail_new_link(vote_id: int, appointment: Appointment) -> None:
             user_id=user.id,
             secret=True,
             urgent=True,
+            premise=premise_of_vote(vote.id),
         )
 
 
