@@ -57,6 +57,11 @@ def is_undelivered() -> ColumnElement[bool]:
     return or_(refused(), is_late)
 
 
+def was_taken(mail: type[Mail] = Mail) -> ColumnElement[bool]:
+    """Condition: the mail server took it. A mail that was outdated or erased has a ``sent_at`` too."""
+    return and_(mail.sent_at.is_not(None), mail.last_error == "")
+
+
 def _paused() -> ColumnElement[bool]:
     """Condition: it waits in a pause that people should know of. A queue that is moving is no reason for alarm."""
     is_moving = exists().where(was_taken(_OTHER), _OTHER.sent_at >= at_this_instant(-STANDSTILL))
@@ -134,11 +139,6 @@ def list_undelivered() -> Sequence[Undelivered]:
         )
         addresses.append(undelivered)
     return addresses
-
-
-def was_taken() -> ColumnElement[bool]:
-    """Condition: the mail server took it. A mail that was outdated or erased has a ``sent_at`` too."""
-    return and_(Mail.sent_at.is_not(None), Mail.last_error == "")
 
 
 def list_unsent_addresses(key_start: str, premise: str, *only: ColumnElement[bool]) -> set[str]:
