@@ -47,6 +47,7 @@ def reading_as(actor: Actor) -> Iterator[None]:
             signed_in_at=clock.now(),
             has_second_step=False,
             chosen=actor.capacity_key,
+            stored_role=actor.capacity_key,
             method="export",
         )
         request_context = current_app.test_request_context(base_url=config.current().origin)
@@ -68,7 +69,8 @@ def fetch_download(download: Download) -> ExportFile:
     name = options["filename"]
     if download.stem:
         name = download.stem + PurePosixPath(name).suffix
-    return ExportFile(name, response.get_data())
+    with response:  # a large file comes as a stream
+        return ExportFile(name, b"".join(response.iter_encoded()))
 
 
 def _open(address: str) -> Response:

@@ -1,14 +1,17 @@
 """Progress of what is being made, its download, and the answer that hands out any file safely."""
 
 from collections.abc import Iterable, Sequence
+from typing import IO, cast
 from urllib.parse import quote
 
 from flask import Blueprint, make_response, redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
+from werkzeug.wsgi import wrap_file
 
 from govern.kernel.errors import NotFoundError
 from govern.services.files import queries
+from govern.services.files.actions.downloads import open_download
 from govern.services.files.actions.exports import cancel_export
 from govern.services.files.models import ExportJob, StoredFile
 from govern.services.files.rules.exports import ExportState, may_read_export
@@ -37,7 +40,10 @@ def send(name: str, media_type: str, content: bytes, *, inline: bool = False) ->
 
     ``inline``: let the browser show it, where that cannot run anything (PDF, PNG, JPEG).
     """
-    response = make_response(content)
+    return _as_file(make_response(content), name, media_type, inline=inline)
+
+
+def _as_file(response: Response, name: str, media_type: str, *, inline: bool) -> Response:
     response.mimetype = media_type
     is_shown = inline and media_type in SHOWN_INLINE
     disposition = "inline" if is_shown else "attachment"
@@ -80,7 +86,12 @@ def why_no_pdf() -> str:
 
 def send_file(file: StoredFile, *, inline: bool = False) -> Response:
     """Answer with a stored file; the area it belongs to has decided that the reader may have it."""
-    return send(file.name, file.media_type, queries.content_of(file), inline=inline)
+    download = open_download(file)
+    if download is None:
+        return send(file.name, file.media_type, queries.content_of(file), inline=inline)
+    response = Response(wrap_file(request.environ, cast("IO[bytes]", download)), direct_passthrough=True)
+    response.content_length = download.size
+    return _as_file(response, file.name, file.media_type, inline=inline)
 
 
 @bp.get("/<int:export_id>")
