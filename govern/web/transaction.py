@@ -7,7 +7,7 @@ commit becomes a clear page, never a success shown for something that was not st
 from collections.abc import Callable
 from typing import Any, TypeVar
 
-from flask import Flask, current_app, request
+from flask import Flask, current_app, request, session
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
@@ -18,6 +18,8 @@ from govern.web.typed import TypedRequest
 
 SAFE = frozenset({"GET", "HEAD", "OPTIONS"})
 FIRST_ERROR = 400
+FLASHES = "_flashes"
+"""Where the cookie holds the messages for the next page."""
 BESIDE_FILES = 512 * 1024
 """Bytes of a form beside its files. Less than a megabyte, so that a refusal names the same limit as the form."""
 View = TypeVar("View", bound=Callable[..., Any])
@@ -36,6 +38,18 @@ class GovernApp(Flask):
         return TemplateLoader(self)
 
     def dispatch_request(self) -> Response:
+        """Run the view in its transaction. If that fails, drop what the view has announced for the next page."""
+        if request.method in SAFE:
+            return self._dispatch_and_end()
+        earlier = list(session.get(FLASHES, ()))
+        try:
+            return self._dispatch_and_end()
+        except Exception:
+            if session.get(FLASHES, []) != earlier:
+                session[FLASHES] = earlier
+            raise
+
+    def _dispatch_and_end(self) -> Response:
         """Run the view, then commit or roll back."""
         response = self.make_response(super().dispatch_request())
         if not db.session.registry.has():
