@@ -5,11 +5,14 @@ from email.utils import parseaddr
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
+from flask_babel import gettext as _
+
 from govern.config import address, sender
 from govern.kernel import clock
 from govern.meetings.models import Meeting
 from govern.meetings.queries.meetings import get_meeting
-from govern.services.cluster.queries import get_cluster
+from govern.people.accounts.queries.mailboxes import list_people_at
+from govern.services.cluster.queries import get_cluster, translated_for
 from govern.services.notifications.rules.mail import Enclosure
 
 if TYPE_CHECKING:
@@ -75,7 +78,10 @@ def event_of(meeting: Meeting, method: str = "PUBLISH", *, to: str = "") -> "Eve
     event.add("location", vText(meeting.shown_place))
     event.add("organizer", organizer)
     event.add("url", link)
-    event.add("description", f"{meeting.body.name}\n{link}")
+    lines = [meeting.body.name, link]
+    if method == "REQUEST":
+        lines.insert(1, _how_to_reply(to))
+    event.add("description", "\n".join(lines))
     event.add("sequence", _sequence(meeting, method))
     if meeting.cancelled_at is not None or method == "CANCEL":
         event.add("status", "CANCELLED")
@@ -88,6 +94,13 @@ def event_of(meeting: Meeting, method: str = "PUBLISH", *, to: str = "") -> "Eve
         attendee.params["RSVP"] = vText("FALSE")  # people answer on the page, where the register is
         event.add("attendee", attendee)
     return event
+
+
+def _how_to_reply(to: str) -> str:
+    """Word what leads to the meeting's page. Colleagues read calendars, so the email's personal link stays out."""
+    reader = next(iter(list_people_at(to)), None)
+    with translated_for(reader):
+        return str(_("Accepting or declining in your calendar does not reach Govern. Reply here:"))
 
 
 def _sequence(meeting: Meeting, method: str) -> int:
