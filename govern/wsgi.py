@@ -1,16 +1,36 @@
 """Entry point for a WSGI server; refuses a demo's secrets, a database that is missing or old, and other keys."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+import click
+
 from govern import config
 from govern.kernel import memory
+from govern.kernel.errors import GovernError
+
+
+@contextmanager
+def _refusing_plainly() -> Iterator[None]:
+    """Let the ``flask`` command print a refusal without a traceback. A server needs the error itself, to stop."""
+    try:
+        yield
+    except (GovernError, config.SettingsError) as error:
+        if click.get_current_context(silent=True) is None:
+            raise
+        raise click.ClickException(str(error)) from None
+
 
 memory.one_arena()
 memory.collect_rarely()
-settings = config.load_production()
+with _refusing_plainly():
+    settings = config.load_production()
 
 # Loading takes seconds: wrong settings are told before it, and it goes quicker with rare collections.
 from govern.app import create_app  # noqa: E402
 from govern.cli.locks import mark_running  # noqa: E402
 
-app = create_app(settings)
-lock = mark_running(app)
+with _refusing_plainly():
+    app = create_app(settings)
+    lock = mark_running(app)
 memory.give_back()

@@ -60,6 +60,7 @@ def test_the_metadata_and_the_list_of_wishes_agree():
     assert set(project["dependencies"]) | INSTALLERS == wanted("requirements.in")
     for extra in ("oidc", "pades"):
         assert set(project["optional-dependencies"][extra]) == wanted(f"requirements-{extra}.in")
+    assert set(project["optional-dependencies"]["test"]) == {"govern[oidc,pades]", *wanted("requirements-dev.in")}
 
 
 @pytest.mark.parametrize(("lock", "wishes"), list(zip(LOCKS, ("requirements.in", "requirements-dev.in"), strict=True)))

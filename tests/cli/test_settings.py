@@ -20,11 +20,11 @@ ROOT = Path(__file__).parents[2]
 SECRET = "s" * 40
 
 
-def start(tmp_path, **given):
+def start(tmp_path, arguments=("-c", "import wsgi"), **given):
     """What a production server does first: import wsgi."""
     kept = {name: value for name, value in os.environ.items() if not name.startswith("GOVERN_")}
     env = kept | {"GOVERN_INSTANCE": str(tmp_path)} | given
-    command = [sys.executable, "-c", "import wsgi"]
+    command = [sys.executable, *arguments]
     return subprocess.run(command, cwd=ROOT, env=env, capture_output=True, text=True, check=False)
 
 
@@ -106,3 +106,11 @@ def test_an_empty_key_is_no_key(tmp_path, monkeypatch):
 def test_a_port_that_is_no_number_is_named(tmp_path):
     with pytest.raises(SettingsError, match="port that is no number"):
         config.database_url("postgresql://ana:secret@127.0.0.1:port/govern", tmp_path)
+
+
+@pytest.mark.slow
+def test_the_flask_command_names_the_way_on_without_a_traceback(tmp_path):
+    done = start(tmp_path, ("-m", "flask", "db", "upgrade"), GOVERN_SECRET_KEY=SECRET)
+    [line] = done.stderr.splitlines()
+    assert done.returncode == 1
+    assert "govern setup" in line

@@ -66,6 +66,13 @@ def _read_picture(content: bytes) -> Image.Image:
     except Image.DecompressionBombError:
         raise _too_many_pixels() from None
     except (OSError, ValueError, SyntaxError, EOFError, RuntimeError):  # each of Pillow's readers fails in its own way
+        if b"<svg" in content:
+            raise InputError(
+                _(
+                    "Govern cannot use an SVG file, because many email programs do not show it. Save the logo as a PNG "
+                    "file and choose that."
+                )
+            ) from None
         raise InputError(
             _("This file cannot be read as an image. Choose a PNG, JPEG, GIF, WebP, BMP or TIFF file.")
         ) from None
