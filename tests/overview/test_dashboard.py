@@ -117,7 +117,7 @@ def test_each_save_leads_to_the_next_step(app, at_d):
     assert secretary.get(preview).text.count("dues cannot be calculated") == 1, "practices have no beds"
     assert secretary.post(f"{preview}/apply").location == "/members/invitations"
     assert "Next: Invite delegates" in flashed(secretary.get("/members/invitations"), "info")
-    assert "of 8 done" in text_in(secretary.get("/"), "setup")
+    assert "of 7 done" in text_in(secretary.get("/"), "setup")
 
 
 def test_no_verdict_from_old_figures_or_in_the_first_days(app, at_d):

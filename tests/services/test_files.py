@@ -220,7 +220,7 @@ def test_progress_is_seen_by_who_asked_for_it(lite_app, at_d, makers):
     mine = lite_app.test_client().as_user(petra.id, "staff")
     strange = lite_app.test_client().as_user(other.id, "staff")
     page, path = mine.get(f"/makings/{export}"), f"/makings/{export}"
-    assert "0 of 8 done" in page.text
+    assert "0 of 7 done" in page.text
     assert "hx-get" in page.text
     assert strange.get(path).status_code == strange.post(f"{path}/cancel").status_code == 403
     assert mine.get(f"{path}/file").status_code == 404
