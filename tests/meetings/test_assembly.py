@@ -42,6 +42,7 @@ from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories as make
 from tests.support.assembly import NAMES, Assembly
+from tests.support.mailbox import send_all
 from tests.support.meetings import START, mails
 from tests.support.room import SWAP
 
@@ -110,6 +111,7 @@ def test_the_notice_reaches_every_member_with_what_will_be_voted(hall):
         hall.post("~/call", competition="y", short_notice="Article 4 waits for the next assembly.").status_code == 303
     )
     sent = {mail.to: mail.text for mail in mails("meeting-called")}
+    send_all()
     assert (len(sent), {"new@ten.example", "desk@ten.example"} <= set(sent)) == (12, True)
     for text in sent.values():
         assert all(words in text for words in ("It closes at five.", "- Bo Lind", "14:30", "Nothing will be decided"))

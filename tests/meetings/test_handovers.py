@@ -33,7 +33,7 @@ from govern.voting.votes.rules.lifecycle import Choice, Room
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.elected_board import Board
-from tests.support.mailbox import Mailbox
+from tests.support.mailbox import Mailbox, send_all
 from tests.support.meetings import START, plan
 from tests.support.pages import has, text_in
 
@@ -210,6 +210,7 @@ def test_a_meeting_that_is_moved_invites_who_is_in_office_on_its_new_day(sitting
     with clock.frozen_at(START - timedelta(days=3)):
         sitting.plan_handover()
         assert sitting.told("meeting-left") == []
+        send_all()
         sitting.move_to(START + timedelta(days=14))
     assert sorted(line.name for line in list_attendance(sitting.id)) == ["Abe", "Ada", "Cy"]
     assert sitting.told("meeting-left") == ["Bo"]

@@ -9,6 +9,7 @@ from govern.meetings.actions.approval import approve
 from govern.meetings.actions.calling import call_meeting
 from govern.meetings.actions.minutes import circulate
 from govern.meetings.queries import seal
+from tests.support.mailbox import send_all
 from tests.support.meetings import START, found, minute, plan
 from tests.support.pages import text_in
 
@@ -23,6 +24,7 @@ def test_the_reason_for_a_shorter_notice_ends_its_sentence(lite_app, at_d, typed
     address = f"/meetings/{meeting.id}/minutes"
     with clock.frozen_at(START - timedelta(days=1)):
         call_meeting(house["staff"], meeting, short_notice=typed)
+        send_all()
     with clock.frozen_at(START + timedelta(days=1)):
         minute(house, meeting)
         circulate(house["staff"], meeting)

@@ -31,6 +31,7 @@ from govern.voting.votes.actions.opening import open_vote
 from govern.voting.votes.actions.preparing import prepare_vote
 from tests.support import factories as make
 from tests.support.assembly import NAMES, ORDINARY, RULE, Assembly
+from tests.support.mailbox import send_all
 from tests.support.meetings import found, mails
 from tests.support.pages import has
 from tests.support.room import SWAP
@@ -174,9 +175,12 @@ def test_the_minutes_give_the_mover_every_absent_member_the_notice_and_each_quor
     make.member(db.session.get_one(Member, hall.house.members["M01"]).category, "M10", "Clinic without a delegate")
     hall.prepare(3, "Hours", "We open at eight.")
     hall.call()
+    with clock.frozen_at(hall.meeting.called_at):
+        send_all()
     same = {name: getattr(hall.meeting, name) for name in ("starts_at", "ends_at", "mode")}
     with clock.frozen_at(hall.now - timedelta(days=1)):
         move_meeting(hall.house["staff"], hall.meeting, place="Room 9", **same)
+        send_all()
     moved = mails("meeting-moved")[0]
     assert moved.subject == "New details: Annual assembly"
     assert re.findall(r"Previous\w* \w+", moved.text) == ["Previous place"]

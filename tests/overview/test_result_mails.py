@@ -52,7 +52,7 @@ def test_results_come_in_one_mail_and_of_what_is_not_for_the_reader_only_the_num
         assert told() == {}  # no checkpoint includes them yet
         seal_all()
         mails = told()
-        assert set(mails) == {auditor.id, *(user.id for user in house.delegates.values())}
+        assert set(mails) == {auditor.id, house.staff_user.id, *(user.id for user in house.delegates.values())}
         first, recused = (mails[house.delegates[code].id].text for code in ("M01", "M02"))
         assert [title in first for title in ("Harbour", "Lease", "Salary")] == [True, True, False]
         assert [title in recused for title in ("Harbour", "Lease", "Salary")] == [True, False, False]

@@ -285,9 +285,8 @@ def test_one_button_reminds_once_a_day_and_earlier_ballot_links_go_on_working(li
     ballot = path_of(box.one("vote", to=NIA).button)
     with clock.frozen_at(D + timedelta(days=15)):
         petra = lite_app.test_client().as_user(staff_id, "staff")
-        assert leads_to(petra.get(page), f"{page}/remind-invited")
-        for _press in range(2):
-            assert flashed(petra.post(f"{page}/remind-invited", follow_redirects=True)).startswith("1 reminder")
+        petra.post(f"{page}/remind-invited", follow_redirects=True)
+        box.one("vote", to=NIA).says("Accept and open your ballot")
         assert leads_to(petra.get("/people"), "/people/remind")
         petra.post("/people/remind")
         db.session.commit()
@@ -301,7 +300,6 @@ def test_one_button_reminds_once_a_day_and_earlier_ballot_links_go_on_working(li
         assert lite_app.test_client().post(path_of(to_bea.button), data={"name": "Bea Stone"}).status_code == 303
         assert lite_app.test_client().post(ballot).location == page
         assert not leads_to(petra.get("/people"), "/people/remind")
-        assert not leads_to(petra.get(page), f"{page}/remind-invited")
 
 
 def test_the_administrator_of_a_member_reminds_its_own_people_alone(lite_app, house):

@@ -134,7 +134,10 @@ def test_while_a_vote_is_open(house):
     box.one("cast-for", to=house.to["M02"]).says("Nia Brook has voted on behalf of Member M02", TITLE, CLOSES)
 
     extend_vote(house.staff, vote, closes_at=D + timedelta(days=16), reason="A storm")
-    mail = box.one("vote-extended", to=house.to["M01"])
+    to_silent = box.one("vote-extended", to=house.to["M01"])
+    to_silent.says("A storm", "Sun 6 Dec 2026")
+    assert "/ballot-link/" in to_silent.button
+    mail = box.one("vote-extended", to=house.to["M02"])
     assert mail.facts == {"Question": TITLE, "Closes": "Sun 6 Dec 2026, 03:00 (Chicago)"}
     mail.says("A storm")
 

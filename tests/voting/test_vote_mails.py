@@ -72,6 +72,7 @@ def test_every_mail_about_a_vote_names_the_question_and_has_a_button(house):
     grant_proxy(
         house.delegate("M01"), vote, member_id=house.members["M01"].id, holder=house.delegates["M02"], document="Letter"
     )
+    cast_ballot(house.delegate("M02"), vote, YES)
     extend_vote(house.staff, vote, closes_at=vote.closes_at + timedelta(days=2), reason="A storm")
     open_until = "Sun 6 Dec 2026, 03:00 (Chicago)"
     story.cast_all(house, vote, YES, M17=None)

@@ -5,6 +5,9 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
+from sqlalchemy import exists
+from sqlalchemy.orm import aliased
+
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
@@ -16,7 +19,7 @@ from govern.reviews.queries.reviews import ReviewLine, lines_of
 from govern.reviews.rules.effects import Effect
 from govern.tasks.models import Task
 from govern.tasks.queries.tasks import list_readable, tasks_from
-from govern.voting.votes.models import Decision
+from govern.voting.votes.models import Decision, Motion
 from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.dossiers import DossierContents, read_dossier_contents
 from govern.voting.votes.queries.motions import RelatedDecision, list_chain
@@ -64,7 +67,10 @@ class DeclaredVote:
 
 def get_decision_head(number: str) -> DeclaredVote:
     """Return the vote that led to the decision with this number, and its notes; or raise NotFoundError."""
-    statement = with_corrections(select_details()).where(Decision.number == number, Decision.numbered)
+    later = aliased(Motion)
+    has_chain = Motion.follows_id.is_not(None) | exists().where(later.follows_id == Motion.id)
+    statement = with_corrections(select_details()).add_columns(has_chain.label("has_chain"))
+    statement = statement.where(Decision.number == number, Decision.numbered)
     row = db.session.execute(statement).one_or_none()
     if row is None:
         raise NotFoundError
@@ -73,7 +79,7 @@ def get_decision_head(number: str) -> DeclaredVote:
     return DeclaredVote(
         detail=detail,
         notes=notes_by_vote[detail.vote.id],
-        chain=list_chain(detail.motion),
+        chain=list_chain(detail.motion) if row.has_chain else [],
         corrected=corrected_of(row),
     )
 

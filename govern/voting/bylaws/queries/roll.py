@@ -52,7 +52,10 @@ def members_on(day: date, *, by_weight: bool) -> list[RollLine]:
 
 def seats_on(body_id: int, day: date, at: datetime | None = None) -> list[RollLine]:
     """The seats of a body by position, with who holds them on ``day``, or ``at`` an instant of it."""
-    colleges = {college.id: college.code for college in list_colleges()}
+    lines = list_seat_lines(body_id, day, at)
+    colleges = {}
+    if any(line.seat.college_id for line in lines):
+        colleges = {college.id: college.code for college in list_colleges()}
     return [
         seat_line(
             line.seat.id,
@@ -63,7 +66,7 @@ def seats_on(body_id: int, day: date, at: datetime | None = None) -> list[RollLi
             held=bool(line.holders),
             is_chair=line.facts.is_chair,
         )
-        for line in list_seat_lines(body_id, day, at)
+        for line in lines
     ]
 
 

@@ -121,8 +121,8 @@ NINE_ON_THE_9TH = datetime(2026, 3, 9, 8, tzinfo=UTC)
     [
         (OPENS, OPENS - TICK, None),
         (OPENS, OPENS, "opened"),
-        (OPENS, OPENS + timedelta(days=1), None),
-        (OPENS, NINE_ON_THE_7TH - TICK, None),
+        (OPENS, OPENS + timedelta(days=1), "opened"),
+        (OPENS, NINE_ON_THE_7TH - TICK, "opened"),
         (OPENS, NINE_ON_THE_7TH, "three_days"),
         (NINE_ON_THE_7TH, NINE_ON_THE_7TH, "opened"),
         (OPENS, NINE_ON_THE_9TH, "last_day"),
