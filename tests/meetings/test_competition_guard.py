@@ -22,13 +22,17 @@ from govern.meetings.queries.meetings import get_item, get_meeting, list_items
 from govern.meetings.queries.objections import objections_of
 from govern.meetings.queries.seal import check_minutes
 from govern.meetings.rules.lifecycle import ItemKind
+from govern.services.attachments.actions import Upload, add_papers
+from govern.services.attachments.queries import find_place
 from govern.services.cluster.models import Cluster
 from govern.voting.bylaws.queries.profiles import find_newest_profile
+from govern.voting.elections.queries.contests import list_options
 from govern.voting.votes.actions.opening import open_vote
 from govern.voting.votes.queries.votes import get_motion, get_vote
 from govern.voting.votes.rules.lifecycle import Room
+from tests.support import contests, room
 from tests.support import factories as make
-from tests.support import room
+from tests.support import votes as story
 from tests.support.meetings import START, found, hold, minute, plan, vote_on
 from tests.support.pages import has, refusal, text_in, to_do
 
@@ -254,7 +258,11 @@ def confirming_fields(page):
     return dict(html.fromstring(page.text).get_element_by_id("confirm").form_values())
 
 
-@pytest.mark.parametrize("changed", ["agenda", "vote"])
+def attach_annex(house, motion_id):
+    add_papers(house["staff"], find_place("motion", motion_id), [Upload("annex.txt", b"Forty beds.")], title="Annex")
+
+
+@pytest.mark.parametrize("changed", ["agenda", "vote", "document"])
 def test_a_call_is_confirmed_again_if_its_words_changed_meanwhile(house, sign_in, changed):
     meeting_id = plan(house, start=clock.now() + timedelta(days=1)).id
     vote = vote_on(house, opened=False)
@@ -265,6 +273,8 @@ def test_a_call_is_confirmed_again_if_its_words_changed_meanwhile(house, sign_in
     typed = confirming_fields(staff.get(call)) | {"competition": "y", "short_notice": "All agreed"}
     if changed == "agenda":
         add(staff, meeting_id, title="Each clinic keeps to forty beds", purpose="")
+    elif changed == "document":
+        attach_annex(house, motion_id)
     else:
         get_motion(motion_id).text = "Each clinic keeps to forty beds."
 
@@ -277,11 +287,24 @@ def test_a_call_is_confirmed_again_if_its_words_changed_meanwhile(house, sign_in
     assert get_meeting(meeting_id).short_notice == "All agreed"
 
 
-def test_an_opening_is_confirmed_again_if_the_text_was_replaced_meanwhile(house, sign_in):
+def test_an_opening_is_confirmed_again_if_an_option_changed_meanwhile(app, at_d):
+    cluster = story.found(members=("M13", "M16", "M17"), weights=False)
+    contests.prepare(cluster, contests.board_election(cluster))
+    staff = app.test_client().as_user(cluster.staff_user, "staff")
+    check = staff.post("/votes/1/check", data={"closes_on": "2026-12-20"})
+    list_options(1)[0].label = "Somebody Else"
+    assert has(staff.post("/votes/1/open", data=confirming_fields(check) | {"competition": "y"}), "new-words")
+
+
+@pytest.mark.parametrize("changed", ["text", "document"])
+def test_an_opening_is_confirmed_again_if_the_motion_changed_meanwhile(house, sign_in, changed):
     vote_id = vote_on(house, opened=False).id
     staff = sign_in("petra")
     check = staff.post(f"/votes/{vote_id}/check", data={"closes_on": "2026-12-20", "closes_at": "16:00"})
-    get_motion(get_vote(vote_id).motion_id).text = "Each clinic keeps to forty beds."
+    if changed == "document":
+        attach_annex(house, get_vote(vote_id).motion_id)
+    else:
+        get_motion(get_vote(vote_id).motion_id).text = "Each clinic keeps to forty beds."
 
     refused = staff.post(f"/votes/{vote_id}/open", data=confirming_fields(check) | {"competition": "y"})
     assert get_vote(vote_id).opens_at is None

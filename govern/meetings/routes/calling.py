@@ -13,7 +13,7 @@ from govern.meetings.forms.planning import CallForm, PostedNoticeForm, ReasonFor
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.bylaws import second_call_after
 from govern.meetings.queries.floor import list_unanswered_nominees
-from govern.meetings.queries.item_lines import list_item_lines
+from govern.meetings.queries.item_lines import ItemLine, list_item_lines
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.queries.notice import Notice, plan_notice
 from govern.meetings.queries.votes import words_to_vote
@@ -22,6 +22,7 @@ from govern.meetings.rules.access import may_manage_meetings
 from govern.meetings.rules.competition import blocking_sentences, blocking_words
 from govern.meetings.rules.planning import check_prepared
 from govern.services.deletions.routes import deletion_page
+from govern.voting.votes.queries.documents import documents_by_motion
 from govern.voting.votes.queries.unreached import list_unreached
 from govern.web.access import actor, allow
 from govern.web.forms import editing, submitted
@@ -35,7 +36,7 @@ def call(meeting: Meeting) -> Response:
     lines = list_item_lines(actor(), meeting.id)
     items = [line.item for line in lines]
     vote_texts = words_to_vote(meeting.id)
-    form = CallForm().covering(_list_words(items, vote_texts))
+    form = CallForm().covering(_list_words(items, vote_texts) + _list_annexes(lines))
     # Refuse to show the form for a meeting that is called already. A form that was sent shows that itself.
     if not form.is_submitted():
         check_prepared(meeting.state)
@@ -93,6 +94,19 @@ def cancel(meeting: Meeting) -> Response:
     ):
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
     return page("meetings/cancel.html", form=form, meeting=meeting)
+
+
+def _list_annexes(lines: Sequence[ItemLine]) -> list[str]:
+    """Return the options and the documents of the votes on the agenda, which the confirmation covers too."""
+    words: list[str] = []
+    motion_ids = []
+    for line in lines:
+        for vote in line.held:
+            words += vote.options
+            motion_ids.append(vote.vote.motion_id)
+    for documents in documents_by_motion(motion_ids).values():
+        words += [document["sha256"] for document in documents]
+    return words
 
 
 def _list_words(items: Sequence[AgendaItem], vote_texts: Mapping[int, list[str]]) -> list[str]:

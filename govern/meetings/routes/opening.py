@@ -26,6 +26,7 @@ from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import find_profile_for, get_profile, terms_of
 from govern.voting.secret_ballots.queries.boxes import key_ring_of
 from govern.voting.votes.models import Vote
+from govern.voting.votes.queries.confirmed_words import list_confirmed_words
 from govern.voting.votes.queries.recusals import get_recusals, list_entered_recusals
 from govern.voting.votes.queries.votes import bylaw_of_vote, get_vote, terms_of_vote
 from govern.voting.votes.routes.labels import as_advice
@@ -61,7 +62,7 @@ def show_opening(line: ItemLine, chosen: VoteLine | None, tried: OpeningForm | N
         online = [person.name for person in attending if person.here and vote_now(line.item.meeting, person)]
     floor = describe_floor(line.item, chosen)
     form.demands_seen.data = str(len(floor.demands))
-    form.words_seen.data = digest(chosen.detail.title_and_text)
+    form.words_seen.data = _mark_words(chosen, has_floor=floor.nominees is not None)
     return show_block(
         line,
         tried,
@@ -130,16 +131,22 @@ def _recused_from_withdrawn(item: AgendaItem, chosen: VoteLine | None) -> list[P
 def ask_before_opening(item: AgendaItem, chosen: VoteLine | None, form: OpeningForm) -> bool:
     """Put a question on the form, and return True, if the secretary should look again before the vote opens."""
     # Every question is put at once, because the page that comes back counts as having asked them all.
-    asked = [_ask_about_wording(chosen, form), _ask_about_rule(item, form), _ask_about_secrecy(chosen, form)]
+    asked = [_ask_about_wording(item, chosen, form), _ask_about_rule(item, form), _ask_about_secrecy(chosen, form)]
     return any(asked)
 
 
-def _ask_about_wording(chosen: VoteLine | None, form: OpeningForm) -> bool:
+def _mark_words(chosen: VoteLine, *, has_floor: bool) -> str:
+    # Candidates from the floor are entered beside this very form, so they are no unseen change.
+    return digest(list_confirmed_words(chosen.detail, with_options=not has_floor))
+
+
+def _ask_about_wording(item: AgendaItem, chosen: VoteLine | None, form: OpeningForm) -> bool:
     """Put a warning on the form, and return True, if the page showed other words than would be voted on."""
     # The forms of earlier releases send no fingerprint.
     if chosen is None or not form.words_seen.data:
         return False
-    if form.words_seen.data == digest(chosen.detail.title_and_text):
+    has_floor = describe_floor(item, chosen).nominees is not None
+    if form.words_seen.data == _mark_words(chosen, has_floor=has_floor):
         return False
     form.form_errors.append(_("The wording changed after you opened this page. Read it, then confirm again."))
     return True

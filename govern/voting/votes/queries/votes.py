@@ -45,7 +45,6 @@ class VoteDetail:
 
     @property
     def title_and_text(self) -> list[str]:
-        """What somebody who opens the vote has read and answers for."""
         return [self.motion.title, self.text]
 
     @property

@@ -29,6 +29,7 @@ from govern.voting.votes.actions import recusals as recusals_actions
 from govern.voting.votes.actions.mails import list_invited_for
 from govern.voting.votes.actions.opening import open_vote
 from govern.voting.votes.forms.lifecycle import ConfirmedOpeningForm, OpeningForm
+from govern.voting.votes.queries.confirmed_words import list_confirmed_words
 from govern.voting.votes.queries.proposals import find_proposed, has_brought_into_force
 from govern.voting.votes.queries.recusals import get_recusals, list_entered_recusals, list_voting_sisters
 from govern.voting.votes.queries.roll import Opening, days_proposed, list_without_voter, plan_opening
@@ -105,7 +106,7 @@ def _confirming_form(form: OpeningForm, vote: VoteDetail) -> ConfirmedOpeningFor
     """Return the form of the box to tick: with its error after a refusal, and otherwise never ticked in advance."""
     if isinstance(form, ConfirmedOpeningForm):
         return form
-    return ConfirmedOpeningForm(formdata=None).covering(vote.title_and_text)
+    return ConfirmedOpeningForm(formdata=None).covering(list_confirmed_words(vote))
 
 
 def _has_uninformed_recusal(planned: Opening, vote: VoteDetail) -> bool:
@@ -136,7 +137,7 @@ def tell_recused(vote: VoteDetail) -> Response:
 @allow(may_manage_prepared_vote, vote=get_vote_detail)
 def open_now(vote: VoteDetail) -> Response:
     """Open the vote from the page of the final check, which asks for the confirmation under competition law."""
-    form = ConfirmedOpeningForm().covering(vote.title_and_text)
+    form = ConfirmedOpeningForm().covering(list_confirmed_words(vote))
     is_valid = form.validate_on_submit()
     # Only that box was refused, and it is on the check, not on the form before it.
     if set(form.errors) == {"competition"}:
