@@ -13,8 +13,10 @@ from govern.demo.record import Record
 from govern.demo.standards import move_care_standard
 from govern.demo.texts import ASSOCIATE_CLASS
 from govern.kernel.actor import Actor
+from govern.overview.rules.setup import SetupStep
 from govern.reviews.actions.answers import answer_review, ask_question
 from govern.reviews.rules.clock import Answer, Ground
+from govern.services.cluster.actions import note_setup
 from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
 from govern.voting.votes.actions.calls import open_call
 from govern.voting.votes.actions.casting import cast_by_key
@@ -98,6 +100,7 @@ def plan(world: World) -> Record:
 
 
 def _adopt(record: Record) -> None:
+    note_setup(SetupStep.RULES)
     for code, bylaw in BYLAWS.items():
         record.profiles[code] = store_version(
             record.world.staff(),

@@ -15,6 +15,7 @@ from govern.overview.rules.setup import (
     FOR_MINISTRIES,
     Setup,
     SetupCounts,
+    SetupStep,
     count_steps,
     list_open_steps,
     past_of,
@@ -62,7 +63,9 @@ def is_being_set_up(day: date) -> bool:
     if (day - get_set_up_day()).days > DAYS_OF_SETTING_UP:
         return False
     setup = read_setup(day)
-    return bool(setup.steps) or setup.past is Past.MOVING_IN or not db.session.scalar(select(exists(Decision.id)))
+    # A cluster can be at work although it has not compared its rules yet.
+    steps = [state for state in setup.steps if state.step is not SetupStep.RULES]
+    return bool(steps) or setup.past is Past.MOVING_IN or not db.session.scalar(select(exists(Decision.id)))
 
 
 @build_once
