@@ -51,10 +51,15 @@ def list_contests(vote_id: int) -> dict[str, RecusalContest]:
 
 
 def list_proposals(
-    vote: Vote, roll: Sequence[RollLine], day: date, contests: dict[str, RecusalContest] | None = None
+    vote: Vote,
+    roll: Sequence[RollLine],
+    day: date,
+    contests: dict[str, RecusalContest] | None = None,
+    *,
+    subjects: Sequence[SubjectDraft] | None = None,
 ) -> list[ProposedRecusal]:
-    """Who on this roll is proposed to be recused from a prepared vote on ``day``."""
-    return _propose(vote, roll, _find_grounds(vote, day), day, contests)
+    """Who on this roll is proposed to be recused from a prepared vote on ``day``. ``subjects``: if read already."""
+    return _propose(vote, roll, _find_grounds(vote, day, subjects), day, contests)
 
 
 def list_conflicts(vote: Vote, roll: Sequence[RollLine], day: date) -> dict[int, str]:
@@ -103,7 +108,7 @@ def _propose(
     return [_with_objection(proposal, contests.get(proposal.code)) for proposal in proposals]
 
 
-def _find_grounds(vote: Vote, day: date) -> dict[Holder, str]:
+def _find_grounds(vote: Vote, day: date, subjects: Sequence[SubjectDraft] | None = None) -> dict[Holder, str]:
     """Return who has a conflict of interest in an unopened vote, and on which ground.
 
     Today's interests go before a ground inherited from the vote that this one follows, and that before one entered by
@@ -112,7 +117,9 @@ def _find_grounds(vote: Vote, day: date) -> dict[Holder, str]:
     grounds = {}
     if vote.follows_id:
         grounds = _find_inherited_grounds(get_any_vote_detail(vote.follows_id), day)
-    if subjects := subjects_of(vote.motion_id):
+    if subjects is None:
+        subjects = subjects_of(vote.motion_id)
+    if subjects:
         ties = [Tie(*row) for row in list_ties(day)]
         ties += _list_applicants_competitors(subjects, day)
         for undeclared in signals.undeclared_ties.send(subjects):

@@ -134,7 +134,7 @@ def plan_opening(
     earlier = find_earlier_call(motion, profile.code, footing_of(terms, in_meeting=held is not None), before=vote.id)
     if earlier and has_other_documents(motion.id, get_vote(earlier.vote_id).motion_id):
         earlier = None
-    roll = _draw_roll_with_recusals(vote, profile, day, recusals)
+    roll = _draw_roll_with_recusals(vote, subjects, profile, day, recusals)
 
     question = None
     # Only a vote that is no motion, such as an election, has a kind.
@@ -169,10 +169,12 @@ def plan_opening(
     return planned
 
 
-def _draw_roll_with_recusals(vote: Vote, profile: RuleProfile, day: date, by_hand: Mapping[str, str]) -> list[RollLine]:
+def _draw_roll_with_recusals(
+    vote: Vote, subjects: Sequence[SubjectDraft], profile: RuleProfile, day: date, by_hand: Mapping[str, str]
+) -> list[RollLine]:
     """Draw up the roll, and recuse those proposed from declared interests and those entered ``by_hand``."""
     roll = roll_of_prepared(vote, profile, day)
-    proposals = list_proposals(vote, roll, day)
+    proposals = list_proposals(vote, roll, day, subjects=subjects)
     entered = resolve_elector_codes(roll, by_hand, _seated_members(roll))
     return recuse(roll, settle_recusals(proposals, entered))
 
