@@ -45,12 +45,13 @@ from govern.voting.votes.actions.declaring import ADOPTED
 from govern.voting.votes.actions.mails import list_invited_for
 from govern.voting.votes.models import Decision, Elector, Vote
 from govern.voting.votes.queries.access import find_ground, guarded_votes, seat_holder
+from govern.voting.votes.queries.advice import stricter_words
 from govern.voting.votes.queries.documents import MotionDocument, list_documents, name_documents
 from govern.voting.votes.queries.reach import VoteReach, reach_of_vote
 from govern.voting.votes.queries.roll import roll_of_prepared
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.queries.wording import readable_motion
-from govern.voting.votes.routes.labels import as_advice, outcome_tag, stricter_words
+from govern.voting.votes.routes.labels import as_advice, outcome_tag
 from govern.voting.votes.rules.decisions import NOT_COUNTED, ONLY_ADVICE
 from govern.voting.votes.rules.results import winners_of
 

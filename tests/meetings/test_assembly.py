@@ -111,7 +111,6 @@ def test_the_notice_reaches_every_member_with_what_will_be_voted(hall):
         hall.post("~/call", competition="y", short_notice="Article 4 waits for the next assembly.").status_code == 303
     )
     sent = {mail.to: mail.text for mail in mails("meeting-called")}
-    send_all()
     assert (len(sent), {"new@ten.example", "desk@ten.example"} <= set(sent)) == (12, True)
     for text in sent.values():
         assert all(words in text for words in ("It closes at five.", "- Bo Lind", "14:30", "Nothing will be decided"))
@@ -144,6 +143,8 @@ def test_from_the_second_call_to_an_extract_that_verifies(hall):
     )
     election, people, members = elect(hall, 1), hall.house.people, hall.house.members
     hall.call()
+    with clock.frozen_at(hall.meeting.called_at):
+        send_all()
     hall.now = START - timedelta(days=2)
     grace = hall.client("grace")
     assert f"{hall.page}/proxies" in hall.get("~", grace).text

@@ -125,6 +125,7 @@ EFFECTS = [
     ("secrecy", "secret", {}, open_it, OPEN, REFUSED),  # until somebody holds the key
     ("may_change", False, {}, vote_twice, True, REFUSED),
     ("ends_early", True, {"may_change": False}, all_vote_and_wait(2), OPEN, DECLARED),
+    ("ends_day_after", True, {}, all_vote_and_wait(2), OPEN, DECLARED),
     ("voters_stand", True, {}, let_the_suspended_stand, True, False),
     ("proxies", 1, {}, give_proxy, REFUSED, True),
     ("method", "irv", {}, elect, "elected", REFUSED),
@@ -154,4 +155,4 @@ def test_what_a_term_does(row, is_set):
 
 
 def test_every_term_has_a_row():
-    assert {row[0] for row in EFFECTS} | {"ends_day_after"} == {field.name for field in fields(Terms)}
+    assert {row[0] for row in EFFECTS} == {field.name for field in fields(Terms)}

@@ -23,8 +23,10 @@ from govern.texts import plain
 from govern.voting.votes.actions.held_again import Replaced, describe_correction
 from govern.voting.votes.actions.mails import closing_of, may_read_words
 from govern.voting.votes.models import Elector, Motion, Vote
+from govern.voting.votes.queries.advice import is_advice, stricter_words
 from govern.voting.votes.queries.premises import premise_of_silence, premise_of_vote
 from govern.voting.votes.queries.wording import readable_motion
+from govern.voting.votes.rules.decisions import ONLY_ADVICE
 from govern.voting.votes.rules.reminders import ReminderStage, may_be_switched_off
 
 FIRST_WORDS = 300
@@ -75,6 +77,7 @@ def queue_reminder(reminder: Reminder, elector: Elector, appointment: Appointmen
         more.append(Quote(_first_words(reminder.motion)))
         if is_call and reminder.replaced:
             text += describe_correction(reminder.replaced)
+    text.append(ONLY_ADVICE if is_advice(vote) else stricter_words(vote))
     text.append(Facts(facts))
     if appointment.awaits:
         text.append(link_accepts(appointment))

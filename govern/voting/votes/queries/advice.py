@@ -1,4 +1,4 @@
-"""Which votes are only advice."""
+"""Which votes are only advice, or need more than in a meeting."""
 
 from collections.abc import Sequence
 
@@ -8,6 +8,8 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.voting.bylaws.queries.profiles import terms_of
 from govern.voting.bylaws.rules.calls import NO_QUORUM
+from govern.voting.bylaws.rules.choices import STRICTER
+from govern.voting.bylaws.rules.outside import footing_of
 from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.votes import VoteDetail, select_details
@@ -28,3 +30,8 @@ def list_unchecked_advice(actor: Actor) -> Sequence[VoteDetail]:
         Vote.id.not_in(barred_for(actor).votes),
     )
     return [VoteDetail.of(row) for row in db.session.execute(statement.order_by(Vote.id))]
+
+
+def stricter_words(vote: Vote) -> str:
+    """Say why a vote that has opened needs more than it would in a meeting; "" if it does not."""
+    return str(STRICTER.get(footing_of(terms_of(vote), in_meeting=vote.room is not None), ""))

@@ -10,11 +10,10 @@ from govern.voting.bylaws.queries.profiles import terms_of
 from govern.voting.bylaws.rules.choices import STRICTER
 from govern.voting.votes import signals
 from govern.voting.votes.actions.register import note_advice_checked
-from govern.voting.votes.queries.advice import is_advice, list_unchecked_advice
+from govern.voting.votes.queries.advice import is_advice, list_unchecked_advice, stricter_words
 from govern.voting.votes.queries.roll import Opening
 from govern.voting.votes.queries.votes import VoteDetail
 from govern.voting.votes.routes.blueprint import bp
-from govern.voting.votes.routes.labels import stricter_words
 from govern.voting.votes.routes.remarks import Remark
 from govern.voting.votes.rules.decisions import ONLY_ADVICE, may_manage_register
 from govern.web.access import actor, allow

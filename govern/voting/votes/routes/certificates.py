@@ -15,6 +15,7 @@ from govern.services.documents.rules.wording import Addition
 from govern.voting.votes import signals
 from govern.voting.votes.models import Certificate, Decision
 from govern.voting.votes.queries.access import barred_for
+from govern.voting.votes.queries.advice import stricter_words
 from govern.voting.votes.queries.certificates import translate_sentences
 from govern.voting.votes.queries.documents import list_documents
 from govern.voting.votes.queries.reach import describe_certified_counts
@@ -55,7 +56,7 @@ def describe_certificate(detail: VoteDetail, decision: Decision, certificate: Ce
         "document": document,
         "headline": headline,
         "missed": describe_certified_counts(document.get("missed", {})),
-        "footing": ONLY_ADVICE if decision.advisory else labels.stricter_words(detail.vote),
+        "footing": ONLY_ADVICE if decision.advisory else stricter_words(detail.vote),
         "tallies": figures,
         "turnout": turnout_in_words(stored, in_room=detail.vote.room is not None),
         "subjects": detail.beside(list_subject_lines(detail.motion.id)),

@@ -19,10 +19,7 @@ from govern.counting.rule import Criterion, Rule
 from govern.kernel import clock
 from govern.people.bodies.rules import BodyKind
 from govern.people.interests.rules import is_due
-from govern.voting.bylaws.queries.profiles import terms_of
 from govern.voting.bylaws.rules.calls import NO_QUORUM
-from govern.voting.bylaws.rules.choices import STRICTER
-from govern.voting.bylaws.rules.outside import footing_of
 from govern.voting.bylaws.rules.roll import explain_no_vote
 from govern.voting.votes.models import Elector, Vote
 from govern.voting.votes.queries.advice import is_advice
@@ -85,11 +82,6 @@ def outcome_tag(outcome: str, *, advisory: bool) -> Tag:
 
 def as_advice(result: str) -> str:
     return str(_("%(result)s (advice only)", result=result))
-
-
-def stricter_words(vote: Vote) -> str:
-    """Say why a vote that has opened needs more than it would in a meeting; "" if it does not."""
-    return str(STRICTER.get(footing_of(terms_of(vote), in_meeting=vote.room is not None), ""))
 
 
 def tag_of(vote: Vote, outcome: str | None) -> Tag:
