@@ -15,7 +15,7 @@ from govern.services.notifications.models import NoticeParty
 from tests.support.mailbox import Mailbox, send_all
 from tests.support.meetings import plan
 from tests.support.online import adopt_rule, closing_of, draft_vote, instant, on, press, read_english
-from tests.support.pages import has, refusal, text_in, to_do
+from tests.support.pages import figures_in, has, refusal, text_in, to_do
 from tests.support.room import fields
 
 LETTER = {"posted_on": "2026-11-19", "posted_how": "registered <letter>"}
@@ -130,3 +130,9 @@ def test_a_prepared_vote_counts_from_the_letter_only_if_its_words_went_too(clust
         assert (closing_of(vote_id) is not None) == bool(with_votes)
         taken_back = client.post(f"{page}/posted-notice")
         assert (taken_back.status_code == 303) != bool(with_votes)
+
+
+def test_whoever_confirms_decisions_reads_that_the_notice_did_not_go_out(cluster, page):
+    call(cluster, page)
+    with on(10):
+        assert figures_in(cluster.chair.client().get(f"{page}/decisions"), "reach") == ["13"]

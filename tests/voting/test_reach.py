@@ -3,13 +3,16 @@
 from datetime import timedelta
 
 import pytest
-from sqlalchemy import delete, select
+from sqlalchemy import delete, select, update
 
 from govern.extensions import db
 from govern.kernel.actor import Capacity, Role
 from govern.people.accounts.actions.people import invite
 from govern.people.accounts.models import Appointment, User
+from govern.services.notifications.actions.notices import forget_open_notices
 from govern.services.notifications.models import Mail, NoticeParty
+from govern.voting.votes.queries.reach import reach_of_vote
+from govern.voting.votes.queries.votes import get_vote
 from tests.support.factories import actor_of
 from tests.support.mailbox import Mailbox, send_all
 from tests.support.online import (
@@ -129,3 +132,12 @@ def test_any_other_email_that_was_held_up_says_so(cluster, vote_id):
     press(cluster.secretary, f"/votes/{vote_id}/withdraw", reason="Not needed")
     with on(4):
         send_all()[0].says("This email was held up for 3 days.")
+
+
+def test_after_a_gap_nothing_is_said_of_calls_that_were_waiting_in_the_backup(cluster, vote_id):
+    work()
+    late = update(Mail).where(Mail.user_id == cluster.delegates[1].id)
+    db.session.execute(late.values(sent_at=instant(4)))
+    forget_open_notices()
+    with on(9):
+        assert reach_of_vote(get_vote(vote_id)).counts == {"call": {"late": 1, "untold": 0}}

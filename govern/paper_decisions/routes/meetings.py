@@ -11,12 +11,14 @@ from govern.meetings.queries.access import readable_items
 from govern.meetings.queries.attendance import list_with_movements
 from govern.meetings.queries.confirmers import list_waiting_decisions
 from govern.meetings.queries.meetings import get_meeting
+from govern.meetings.queries.reach import reach_of_meeting
 from govern.meetings.rules.access import may_check_decisions, may_oversee_meeting, may_release_items
 from govern.meetings.rules.competition import blocking_sentences
 from govern.meetings.rules.voting import find_named_purpose
 from govern.paper_decisions.actions.meetings import confirm_decisions
 from govern.paper_decisions.routes.blueprint import meetings_bp
 from govern.voting.votes.queries.access import barred_for
+from govern.voting.votes.queries.reach import describe_notice_counts
 from govern.web.access import actor, allow
 from govern.web.forms import submitted
 from govern.web.pages import page
@@ -42,6 +44,7 @@ def confirm(meeting: Meeting) -> Response:
         # Being asked to confirm opens no other part of the draft.
         waiting=waiting if oversees else own,
         own=own,
+        notice_missed=describe_notice_counts(reach_of_meeting(meeting).counts, is_final=True),
         somebody_left=any(line.out_since for line in list_with_movements(meeting.id)),
         oversees=oversees,
         may_release=may_release_items(actor()),

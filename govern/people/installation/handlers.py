@@ -18,6 +18,7 @@ from govern.services.audit.rules.gaps import GAP_OBJECT, RENAMED, Gap
 from govern.services.cluster.actions import continue_numbering
 from govern.services.cluster.queries import find_cluster, last_number, today_here, translated_for
 from govern.services.notifications.actions.formats import link, moment_with_zone
+from govern.services.notifications.actions.notices import forget_open_notices
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Fact, Facts
 
@@ -85,6 +86,7 @@ def _log_gap(actor: Actor, restore: Restore) -> Gap:
         name=find_log_name() or "",
     )
     record(actor, RENAMED, *GAP_OBJECT, after=asdict(gap))
+    forget_open_notices()
     return gap
 
 

@@ -2,12 +2,13 @@
 
 from collections.abc import Iterable, Mapping
 
-from sqlalchemy import delete, insert, select
+from sqlalchemy import and_, delete, exists, insert, select
 
 from govern import database
 from govern.extensions import db
 from govern.kernel import clock
 from govern.services.notifications.models import Mail, NoticeMail, NoticeParty
+from govern.services.notifications.queries import was_taken
 
 
 def begin_notice(topic: str, names: Mapping[str, str]) -> None:
@@ -31,3 +32,11 @@ def note_mail_with_link(topic: str, party: str, link: str) -> None:
     """Note that the waiting mail with this personal link carries a notice, whatever else it is about."""
     keys = select(Mail.key).where(Mail.sent_at.is_(None), Mail.text.contains(link, autoescape=True))
     note_mails(topic, [(party, key) for key in db.session.scalars(keys)])
+
+
+def forget_open_notices() -> None:
+    """Drop the record of parties whose mails were waiting in a backup. They may have left in the time that is lost."""
+    is_for_party = and_(NoticeMail.topic == NoticeParty.topic, NoticeMail.party == NoticeParty.party)
+    has_mail = exists().where(is_for_party, Mail.key == NoticeMail.mail_key)
+    is_waiting = has_mail.where(Mail.sent_at.is_(None), Mail.given_up_at.is_(None))
+    db.session.execute(delete(NoticeParty).where(is_waiting, ~has_mail.where(was_taken())))
