@@ -9,7 +9,7 @@ STEPS = {
     "bodies": """abolish_seat agree_to_correction confirm_seat correct_seat delete delete_seat edit edit_seat limit
         notice refuse_correction""",
     "budgets": "assign_cost check_income draft_sums end_order held remove_limit",
-    "bylaws": "check preview retire set_up",
+    "bylaws": "check correct_name preview retire set_up",
     "cluster": "delete_department edit edit_department end_department extras logo remove_holiday",
     "conduct": "by_laws show",
     "direct_debits": """book_batch end_mandate last_collection refuse_debit remake_batch renew_reference return_debit

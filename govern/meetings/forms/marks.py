@@ -105,7 +105,7 @@ class MarkForms:
     def for_decision(self, prefix: str, typed: "MultiDict[str, str]") -> MarkedDecisionForm:
         form = MarkedDecisionForm(typed, prefix=prefix)
         form.offer_items(self.items)
-        form.rule.choices = [SelectChoice(rule.id, rule.name) for rule in self.rules]
+        form.rule.choices = [SelectChoice(rule.id, rule.shown_name) for rule in self.rules]
         if self._prepared:
             form.vote.choices = [SelectChoice("", _("Choose")), SelectChoice("0", _("No")), *self._prepared]
         else:

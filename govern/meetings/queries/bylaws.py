@@ -20,7 +20,7 @@ def rules_of(body_id: int) -> Sequence[RuleProfile]:
     ordinary = find_profile_for(ORDINARY, today, body_id=body_id)
     ordinary_id = ordinary.id if ordinary else None
     rules = list_motion_rules(body_id, today, with_secret=True)
-    return sorted(rules, key=lambda rule: (rule.id != ordinary_id, fold(rule.name)))
+    return sorted(rules, key=lambda rule: (rule.id != ordinary_id, fold(rule.shown_name)))
 
 
 def list_rules(meeting: Meeting, day: date | None = None) -> list[RuleProfile]:

@@ -122,7 +122,7 @@ def _go_back(item: AgendaItem) -> Response:
 
 def _offer_rules(form: DecidedForm, item: AgendaItem) -> list[RuleProfile]:
     rules = DecisionChecker(item.meeting).list_offered_rules()
-    form.rule.choices = [SelectChoice(rule.id, rule.name) for rule in rules]
+    form.rule.choices = [SelectChoice(rule.id, rule.shown_name) for rule in rules]
     return rules
 
 

@@ -95,7 +95,7 @@ def make_opening_form(line: ItemLine, chosen: VoteLine | None) -> OpeningForm:
 
 
 def _name_rule(rule: RuleProfile) -> str:
-    return rule.name if terms_of(rule).binding else as_advice(rule.name)
+    return rule.shown_name if terms_of(rule).binding else as_advice(rule.shown_name)
 
 
 def _recused_before(item: AgendaItem, chosen: VoteLine | None) -> str:

@@ -2,7 +2,8 @@
 
 from datetime import date, datetime
 
-from sqlalchemy import CheckConstraint, ForeignKey, UniqueConstraint, false
+from sqlalchemy import CheckConstraint, ColumnElement, ForeignKey, UniqueConstraint, false, func
+from sqlalchemy.ext.hybrid import hybrid_property
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.database import Instant, choice_type
@@ -48,9 +49,20 @@ class RuleProfile(Model):
     """This version ends the rule. It is adopted like any other, and its columns repeat those of the one before."""
     needs_check: Mapped[bool] = mapped_column(default=False, server_default=false())
     """It was entered before 0.4.0, in a form that hid some of its values, and nobody has said that it is meant so."""
+    corrected_name: Mapped[str | None]
+    """``name`` stays as it was adopted, because motions and minutes quote it. Pages read ``shown_name``."""
 
     body: Mapped[Body] = relationship(viewonly=True)
     draft: Mapped["RuleDraft | None"] = relationship(lazy="raise", viewonly=True)
+
+    @hybrid_property
+    def shown_name(self) -> str:
+        return self.corrected_name or self.name
+
+    @shown_name.inplace.expression
+    @classmethod
+    def _shown_name_in_sql(cls) -> ColumnElement[str]:
+        return func.coalesce(cls.corrected_name, cls.name)
 
 
 @certified()

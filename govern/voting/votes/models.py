@@ -101,6 +101,8 @@ class Motion(CorrectableTitle, Model):
     text: Mapped[str]
     mover: Mapped[str] = mapped_column(default="")
     follows_id: Mapped[int | None] = mapped_column(ForeignKey("motion.id"))
+    concerned_member_id: Mapped[int | None] = mapped_column(ForeignKey("member.id"))
+    """It only proposes recusals. A Subject would also be part of the notice, the certificate and the amounts."""
     created_at: Mapped[datetime] = mapped_column(Instant)
 
 

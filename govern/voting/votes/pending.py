@@ -198,7 +198,7 @@ def select_votes_with_rule() -> Select[*tuple[Any, ...]]:
     """Select votes with ``id``, ``title``, ``due_at`` and ``rule_name``."""
     return (
         _select_votes()
-        .add_columns(RuleProfile.name.label("rule_name"))
+        .add_columns(RuleProfile.shown_name.label("rule_name"))
         .join(RuleProfile, RuleProfile.id == Vote.profile_id)
     )
 

@@ -7,6 +7,7 @@ TABLE = {
     "bylaws.index": ("may_read_bylaws", EVERYBODY),
     "bylaws.show": ("may_read_bylaws", EVERYBODY),
     "bylaws.preview": ("may_write_bylaws", STAFF),
+    "bylaws.correct_name": ("may_write_bylaws", STAFF),
     "bylaws.retire": ("may_write_bylaws", STAFF),
     "bylaws.set_up": ("may_write_bylaws", STAFF),
     "bylaws.check": ("may_write_bylaws", STAFF),

@@ -53,12 +53,14 @@ class ProfileDraft:
     is_default: bool = False
     replaces_default: bool = False
     retires: bool = False
+    corrected_name: str | None = None
 
 
 def copy_version(profile: RuleProfile) -> ProfileDraft:
     return ProfileDraft(
         code=profile.code,
         name=profile.name,
+        corrected_name=profile.corrected_name,
         body=profile.body,
         rule=rule_data(profile),
         counting=profile.counting,
@@ -90,6 +92,7 @@ def store_version(actor: Actor, draft: ProfileDraft, status: ProfileStatus = Pro
         code=draft.code,
         version=version,
         name=draft.name.strip(),
+        corrected_name=draft.corrected_name,
         source=draft.source.strip(),
         rule=canonical_text(parsed.to_dict()),
         counting=draft.counting,
@@ -123,7 +126,7 @@ def adopt_on_paper(actor: Actor, draft: ProfileDraft) -> RuleProfile:
     """
     if voted := find_voted_rule(draft.code, draft.body.id, draft.terms.purpose):
         raise RuleBrokenError(
-            _("The rule %(name)s was adopted by a vote. Only another vote can replace it.", name=voted.name)
+            _("The rule %(name)s was adopted by a vote. Only another vote can replace it.", name=voted.shown_name)
         )
     if not draft.source.strip():
         raise InputError(_("Enter where this rule was adopted: the document and its article."))
@@ -246,7 +249,7 @@ def drop_adopted_by(number: str) -> list[str]:
                 "Version %(number)s of the rule %(name)s is no longer in force. Votes that are already open are not "
                 "affected.",
                 number=profile.version,
-                name=profile.name,
+                name=profile.shown_name,
             )
         )
     return effects

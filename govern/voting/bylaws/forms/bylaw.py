@@ -32,7 +32,7 @@ from govern.voting.bylaws.forms.shares import ShareField
 from govern.voting.bylaws.rules.sentences import COURSE, Bylaw
 from govern.voting.bylaws.rules.terms import Terms
 from govern.web.dates import DateField
-from govern.web.forms import Required
+from govern.web.forms import EditForm, Required
 
 LONGEST_CODE = 40
 RESERVE = "reserve_"
@@ -73,6 +73,14 @@ EXTRA_OF = {
     "within": Extra.COLLEGES,
     "review_days": Extra.MINISTRIES,
 }
+
+
+class RuleNameForm(EditForm):
+    name = StringField(
+        _l("Name"),
+        description=_l("Correct the spelling, not the meaning. Existing certificates and minutes will not change."),
+        validators=[Required(), Length(max=LONGEST_TITLE)],
+    )
 
 
 class AdoptionForm(FlaskForm):

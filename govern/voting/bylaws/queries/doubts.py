@@ -36,7 +36,7 @@ def list_doubts(day: date) -> list[Doubt]:
             why = _(
                 "You entered “%(name)s”, but meetings still use the default rule. "
                 "To use yours, save a new version of it.",
-                name=rule.name,
+                name=rule.shown_name,
             )
             doubts.append(Doubt(rule, why))
         second_call = terms_of(rule).second_call
@@ -44,7 +44,7 @@ def list_doubts(day: date) -> list[Doubt]:
             why = _(
                 "Under “%(name)s”, a vote that lacks its quorum is repeated without one. "
                 "A single voter could then decide.",
-                name=rule.name,
+                name=rule.shown_name,
             )
             doubts.append(Doubt(rule, why))
     return doubts

@@ -123,7 +123,7 @@ def list_profiles() -> Sequence[RuleProfile]:
 @build_once
 def _select_profiles() -> Select[RuleProfile]:
     statement = select(RuleProfile).options(joinedload(RuleProfile.body))
-    return statement.order_by(Folded(RuleProfile.name), RuleProfile.code, RuleProfile.version.desc())
+    return statement.order_by(Folded(RuleProfile.shown_name), RuleProfile.code, RuleProfile.version.desc())
 
 
 def list_in_force(day: date) -> list[RuleProfile]:

@@ -20,9 +20,10 @@ from govern.people.members.queries.categories import list_categories, list_colle
 from govern.services.cluster.queries import in_cluster_language, today_here, uses
 from govern.services.cluster.rules.settings import Extra
 from govern.voting.bylaws import signals
+from govern.voting.bylaws.actions.names import correct_rule_name
 from govern.voting.bylaws.actions.paper_votes import check_latest, enter_rule
 from govern.voting.bylaws.actions.versions import ProfileDraft, adopt_on_paper, copy_version, draft_version
-from govern.voting.bylaws.forms.bylaw import LONGEST_CODE, AdoptionForm, BylawForm, bylaw_form, start_data
+from govern.voting.bylaws.forms.bylaw import LONGEST_CODE, AdoptionForm, BylawForm, RuleNameForm, bylaw_form, start_data
 from govern.voting.bylaws.forms.parameters import read_parameters
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.paper_votes import find_voted_rule, list_paper_votes
@@ -49,7 +50,7 @@ from govern.voting.bylaws.rules.patterns import PATTERNS, pattern_for
 from govern.voting.bylaws.rules.sentences import Bylaw, compare, sentences_alone
 from govern.voting.bylaws.rules.terms import check_method, check_terms
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, date_value, flash_message, prefilled, text_value
+from govern.web.forms import attempt, date_value, editing, flash_message, prefilled, submitted, text_value
 from govern.web.pages import form_errors, page
 from govern.web.shell import wants_fragment
 from govern.web.transaction import release
@@ -143,6 +144,8 @@ def retire(profile: RuleProfile) -> Response:
             raise RuleBrokenError(_("Choose a rule that is in force."))
         begins = date_value(form.in_force_from)
         draft = replace(copy_version(profile), retires=True, source=text_value(form.source), in_force_from=begins)
+        # Its motion is yet to be written, and can quote the corrected name.
+        draft = replace(draft, name=profile.shown_name, corrected_name=None)
         return _adopt(draft, form.adoption.data)
 
     if form.validate_on_submit() and (next_url := attempt(form, act)):
@@ -150,11 +153,28 @@ def retire(profile: RuleProfile) -> Response:
     return page(
         "bylaws/retire.html",
         form=form,
-        title=_("Retire the rule “%(name)s”", name=profile.name),
+        title=_("Retire the rule “%(name)s”", name=profile.shown_name),
         lead=_("It will no longer be offered. Votes that are open or announced will keep it."),
         crumbs=[(_("Voting"), url_for("votes.index")), (_("Rules"), url_for("bylaws.index"))],
         submit=_("Retire the rule"),
         back=url_for("bylaws.show", profile_id=profile.id),
+    )
+
+
+@bp.route("/<int:profile_id>/name", methods=["GET", "POST"])
+@allow(may_write_bylaws, profile=get_profile)
+def correct_name(profile: RuleProfile) -> Response:
+    form = editing(RuleNameForm, name=profile.shown_name)
+    back = url_for("bylaws.show", profile_id=profile.id)
+    if submitted(form, lambda: correct_rule_name(actor(), profile, text_value(form.name)), _("Saved.")):
+        return redirect(back, code=303)
+    return page(
+        "layouts/form.html",
+        form=form,
+        title=_("Correct the name"),
+        crumbs=[(_("Rules"), url_for("bylaws.index")), (profile.shown_name, back)],
+        submit=_("Save"),
+        back=back,
     )
 
 
@@ -228,8 +248,9 @@ def _make_form(bodies: Sequence[Body], data: dict[str, Any] | None = None) -> By
 
 
 def _data_of_version(newest: RuleProfile) -> dict[str, Any]:
-    kept = ("code", "name", "counting", "opening_days", "review_days", "mandate_days")
+    kept = ("code", "counting", "opening_days", "review_days", "mandate_days")
     start = start_data(read_rule(newest.rule), terms_of(newest), today_here())
+    start["name"] = newest.shown_name
     return start | {key: getattr(newest, key) for key in kept} | {"body": newest.body_id, "purpose": purpose_of(newest)}
 
 

@@ -55,6 +55,7 @@ def plan_next_call(vote: Vote) -> Vote | None:
         text=vote.text,
         mover=motion.mover,
         follows_id=motion.id,
+        concerned_member_id=motion.concerned_member_id,
         created_at=clock.now(),
     )
     if motion.corrected_title:

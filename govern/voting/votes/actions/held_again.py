@@ -47,7 +47,7 @@ def find_replaced(vote: Vote) -> Replaced | None:
     return Replaced(
         reason=find_withdrawal(earlier.id),
         differences=_compare(get_motion(earlier.motion_id), get_motion(vote.motion_id)),
-        new_rule=profile.name if profile.id != earlier.profile_id else "",
+        new_rule=profile.shown_name if profile.id != earlier.profile_id else "",
         has_other_documents=identify_documents(vote.motion_id) != identify_documents(earlier.motion_id),
         has_other_options=kind is not None and not kind.repeats(kind.get(vote), earlier.id),
         was_more_guarded=is_guarded(earlier) and not is_guarded(vote),

@@ -16,7 +16,7 @@ from govern.texts import Clause
 from govern.voting.votes import signals
 from govern.voting.votes.actions.notice import hash_question, update_notice
 from govern.voting.votes.actions.recusals import mail_proposed_recusals
-from govern.voting.votes.models import Decision, Motion, Subject, SubjectShare, TextVersion
+from govern.voting.votes.models import Decision, Motion, Subject, SubjectShare, TextVersion, Vote
 from govern.voting.votes.queries.motions import count_versions, first_version
 from govern.voting.votes.queries.proposals import check_free_words
 from govern.voting.votes.queries.subjects import subjects_of
@@ -130,6 +130,7 @@ def draft_motion(  # noqa: PLR0913 - the fields of a motion
         text=write_text(_normalise_line_ends(text), subjects, earlier),
         mover=mover.strip(),
         follows_id=earlier.id if earlier else None,
+        concerned_member_id=earlier.concerned_member_id if earlier else None,
         created_at=clock.now(),
     )
     db.session.add(motion)
@@ -152,10 +153,7 @@ def revise_motion(  # noqa: PLR0913 - the fields of a motion
     """Change a draft; RuleBrokenError once a vote on it has opened, because its text is fixed from then on."""
     motion = lock_motion(motion.id)
     votes = votes_of(motion.id)
-    if any(vote.opens_at is not None for vote in votes):
-        raise RuleBrokenError(
-            _("The vote on this text has opened, so the text can no longer be changed. Start a new vote on it.")
-        )
+    _check_unopened(votes)
     check_subjects(subjects)
     stored_subjects = subjects_of(motion.id)
     if votes:
@@ -181,6 +179,28 @@ def revise_motion(  # noqa: PLR0913 - the fields of a motion
         # Other subjects may give somebody a conflict of interest, who is told now.
         mail_proposed_recusals(vote)
     return motion
+
+
+def set_concerned_member(actor: Actor, motion: Motion, member_id: int | None) -> None:
+    """Name the member that a motion concerns, or none. Like any other conflict of interest, it needs no new notice."""
+    if motion.concerned_member_id == member_id:
+        return
+    motion = lock_motion(motion.id)
+    votes = votes_of(motion.id)
+    _check_unopened(votes)
+    before = {"member": motion.concerned_member_id}
+    motion.concerned_member_id = member_id
+    db.session.flush()
+    record(actor, "motion.member_changed", "motion", motion.id, before=before, after={"member": member_id})
+    for vote in votes:
+        mail_proposed_recusals(vote)
+
+
+def _check_unopened(votes: Sequence[Vote]) -> None:
+    if any(vote.opens_at is not None for vote in votes):
+        raise RuleBrokenError(
+            _("The vote on this text has opened, so the text can no longer be changed. Start a new vote on it.")
+        )
 
 
 def _normalise_line_ends(text: str) -> str:

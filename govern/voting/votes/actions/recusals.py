@@ -103,10 +103,10 @@ def mail_proposed_recusals(vote: Vote) -> None:
 
 
 def _write_proposal(vote: Vote, proposal: recusals.ProposedRecusal) -> mails.Letter:
-    """Word the mail that tells an elector of its proposed recusal, which follows from its declared interests."""
+    """Word the mail that tells an elector of its proposed recusal."""
     message = _(
-        "%(name)s cannot vote on this: conflict of interest. Reason given in the register of "
-        "interests: %(ground)s.\n\nYou will not see the documents for the item, only its result.",
+        "%(name)s cannot vote on this: conflict of interest. Reason: %(ground)s.\n\nYou will not "
+        "see the documents for the item, only its result.",
         name=proposal.label,
         ground=proposal.ground,
     )

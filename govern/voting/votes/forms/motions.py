@@ -1,6 +1,6 @@
 """The form of a motion and its subjects."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Protocol
 
 from flask_babel import gettext as _
@@ -72,6 +72,7 @@ class MotionForm(EditForm):
     text = TextAreaField(_l("Text to be voted on"), validators=[Required(), Length(max=LONGEST_TEXT)])
     mover = StringField(_l("Proposed by"), validators=[Length(max=LONGEST_TITLE)])
     profile = SelectField(_l("Rule"), validators=[Required()])
+    concerned = SelectField(_l("Member concerned"), validators=[Optional()])
     confidential = BooleanField(_l("Closed to others"))
     follows = HiddenField()
     part = HiddenField()
@@ -85,7 +86,20 @@ class MotionForm(EditForm):
     @property
     def is_special(self) -> bool:
         """Whether something stands in the fields that are folded away."""
-        return bool(self.mover.data or self.confidential.data or self.has_subjects)
+        names_member = "concerned" in self and self.concerned.data
+        return bool(self.mover.data or names_member or self.confidential.data or self.has_subjects)
+
+    def offer_members(self, members: Iterable[tuple[int, str]], stored_id: int | None) -> None:
+        """Fill the choice of the member concerned. A form that was sent without the field keeps the stored one."""
+        choices = [SelectChoice(str(key), name) for key, name in members]
+        self.concerned.choices = [SelectChoice("", _("None")), *choices]
+        if not self.concerned.raw_data:
+            self.concerned.data = str(stored_id or "")
+
+    @property
+    def concerned_member_id(self) -> int | None:
+        chosen = text_value(self.concerned) if "concerned" in self else ""
+        return int(chosen) if chosen else None
 
     def drafts(self, currency: str) -> list[SubjectDraft]:
         """The rows that were filled in; InputError naming the row for an amount that is none."""

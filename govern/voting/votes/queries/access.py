@@ -53,6 +53,7 @@ from govern.people.members.rules.admission import SUBJECT
 from govern.services.cluster.queries import today_here, translated_for
 from govern.voting.votes import signals
 from govern.voting.votes.models import Conflict, Elector, RecusalContest, Subject, SubjectShare, ToldRecusal, Vote
+from govern.voting.votes.queries.concerned import describe_concern, select_concerned
 from govern.voting.votes.queries.lists import closed_to
 from govern.voting.votes.rules import recusals
 from govern.voting.votes.rules.access import is_record_keeper
@@ -292,6 +293,9 @@ def _read_own_ground(rows: Sequence[Row[Any]]) -> str:
     Each row pairs a subject of the motion with a declared interest (tie) of the reader, and perhaps with one of a
     partner or sister company (rival). They are taken apart again, and judged by the same rule as for the roll.
     """
+    for row in rows:
+        if row.concerned_name is not None:
+            return describe_concern(row.concerned_name, is_sister=row.is_sister)
     subjects = {}
     ties = {}
     own_holders = []
@@ -336,14 +340,18 @@ def _select_ties_and_subjects(day: date) -> Select[*tuple[Any, ...]]:
     Select every tie of the electors that the person acts for, beside every subject of each unopened vote.
 
     A tie to a partner or a sister company comes with that member's own ties, as ``rival``: they can recuse both.
+    A motion that concerns the elector or a sister company gives a row even without a subject or a tie.
     """
     line = _select_own_lines(day)
     ties = _select_ties(day)
+    concerned = select_concerned(day)
+    is_concerned = and_(concerned.c.motion_id == line.c.motion_id, concerned.c.member_id == line.c.member_id)
     tie = ties.alias("tie")
     rival = ties.alias("rival")
     people_in_seat = (
         select(Appointment.user_id).where(Appointment.seat_id == line.c.seat_id, in_office_on(day)).correlate(line)
     )
+    is_own_tie = or_(tie.c.member_id == line.c.member_id, tie.c.user_id.in_(people_in_seat))
     passes_on = or_(tie.c.kind == InterestKind.PARTNER, tie.c.kind == InterestKind.OWNERSHIP)
     is_ally = and_(passes_on, rival.c.member_id == tie.c.with_member_id)
     shares = select(func.coalesce(func.sum(SubjectShare.minor), 0)).where(SubjectShare.subject_id == Subject.id)
@@ -359,12 +367,16 @@ def _select_ties_and_subjects(day: date) -> Select[*tuple[Any, ...]]:
             Subject.title.label("subject_title"),
             (Subject.own_minor + shares.scalar_subquery()).label("worth"),
             Member.name.label("rival_member"),
+            concerned.c.name.label("concerned_name"),
+            concerned.c.is_sister,
             *tie_columns,
         )
-        .join(Subject, Subject.motion_id == line.c.motion_id)
-        .join(tie, or_(tie.c.member_id == line.c.member_id, tie.c.user_id.in_(people_in_seat)))
+        .outerjoin_from(line, concerned, is_concerned)
+        .outerjoin(Subject, Subject.motion_id == line.c.motion_id)
+        .outerjoin(tie, and_(Subject.id.is_not(None), is_own_tie))
         .outerjoin(rival, is_ally)
         .outerjoin(Member, Member.id == rival.c.member_id)
+        .where(or_(tie.c.id.is_not(None), concerned.c.name.is_not(None)))
         .where(~_is_lifted(line.c.vote_id, line.c.code))
         .order_by("vote_id", "subject_id", "tie_id", "rival_id")
     )

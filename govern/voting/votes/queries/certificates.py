@@ -73,7 +73,7 @@ def certificate_document(decision: Decision, *, declared_as: str) -> dict[str, o
         "body": detail.body_name,
         "vote": vote.id,
         "call": call.call if call else 1,
-        "rule": {"name": detail.profile.name, "version": detail.profile.version, "source": detail.profile.source},
+        "rule": {"name": detail.profile.shown_name, "version": detail.profile.version, "source": detail.profile.source},
         "sentences": sentences(as_shown(bylaw)),
         "rule_hash": vote.rule_hash,
         "terms_hash": sha256_hex(vote.terms.encode()),

@@ -3,9 +3,9 @@
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import Any
+from typing import Any, NamedTuple
 
-from sqlalchemy import CompoundSelect, Integer, cast, null, select, union_all
+from sqlalchemy import Boolean, CompoundSelect, Integer, String, cast, null, select, union_all
 
 from govern.extensions import db
 from govern.people.accounts.queries.acting import sitting
@@ -24,6 +24,7 @@ from govern.voting.bylaws.rules.roll import ElectorKind, RollLine, recuse
 from govern.voting.votes import signals
 from govern.voting.votes.models import Conflict, Elector, RecusalContest, ToldRecusal, Vote
 from govern.voting.votes.queries.access import read_grounds
+from govern.voting.votes.queries.concerned import describe_concern, select_concerned
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail, get_vote_detail
 from govern.voting.votes.rules import recusals
@@ -42,6 +43,14 @@ class Recusals:
 
     def of(self, code: str) -> ProposedRecusal | None:
         return next((each for each in self.proposals if each.code == code), None)
+
+
+class EnteredGrounds(NamedTuple):
+    """The conflicts that were entered by hand: for a vote, for its agenda item, and as the member concerned."""
+
+    for_vote: dict[Holder, str]
+    for_item: dict[Holder, str]
+    for_motion: dict[Holder, str]
 
 
 def list_contests(vote_id: int) -> dict[str, RecusalContest]:
@@ -112,7 +121,7 @@ def _find_grounds(vote: Vote, day: date, subjects: Sequence[SubjectDraft] | None
     """Return who has a conflict of interest in an unopened vote, and on which ground.
 
     Today's interests go before a ground inherited from the vote that this one follows, and that before one entered by
-    hand for the vote or for its agenda item.
+    hand for the vote or for its agenda item. That the motion concerns a member goes before all.
     """
     grounds = {}
     if vote.follows_id:
@@ -125,8 +134,8 @@ def _find_grounds(vote: Vote, day: date, subjects: Sequence[SubjectDraft] | None
         for undeclared in signals.undeclared_ties.send(subjects):
             ties += undeclared
         grounds |= read_grounds(subjects, ties)
-    for_vote, for_item = _find_entered_grounds(vote)
-    return for_item | for_vote | grounds
+    entered = _find_entered_grounds(vote, day)
+    return entered.for_item | entered.for_vote | grounds | entered.for_motion
 
 
 def read_item_grounds(conflicts: Iterable[Any]) -> dict[Holder, str]:
@@ -147,47 +156,57 @@ def list_holders_behind(detail: VoteDetail, code: str) -> list[Holder]:
     return recusals.holders_of(line, _list_holders_by_seat([line], day))
 
 
-def _find_entered_grounds(vote: Vote) -> tuple[dict[Holder, str], dict[Holder, str]]:
-    """Return the conflicts that were entered by hand for the vote, and those for its agenda item."""
+def _find_entered_grounds(vote: Vote, day: date) -> EnteredGrounds:
+    for_motion: dict[Holder, str] = {}
     for_vote: dict[Holder, str] = {}
     of_item = []
-    for row in db.session.execute(_select_entered(vote)):
-        if row.item_id is not None:
+    for row in db.session.execute(_select_entered(vote, day)):
+        if row.concerned_name is not None:
+            for_motion["member", row.member_id] = describe_concern(row.concerned_name, is_sister=row.is_sister)
+        elif row.item_id is not None:
             of_item.append(row)
         elif row.seat_id is not None and row.body_id == vote.body_id:
             for_vote["seat", row.seat_id] = row.ground
         elif row.member_id is not None:
             # If another body decides now, a seat's conflict passes to its member.
             for_vote["member", row.member_id] = row.ground
-    return for_vote, read_item_grounds(of_item)
+    return EnteredGrounds(for_vote, read_item_grounds(of_item), for_motion)
 
 
-def _select_entered(vote: Vote) -> CompoundSelect[Any]:
-    """Select both kinds in one statement, because the pages of a prepared vote ask several times."""
+def _select_entered(vote: Vote, day: date) -> CompoundSelect[Any]:
+    """Select all three kinds in one statement, because the pages of a prepared vote ask several times."""
     conflict = signals.item_conflicts.get().c
     no_key = cast(null(), Integer)
+    no_text = cast(null(), String)
+    no_concern = no_text.label("concerned_name"), cast(null(), Boolean).label("is_sister")
     for_vote = (
         select(ToldRecusal.ground, ToldRecusal.member_id, ToldRecusal.seat_id, Seat.body_id)
-        .add_columns(no_key.label("user_id"), no_key.label("item_id"))
+        .add_columns(no_key.label("user_id"), no_key.label("item_id"), *no_concern)
         .outerjoin(Seat, Seat.id == ToldRecusal.seat_id)
         .where(ToldRecusal.vote_id == vote.id)
     )
     for_item = (
         select(conflict.ground, conflict.member_id, no_key.label("seat_id"), no_key.label("body_id"))
-        .add_columns(conflict.user_id, conflict.item_id)
+        .add_columns(conflict.user_id, conflict.item_id, *no_concern)
         .where(conflict.vote_id.in_([vote.id, vote.follows_id]))
     )
-    return union_all(for_vote, for_item)
+    concerned = select_concerned(day).c
+    for_motion = (
+        select(no_text, concerned.member_id, no_key.label("seat_id"), no_key.label("body_id"))
+        .add_columns(no_key.label("user_id"), no_key.label("item_id"), concerned.name, concerned.is_sister)
+        .where(concerned.motion_id == vote.motion_id)
+    )
+    return union_all(for_vote, for_item, for_motion)
 
 
 def list_entered_recusals(vote: Vote) -> list[ProposedRecusal]:
     """Return those recused by hand before the opening, unless the chair has lifted it. The opening form lists them."""
     if vote.opens_at is not None:
         return []
-    grounds, _for_item = _find_entered_grounds(vote)
+    day = today_here()
+    grounds = _find_entered_grounds(vote, day).for_vote
     if not grounds:
         return []
-    day = today_here()
     roll = _list_possible_electors(get_vote_detail(vote.id), day)
     return [proposal for proposal in _propose(vote, roll, grounds, day) if not proposal.lifted]
 
@@ -310,6 +329,8 @@ def list_voting_sisters(vote: Vote, roll: Sequence[RollLine]) -> list[tuple[Roll
     recused = [line for line in roll if line.recused]
     groups = ownership_groups() if recused else []
     groups = [group for group in groups if any(line.member_id in group for line in recused)]
+    voters = {line.member_id for line in roll if line.entitled and not line.recused}
+    groups = [group for group in groups if group & voters]
     if not groups:
         return []
     proposed = {proposal.code for proposal in get_recusals(vote.id).proposals}

@@ -68,7 +68,7 @@ def check_rule_for(purposes: Collection[str], rule: RuleProfile, title: str, day
         raise RuleBrokenError(
             _(
                 "The rule “%(rule)s” does not apply to “%(title)s”. Edit the vote and choose one of these: %(rules)s.",
-                rule=rule.name,
+                rule=rule.shown_name,
                 title=title,
                 rules=[other.name for other in of_body or allowed],
             )

@@ -14,13 +14,14 @@ from govern.finance.dues.queries.declarations import get_draft
 from govern.kernel.errors import InputError
 from govern.people.members.models import Application
 from govern.people.members.queries.applications import find_application
+from govern.people.members.queries.register import list_names
 from govern.services.attachments.actions import carry_papers
 from govern.services.cluster.queries import list_departments, today_here
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import find_profile_in_force, terms_of
 from govern.voting.bylaws.rules.calls import NO_QUORUM
 from govern.voting.votes.actions import proposals
-from govern.voting.votes.actions.motions import draft_motion, revise_motion
+from govern.voting.votes.actions.motions import draft_motion, revise_motion, set_concerned_member
 from govern.voting.votes.actions.preparing import change_profile, prepare_vote, set_confidential
 from govern.voting.votes.forms.motions import KINDS, MotionForm, motion_form, subject_data
 from govern.voting.votes.models import Vote
@@ -28,7 +29,7 @@ from govern.voting.votes.queries.proposals import FIXED_WORDING, find_proposed, 
 from govern.voting.votes.queries.roll import days_proposed
 from govern.voting.votes.queries.rule_choice import keeps_its_rule, list_rules_for, purposes_of
 from govern.voting.votes.queries.subjects import list_reviewers, subjects_of
-from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail, get_vote_detail
+from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail, get_motion, get_vote_detail
 from govern.voting.votes.queries.wording import readable, write_text
 from govern.voting.votes.routes.blueprint import bp
 from govern.voting.votes.routes.wording import find_editor
@@ -145,6 +146,7 @@ def edit(vote: VoteDetail) -> Response:
         revise_motion(actor(), motion, title=title, text=text, mover=form.mover.data or "", subjects=subjects)
         change_profile(actor(), vote.vote, chosen_rule(form.profile.data, vote))
         set_confidential(actor(), vote.vote, confidential=form.confidential.data)
+        set_concerned_member(actor(), motion, form.concerned_member_id)
 
     if form.validate_on_submit() and accepted(form, act):
         say_saved(vote, announced=was_announced)
@@ -201,7 +203,19 @@ def _make_form(source: VoteDetail | None, data: dict[str, object] | None = None)
     # Words that are generated from a rule, tariff or application, or written in another editor, cannot be typed here.
     if proposed is not None or (source and (_find_feature_editor(source) or _has_notation(source))):
         del form["title"], form["text"], form["subjects"]
+    concerned_id = source.motion.concerned_member_id if source else None
+    if "text" in form or concerned_id:
+        form.offer_members(_list_members(concerned_id), concerned_id)
+    else:
+        # Nobody is to be shut out of a rule, a tariff or a standard, which holds for all.
+        del form["concerned"]
     return form
+
+
+def _list_members(concerned_id: int | None) -> list[tuple[int, str]]:
+    # The one that is stored may since have been marked as a mistake, and must not drop out of the form unseen.
+    members = list_names(with_mistaken=concerned_id is not None)
+    return [(member.id, f"{member.name} ({member.code})") for member in members]
 
 
 def _is_election_rule(rule: RuleProfile) -> bool:
@@ -228,7 +242,7 @@ def offered_rules(
         offered = for_elections + offered
     choices = []
     for rule in offered:
-        name = rule.name
+        name = rule.shown_name
         if rule.body.name not in name:
             name = f"{name} ({rule.body.name})"
         choices.append((rule.code, name))
@@ -256,6 +270,7 @@ def _draft_from_form(form: MotionForm, earlier: VoteDetail | None) -> Vote:
     # The form has no text where the words are generated, so the earlier proposal is repeated as it is.
     if earlier and "text" not in form:
         vote = proposals.repeat_proposal(actor(), earlier, rule, mover=mover, follows=follows)
+        set_concerned_member(actor(), get_motion(vote.motion_id), form.concerned_member_id)
     else:
         motion = draft_motion(
             actor(),
@@ -265,6 +280,7 @@ def _draft_from_form(form: MotionForm, earlier: VoteDetail | None) -> Vote:
             subjects=_subjects(form, earlier),
             follows=earlier.motion if earlier else None,
         )
+        set_concerned_member(actor(), motion, form.concerned_member_id)
         vote = prepare_vote(actor(), motion, rule, follows=follows)
     if follows is not None and not follows.recorded:
         carry_papers(actor(), "motion", follows.motion_id, vote.motion_id)
