@@ -19,7 +19,7 @@ from govern.meetings.queries.confirmers import list_approval_confirmers
 from govern.meetings.queries.conflicts import AWAITS_RULING, may_rule_on_conflict
 from govern.meetings.queries.lists import is_called
 from govern.meetings.queries.meetings import get_meeting
-from govern.meetings.queries.reach import judge_notice, meeting_topic, was_posted_in_time
+from govern.meetings.queries.reach import MEETING_TOPIC, judge_notice, meeting_topic, was_posted_in_time
 from govern.meetings.rules.access import CORRECTING_ROLES, may_manage_meetings, may_propose_items, may_release_items
 from govern.meetings.rules.lifecycle import SOON_DAYS, Duty, MeetingState, MinutesState
 from govern.pending import PendingItem, PendingKind, RareItems, Timing
@@ -303,8 +303,7 @@ NOTICE_HELD_UP = PendingKind(name="notice_held_up", menu_entry="meetings", icon=
 _HAS_RUNNING_NOTICE = and_(
     Meeting.cancelled_at.is_(None),
     Meeting.starts_at > at_this_instant(),
-    # As in ``meeting_topic``.
-    exists().where(NoticeParty.topic == "meeting:" + cast(Meeting.id, String)),
+    exists().where(NoticeParty.topic == MEETING_TOPIC + cast(Meeting.id, String)),
 )
 
 

@@ -20,7 +20,7 @@ from govern.overview.routes.accounts import ACCOUNTS_MAKERS
 from govern.overview.routes.attachments import HOLDERS
 from govern.overview.routes.blueprint import bp
 from govern.overview.routes.dossiers import decision_href
-from govern.overview.routes.home import describe_coming_roles
+from govern.overview.routes.home import describe_coming_roles, link_to_invitation
 from govern.overview.routes.packs import PACK_MAKERS
 from govern.overview.routes.setup import find_next_page
 from govern.overview.routes.shelf import SHELF
@@ -37,13 +37,14 @@ from govern.services.jobs.signals import daily_jobs
 from govern.tasks.signals import meeting_items, readable_sources, source_links
 from govern.voting.votes.rules.decisions import CERTIFICATE_DOCUMENT
 from govern.voting.votes.signals import advised, annulled, declared, miscounted, settled
-from govern.web.signals import coming_roles
+from govern.web.signals import coming_roles, waiting_invitation
 
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
     pending_items.connect(app, list_rare_items)
     next_setup_page.fill(app, find_next_page)
+    waiting_invitation.fill(app, link_to_invitation)
     coming_roles.fill(app, describe_coming_roles)
     makers.fill(app, ACCOUNTS_MAKERS | PACK_MAKERS)
     holders.fill(app, HOLDERS | {"body": SHELF})

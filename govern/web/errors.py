@@ -20,7 +20,7 @@ from govern.kernel.writing import MEGABYTE
 from govern.web.access import declared, find_actor
 from govern.web.pdf import PdfFailedError
 from govern.web.shell import Shell, build_shell, wants_fragment
-from govern.web.signals import coming_roles
+from govern.web.signals import coming_roles, waiting_invitation
 from govern.web.transaction import UnreadableError
 
 log = structlog.get_logger()
@@ -38,17 +38,19 @@ def _holds_ballot() -> bool:
     return request.method == "POST" and request.path.endswith(BALLOTS)
 
 
-def _answer(status: int, title: str, message: str, *, sign_in: str = "") -> Response:
+def _answer(status: int, title: str, message: str, *, sign_in: str = "", invitation: str = "") -> Response:
     """An error page inside the frame; for an htmx swap only its main part.
 
-    ``sign_in``: where to, and back again.
+    ``sign_in``: where to, and back again. ``invitation``: the same for accepting a role.
     """
     db.session.rollback()
     g.pop("roles_with_part", None)
     shell = Shell() if status >= 500 else build_shell()  # noqa: PLR2004 - a broken server must not query again
     template = "errors/fragment.html" if wants_fragment() else "errors/error.html"
     response = make_response(
-        render_template(template, code=status, title=title, message=message, shell=shell, sign_in=sign_in),
+        render_template(
+            template, code=status, title=title, message=message, shell=shell, sign_in=sign_in, invitation=invitation
+        ),
         status,
     )
     response.vary.add("HX-Request")
@@ -80,7 +82,10 @@ def _not_allowed(error: Exception) -> Response:
     reason = _("None of your roles allows this. Ask the secretariat.")
     if request.method == "POST":
         reason = _("The role in which you sent this form does not allow it. Reload the page, or ask the secretariat.")
-    elif (me := find_actor()) and (beginnings := coming_roles.get()(me.user_id)):
+    elif (me := find_actor()) and (invitation := waiting_invitation.get()(me.user_id, request.path)):
+        reason = _("You have an invitation that you have not accepted yet. You may need that role for this page.")
+        return _answer(403, _("Answer your invitation first"), reason, invitation=invitation)
+    elif me and (beginnings := coming_roles.get()(me.user_id)):
         # A successor gets the notice of a meeting before their first day, and follows its link.
         advice = _("Until then, ask the secretariat for any documents that you need.")
         reason = f"{beginnings} {advice}"

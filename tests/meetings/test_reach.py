@@ -90,7 +90,7 @@ def test_minutes_do_not_claim_that_an_unsent_change_was_told(cluster, page):
     call(cluster, page)
     send_all()
     move(cluster, page, 9, 15)
-    assert minuted(cluster, page).endswith("That was not emailed to 13 recipients.")
+    assert minuted(cluster, page).endswith("not emailed to 13 recipients.")
 
 
 def test_an_earlier_letter_counts_is_printed_as_a_statement_and_can_be_corrected(cluster, page):

@@ -29,6 +29,7 @@ from govern.services.notifications.actions.sending import send_due
 from govern.services.notifications.models import Mail
 from govern.voting.bylaws.actions.versions import ProfileDraft, store_version
 from tests.support import factories as make
+from tests.support.mailbox import send_all
 from tests.support.meetings import START, found, mails, plan, vote_on
 from tests.support.pages import has
 
@@ -303,6 +304,9 @@ def test_the_secretariat_is_told_a_week_before_when_too_few_come(house, called):
     assert mails("quorum-danger") == []
     with clock.frozen_at(START - timedelta(days=6)):
         reply(house["hana_seat"], called, house.people["hana"], Answer.YES)
+        warn_of_quorum()
+        assert mails("quorum-danger") == [], "the notice has not left yet"
+        send_all()
         warn_of_quorum()
         warn_of_quorum()
         [mail] = mails("quorum-danger")

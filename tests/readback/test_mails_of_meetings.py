@@ -41,7 +41,7 @@ from govern.voting.votes.rules.minuted import StatedOutcome, StatedResult
 from tests.conftest import D
 from tests.support import factories
 from tests.support.decided import rule_draft
-from tests.support.mailbox import Mailbox
+from tests.support.mailbox import Mailbox, send_all
 from tests.support.meetings import START, found, hold, minute, plan, vote_on
 from tests.support.votes import YES, simple
 
@@ -96,6 +96,7 @@ def test_who_comes(house):
     meeting = hold(house)
     with clock.frozen_at(START - timedelta(days=6)):
         reply(house["hana_seat"], meeting, house.people["hana"], Answer.YES)
+        send_all()
         warn_of_quorum()
         mail = box.one("quorum-danger")
         assert mail.subject == f"Quorum at risk: Board meeting, {WHEN}"

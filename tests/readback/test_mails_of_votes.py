@@ -116,7 +116,7 @@ def test_before_a_vote_opens(house):
 def test_while_a_vote_is_open(house):
     box = Mailbox()
     vote = story.open_now(house, prepare(house))
-    for day, subject in ((0, "Vote open"), (11, "Please vote by Fri 4 Dec"), (13, "Last day to vote")):
+    for day, subject in ((0, "Vote open"), (11, "Please vote by Fri 4 Dec"), (13, "Last reminder")):
         with clock.frozen_at(clock.at_local(D.date() + timedelta(days=day), time(9), ZONE)):
             remind_due()
             mail = box.one("vote", to=house.to["M01"])

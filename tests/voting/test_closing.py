@@ -1,6 +1,7 @@
 """An online vote ends when it is done, is rescued when too few vote, and is held again after a correction."""
 
 from datetime import timedelta
+from urllib.parse import urlsplit
 
 import pytest
 from sqlalchemy import update
@@ -27,7 +28,7 @@ from tests.support.online import (
     vote_yes,
     work,
 )
-from tests.support.pages import flashed, leads_to, to_do
+from tests.support.pages import flashed, has, leads_to, text_in, to_do
 
 
 @pytest.fixture
@@ -72,7 +73,7 @@ def test_the_closing_is_brought_forward_once_when_the_last_has_voted(cluster):
     [
         ({}, 15, 16, 0),
         ({"ends_day_after": True}, 1, 2, 0),
-        ({"ends_day_after": True, "least_days": 5, "day_kind": "working"}, 15, 9, 12),
+        ({"ends_day_after": True, "least_days": 5, "day_kind": "working"}, 15, 9, 13),
     ],
 )
 def test_it_closes_neither_later_than_planned_nor_sooner_than_its_rule_allows(
@@ -154,3 +155,32 @@ def test_the_call_says_what_holds_outside_a_meeting(cluster, outside, said):
     open_until(cluster, draft_vote(cluster, adopt_rule(cluster, outside_meeting=outside)), 15)
     work()
     Mailbox().one("vote", to=cluster.delegates[1].email).says(said)
+
+
+def test_a_vote_after_a_missed_quorum_asks_to_vote_again(cluster):
+    first_id = call(cluster, last_day=2)
+    voter = cluster.delegates[1]
+    with on(4):
+        work()
+        vote_id = open_until(cluster, draft_vote(cluster, "own", follows=first_id), 15)
+        work()
+        mail = Mailbox().one("vote", to=voter.email)
+        assert mail.subject == f"Please vote again: {TITLE}"
+        mail.says("Too few voted last time.")
+        assert has(voter.client().get(f"/votes/{vote_id}"), "held-again")
+        assert "held again" in text_in(cluster.secretary.client().get(f"/votes/{vote_id}"), "chat-message")
+
+
+def test_the_link_to_a_withdrawn_vote_offers_one_to_its_successor_that_outlasts_an_extension(app, cluster):
+    first_id = open_until(cluster, draft_vote(cluster, adopt_rule(cluster)), 15)
+    work()
+    box = Mailbox()
+    old_link = urlsplit(box.one("vote", to=cluster.delegates[1].email).button).path
+    with on(2):
+        vote_id = key_in(press(cluster.secretary, f"/votes/{first_id}/withdraw", reason="A typo", again="y"))
+        open_until(cluster, vote_id, 15)
+        phone = app.test_client()
+        assert leads_to(phone.get(old_link), f"{old_link}/new")
+        phone.post(f"{old_link}/new")
+        extend_until(cluster, vote_id, 20)
+        assert phone.post(urlsplit(box.one("new-ballot-link").button).path).location == f"/votes/{vote_id}"

@@ -3,18 +3,22 @@
 from datetime import timedelta
 
 import pytest
+from lxml import html
 from sqlalchemy import delete, select, update
 
 from govern.extensions import db
 from govern.kernel.actor import Capacity, Role
 from govern.people.accounts.actions.people import invite
 from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.rules.appointments import Awaits
 from govern.services.notifications.actions.notices import forget_open_notices
 from govern.services.notifications.models import Mail, NoticeParty
+from govern.voting.votes.queries.participation import participation
 from govern.voting.votes.queries.reach import reach_of_vote
 from govern.voting.votes.queries.votes import get_vote
 from tests.support.factories import actor_of
 from tests.support.mailbox import Mailbox, send_all
+from tests.support.meetings import pressed
 from tests.support.online import (
     TITLE,
     adopt_rule,
@@ -27,7 +31,7 @@ from tests.support.online import (
     read_english,
     work,
 )
-from tests.support.pages import figures_in, has, text_in, to_do
+from tests.support.pages import figures_in, has, leads_to, refusal, text_in, to_do
 
 
 @pytest.fixture
@@ -141,3 +145,34 @@ def test_after_a_gap_nothing_is_said_of_calls_that_were_waiting_in_the_backup(cl
     forget_open_notices()
     with on(9):
         assert reach_of_vote(get_vote(vote_id)).counts == {"call": {"late": 1, "untold": 0}}
+
+
+@pytest.mark.parametrize(("sent_on", "could_vote"), [(1, 1), (9, 0)])
+def test_a_member_has_not_missed_a_vote_that_it_was_never_called_to(cluster, vote_id, sent_on, could_vote):
+    work()
+    with on(sent_on):
+        send_all()
+    with on(9):
+        counted = participation(cluster.delegates[1].member_id, instant(1), instant(9))
+        assert db.session.execute(counted).one() == (0, could_vote)
+
+
+def test_the_ordinary_address_leads_an_invited_delegate_through_the_invitation_to_the_ballot(cluster, vote_id):
+    invited = cluster.delegates[1]
+    db.session.get(Appointment, invited.appointment_id).awaits = Awaits.PERSON
+    client = invited.client()
+    question = pressed(client, client.get(f"/votes/{vote_id}").text, "Accept or decline")
+    action = next(form.action for form in html.fromstring(question).forms if "/appointments/" in form.action)
+    assert leads_to(
+        client.post(action, data={"answer": "yes"}, follow_redirects=True), f"/votes/{vote_id}/ballots#ballot"
+    )
+
+
+def test_a_reviewer_ticked_in_an_empty_row_is_not_dropped_in_silence(cluster):
+    sent = {
+        "title": TITLE,
+        "text": "Words.",
+        "profile": adopt_rule(cluster),
+        "subjects-0-reviewers": cluster.ministry_id,
+    }
+    assert "code" in refusal(cluster.secretary.client().post("/votes/new", data=sent))

@@ -16,13 +16,16 @@ from govern.insights.rules.engagement import NEVER, Frequency, TakingPart
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
 from govern.meetings.models import Attendance, Meeting
+from govern.meetings.queries.reach import MEETING_TOPIC
 from govern.meetings.rules.lifecycle import CAME, Presence
 from govern.people.members.models import Member
 from govern.people.members.queries.register import on_the_roll
+from govern.services.notifications.queries import failed_to_reach
 from govern.tasks.models import Task
 from govern.tasks.rules import TaskState
 from govern.voting.votes.models import Elector, Vote
 from govern.voting.votes.queries.electors import TOOK_PART
+from govern.voting.votes.queries.reach import had_a_chance
 from govern.voting.votes.rules.lifecycle import BY_NUMBERS
 
 QUARTERS = tuple(timedelta(days=days) for days in (0, 91, 182, 273))
@@ -75,7 +78,7 @@ def _votes(day: date) -> Select[*tuple[Any, ...]]:
         select(Elector.member_id, func.count().filter(TOOK_PART), func.count())
         .join(Vote, Vote.id == Elector.vote_id)
         .where(Elector.member_id.is_not(None), Elector.seat_id.is_(None), Elector.recused.is_(False))
-        .where(could_vote)
+        .where(could_vote, had_a_chance())
         .where(Vote.withdrawn_at.is_(None), in_the_year(Vote.closes_at, day))
         .where(*has_names)
         .group_by(Elector.member_id)
@@ -84,10 +87,12 @@ def _votes(day: date) -> Select[*tuple[Any, ...]]:
 
 def _meetings_by_member(day: date) -> Select[*tuple[Any, ...]]:
     came = func.count(distinct(Attendance.meeting_id)).filter(Attendance.presence.in_(CAME))
+    had_no_notice = Meeting.posted_on.is_(None) & failed_to_reach(MEETING_TOPIC, Meeting.id, Attendance.member_id)
     return (
         select(Attendance.member_id, came, func.count(distinct(Attendance.meeting_id)))
         .join(Meeting, Meeting.id == Attendance.meeting_id)
         .where(Attendance.member_id.is_not(None), Attendance.presence != Presence.INVITED, took_place(day))
+        .where(or_(Attendance.presence.in_(CAME), ~had_no_notice))
         .group_by(Attendance.member_id)
     )
 

@@ -14,6 +14,7 @@ from govern.meetings.queries.attendance import lines_of, list_invited, list_line
 from govern.meetings.queries.lists import list_coming_meetings
 from govern.meetings.queries.meetings import day_of_meeting
 from govern.meetings.queries.presence import count_expected
+from govern.meetings.queries.reach import reach_of_meeting
 from govern.meetings.rules.lifecycle import CAME, QUORUM_WARNING_AHEAD, Answer, Presence
 from govern.meetings.rules.planning import check_answerable
 from govern.services.audit.actions import record
@@ -77,9 +78,13 @@ def warn_of_quorum(_arguments: Mapping[str, object] | None = None) -> None:
     for meeting in list_coming_meetings():
         if meeting.starts_at - clock.now() > QUORUM_WARNING_AHEAD:
             break
+        reach = reach_of_meeting(meeting)
+        if reach.untold and not (reach.in_time or reach.late):
+            # Nobody can have replied to a notice that is stuck.
+            continue
         lacking = [needed for needed in count_expected(meeting).quorums if not needed.holds]
         if lacking:
-            invitations.send_quorum_warning(meeting, lacking[0])
+            invitations.send_quorum_warning(meeting, lacking[0], told_late=len(reach.late))
 
 
 def _answer(line: Attendance, answer: Answer) -> None:

@@ -13,10 +13,12 @@ from govern.services.cluster.queries import day_here, get_cluster
 from govern.services.notifications.queries import list_tellings
 from govern.services.notifications.rules.notices import Reach, Telling, judge_reach
 
+MEETING_TOPIC = "meeting:"
+
 
 def meeting_topic(meeting_id: int) -> str:
     """Name the notice of the meeting's day. A move to another day begins it again."""
-    return f"meeting:{meeting_id}"
+    return f"{MEETING_TOPIC}{meeting_id}"
 
 
 def change_topic(meeting_id: int) -> str:

@@ -25,6 +25,7 @@ from govern.overview.routes.decision_rows import decision_rows
 from govern.overview.routes.setup import setup_cards
 from govern.overview.routes.todo import describe_deadline, todo_row
 from govern.overview.rules.access import may_open_home
+from govern.people.accounts.queries.invited import list_invitations_of
 from govern.people.accounts.queries.people import list_held
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.rules.appointments import Awaits
@@ -171,6 +172,14 @@ def _greeting() -> str:
     if hour < EVENING:
         return str(_("Good afternoon, %(name)s", name=name))
     return str(_("Good evening, %(name)s", name=name))
+
+
+def link_to_invitation(user_id: int, next_path: str) -> str:
+    """Return the page of the first invitation that would give the person a role today, or ""."""
+    for invitation in list_invitations_of(user_id):
+        if invitation.valid_from <= today_here():
+            return url_for("people.question", appointment_id=invitation.id, next=next_path)
+    return ""
 
 
 def describe_coming_roles(user_id: int) -> str:

@@ -23,6 +23,8 @@ class VoteLinks:
     is_current: Callable[[int, SignInLink], bool]
     """Whether an unused link still works."""
     has_ended_since: Callable[[int, datetime], bool]
+    follow: Callable[[int], int]
+    """The open vote that has taken the place of this one, or else the same."""
     find_voter: Callable[[int, SignInLink], Appointment | None]
     """The appointment by which the person of a link may still vote."""
     mail_new: Callable[[int, Appointment], None]

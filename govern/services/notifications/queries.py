@@ -5,14 +5,14 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
-from sqlalchemy import ColumnElement, and_, exists, func, or_, select
+from sqlalchemy import ColumnElement, String, and_, cast, exists, func, or_, select
 from sqlalchemy.orm import aliased
 
 from govern.database import Folded, at_this_instant
 from govern.extensions import db
 from govern.services.notifications.models import Mail, NoticeMail, NoticeParty
 from govern.services.notifications.rules.delivery import REMEDIES, Cause
-from govern.services.notifications.rules.notices import Telling
+from govern.services.notifications.rules.notices import MEMBER_PARTY, Telling
 
 LATE = timedelta(hours=4)
 """A mail that the server has not taken for so long is shown; shorter troubles end by themselves."""
@@ -170,3 +170,13 @@ def list_tellings(topics: Collection[str]) -> dict[str, list[Telling]]:
         if row.kept == row.written:
             tellings[row.topic].append(Telling(row.party, row.name, row.owed_since, row.told_at, row.written))
     return tellings
+
+
+def failed_to_reach(topic_start: str, key: Any, member_id: Any) -> ColumnElement[bool]:
+    """Condition: a notice was written to the member, and none of its mails got out. The two ids are columns."""
+    has_mail = exists().where(
+        NoticeMail.topic == topic_start + cast(key, String),
+        NoticeMail.party == MEMBER_PARTY + cast(member_id, String),
+        Mail.key == NoticeMail.mail_key,
+    )
+    return and_(has_mail.where(Mail.last_error != ""), ~has_mail.where(was_taken()))

@@ -26,7 +26,7 @@ from govern.voting.votes.pending import VOTES_AT_RISK, list_pending_items
 from govern.voting.votes.queries import checks as checks_queries
 from govern.voting.votes.queries.checks import check_present
 from govern.voting.votes.queries.lists import closed_votes
-from govern.voting.votes.queries.premises import premise_of_elector, premise_of_vote
+from govern.voting.votes.queries.premises import premise_of_being_open, premise_of_elector, premise_of_vote
 from govern.voting.votes.queries.text_checks import TEXT_CHECKS
 from govern.voting.votes.routes.blueprint import bp
 from govern.voting.votes.routes.wording import add_filters
@@ -42,7 +42,7 @@ def register(app: Flask) -> None:
         app, {CAST_FOR: tell_delegate, REPLACED_BY_LINK: tell_of_replacement, TELL_WITHDRAWAL: tell_withdrawal_late}
     )
     opened.connect(app, begin_call)
-    premises.fill(app, {"vote": premise_of_vote, "elector": premise_of_elector})
+    premises.fill(app, {"vote": premise_of_vote, "vote-state": premise_of_being_open, "elector": premise_of_elector})
     rewriters.fill(app, {"turnout-low": rewrite_warning})
     rare_items.fill(app, VOTES_AT_RISK)
     daily_jobs.fill(app, {"votes.compare_counts": compare_counts})

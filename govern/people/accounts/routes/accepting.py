@@ -23,6 +23,7 @@ from govern.people.accounts.routes.blueprint import bp, people_bp
 from govern.people.accounts.routes.session import candidate_of, first_step_done, home, keep_first_language
 from govern.people.accounts.rules.access import may_answer_appointment
 from govern.people.accounts.rules.appointments import Awaits
+from govern.people.accounts.rules.browsers import local_path
 from govern.people.accounts.rules.sign_in import INVITATION, SHORTEST_PASSWORD, check_password
 from govern.services.cluster.queries import today_here
 from govern.web import acting
@@ -120,6 +121,8 @@ def question(appointment: Question) -> Response:
             switch_capacity(actor(), current_user.session_id, capacity, frozenset({capacity}))
             acting.stop_naming_in_links()
         flash_message(_agreed(appointment))
+        if onward := local_path(request.args.get("next")):
+            return redirect(onward, code=303)
     elif given == "no":
         refuse(actor(), offered, text_value(form.reason))
         names = {"name": appointment.person.name, "label": appointment.label}

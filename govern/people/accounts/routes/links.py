@@ -120,18 +120,25 @@ def _dead_link_page(token: str) -> Response:
     dead = find_issued_link(token, BALLOT)
     if dead is None:
         return page("accounts/dead_link.html", status=410, next_url=None, may_renew=False, is_here=False)
-    may_renew = _find_renewal(dead) is not None
-    is_here = may_renew and _is_here(dead.user) and reaches(dead.next_url)
+    renewal = _find_renewal(dead)
+    next_url = f"/votes/{renewal[0]}" if renewal else dead.next_url
     return page(
-        "accounts/dead_link.html", status=410, token=token, next_url=dead.next_url, may_renew=may_renew, is_here=is_here
+        "accounts/dead_link.html",
+        status=410,
+        token=token,
+        next_url=next_url,
+        may_renew=renewal is not None,
+        is_held_again=next_url != dead.next_url,
+        is_here=renewal is not None and _is_here(dead.user) and reaches(next_url),
     )
 
 
 def _find_renewal(dead: SignInLink) -> tuple[int, Appointment] | None:
-    """Return the vote that a link led to, and the appointment by which its person may still vote there."""
+    """Return the vote of a link or its successor, and the appointment by which the person may still vote there."""
     vote_id = vote_in(dead.next_url)
     if vote_id is None:
         return None
+    vote_id = vote_links.get().follow(vote_id)
     appointment = vote_links.get().find_voter(vote_id, dead)
     return (vote_id, appointment) if appointment else None
 

@@ -5,13 +5,14 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
+MEMBER_PARTY = "member:"
 ON_ITS_WAY = timedelta(minutes=30)
 """A provider's pace can hold back a large mailing for so long, without anything being wrong."""
 
 
 def party_of(member_id: int | None, seat_id: int | None) -> str:
     """Name whom a notice is owed to. A seat may belong to a member, and is a party of its own all the same."""
-    return f"seat:{seat_id}" if seat_id else f"member:{member_id}"
+    return f"seat:{seat_id}" if seat_id else f"{MEMBER_PARTY}{member_id}"
 
 
 class Telling(NamedTuple):

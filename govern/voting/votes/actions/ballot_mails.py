@@ -66,7 +66,7 @@ def queue_reminder(reminder: Reminder, elector: Elector, appointment: Appointmen
         subject, lead = _words_of_reminder(stage, title, closing_text(vote.closes_at))
     text: list[Part] = [lead]
     if reminder.replaced and not is_call:
-        text.append(_("Votes cast in the withdrawn vote do not count."))
+        text.append(_("This vote is being held again. Earlier votes on it do not count."))
     if reminder.reason and not (vote.confidential and appointment.awaits):
         text.append(_("This vote will close later than announced.\n\nReason: %(reason)s", reason=reminder.reason))
     facts = [Fact(_("You are voting on behalf of"), elector.label, wraps=True), Fact(_("Closes"), closing_of(vote))]
@@ -128,8 +128,8 @@ def _first_words(motion: Motion) -> str:
 def _words_of_call(title: str, *, is_held_again: bool) -> tuple[str, str]:
     """Return the subject and first paragraph of the first mail about an open vote."""
     if is_held_again:
-        lead = _("This vote replaces one that was withdrawn: %(title)s", title=title)
-        again = _("Votes cast in the withdrawn vote do not count.")
+        lead = _("A vote has opened: %(title)s", title=title)
+        again = _("This vote is being held again. Earlier votes on it do not count.")
         return _("Please vote again: %(title)s", title=title), f"{lead}\n\n{again}"
     return _("Vote open: %(title)s", title=title), _("A vote has opened: %(title)s", title=title)
 
@@ -141,5 +141,5 @@ def _words_of_reminder(stage: ReminderStage, title: str, until: str) -> tuple[st
     if stage is not ReminderStage.LAST_DAY:
         subject = _("Please vote by %(until)s: %(title)s", until=until, title=title)
         return subject, _("You have not voted yet: %(title)s", title=title)
-    subject = _("Last day to vote, closing %(until)s: %(title)s", until=until, title=title)
+    subject = _("Last reminder, voting closes %(until)s: %(title)s", until=until, title=title)
     return subject, _("The vote closes soon and you have not voted yet: %(title)s", title=title)

@@ -8,11 +8,12 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM, Actor
+from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.people.accounts.queries.people import list_holders
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import day_here, get_cluster
+from govern.services.cluster.queries import day_here, get_cluster, today_here
 from govern.services.jobs.actions.periodic import do_each
 from govern.services.jobs.actions.queue import enqueue
 from govern.services.notifications.queries import list_tellings
@@ -178,6 +179,8 @@ def _bring_closing_forward(vote: Vote) -> None:
         return mails.Letter(_("Vote closes early"), said, perishable=True)
 
     mails.tell_roll(vote, "shortened", write)
+    secretaries = [(user, Capacity.STAFF) for user in list_holders({Role.SECRETARIAT}, today_here())]
+    mails.tell(vote, secretaries, f"vote-{vote.id}-shortened", write)
 
 
 def check_extension(vote: Vote, *, closes_at: datetime, reason: str) -> datetime:

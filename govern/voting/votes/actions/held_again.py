@@ -1,4 +1,4 @@
-"""A vote that replaces a withdrawn one: what has changed between the two, for the mail that says so."""
+"""A vote that is held again: what has changed between the two, for the mail that says so."""
 
 from typing import NamedTuple
 
@@ -10,19 +10,24 @@ from govern.services.notifications.rules.shape import Item, Part, Quote
 from govern.texts import plain
 from govern.texts.differences import Difference, list_differences
 from govern.voting.bylaws.queries.profiles import get_profile
+from govern.voting.bylaws.rules.calls import NO_QUORUM
 from govern.voting.votes import signals
 from govern.voting.votes.actions.mails import is_guarded
 from govern.voting.votes.models import Motion, Vote
+from govern.voting.votes.queries.attempts import find_earlier_attempt
+from govern.voting.votes.queries.calls import find_call
+from govern.voting.votes.queries.decisions import find_decision_of
 from govern.voting.votes.queries.documents import identify_documents
 from govern.voting.votes.queries.notes import find_withdrawal
-from govern.voting.votes.queries.votes import get_motion, get_vote
+from govern.voting.votes.queries.votes import get_motion
 from govern.voting.votes.queries.wording import readable_motion
 
 
 class Replaced(NamedTuple):
-    """Why the earlier vote was withdrawn, and how the new one differs. ``new_rule`` is "" under the same rule."""
+    """Why the earlier vote failed, and how the new one differs. ``new_rule`` is "" under the same rule."""
 
     reason: str
+    lacked_quorum: bool
     differences: list[Difference]
     new_rule: str
     has_other_documents: bool
@@ -32,21 +37,21 @@ class Replaced(NamedTuple):
 
 
 def find_replaced(vote: Vote) -> Replaced | None:
-    """Compare the vote with the online vote of its body that was withdrawn for it; None if there is none."""
-    if vote.follows_id is None:
+    """Compare the vote with the earlier attempt; None if there was none."""
+    earlier = find_earlier_attempt(vote)
+    if earlier is None:
         return None
-    earlier = get_vote(vote.follows_id)
-    # Nobody has voted on a copy that was given up before it opened.
-    while earlier.opens_at is None and earlier.withdrawn_at and earlier.follows_id:
-        earlier = get_vote(earlier.follows_id)
-    was_withdrawn_online = earlier.opens_at and earlier.withdrawn_at and earlier.room is None
-    if not was_withdrawn_online or earlier.body_id != vote.body_id or earlier.kind is not vote.kind:
-        return None
+    decision = find_decision_of(earlier.id)
+    differences = []
+    # A further call has the same words, and its title differs only by its number.
+    if vote.opens_at is None or find_call(vote.id) is None:
+        differences = _compare(get_motion(earlier.motion_id), get_motion(vote.motion_id))
     profile = get_profile(vote.profile_id)
     kind = signals.vote_kinds.find(vote.kind)
     return Replaced(
         reason=find_withdrawal(earlier.id),
-        differences=_compare(get_motion(earlier.motion_id), get_motion(vote.motion_id)),
+        lacked_quorum=decision is not None and decision.outcome == NO_QUORUM,
+        differences=differences,
         new_rule=profile.shown_name if profile.id != earlier.profile_id else "",
         has_other_documents=identify_documents(vote.motion_id) != identify_documents(earlier.motion_id),
         has_other_options=kind is not None and not kind.repeats(kind.get(vote), earlier.id),
@@ -77,6 +82,8 @@ def describe_correction(replaced: Replaced) -> list[Part]:
         changes.append(Item(_("The options have changed.")))
     changes += [quote_difference(difference) for difference in replaced.differences]
     parts: list[Part] = [Quote(replaced.reason, _("Reason")), list_of_changes(changes)]
+    if replaced.lacked_quorum:
+        parts.insert(0, _("Too few voted last time."))
     if not replaced.differences:
         parts.append(_("The wording has not changed."))
     return parts

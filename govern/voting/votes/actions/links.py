@@ -23,8 +23,9 @@ from govern.services.notifications.rules.shape import Part
 from govern.voting.votes.actions.ballot_mails import title_for
 from govern.voting.votes.actions.mails import list_invited_for
 from govern.voting.votes.models import Elector, Vote
+from govern.voting.votes.queries.attempts import follow_to_open_attempt
 from govern.voting.votes.queries.links import has_ended_since, is_link_current, list_open_vote_ids, may_still_vote
-from govern.voting.votes.queries.premises import premise_of_vote
+from govern.voting.votes.queries.premises import premise_of_being_open
 from govern.voting.votes.queries.reminders import list_silent
 from govern.voting.votes.queries.votes import get_motion, get_vote
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
@@ -70,7 +71,7 @@ def mail_new_link(vote_id: int, appointment: Appointment) -> None:
             user_id=user.id,
             secret=True,
             urgent=True,
-            premise=premise_of_vote(vote.id),
+            premise=premise_of_being_open(vote.id),
         )
 
 
@@ -99,6 +100,7 @@ VOTE_LINKS = VoteLinks(
     list_open=list_open_vote_ids,
     is_current=is_link_current,
     has_ended_since=has_ended_since,
+    follow=follow_to_open_attempt,
     find_voter=find_voting_appointment,
     mail_new=mail_new_link,
 )

@@ -166,9 +166,7 @@ def announce_vote(
         said: list[Part] = [message]
         inside: list[Part] = [*name_documents(documents)]
         if replaced is not None:
-            said.append(
-                _("It replaces a vote that was withdrawn. If you voted in that one, you will need to vote again.")
-            )
+            said.append(_("This vote is being held again. Earlier votes on it do not count."))
             inside += describe_correction(replaced)
         return mails.Letter(_("Notice of a vote"), said, button_text, inside=inside, perishable=True)
 

@@ -1,7 +1,7 @@
 """The form of a motion and its subjects."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any, Protocol
+from typing import Any, Protocol, cast
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
@@ -62,6 +62,10 @@ class SubjectRow(Form):
 
     @property
     def is_blank(self) -> bool:
+        # Some departments come ticked in the spare rows. Any other tick was meant, and must not be dropped.
+        reviewers = self["reviewers"]
+        if set(reviewers.data or ()) - set(cast("list[int]", reviewers.default)):
+            return False
         return not any(field.data for field in self if field.short_name not in {"kind", "reviewers"})
 
 

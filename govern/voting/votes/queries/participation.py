@@ -15,6 +15,7 @@ from govern.people.bodies.rules import BodyKind
 from govern.voting.votes.models import Elector, Motion, Vote
 from govern.voting.votes.queries.electors import TOOK_PART
 from govern.voting.votes.queries.lists import in_state, is_listed_elector, visible_to
+from govern.voting.votes.queries.reach import had_a_chance
 from govern.voting.votes.rules.lifecycle import BY_NUMBERS, VoteState
 
 
@@ -87,6 +88,7 @@ def participation(member_id: int, since: datetime, until: datetime) -> Select[in
             Elector.recused.is_(False),
             Vote.withdrawn_at.is_(None),
             *(Vote.room.is_distinct_from(room) for room in BY_NUMBERS),
+            had_a_chance(),
             Vote.closes_at > since,
             Vote.closes_at <= min(until, clock.now()),
         )

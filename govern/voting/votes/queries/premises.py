@@ -6,6 +6,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.voting.votes.models import Elector, Vote
 from govern.voting.votes.queries.reminders import list_silent
+from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
 
 
@@ -20,6 +21,11 @@ def premise_of_vote(vote_id: int) -> str:
         elif state is VoteState.PREPARED and vote.announced_at:
             facts = f"announced {vote.announced_at.astimezone(UTC):%Y%m%d%H%M%S}"
     return f"vote:{vote_id}:{facts}"
+
+
+def premise_of_being_open(vote_id: int) -> str:
+    """Describe only the state, for a mail that names no closing."""
+    return f"vote-state:{vote_id}:{state_of(get_vote(vote_id), clock.now()).value}"
 
 
 def premise_of_silence(elector: Elector) -> str:

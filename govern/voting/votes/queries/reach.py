@@ -6,18 +6,22 @@ from functools import partial
 from typing import NamedTuple
 
 from flask_babel import ngettext
+from sqlalchemy import ColumnElement, or_
 
 from govern.kernel import clock
 from govern.kernel.errors import RuleBrokenError
 from govern.services.cluster.queries import get_cluster
-from govern.services.notifications.queries import list_tellings
+from govern.services.notifications.queries import failed_to_reach, list_tellings
 from govern.services.notifications.rules.notices import Reach, Telling, judge_reach
 from govern.voting.bylaws.queries.profiles import get_profile, terms_of
 from govern.voting.bylaws.rules.days import check_notice
-from govern.voting.votes.models import Vote
+from govern.voting.votes.models import Elector, Vote
+from govern.voting.votes.queries.electors import TOOK_PART
 from govern.voting.votes.queries.roll import holidays_between
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
 from govern.voting.votes.rules.reminders import is_late_call
+
+CALL_TOPIC = "vote-call:"
 
 
 class VoteReach(NamedTuple):
@@ -40,7 +44,7 @@ def notice_topic(vote_id: int) -> str:
 
 
 def call_topic(vote_id: int) -> str:
-    return f"vote-call:{vote_id}"
+    return f"{CALL_TOPIC}{vote_id}"
 
 
 def reach_of_vote(vote: Vote) -> VoteReach:
@@ -80,6 +84,11 @@ def _judge_notice(vote: Vote, tellings: Sequence[Telling]) -> Reach:
         return False
 
     return judge_reach(tellings, is_late, now=clock.now(), is_final=vote.opens_at is not None)
+
+
+def had_a_chance() -> ColumnElement[bool]:
+    """Condition on a member's line of a roll: it voted, or its call did not fail. Only then can it miss the vote."""
+    return or_(TOOK_PART, ~failed_to_reach(CALL_TOPIC, Elector.vote_id, Elector.member_id))
 
 
 def list_uncalled(vote: Vote) -> set[str]:

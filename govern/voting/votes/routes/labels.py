@@ -451,6 +451,10 @@ def meanings(rule: Rule) -> dict[str, str]:
     bases = {criterion.base for criterion in rule.criteria}
     without_effect = _("Counts towards the quorum, but not the result")
     raises_the_bar = _("Counts towards the quorum, and makes the majority harder to reach")
+    if any(
+        criterion.threshold == 1 and criterion.base != "cast" and not criterion.within for criterion in rule.criteria
+    ):
+        raises_the_bar = _("The text will not be adopted, because everybody must agree")
     return {
         Choice.YES.value: _("Adopt the text"),
         Choice.NO.value: _("Do not adopt it"),

@@ -11,6 +11,7 @@ from govern.voting.bylaws.queries.profiles import as_shown
 from govern.voting.bylaws.rules.sentences import deciding, provisos, sentences
 from govern.voting.votes import signals
 from govern.voting.votes.queries.access import find_ground
+from govern.voting.votes.queries.attempts import find_earlier_attempt
 from govern.voting.votes.queries.ballots import OwnElector
 from govern.voting.votes.queries.calls import find_call
 from govern.voting.votes.queries.lists import find_replacement
@@ -104,6 +105,7 @@ def vote_page_values(vote: VoteDetail) -> dict[str, Any]:
         "may_manage": may_manage_votes(actor()),
         # A function, so that only the templates that show it pay for the query.
         "read_reach": partial(reach_of_vote, vote.vote),
+        "is_held_again": vote.state is VoteState.OPEN and find_earlier_attempt(vote.vote) is not None,
         "may_declare": may_declare_result(actor(), vote),
         "may_see_roll": may_see_roll(actor(), vote),
         "sees_reasons": may_read_why_no_vote(actor()),
