@@ -20,7 +20,7 @@ from govern.meetings.queries.presence import PEOPLE_HERE
 from govern.meetings.queries.reach import premise_of_meeting
 from govern.meetings.queries.schedule import SCHEDULE
 from govern.meetings.queries.seal import check_minutes
-from govern.meetings.queries.votes import check_item_allows_vote, check_words_not_called
+from govern.meetings.queries.votes import check_item_allows_vote, check_words_not_called, list_waiting_votes
 from govern.meetings.routes.ballots import describe_sensitive_words
 from govern.meetings.routes.blueprint import bp
 from govern.meetings.routes.document import ORIGINALS
@@ -30,6 +30,7 @@ from govern.meetings.routes.item_papers import PAPERS
 from govern.meetings.routes.old_minutes import OLD_PAPERS
 from govern.meetings.rules.document import ENCLOSED_MINUTES, MINUTES_FILE
 from govern.meetings.rules.old_minutes import OLD_MINUTES
+from govern.meetings.rules.voting import find_named_purpose
 from govern.pending import pending_items, rare_items
 from govern.people.accounts.signals import (
     accepted_early,
@@ -96,6 +97,8 @@ def register(app: Flask) -> None:
     closed_to_others.connect(app, hide_item_from_tasks)
     given_by_mistake.connect(app, forget_mistake)
     missed_goals_changed.connect(app, update_missed_goals_item)
+    app.add_template_global(list_waiting_votes)
+    app.add_template_global(find_named_purpose)
     checks.connect(app, check_minutes)
     pending_items.connect(app, list_pending_items)
     rare_items.fill(app, {"item_objections": OBJECTIONS_TO_RULE_ON, "notice_held_up": NOTICES_HELD_UP})

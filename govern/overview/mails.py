@@ -224,7 +224,7 @@ def _describe(user: User, result: Result, most_characters: int) -> tuple[Outcome
     """Return the outcome of one decision, whose text can serve as a subject, and the parts below it."""
     decision = result.decision
     if _is_kept_from(user, result):
-        taken = str(_("Decision %(number)s has been taken", number=decision.number))
+        taken = str(_("Result %(number)s is in the register", number=decision.number))
         return Outcome(as_advice(taken) if decision.advisory else taken), []
 
     count = decision.shown_result

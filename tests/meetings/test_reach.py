@@ -13,7 +13,7 @@ from govern.meetings.rules.lifecycle import Presence
 from govern.people.bodies.models import Body
 from govern.services.notifications.models import NoticeParty
 from tests.support.mailbox import Mailbox, send_all
-from tests.support.meetings import plan
+from tests.support.meetings import plan, pressed
 from tests.support.online import adopt_rule, closing_of, draft_vote, instant, on, press, read_english
 from tests.support.pages import figures, figures_in, has, refusal, text_in, to_do
 from tests.support.room import fields
@@ -136,3 +136,12 @@ def test_whoever_confirms_decisions_reads_that_the_notice_did_not_go_out(cluster
     call(cluster, page)
     with on(10):
         assert figures_in(cluster.chair.client().get(f"{page}/decisions"), "reach") == ["13"]
+
+
+def test_a_prepared_vote_is_offered_before_the_call_so_that_its_words_go_out(cluster, page):
+    draft_vote(cluster, adopt_rule(cluster, outside_meeting="advice"))
+    client = cluster.secretary.client()
+    assert has(client.get(page), "waiting-votes")
+    assert not has(pressed(client, client.get(f"{page}/call").text, "Add to the agenda"), "waiting-votes")
+    call(cluster, page)
+    Mailbox().one("meeting-called", to=cluster.delegates[1].email).says("15,000 pesos")

@@ -173,7 +173,7 @@ def test_a_result_says_what_was_decided_to_those_who_may_read_it(house):
     for part in (mail.text, mail.page.find_class("small")[0].text_content()):
         assert read_checkpoint(part.encode()).root == head.root
     recused = told[house.to["M17"]]
-    assert recused.outcomes == ["Decision 2026-001 has been taken"]
+    assert recused.outcomes == ["Result 2026-001 is in the register"]
     recused.never_says("164,000", "12,000")
 
     with clock.frozen_at(D + timedelta(days=15)):
@@ -193,7 +193,7 @@ def test_rejected_closed_and_long_words_in_one_mail(house):
     mail = results(Mailbox())[house.to["M01"]]
     assert mail.outcomes == [
         f"Rejected: {TITLE} (2026-001)",
-        "Decision 2026-002 has been taken",
+        "Result 2026-002 is in the register",
         "Adopted: Long (2026-003)",
     ]
     mail.says(f"What was put to the vote {WORDS}", "EUR 1,000,000.00. … The full text is on the decision")

@@ -168,6 +168,7 @@ def test_a_vote_after_a_missed_quorum_asks_to_vote_again(cluster):
         assert mail.subject == f"Please vote again: {TITLE}"
         mail.says("Too few voted last time.")
         assert has(voter.client().get(f"/votes/{vote_id}"), "held-again")
+        assert leads_to(voter.client().get(f"/votes/{first_id}"), f"/votes/{vote_id}")
         assert "held again" in text_in(cluster.secretary.client().get(f"/votes/{vote_id}"), "chat-message")
 
 
@@ -184,3 +185,16 @@ def test_the_link_to_a_withdrawn_vote_offers_one_to_its_successor_that_outlasts_
         phone.post(f"{old_link}/new")
         extend_until(cluster, vote_id, 20)
         assert phone.post(urlsplit(box.one("new-ballot-link").button).path).location == f"/votes/{vote_id}"
+
+
+def test_a_recused_member_hears_only_that_it_cannot_vote(cluster):
+    recused = cluster.delegates[1]
+    first_id = open_until(cluster, draft_vote(cluster, adopt_rule(cluster), concerned=recused.member_id), 15)
+    box = Mailbox()
+    box.one("recusal", to=recused.email).never_says("before the vote opens")
+    vote_id = key_in(press(cluster.secretary, f"/votes/{first_id}/withdraw", reason="A typo", again="y"))
+    open_until(cluster, vote_id, 15)
+    extend_until(cluster, vote_id, 20)
+    with on(3):
+        work()
+        assert [mail.kind for mail in box.take(to=recused.email)] == ["recusal"]

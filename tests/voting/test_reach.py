@@ -7,6 +7,8 @@ from lxml import html
 from sqlalchemy import delete, select, update
 
 from govern.extensions import db
+from govern.insights.queries.engagement import measure_engagement
+from govern.insights.rules.engagement import Frequency
 from govern.kernel.actor import Capacity, Role
 from govern.people.accounts.actions.people import invite
 from govern.people.accounts.models import Appointment, User
@@ -155,6 +157,7 @@ def test_a_member_has_not_missed_a_vote_that_it_was_never_called_to(cluster, vot
     with on(9):
         counted = participation(cluster.delegates[1].member_id, instant(1), instant(9))
         assert db.session.execute(counted).one() == (0, could_vote)
+        assert measure_engagement(instant(9).date())[cluster.delegates[1].member_id].votes == Frequency(0, could_vote)
 
 
 def test_the_ordinary_address_leads_an_invited_delegate_through_the_invitation_to_the_ballot(cluster, vote_id):

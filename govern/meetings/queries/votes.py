@@ -13,7 +13,7 @@ from govern.meetings.queries.conflicts import check_objections_ruled
 from govern.meetings.queries.decided import IS_DRAFT, IS_SETTLED, list_decided
 from govern.meetings.rules.competition import check_released
 from govern.voting.bylaws.queries.profiles import get_profile, terms_of
-from govern.voting.votes.models import Motion, Vote
+from govern.voting.votes.models import Motion, Vote, VoteCall
 from govern.voting.votes.queries.calls import is_to_repeat
 from govern.voting.votes.queries.embedded import list_votes_of_body
 from govern.voting.votes.queries.lists import in_state
@@ -123,6 +123,18 @@ def list_free_votes(meeting: Meeting) -> list[tuple[int, str]]:
     """Return (key, title) of the body's votes that no other item holds."""
     since = min(meeting.starts_at, clock.now())
     return [(key, title) for key, title in list_votes_of_body(meeting.body_id, select_taken(), since)]
+
+
+def list_waiting_votes(meeting: Meeting) -> Sequence[Row[int, str, bool]]:
+    """Return (id, title, confidential) of the body's prepared votes that are on no agenda and will not open alone."""
+    statement = (
+        select(Vote.id, Motion.shown_title.label("title"), Vote.confidential)
+        .join(Motion, Motion.id == Vote.motion_id)
+        .where(Vote.body_id == meeting.body_id, in_state(VoteState.PREPARED), Vote.amends_id.is_(None))
+        .where(Vote.id.not_in(select_taken()), Vote.id.not_in(select(VoteCall.vote_id)))
+        .order_by(Vote.id)
+    )
+    return db.session.execute(statement).all()
 
 
 def is_for_all(vote: VoteDetail) -> bool:

@@ -38,7 +38,7 @@ def new_item(meeting: Meeting) -> Response:
 
     def act() -> None:
         item = add_item(actor(), meeting, **form.values, agreed_by=agreed_by)
-        _follow_old_vote_field(item)
+        _follow_vote_field(item)
 
     if submitted(form, act, _("The item is now on the agenda.")):
         return redirect(url_for(".edit_minutes" if late_form else ".show", meeting_id=meeting.id), code=303)
@@ -57,15 +57,15 @@ def edit_item(agenda_item: AgendaItem) -> Response:
 
     def act() -> None:
         change_item(actor(), item, **form.values)
-        _follow_old_vote_field(item)
+        _follow_vote_field(item)
 
     if submitted(form, act, _("Saved.")):
         return back_to_agenda(agenda_item)
     return page("meetings/edit_item.html", form=form, meeting=agenda_item.meeting, item=item)
 
 
-def _follow_old_vote_field(item: AgendaItem) -> None:
-    """Do what the field "vote" did before 0.2.0, when an item had one vote: 0 is none."""
+def _follow_vote_field(item: AgendaItem) -> None:
+    """Make the vote in the field "vote" the only one of the item. Forms from before 0.2.0 send 0 for none."""
     vote_id = request.form.get("vote", type=int)
     if vote_id is None:
         return

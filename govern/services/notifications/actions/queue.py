@@ -116,6 +116,12 @@ def drop_unsent(user_id: int) -> None:
     db.session.execute(delete(Mail).where(is_unsent))
 
 
+def drop_waiting(key_start: str) -> None:
+    """Take the mails whose keys begin so out of the queue, so that they can be written anew."""
+    is_waiting = and_(Mail.sent_at.is_(None), Mail.leased_until.is_(None))
+    db.session.execute(delete(Mail).where(is_waiting, Mail.key.startswith(key_start, autoescape=True)))
+
+
 def forget_mails(user_id: int, address: str) -> None:
     """Erase the content of every mail to this person, and send none that waits. That one was sent, and when, stays.
 

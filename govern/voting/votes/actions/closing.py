@@ -27,6 +27,7 @@ from govern.voting.votes.models import Vote, VoteExtension
 from govern.voting.votes.queries.lists import is_sealed, list_complete
 from govern.voting.votes.queries.notes import find_withdrawal
 from govern.voting.votes.queries.reach import call_topic, notice_topic
+from govern.voting.votes.queries.reminders import list_recused_parties
 from govern.voting.votes.queries.roll import holidays_between
 from govern.voting.votes.queries.votes import get_vote, lock_vote
 from govern.voting.votes.rules.lifecycle import VoteState, check_withdrawing, last_day, state_of
@@ -59,9 +60,11 @@ def tell_withdrawal_late(arguments: Mapping[str, Any]) -> None:
     """Job: tell of a withdrawal whoever has not been written to about the vote that replaces it."""
     vote = get_vote(arguments["vote"])
     topics = []
+    written_to = set()
     for later in db.session.scalars(select(Vote).where(Vote.follows_id == vote.id)):
         topics += [notice_topic(later.id), call_topic(later.id)]
-    written_to = {telling.party for tellings in list_tellings(topics).values() for telling in tellings}
+        written_to |= list_recused_parties(later.id)
+    written_to |= {telling.party for tellings in list_tellings(topics).values() for telling in tellings}
     _tell_withdrawal(vote, find_withdrawal(vote.id), without=written_to)
 
 
@@ -114,7 +117,7 @@ def extend_vote(actor: Actor, vote: Vote, *, closes_at: datetime, reason: str) -
     # Whoever has yet to vote gets the same news with a link to the ballot.
     with_link = remind(vote, ReminderStage.EXTENDED, reason=extension.reason)
     skip_past_reminder(vote)
-    mails.tell_roll(vote, f"extended-{extension.id}", write, without=with_link)
+    mails.tell_roll(vote, f"extended-{extension.id}", write, without=with_link | list_recused_parties(vote.id))
 
 
 def end_complete_votes() -> int:
@@ -178,7 +181,7 @@ def _bring_closing_forward(vote: Vote) -> None:
             said.append(_("Votes can still be changed until it closes. Otherwise you do not need to do anything."))
         return mails.Letter(_("Vote closes early"), said, perishable=True)
 
-    mails.tell_roll(vote, "shortened", write)
+    mails.tell_roll(vote, "shortened", write, without=list_recused_parties(vote.id))
     secretaries = [(user, Capacity.STAFF) for user in list_holders({Role.SECRETARIAT}, today_here())]
     mails.tell(vote, secretaries, f"vote-{vote.id}-shortened", write)
 

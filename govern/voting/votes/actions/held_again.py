@@ -47,12 +47,14 @@ def find_replaced(vote: Vote) -> Replaced | None:
     if vote.opens_at is None or find_call(vote.id) is None:
         differences = _compare(get_motion(earlier.motion_id), get_motion(vote.motion_id))
     profile = get_profile(vote.profile_id)
+    old_profile = get_profile(earlier.profile_id)
+    has_new_rule = any(getattr(profile, part) != getattr(old_profile, part) for part in ("rule", "terms", "counting"))
     kind = signals.vote_kinds.find(vote.kind)
     return Replaced(
         reason=find_withdrawal(earlier.id),
         lacked_quorum=decision is not None and decision.outcome == NO_QUORUM,
         differences=differences,
-        new_rule=profile.shown_name if profile.id != earlier.profile_id else "",
+        new_rule=profile.shown_name if has_new_rule else "",
         has_other_documents=identify_documents(vote.motion_id) != identify_documents(earlier.motion_id),
         has_other_options=kind is not None and not kind.repeats(kind.get(vote), earlier.id),
         was_more_guarded=is_guarded(earlier) and not is_guarded(vote),

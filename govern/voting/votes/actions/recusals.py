@@ -11,6 +11,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster
+from govern.services.notifications.actions.queue import drop_waiting
 from govern.voting.bylaws.rules.roll import RollLine
 from govern.voting.votes import signals
 from govern.voting.votes.actions import mails
@@ -136,12 +137,15 @@ def tell_before_opening(actor: Actor, vote: Vote, roll: Sequence[RollLine]) -> N
 
 def tell_recused(vote: Vote, roll: Iterable[RollLine]) -> None:
     """Write to those recused on this roll whom nobody has told yet: before the vote opens, or as it does."""
-    for line in roll:
-        if line.recused:
-            # This is also the key of the mail about a proposed recusal, so nobody is told twice.
-            key = f"recusal-{vote.id}-{line.code}"
-            write = partial(_write_recusal, vote, line)
-            mails.tell_elector(vote, line.member_id, line.seat_id, key, write)
+    recused = [line for line in roll if line.recused]
+    if vote.opens_at is not None:
+        # A mail that is still waiting would ask them to object before the opening.
+        for line in recused:
+            drop_waiting(f"recusal-{vote.id}-{line.code}-")
+    for line in recused:
+        # This is also the key of the mail about a proposed recusal, so nobody is told twice.
+        key = f"recusal-{vote.id}-{line.code}"
+        mails.tell_elector(vote, line.member_id, line.seat_id, key, partial(_write_recusal, vote, line))
 
 
 def _write_recusal(vote: Vote, line: RollLine) -> mails.Letter:

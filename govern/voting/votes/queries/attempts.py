@@ -1,7 +1,7 @@
 """Votes that ask again what an online vote of the same body has not settled."""
 
 from govern.voting.bylaws.rules.calls import NO_QUORUM
-from govern.voting.votes.models import Vote
+from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.queries.decisions import find_decision_of
 from govern.voting.votes.queries.reminders import list_open_votes
 from govern.voting.votes.queries.votes import get_vote
@@ -18,12 +18,13 @@ def find_earlier_attempt(vote: Vote) -> Vote | None:
     was_online = earlier.opens_at and earlier.room is None and not earlier.recorded
     if not was_online or earlier.body_id != vote.body_id or earlier.kind is not vote.kind:
         return None
-    if earlier.withdrawn_at or earlier.annulled_at:
-        return earlier
-    decision = find_decision_of(earlier.id)
-    if decision is not None and (decision.outcome == NO_QUORUM or decision.advisory):
-        return earlier
-    return None
+    return earlier if has_settled_nothing(earlier, find_decision_of(earlier.id)) else None
+
+
+def has_settled_nothing(vote: Vote, decision: Decision | None) -> bool:
+    if vote.withdrawn_at or vote.annulled_at:
+        return True
+    return decision is not None and (decision.outcome == NO_QUORUM or decision.advisory)
 
 
 def follow_to_open_attempt(vote_id: int) -> int:

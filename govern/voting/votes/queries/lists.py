@@ -201,9 +201,3 @@ def count_prepared(actor: Actor) -> int:
         return 0
     votes = select(func.count(Vote.id)).join(Body, Body.id == Vote.body_id)
     return db.session.scalar(votes.where(visible_to(actor), in_state(VoteState.PREPARED))) or 0
-
-
-def find_replacement(actor: Actor, withdrawn: Vote) -> int | None:
-    """Return the key of the latest vote that takes the place of a withdrawn one, if the actor may see it."""
-    later = select(func.max(Vote.id)).join(Body, Body.id == Vote.body_id)
-    return db.session.scalar(later.where(Vote.follows_id == withdrawn.id, Vote.amends_id.is_(None), visible_to(actor)))

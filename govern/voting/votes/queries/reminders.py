@@ -8,6 +8,7 @@ from sqlalchemy import ColumnElement, Row, and_, func, or_, select
 
 from govern.extensions import db
 from govern.kernel import clock
+from govern.services.notifications.rules.notices import party_of
 from govern.voting.bylaws.rules.roll import ElectorKind
 from govern.voting.votes.models import Elector, Motion, Vote, VoteExtension, VoteReminder
 from govern.voting.votes.queries.electors import TOOK_PART
@@ -38,6 +39,11 @@ def list_voting_electors(vote_id: int, *only: ColumnElement[bool]) -> Sequence[E
 def list_silent(vote_id: int, *only: ColumnElement[bool]) -> Sequence[Elector]:
     """Who may vote and has not."""
     return list_voting_electors(vote_id, *only, ~TOOK_PART)
+
+
+def list_recused_parties(vote_id: int) -> set[str]:
+    recused = select(Elector.member_id, Elector.seat_id).where(Elector.vote_id == vote_id, Elector.recused.is_(True))
+    return {party_of(member_id, seat_id) for member_id, seat_id in db.session.execute(recused)}
 
 
 def list_last_extensions(vote_ids: Collection[int]) -> dict[int, datetime]:

@@ -11,16 +11,15 @@ from govern.voting.bylaws.queries.profiles import as_shown
 from govern.voting.bylaws.rules.sentences import deciding, provisos, sentences
 from govern.voting.votes import signals
 from govern.voting.votes.queries.access import find_ground
-from govern.voting.votes.queries.attempts import find_earlier_attempt
+from govern.voting.votes.queries.attempts import find_earlier_attempt, follow_to_open_attempt, has_settled_nothing
 from govern.voting.votes.queries.ballots import OwnElector
 from govern.voting.votes.queries.calls import find_call
-from govern.voting.votes.queries.lists import find_replacement
 from govern.voting.votes.queries.motions import read_motion
 from govern.voting.votes.queries.notes import find_withdrawal
 from govern.voting.votes.queries.reach import reach_of_vote
 from govern.voting.votes.queries.recusals import get_recusals
 from govern.voting.votes.queries.subjects import list_reviewing_departments
-from govern.voting.votes.queries.votes import VoteDetail, bylaw_of_vote, find_annulment, terms_of_vote
+from govern.voting.votes.queries.votes import VoteDetail, bylaw_of_vote, find_annulment, get_vote_detail, terms_of_vote
 from govern.voting.votes.routes import labels
 from govern.voting.votes.rules.access import (
     may_declare_result,
@@ -28,6 +27,7 @@ from govern.voting.votes.rules.access import (
     may_propose_annulling,
     may_read_why_no_vote,
     may_see_roll,
+    may_see_vote,
 )
 from govern.voting.votes.rules.lifecycle import VoteState
 from govern.voting.votes.rules.recusals import may_see_recusals
@@ -56,12 +56,7 @@ def waiting_values(vote: VoteDetail) -> dict[str, Any]:
     def may_object() -> bool:
         return may_see_recusals(actor(), get_recusals(vote.vote.id))
 
-    replacement = None
-    if vote.state is VoteState.WITHDRAWN and vote.opened:
-        replacement = find_replacement(actor(), vote.vote)
-
     return {
-        "replacement_id": replacement,
         "planned": find_call(vote.vote.id),
         "withdrawn": withdrawal_reason,
         "key": key_template,
@@ -106,11 +101,22 @@ def vote_page_values(vote: VoteDetail) -> dict[str, Any]:
         # A function, so that only the templates that show it pay for the query.
         "read_reach": partial(reach_of_vote, vote.vote),
         "is_held_again": vote.state is VoteState.OPEN and find_earlier_attempt(vote.vote) is not None,
+        "replacement_id": _find_replacement(vote),
         "may_declare": may_declare_result(actor(), vote),
         "may_see_roll": may_see_roll(actor(), vote),
         "sees_reasons": may_read_why_no_vote(actor()),
         "currency": current_user.cluster.currency,
     }
+
+
+def _find_replacement(vote: VoteDetail) -> int | None:
+    """Return the key of the open vote that holds this one again, if the reader may see it."""
+    if not has_settled_nothing(vote.vote, vote.decision):
+        return None
+    later_id = follow_to_open_attempt(vote.vote.id)
+    if later_id == vote.vote.id or not may_see_vote(actor(), get_vote_detail(later_id)):
+        return None
+    return later_id
 
 
 def motion_values(vote: VoteDetail, own: OwnElector) -> dict[str, Any]:
