@@ -41,6 +41,7 @@ LINK = re.compile(r'(?:href|src|value)="(?:http://127.0.0.1:8000)?(/[^"#]*)')
 EACH = 2
 """So many pages of a kind are opened, and all those about what was planted."""
 WHEN_NEEDED = {
+    "/votes/earlier-advice": "Home, while advice from an earlier release has not been checked",
     "/bank/comparison": "when more entries are unconfirmed than Bank lists",
     "/dues/restore": "to a member that has lost its vote",
     "/dues/totals": "to those who may not read the ledger, which shows the same sums",

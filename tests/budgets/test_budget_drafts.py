@@ -27,11 +27,11 @@ from govern.services.cluster.models import Cluster, Department
 from govern.services.cluster.queries import list_departments, list_payers
 from govern.voting.discussion.actions.amendments import accept_amendment, propose_amendment
 from govern.voting.discussion.queries.forum import get_forum
+from govern.voting.votes.actions.ballot_mails import _first_words
 from govern.voting.votes.actions.closing import withdraw_vote
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.preparing import announce_vote, prepare_vote
-from govern.voting.votes.actions.reminders import _first_words
 from govern.voting.votes.queries.motions import get_motion, list_versions_of
 from govern.voting.votes.queries.subjects import subjects_of
 from tests.support import factories

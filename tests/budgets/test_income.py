@@ -17,9 +17,9 @@ from govern.kernel.errors import InputError
 from govern.services.cluster.queries import today_here
 from govern.voting.discussion.actions.amendments import accept_amendment, propose_amendment
 from govern.voting.discussion.queries.forum import get_forum
+from govern.voting.votes.actions.ballot_mails import _first_words
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.preparing import announce_vote, prepare_vote
-from govern.voting.votes.actions.reminders import _first_words
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion
 from tests.support import budgets, factories

@@ -13,11 +13,9 @@ from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.people.accounts.models import SignInLink, User
 from govern.services.notifications.actions.calendar_feed import feed_address, renew_feed
-from govern.services.notifications.actions.claiming import claim
-from govern.services.notifications.actions.composing import compose
 from govern.services.notifications.actions.preferences import choose_mails, list_unwanted, unsubscribe_address
 from govern.services.notifications.models import Mail
-from govern.services.notifications.rules.mail import Letterhead, MailKind
+from govern.services.notifications.rules.mail import MailKind
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.closing import extend_vote, withdraw_vote
 from govern.voting.votes.actions.reminders import remind_due
@@ -27,6 +25,7 @@ from govern.voting.votes.rules.reminders import ReminderStage, due_stage
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.factories import ZONE
+from tests.support.mailbox import send_all
 from tests.support.pages import leads_to
 from tests.support.votes import YES, simple
 
@@ -65,8 +64,8 @@ def test_stages_follow_the_calendar_of_the_zone_also_over_a_change_of_the_clock(
     stages = {
         opens - timedelta(seconds=1): None,
         opens: ReminderStage.OPENED,
-        opens + timedelta(days=1): None,
-        clock.at_local(date(2026, 10, 30), time(9), ZONE) - timedelta(seconds=1): None,
+        opens + timedelta(days=1): ReminderStage.OPENED,
+        clock.at_local(date(2026, 10, 30), time(9), ZONE) - timedelta(seconds=1): ReminderStage.OPENED,
         clock.at_local(date(2026, 10, 30), time(9), ZONE): ReminderStage.THREE_DAYS,
         last - timedelta(seconds=1): ReminderStage.THREE_DAYS,
         last: ReminderStage.LAST_DAY,
@@ -85,6 +84,7 @@ def test_the_opening_is_told_to_delegates_once_and_reminders_to_the_silent_only(
     assert remind_due() == 1
     assert remind_due() == 0
     assert set(mails("opened")) == {address(user) for user in house.delegates.values()}
+    send_all()
     cast_ballot(house.delegate("M01"), vote, YES)
     db.session.commit()
     with clock.frozen_at(morning_before(vote, 3)):
@@ -128,6 +128,7 @@ def test_who_wants_no_reminders_still_gets_the_notice(house, vote):
     choose_mails(person.id, {MailKind.TASKS})
     db.session.commit()
     remind_due()
+    send_all()
     with clock.frozen_at(morning_before(vote, 3)):
         remind_due()
     assert address(person) in mails("opened")
@@ -136,9 +137,10 @@ def test_who_wants_no_reminders_still_gets_the_notice(house, vote):
 
 def test_reminders_carry_the_way_out_and_notices_do_not(house, vote):
     remind_due()
+    calls = send_all()
     with clock.frozen_at(morning_before(vote, 3)):
         remind_due()
-        messages = [compose(due, "govern@example.org", Letterhead()) for due in iter(claim, None)]
+        messages = [mail.message for mail in calls + send_all()]
     with_out = [message for message in messages if "Please vote by" in message["Subject"]]
     assert with_out
     for message in messages:

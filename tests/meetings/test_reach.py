@@ -138,10 +138,11 @@ def test_whoever_confirms_decisions_reads_that_the_notice_did_not_go_out(cluster
         assert figures_in(cluster.chair.client().get(f"{page}/decisions"), "reach") == ["13"]
 
 
-def test_a_prepared_vote_is_offered_before_the_call_so_that_its_words_go_out(cluster, page):
+@pytest.mark.parametrize("button", ["Add to item 1", "Add as a new item"])
+def test_a_prepared_vote_is_offered_before_the_call_so_that_its_words_go_out(cluster, page, button):
     draft_vote(cluster, adopt_rule(cluster, outside_meeting="advice"))
     client = cluster.secretary.client()
     assert has(client.get(page), "waiting-votes")
-    assert not has(pressed(client, client.get(f"{page}/call").text, "Add to the agenda"), "waiting-votes")
+    assert not has(pressed(client, client.get(f"{page}/call").text, button), "waiting-votes")
     call(cluster, page)
     Mailbox().one("meeting-called", to=cluster.delegates[1].email).says("15,000 pesos")

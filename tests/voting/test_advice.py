@@ -221,3 +221,15 @@ def test_the_last_look_before_opening_gives_the_way_to_a_binding_vote(house, cle
     page = clerk.get("/votes/1/opening?closes_on=2026-12-20").text
     assert "will settle nothing" in page
     assert way_on in page
+
+
+def test_a_budget_goes_on_to_one_binding_vote_without_being_retyped(house, clerk):
+    budget(house)
+    hold(house)
+    db.session.commit()
+    form = html.fromstring(clerk.get("/votes/new?follows=1").text).get_element_by_id("vote-form")
+    assert "text" not in form.fields
+    sent = dict(form.form_values())
+    assert clerk.post("/votes/new", data=sent).status_code == 303
+    assert get_vote_detail(2).text == get_vote_detail(1).text
+    assert clerk.post("/votes/new", data={"follows": 1, "profile": sent["profile"]}).status_code == 422

@@ -187,7 +187,7 @@ def test_the_link_to_a_withdrawn_vote_offers_one_to_its_successor_that_outlasts_
         assert phone.post(urlsplit(box.one("new-ballot-link").button).path).location == f"/votes/{vote_id}"
 
 
-def test_a_recused_member_hears_only_that_it_cannot_vote(cluster):
+def test_a_recused_member_is_told_nothing_of_a_ballot_or_of_a_time_to_object_that_has_passed(cluster):
     recused = cluster.delegates[1]
     first_id = open_until(cluster, draft_vote(cluster, adopt_rule(cluster), concerned=recused.member_id), 15)
     box = Mailbox()
@@ -197,4 +197,5 @@ def test_a_recused_member_hears_only_that_it_cannot_vote(cluster):
     extend_until(cluster, vote_id, 20)
     with on(3):
         work()
+        box.one("vote-extended", to=recused.email).never_says("your vote")
         assert [mail.kind for mail in box.take(to=recused.email)] == ["recusal"]

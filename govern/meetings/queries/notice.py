@@ -1,6 +1,6 @@
 """How much notice a meeting needs, and whom the notice reaches."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from typing import NamedTuple
@@ -15,7 +15,7 @@ from govern.meetings.rules.lifecycle import Participant
 from govern.meetings.rules.planning import PostedNotice, days_for_vote
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.notifications.rules.notices import party_of
-from govern.voting.bylaws.queries.profiles import list_in_force, list_profiles, terms_of
+from govern.voting.bylaws.queries.profiles import get_profile, list_in_force, terms_of
 from govern.voting.bylaws.rules.roll import BY_WEIGHT
 from govern.voting.votes.queries.roll import holidays_between
 
@@ -112,14 +112,12 @@ def list_waits(meeting: Meeting, meets_on: date, posted: PostedNotice | None = N
         return []
     today = today_here()
     zone = get_cluster().zone
-    profiles = {profile.id: profile for profile in list_profiles()}
     in_force = {profile.code: profile for profile in list_in_force(meets_on)}
-    holidays = holidays_between(today - timedelta(days=366), today + timedelta(days=366))
-
+    holidays: Collection[date] | None = None
     waits = []
     for vote, item, motion in prepared:
         # The rule may have been amended since the vote was prepared; the version of the meeting's day applies.
-        prepared_under = profiles[vote.profile_id]
+        prepared_under = get_profile(vote.profile_id)
         profile = in_force.get(prepared_under.code, prepared_under)
         announced_on = None
         if vote.announced_at:
@@ -128,7 +126,9 @@ def list_waits(meeting: Meeting, meets_on: date, posted: PostedNotice | None = N
         # Comments are made in Govern, so a letter cannot begin their period.
         if posted is not None and posted.with_votes and not terms.consultation_days:
             announced_on = min(posted.on, announced_on or today)
-        days = days_for_vote(terms, announced_on, today, holidays)
+        if terms.day_kind == "working" and holidays is None:
+            holidays = holidays_between(today - timedelta(days=366), today + timedelta(days=366))
+        days = days_for_vote(terms, announced_on, today, holidays or ())
         waits.append(Wait(days=days, position=item.position, title=motion.title, by_dues=profile.counting == BY_WEIGHT))
     return waits
 

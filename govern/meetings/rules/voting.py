@@ -13,8 +13,10 @@ from govern.voting.votes.rules.lifecycle import Room
 
 SUB_ITEM = re.compile(r"^\d{1,2}\.\d{1,2}[.)]?\s+(\S.*)$", re.MULTILINE)
 PURPOSES = {
-    "statutes": re.compile(r"\b(statutes|by-?laws|articles of association|estatutos|statuts|satzung)", re.IGNORECASE),
-    "budget": re.compile(r"\b(budget|orçamento|presupuesto|haushalt)\b", re.IGNORECASE),
+    "statutes": re.compile(
+        r"\b(statutes|by-?laws|articles of association|estatutos|statuts|satzung|tüzü[kğ])", re.IGNORECASE
+    ),
+    "budget": re.compile(r"\b(budget|orçamento|presupuesto|haushalt|bütçe\w*)\b", re.IGNORECASE),
 }
 
 

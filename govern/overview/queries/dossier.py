@@ -19,7 +19,7 @@ from govern.reviews.queries.reviews import ReviewLine, lines_of
 from govern.reviews.rules.effects import Effect
 from govern.tasks.models import Task
 from govern.tasks.queries.tasks import list_readable, tasks_from
-from govern.voting.votes.models import Decision, Motion
+from govern.voting.votes.models import Decision, Motion, RegisterAct
 from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.dossiers import DossierContents, read_dossier_contents
 from govern.voting.votes.queries.motions import RelatedDecision, list_chain
@@ -58,6 +58,7 @@ class DeclaredVote:
     """The vote that led to a decision, with what the head of its page shows."""
 
     detail: VoteDetail
+    has_acts: bool
     notes: Notes
     """Who had a conflict of interest, and who voted by proxy."""
     chain: Sequence[RelatedDecision]
@@ -67,9 +68,11 @@ class DeclaredVote:
 
 def get_decision_head(number: str) -> DeclaredVote:
     """Return the vote that led to the decision with this number, and its notes; or raise NotFoundError."""
+    # Most decisions have neither, which saves their page two statements.
     later = aliased(Motion)
     has_chain = Motion.follows_id.is_not(None) | exists().where(later.follows_id == Motion.id)
-    statement = with_corrections(select_details()).add_columns(has_chain.label("has_chain"))
+    has_acts = exists().where((RegisterAct.decision_id == Decision.id) | (RegisterAct.by_id == Decision.id))
+    statement = with_corrections(select_details()).add_columns(has_chain.label("has_chain"), has_acts.label("has_acts"))
     statement = statement.where(Decision.number == number, Decision.numbered)
     row = db.session.execute(statement).one_or_none()
     if row is None:
@@ -81,6 +84,7 @@ def get_decision_head(number: str) -> DeclaredVote:
         notes=notes_by_vote[detail.vote.id],
         chain=list_chain(detail.motion) if row.has_chain else [],
         corrected=corrected_of(row),
+        has_acts=row.has_acts,
     )
 
 
@@ -104,8 +108,14 @@ def decision_of(detail: VoteDetail) -> Decision:
     return detail.decision
 
 
-def load_dossier(
-    actor: Actor, detail: VoteDetail, today: date, *, electors: int = LINES_SHOWN, official: bool = False
+def load_dossier(  # noqa: PLR0913 - who reads how much
+    actor: Actor,
+    detail: VoteDetail,
+    today: date,
+    *,
+    electors: int = LINES_SHOWN,
+    official: bool = False,
+    has_acts: bool = True,
 ) -> Dossier:
     """Return what ``actor`` may see of a declared decision, with at most ``electors`` lines of the roll.
 
@@ -140,7 +150,12 @@ def load_dossier(
     tasks = _readable_among(actor, tasks_behind(decision, reviews, items))
     is_reworded = decision.stated is not None and is_decision_reworded(decision.id)
     return replace(
-        dossier, is_reworded=is_reworded, reviews=reviews, items=items, tasks=tasks, acts=acts_of(decision.id)
+        dossier,
+        is_reworded=is_reworded,
+        reviews=reviews,
+        items=items,
+        tasks=tasks,
+        acts=acts_of(decision.id) if has_acts else (),
     )
 
 

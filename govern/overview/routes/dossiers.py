@@ -94,7 +94,7 @@ def decision(decision: DeclaredVote) -> Response:
     if is_closed_to(reader, decision.detail):
         return page("overview/closed_decision.html", detail=decision.detail)
     today = today_here()
-    dossier = load_dossier(reader, decision.detail, today)
+    dossier = load_dossier(reader, decision.detail, today, has_acts=decision.has_acts)
     values = _page_values(dossier, reader)
 
     own_entry = dossier.papers.own

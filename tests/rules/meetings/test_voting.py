@@ -69,7 +69,14 @@ def test_the_next_vote_is_worded_like_the_next_part_of_the_item(purpose, decided
 
 
 @pytest.mark.parametrize(
-    ("title", "purpose"), [("New by-laws", "statutes"), ("Orçamento 2027", "budget"), ("Rooms", None)]
+    ("title", "purpose"),
+    [
+        ("New by-laws", "statutes"),
+        ("Orçamento 2027", "budget"),
+        ("2027 bütçesi", "budget"),
+        ("Tüzüğün değiştirilmesi", "statutes"),
+        ("Rooms", None),
+    ],
 )
 def test_a_title_can_point_to_a_rule_of_its_own(title, purpose):
     assert find_named_purpose(title) == purpose

@@ -112,12 +112,12 @@ def extend_vote(actor: Actor, vote: Vote, *, closes_at: datetime, reason: str) -
     def write() -> mails.Letter:
         message = _("This vote will close later than announced.\n\nReason: %(reason)s", reason=extension.reason)
         stays = _("If you have already voted, you do not need to do anything: your vote still counts.")
-        return mails.Letter(_("Vote extended"), f"{message}\n\n{stays}", perishable=True)
+        return mails.Letter(_("Vote extended"), message, inside=stays, perishable=True)
 
     # Whoever has yet to vote gets the same news with a link to the ballot.
     with_link = remind(vote, ReminderStage.EXTENDED, reason=extension.reason)
     skip_past_reminder(vote)
-    mails.tell_roll(vote, f"extended-{extension.id}", write, without=with_link | list_recused_parties(vote.id))
+    mails.tell_roll(vote, f"extended-{extension.id}", write, without=with_link)
 
 
 def end_complete_votes() -> int:
@@ -181,7 +181,7 @@ def _bring_closing_forward(vote: Vote) -> None:
             said.append(_("Votes can still be changed until it closes. Otherwise you do not need to do anything."))
         return mails.Letter(_("Vote closes early"), said, perishable=True)
 
-    mails.tell_roll(vote, "shortened", write, without=list_recused_parties(vote.id))
+    mails.tell_roll(vote, "shortened", write)
     secretaries = [(user, Capacity.STAFF) for user in list_holders({Role.SECRETARIAT}, today_here())]
     mails.tell(vote, secretaries, f"vote-{vote.id}-shortened", write)
 

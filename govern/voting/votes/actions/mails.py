@@ -136,7 +136,7 @@ def closing_of(vote: Vote) -> str:
 def tell_roll(vote: Vote, what: str, write: Writer, *, without: Collection[str] = ()) -> None:
     """Write to everybody who may vote in an opened vote, or is invited to. ``what`` is part of the mail's key.
 
-    ``without``: the parties that hear of it in another mail, or that it does not concern.
+    ``without``: the parties that hear of it in another mail.
     """
     if vote.recorded:
         # It has no roll of its own.

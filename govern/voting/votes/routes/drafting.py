@@ -343,6 +343,10 @@ def _form_page(form: MotionForm, vote: VoteDetail | None, source: VoteDetail | N
 
 
 def _has_notation(source: VoteDetail) -> bool:
+    """Return whether the words hold lines that Govern reads, and that retyping them would spoil."""
+    was_advice = source.decision is not None and source.decision.advisory
+    if was_advice and any(subject.kind == figures.BUDGET_LINE for subject in subjects_of(source.motion.id)):
+        return True
     words = figures.split(source.text).words
     return readable(words) != words
 
