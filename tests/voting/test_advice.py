@@ -231,5 +231,7 @@ def test_a_budget_goes_on_to_one_binding_vote_without_being_retyped(house, clerk
     assert "text" not in form.fields
     sent = dict(form.form_values())
     assert clerk.post("/votes/new", data=sent).status_code == 303
+    for address in ("/votes/1", "/decisions/2026-001"):
+        assert 'href="/votes/2"' in clerk.get(address).text
     assert get_vote_detail(2).text == get_vote_detail(1).text
     assert clerk.post("/votes/new", data={"follows": 1, "profile": sent["profile"]}).status_code == 422

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from sqlalchemy import and_, or_
+from sqlalchemy import and_, func, or_, select
 
 from govern.extensions import db
 from govern.kernel.actor import Actor
@@ -12,7 +12,9 @@ from govern.voting.bylaws.rules.choices import STRICTER
 from govern.voting.bylaws.rules.outside import footing_of
 from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.queries.access import barred_for
+from govern.voting.votes.queries.lists import in_state
 from govern.voting.votes.queries.votes import VoteDetail, select_details
+from govern.voting.votes.rules.lifecycle import VoteState
 
 IS_UNCHECKED = and_(Vote.advice_unchecked, Vote.withdrawn_at.is_(None), Vote.annulled_at.is_(None))
 
@@ -35,3 +37,9 @@ def list_unchecked_advice(actor: Actor) -> Sequence[VoteDetail]:
 def stricter_words(vote: Vote) -> str:
     """Say why a vote that has opened needs more than it would in a meeting; "" if it does not."""
     return str(STRICTER.get(footing_of(terms_of(vote), in_meeting=vote.room is not None), ""))
+
+
+def find_vote_after(advice_id: int) -> int | None:
+    """Return the key of the latest vote that takes up an advisory one and was not given up."""
+    goes_on = (Vote.follows_id == advice_id, ~in_state(VoteState.WITHDRAWN), Vote.annulled_at.is_(None))
+    return db.session.scalar(select(func.max(Vote.id)).where(*goes_on, Vote.amends_id.is_(None)))

@@ -10,7 +10,7 @@ from govern.voting.bylaws.queries.profiles import terms_of
 from govern.voting.bylaws.rules.choices import STRICTER
 from govern.voting.votes import signals
 from govern.voting.votes.actions.register import note_advice_checked
-from govern.voting.votes.queries.advice import is_advice, list_unchecked_advice, stricter_words
+from govern.voting.votes.queries.advice import find_vote_after, is_advice, list_unchecked_advice, stricter_words
 from govern.voting.votes.queries.roll import Opening
 from govern.voting.votes.queries.votes import VoteDetail
 from govern.voting.votes.routes.blueprint import bp
@@ -32,11 +32,13 @@ def describe_footing(vote: VoteDetail) -> str:
 
 
 @bp.app_template_global()
-def binding_vote_href(advice: VoteDetail) -> str:
-    """Return where the matter of an advisory vote is put to the vote again."""
-    if kind_pages := signals.kind_pages.find(advice.vote.kind):
-        return url_for(kind_pages.new, follows=advice.vote.id)
-    return url_for("votes.new", follows=advice.vote.id)
+def way_on_from_advice(advice: VoteDetail) -> tuple[str, str]:
+    """Return text and address of the button that puts the matter to the vote again, or leads to that vote."""
+    if later_id := find_vote_after(advice.vote.id):
+        return _("See the later vote"), url_for("votes.show", vote_id=later_id)
+    kind_pages = signals.kind_pages.find(advice.vote.kind)
+    endpoint = kind_pages.new if kind_pages else "votes.new"
+    return _("Prepare a binding vote"), url_for(endpoint, follows=advice.vote.id)
 
 
 def remark_on_footing(planned: Opening, vote: VoteDetail) -> list[Remark]:
