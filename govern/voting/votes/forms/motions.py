@@ -1,7 +1,7 @@
 """The form of a motion and its subjects."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any, Protocol, cast
+from typing import Any, Protocol
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
@@ -62,10 +62,6 @@ class SubjectRow(Form):
 
     @property
     def is_blank(self) -> bool:
-        # Some departments come ticked in the spare rows. Any other tick was meant, and must not be dropped.
-        reviewers = self["reviewers"]
-        if set(reviewers.data or ()) - set(cast("list[int]", reviewers.default)):
-            return False
         return not any(field.data for field in self if field.short_name not in {"kind", "reviewers"})
 
 
@@ -85,7 +81,22 @@ class MotionForm(EditForm):
 
     @property
     def has_subjects(self) -> bool:
-        return "subjects" in self and not all(row.form.is_blank for row in self.subjects)
+        return "subjects" in self and bool(self._list_meant_rows())
+
+    def _list_meant_rows(self) -> list[tuple[int, SubjectRow]]:
+        """Return, with their numbers, the rows that are filled in, or without which a reviewer would be lost."""
+        rows = [entry.form for entry in self.subjects]
+        reviewing: set[int] = set()
+        for row in rows:
+            if not row.is_blank:
+                reviewing.update(row["reviewers"].data or ())
+        meant = []
+        for number, row in enumerate(rows, 1):
+            # Some departments come ticked in the spare rows.
+            ticked = set(row["reviewers"].data or ()) - set(row["reviewers"].default)
+            if not row.is_blank or ticked - reviewing:
+                meant.append((number, row))
+        return meant
 
     @property
     def is_special(self) -> bool:
@@ -108,11 +119,7 @@ class MotionForm(EditForm):
     def drafts(self, currency: str) -> list[SubjectDraft]:
         """The rows that were filled in; InputError naming the row for an amount that is none."""
         faults: list[str] = []
-        found = [
-            _draft(row.form, at, currency, faults)
-            for at, row in enumerate(self.subjects.entries, 1)
-            if not row.form.is_blank
-        ]
+        found = [_draft(row, at, currency, faults) for at, row in self._list_meant_rows()]
         if faults:
             raise InputError(faults)
         return found
