@@ -96,6 +96,16 @@ class Invoice(Model):
 
 
 @certified()
+class Replacement(Model):
+    """The invoice that takes the place of a cancelled one, with its payments."""
+
+    __tablename__ = "invoice_replacement"
+
+    invoice_id: Mapped[int] = mapped_column(ForeignKey("invoice.id"), primary_key=True)
+    replaced_id: Mapped[int] = mapped_column(ForeignKey("invoice.id"), unique=True)
+
+
+@certified()
 class Instalment(Model):
     """A part of an invoice with its own due day; every invoice has at least one.
 
