@@ -48,7 +48,6 @@ class Dossier:
     hidden: bool
     """The reader has a conflict of interest, and sees only the title, the grounds and the result with its count."""
     state: DecisionState
-    acts: Sequence[ActLine]
     is_reworded: bool = False
     """Its paragraph in the minutes was changed afterwards."""
 
@@ -58,7 +57,7 @@ class DeclaredVote:
     """The vote that led to a decision, with what the head of its page shows."""
 
     detail: VoteDetail
-    has_acts: bool
+    acts: Sequence[ActLine]
     notes: Notes
     """Who had a conflict of interest, and who voted by proxy."""
     chain: Sequence[RelatedDecision]
@@ -84,7 +83,7 @@ def get_decision_head(number: str) -> DeclaredVote:
         notes=notes_by_vote[detail.vote.id],
         chain=list_chain(detail.motion) if row.has_chain else [],
         corrected=corrected_of(row),
-        has_acts=row.has_acts,
+        acts=acts_of(decision_of(detail).id) if row.has_acts else (),
     )
 
 
@@ -108,14 +107,13 @@ def decision_of(detail: VoteDetail) -> Decision:
     return detail.decision
 
 
-def load_dossier(  # noqa: PLR0913 - who reads how much
+def load_dossier(
     actor: Actor,
     detail: VoteDetail,
     today: date,
     *,
     electors: int = LINES_SHOWN,
     official: bool = False,
-    has_acts: bool = True,
 ) -> Dossier:
     """Return what ``actor`` may see of a declared decision, with at most ``electors`` lines of the roll.
 
@@ -138,7 +136,6 @@ def load_dossier(  # noqa: PLR0913 - who reads how much
         tasks=(),
         hidden=has_conflict,
         state=state,
-        acts=(),
     )
     if has_conflict:
         # Whoever was kept out of the matter learns its result, and nothing of its substance.
@@ -155,7 +152,6 @@ def load_dossier(  # noqa: PLR0913 - who reads how much
         reviews=reviews,
         items=items,
         tasks=tasks,
-        acts=acts_of(decision.id) if has_acts else (),
     )
 
 

@@ -94,8 +94,8 @@ def decision(decision: DeclaredVote) -> Response:
     if is_closed_to(reader, decision.detail):
         return page("overview/closed_decision.html", detail=decision.detail)
     today = today_here()
-    dossier = load_dossier(reader, decision.detail, today, has_acts=decision.has_acts)
-    values = _page_values(dossier, reader)
+    dossier = load_dossier(reader, decision.detail, today)
+    values = _page_values(dossier, decision.acts, reader)
 
     own_entry = dossier.papers.own
     mine = None
@@ -180,7 +180,7 @@ def _on_paper(declared: DeclaredVote, reader: Actor, *, official: bool = False) 
     today = today_here()
     dossier = load_dossier(reader, declared.detail, today, electors=ON_PAPER, official=official)
     with translated_for():
-        values = _page_values(dossier, reader)
+        values = _page_values(dossier, declared.acts, reader)
         values["steps"] = []
         if not dossier.decision.recorded:
             steps = steps_of(loads(dossier.decision.result))
@@ -191,7 +191,7 @@ def _on_paper(declared: DeclaredVote, reader: Actor, *, official: bool = False) 
     return values
 
 
-def _page_values(dossier: Dossier, reader: Actor) -> dict[str, Any]:
+def _page_values(dossier: Dossier, acts: Sequence[ActLine], reader: Actor) -> dict[str, Any]:
     """Return what both the page and the paper show. It has no links, because paper is also made outside a request."""
     detail = dossier.detail
     papers = dossier.papers
@@ -206,7 +206,7 @@ def _page_values(dossier: Dossier, reader: Actor) -> dict[str, Any]:
         "say": contest_words,
         "lines": _subject_rows(dossier),
         "reviews": [(line, *REVIEW_WORDS[line.state]) for line in dossier.reviews],
-        "acts": _register_entries(dossier.acts, dossier.decision.number),
+        "acts": _register_entries(() if dossier.hidden else acts, dossier.decision.number),
         "sealed": sorted(entry.commitment for entry in papers.roll if entry.commitment),
         "currency": get_cluster().currency,
         "declined": [],
