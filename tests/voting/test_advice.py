@@ -235,3 +235,14 @@ def test_a_budget_goes_on_to_one_binding_vote_without_being_retyped(house, clerk
         assert 'href="/votes/2"' in clerk.get(address).text
     assert get_vote_detail(2).text == get_vote_detail(1).text
     assert clerk.post("/votes/new", data={"follows": 1, "profile": sent["profile"]}).status_code == 422
+
+
+def test_a_rejected_budget_is_not_retyped_either(app, at_d):
+    house = story.found(members=("M13", "M16", "M17"), weights=False)
+    rule = story.adopt(house, story.simple())
+    story.prepare(house, rule, title="Budget 2027", subjects=[line("L1", 164_000)])
+    assert not hold(house, NO).advisory
+    db.session.commit()
+    clerk = app.test_client().as_user(house.staff_user, "staff")
+    assert 'name="text"' not in clerk.get("/votes/new?follows=1").text
+    assert 'name="text"' in clerk.get("/votes/new?follows=1&part=L1").text

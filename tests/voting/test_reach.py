@@ -179,3 +179,17 @@ def test_a_reviewer_ticked_in_an_empty_row_is_not_dropped_in_silence(cluster):
         "subjects-0-reviewers": cluster.ministry_id,
     }
     assert "code" in refusal(cluster.secretary.client().post("/votes/new", data=sent))
+
+
+@pytest.mark.parametrize("is_withdrawn", [False, True])
+def test_an_invitation_that_waited_marks_a_vote_that_has_ended_since(cluster, vote_id, is_withdrawn):
+    secretary = actor_of(cluster.secretary, Capacity.STAFF, Role.SECRETARIAT)
+    member = {"target": cluster.delegates[3].member_id, "target_name": "Clínica Dolores", "document": "Letter"}
+    db.session.get(Appointment, cluster.delegates[3].appointment_id).valid_to = instant(1).date() - timedelta(days=1)
+    invite(secretary, email="new@example.org", name="Nora Paz", role=Role.DELEGATE, day=instant(1).date(), **member)
+    db.session.commit()
+    if is_withdrawn:
+        press(cluster.secretary, f"/votes/{vote_id}/withdraw", reason="A typo")
+    mail = Mailbox().one("invitation", to="new@example.org")
+    mail.says(TITLE)
+    assert ("ha terminado" in mail.text) == is_withdrawn

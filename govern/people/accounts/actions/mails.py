@@ -86,7 +86,7 @@ def link_accepts(held: Appointment) -> str:
     """Tell somebody who is only invited that a link in this mail, on a vote or a task, accepts the invitation."""
     return str(
         _(
-            "You have been invited to act for %(post)s and have not accepted yet. You can accept "
+            "You have been invited to act for %(post)s. If you have not accepted yet, you can do so "
             "using a link in this email.",
             post=appointment_text(held),
         )

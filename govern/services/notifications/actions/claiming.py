@@ -11,6 +11,7 @@ from sqlalchemy.orm import aliased
 from govern import database
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.messages import gettext as _
 from govern.services.jobs.rules import wait_before_next
 from govern.services.notifications import signals
 from govern.services.notifications.actions.queue import small_print_lines
@@ -96,7 +97,7 @@ def bring_up_to_date(mail: DueMail) -> DueMail | None:
     kind, *key_pieces = mail.key.split(":")
     rewrite = signals.rewriters.find(kind)
     if rewrite is None:
-        return _with_note_on_delay(mail)
+        return _with_note_on_delay(_with_outdated_items_marked(mail))
     columns = None
     with database.in_mode(database.READ), force_locale(mail.language):
         try:
@@ -128,6 +129,21 @@ def _drop(mail: DueMail) -> None:
     """Take an outdated mail out of the queue, by marking it as sent."""
     wiped = WIPED_COLUMNS if mail.secret else {}
     _change(mail, sent_at=clock.now(), leased_until=None, last_error="outdated", **wiped)
+
+
+def _with_outdated_items_marked(mail: DueMail) -> DueMail:
+    """Mark the lines of a list that are no longer true, in a mail that has to go out all the same."""
+    if not mail.layout:
+        return mail
+    layout = read_layout(mail.layout)
+    rows = [row for block in layout.blocks for row in block.get("rows", ())]
+    outdated = [row for row in rows if "premise" in row and not _premise_holds(row["premise"])]
+    if not outdated:
+        return mail
+    with force_locale(mail.language):
+        for row in outdated:
+            row["note"] = str(_("This has changed or ended since the email was written."))
+    return replace(mail, text=layout.as_text(), layout=layout.as_json())
 
 
 def _with_note_on_delay(mail: DueMail) -> DueMail:

@@ -42,6 +42,8 @@ class Item:
     number: int | None = None
     note: str = ""
     link: str = ""
+    premise: str = ""
+    """If this has changed when the mail leaves, the note says so instead. See ``signals.premises``."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -168,10 +170,12 @@ def _box(facts: Iterable[Fact]) -> list[Block]:
 
 
 def _list(listing: Listing) -> list[Block]:
-    rows = [
-        {"text": _line(item.text), "number": item.number, "note": str(item.note).strip(), "link": item.link}
-        for item in listing.items
-    ]
+    rows = []
+    for item in listing.items:
+        row = {"text": _line(item.text), "number": item.number, "note": str(item.note).strip(), "link": item.link}
+        if item.premise:
+            row["premise"] = item.premise
+        rows.append(row)
     if not rows:
         return []
     return [{"is": "list", "heading": _line(listing.heading), "rows": rows}]

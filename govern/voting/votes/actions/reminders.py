@@ -223,7 +223,8 @@ def ballots_waiting(user: User, appointment: Appointment) -> list[Part]:
             party = party_of(appointment.member_id, appointment.seat_id)
             before_commit(note_mail_with_link, call_topic(vote.id), party, address)
             closes = f"{_('Closes')}: {closing_of(vote)}"
-            items.append(Item(title_for(vote, get_motion(vote.motion_id), appointment), note=closes, link=address))
+            title = title_for(vote, get_motion(vote.motion_id), appointment)
+            items.append(Item(title, note=closes, link=address, premise=premise_of_vote(vote.id)))
     if not items:
         return []
     return [

@@ -344,9 +344,12 @@ def _form_page(form: MotionForm, vote: VoteDetail | None, source: VoteDetail | N
 
 def _has_notation(source: VoteDetail) -> bool:
     """Return whether the words hold lines that Govern reads, and that retyping them would spoil."""
-    was_advice = source.decision is not None and source.decision.advisory
-    if was_advice and any(subject.kind == figures.BUDGET_LINE for subject in subjects_of(source.motion.id)):
-        return True
+    if any(subject.kind == figures.BUDGET_LINE for subject in subjects_of(source.motion.id)):
+        was_advice = source.decision is not None and source.decision.advisory
+        # One line that is taken up alone has words of its own, and so has the form of an earlier release.
+        has_own_words = bool(request.values.get("part")) or "text" in request.form
+        if was_advice or (source.state is not VoteState.PREPARED and not has_own_words):
+            return True
     words = figures.split(source.text).words
     return readable(words) != words
 
