@@ -86,7 +86,7 @@ class EndForm(FlaskForm):
 
 
 class NumberingForm(EditForm):
-    invoice = IntegerField(_l("Last invoice number"), [InputRequired(), NumberRange(0, HIGHEST_NUMBER)])
+    invoice = IntegerField(_l("Last bill number"), [InputRequired(), NumberRange(0, HIGHEST_NUMBER)])
     decision = IntegerField(_l("Last decision number"), [InputRequired(), NumberRange(0, HIGHEST_NUMBER)])
 
 

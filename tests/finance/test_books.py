@@ -92,7 +92,7 @@ def test_every_fund_balances_for_itself_in_the_rule_and_in_the_database(books):
         (
             {"legs": [LegDraft(RECEIVABLES, 5), LegDraft(BANK, -5)]},
             RuleBrokenError,
-            "Invoices and payments are booked to account",
+            "Bills and payments are booked to account",
         ),
         ({"legs": [LegDraft("9999", 5), LegDraft(BANK, -5)]}, InputError, "no open account 9999"),
         ({"legs": [LegDraft(BANK, 5, fund="x"), LegDraft("4200", -5, fund="x")]}, InputError, "no open fund x"),

@@ -108,7 +108,7 @@ def test_the_treasurer_posts_an_entry_of_many_legs_without_a_script(app, keys):
         (line(0, "6200", debit="10", credit="10"), "Line 1: choose an account and type one amount"),
         (line(0, "6200", debit="ten"), "Line 1:"),
         (line(0, "6200"), "Line 1: type an amount"),
-        (line(0, "1100", debit="5") | line(1, BANK, credit="5"), "Invoices and payments are booked to account"),
+        (line(0, "1100", debit="5") | line(1, BANK, credit="5"), "Bills and payments are booked to account"),
     ],
 )
 def test_an_entry_that_cannot_be_posted_keeps_what_was_typed(app, keys, legs, sentence):

@@ -100,7 +100,7 @@ def test_a_year_is_previewed_opened_and_invoiced(app, keys):
     client = browse(app, keys["staff"])
     assert client.get("/dues/years").location.endswith("/dues/years/2027")
     preview = client.get("/dues/years/2027").text
-    assert "2 invoices, EUR\u00a03,120.00" in preview
+    assert "2 bills, EUR\u00a03,120.00" in preview
     assert db.session.scalar(select(func.count()).select_from(Assessment)) == 2
     assert client.post("/dues/years/2027/open").status_code == 303
     assert "Issue without sending" in client.get("/dues/years/2027").text

@@ -194,7 +194,7 @@ def test_lower_charges_are_pointed_out_and_the_line_is_found_again_and_untied(ap
     data = {"payment": debits[0].payment_id}
     client = browse(app, factories.staff().id)
     assert address not in client.get("/bank/booked").text
-    assert "credit note" in client.post(f"{address}/return", data=data, follow_redirects=True).text
+    assert "correction" in client.post(f"{address}/return", data=data, follow_redirects=True).text
     assert address in client.get("/bank/booked").text
     client.post(f"{address}/take-back")
     assert (balance_of(BANK_CHARGES), balance_of(RECEIVABLES), len(list_open())) == (5_00, 1565_00, 1)

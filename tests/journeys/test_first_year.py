@@ -192,7 +192,7 @@ def test_from_a_spreadsheet_to_the_first_year_on_paper(founded, ada):
     ada.press("Save and test on all members")
     ada.fill("Adopted by", "General assembly")
     ada.press("Adopt the fee scale")
-    assert "40 invoices, EUR 55,500.00" in ada.page.get_by_role("main").inner_text().replace("\u00a0", " ")
+    assert "40 bills, EUR 55,500.00" in ada.page.get_by_role("main").inner_text().replace("\u00a0", " ")
     ada.fill("Address", "Quay 1")
     ada.page.get_by_label("Registration number").fill("AC-2019-77")
     ada.page.get_by_label("Account", exact=True).fill(ACCOUNT)

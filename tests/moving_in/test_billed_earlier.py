@@ -38,7 +38,7 @@ def test_only_members_who_were_not_invoiced_before_get_an_invoice(secretary):
 
     secretary.post(f"{YEAR}/before-govern", data={"members": [1, 2]})
     assert leads_to(secretary.get("/"), YEAR)
-    assert "1 invoice, EUR 1,200.00" in text_in(secretary.get(YEAR), "send")
+    assert "1 bill, EUR 1,200.00" in text_in(secretary.get(YEAR), "send")
     assert has(secretary.get(YEAR), "check-numbering")
     give_last_number(secretary)
     assert not has(secretary.get(YEAR), "check-numbering")

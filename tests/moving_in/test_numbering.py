@@ -75,7 +75,7 @@ def test_the_refusal_leads_to_the_question(secretary):
     from_import = f"{NUMBERING}&upload={unnumbered.rpartition('/')[2]}"
     for address, question in ((unnumbered, from_import), ("/dues/years/2026/bill", NUMBERING)):
         answer = secretary.post(address, data={"on": TODAY, "issued_on": TODAY})
-        assert "last invoice number for 2026" in refusal(answer)
+        assert "last bill number for 2026" in refusal(answer)
         assert leads_to(answer, question)
     assert secretary.post(from_import, data={"invoice": 0, "decision": 0}).location == unnumbered
     answer = secretary.post("/settings/numbering?billing=2026", data={"invoice": 0, "decision": 0})

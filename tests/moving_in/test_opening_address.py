@@ -52,7 +52,7 @@ def test_items_are_shown_then_booked_and_standing_follows(app, house):
     sums = dict(db.session.execute(select(Leg.account_code, func.sum(Leg.minor)).group_by(Leg.account_code)).all())
     assert sums == {"1100": 1330_00, "3000": -1330_00}
     statement = client.get(f"/dues/statements/{house['north']}?first=2026-01-01").text
-    assert re.search(r"Invoice <bdi>R-17 Opening balance", statement)
+    assert re.search(r"Bill <bdi>R-17 Opening balance", statement)
     again = client.post("/dues/opening", data=book)
     assert again.status_code == 409
     assert "nothing new" in again.text

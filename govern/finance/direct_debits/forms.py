@@ -52,4 +52,4 @@ class RefusalForm(DayForm):
 
 class ReturnForm(RefusalForm):
     charges = StringField(_l("Bank charges"))
-    pass_on = BooleanField(_l("Invoice the charges to the member"))
+    pass_on = BooleanField(_l("Bill the charges to the member"))

@@ -53,7 +53,7 @@ def _announcement(debit: Debit, sender: Sender, told_before: Collection[int]) ->
     amount = Money(debit.amount_minor, EURO)
     day = debit.batch.collect_on
     sentence = _(
-        "On %(day)s we will collect %(amount)s for invoice %(number)s from the account ending in "
+        "On %(day)s we will collect %(amount)s for bill %(number)s from the account ending in "
         "%(ending)s. You do not need to do anything.",
         day=day,
         amount=amount,
@@ -107,7 +107,7 @@ def debit_not_paid(debit: Debit, on: date, *, charges: Invoice | None = None) ->
     """Say that the bank returned or refused a debit. ``charges``: the invoice for that, which is enclosed."""
     amount = Money(debit.amount_minor, EURO)
     text = _(
-        "The bank either reversed or did not pay our direct debit of %(amount)s for invoice "
+        "The bank either reversed or did not pay our direct debit of %(amount)s for bill "
         "%(number)s. The reason given: %(reason)s",
         amount=amount,
         number=debit.invoice.number,
@@ -117,7 +117,7 @@ def debit_not_paid(debit: Debit, on: date, *, charges: Invoice | None = None) ->
     if charges is not None:
         enclosure = f"{ENCLOSURE}:{charges.id}"
         text = _(
-            "%(text)s\n\nWe are invoicing you %(amount)s for the bank's charges. Invoice %(number)s is attached.",
+            "%(text)s\n\nWe are billing you %(amount)s for the bank's charges. Bill %(number)s is attached.",
             text=text,
             amount=Money(charges.amount_minor, EURO),
             number=charges.number,
@@ -134,7 +134,7 @@ def refusal_taken_back(debit: Debit, on: date) -> Change:
     amount = Money(debit.amount_minor, EURO)
     subject = _("The direct debit of %(amount)s has not failed after all", amount=amount)
     text = _(
-        "We told you by mistake that our direct debit of %(amount)s for invoice %(number)s had "
+        "We told you by mistake that our direct debit of %(amount)s for bill %(number)s had "
         "failed. Our notice of collection for %(day)s still applies.",
         amount=amount,
         number=debit.invoice.number,

@@ -31,29 +31,25 @@ def invoice_words(invoice: Invoice, billed: str, asked: PaymentRequest, *, corre
     if invoice.kind == CHARGE and asks_refund_back(invoice):
         text.append(_("We refunded this amount to you, but the credit it was based on no longer exists."))
     if asked.member_id != invoice.member_id:
-        text.append(_("You took over this invoice when %(member)s merged into your organisation.", member=billed))
+        text.append(_("You took over this bill when %(member)s merged into your organisation.", member=billed))
     if not open_minor:
-        text.append(
-            _("The invoice is for %(amount)s. Nothing is outstanding, so you do not need to pay.", amount=whole)
-        )
+        text.append(_("The bill is for %(amount)s. Nothing is outstanding, so you do not need to pay.", amount=whole))
     elif open_minor != invoice.amount_minor:
         text.append(
-            _("The invoice is for %(amount)s, of which %(rest)s is outstanding.", amount=whole, rest=_money(open_minor))
+            _("The bill is for %(amount)s, of which %(rest)s is outstanding.", amount=whole, rest=_money(open_minor))
         )
     if correction:
         text.append(correction)
     text += payment_parts(asked)
     if asked.others_minor:
         others = _money(asked.others_minor)
-        text.append(
-            _("You owe %(amount)s on other invoices. Payments go towards the oldest invoice first.", amount=others)
-        )
+        text.append(_("You owe %(amount)s on other bills. Payments go towards the oldest bill first.", amount=others))
     role = capacity_key(Capacity.MEMBER, asked.member_id)
     return {
         "subject": _invoice_subject(invoice, asked.to_pay_minor),
         "text": text,
-        "button": (_("See the invoice"), link(f"/dues/invoices/{invoice.id}", role)),
-        "small": _("The attached invoice is as originally issued. This email shows what is outstanding today."),
+        "button": (_("See the bill"), link(f"/dues/invoices/{invoice.id}", role)),
+        "small": _("The attached bill is as originally issued. This email shows what is outstanding today."),
     }
 
 
@@ -71,7 +67,7 @@ def moved_invoice_words(invoice: Invoice) -> Words:
     return {
         "subject": _invoice_subject(invoice, to_pay_minor=0),
         "text": _(
-            "Another member now owes the balance of invoice %(number)s. You do not need to pay.", number=invoice.number
+            "Another member now owes the balance of bill %(number)s. You do not need to pay.", number=invoice.number
         ),
     }
 
@@ -80,7 +76,7 @@ def cancelled_invoice_words(invoice: Invoice) -> Words:
     """Write the email of an invoice that was cancelled while the email waited. Its credit note follows it."""
     return {
         "subject": _invoice_subject(invoice, to_pay_minor=0),
-        "text": _("Invoice %(number)s has been cancelled. You do not need to pay.", number=invoice.number),
+        "text": _("Bill %(number)s has been cancelled. You do not need to pay.", number=invoice.number),
     }
 
 

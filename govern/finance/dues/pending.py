@@ -26,15 +26,15 @@ from govern.people.members.rules.status import MemberStatus
 from govern.services.cluster.queries import day_here, select_set_up_time
 
 PAYMENT = PendingKind(name="invoice", menu_entry="dues", icon="wallet", action=_("See how to pay"))
-DIRECT_DEBIT = PendingKind(name="collected", menu_entry="dues", icon="wallet", action=_("See the invoice"))
+DIRECT_DEBIT = PendingKind(name="collected", menu_entry="dues", icon="wallet", action=_("See the bill"))
 UNBILLED_YEAR = PendingKind(name="year", menu_entry="dues", icon="receipt-text", action=_("View them"))
 FIRST_INVOICE = PendingKind(
     name="joiner",
     menu_entry="dues",
     icon="receipt-text",
-    action=_("Create invoice"),
+    action=_("Create bill"),
     headline_for_many=lambda num: ngettext(
-        "%(num)s new member needs a first invoice", "%(num)s new members need a first invoice", num
+        "%(num)s new member needs a first bill", "%(num)s new members need a first bill", num
     ),
 )
 
@@ -100,7 +100,7 @@ def _first_invoices(today: date) -> Iterator[PendingItem]:
     for member in fetch_rows(_select_never_billed(today)):
         yield PendingItem(
             FIRST_INVOICE,
-            headline=_("First invoice for %(name)s", name=member.name),
+            headline=_("First bill for %(name)s", name=member.name),
             link=link_to("dues.joiner", member_id=member.id),
             detail=member.code,
         )
@@ -128,7 +128,7 @@ def _unbilled_years(today: date) -> Iterator[PendingItem]:
             new_year = date(year, 1, 1)
             yield PendingItem(
                 UNBILLED_YEAR,
-                headline=_("Send the invoices for %(year)s", year=year),
+                headline=_("Send the bills for %(year)s", year=year),
                 link=link_to("dues.year", year_id=year),
                 # Nobody is late for a day that had passed when the cluster was set up.
                 due_on=new_year if set_up_at and day_here(set_up_at) <= new_year else None,

@@ -44,7 +44,7 @@ class ReminderText:
         payment = ask_invoice(fee, on).payment if fee else None
         if payment is not None:
             sentence = _(
-                "The fee for this reminder is {fee}. It has an invoice of its own, %(number)s. Pay that by %(day)s.",
+                "The fee for this reminder is {fee}. It has a bill of its own, %(number)s. Pay that by %(day)s.",
                 number=payment.invoice.number,
                 day=payment.due_on,
             )
@@ -92,7 +92,7 @@ def _values(case: Case, fee_minor: int, on: date) -> dict[str, str]:
 
 def _line(part: LateInstalment) -> str:
     line = _(
-        "- %(what)s, invoice %(number)s, due on %(day)s: %(amount)s",
+        "- %(what)s, bill %(number)s, due on %(day)s: %(amount)s",
         what=part.what,
         number=part.number,
         day=part.due_on,

@@ -56,7 +56,7 @@ def order(invoice: Invoice) -> Response:
     form = editing(OrderForm, purchase_order=find_order(invoice))
     if form.validate_on_submit():
         name_order(actor(), invoice, text_value(form.purchase_order))
-        flash_message(_("The purchase order is now on the invoice."))
+        flash_message(_("The purchase order is now on the bill."))
         return redirect(url_for("dues.invoice", invoice_id=invoice.id), code=303)
     return page("invoices/order.html", form=form, invoice=invoice)
 
@@ -72,7 +72,7 @@ def billing() -> Response:
     if submitted(
         form,
         lambda: set_billing(actor(), form.read(sender_on(today)), from_day=today),
-        _("Saved. This will apply to new invoices."),
+        _("Saved. This will apply to new bills."),
     ):
         return to_next_step("billing", url_for("invoices.billing"))
     return page("invoices/billing.html", form=form, known=list_billings(), sepa=get_cluster().currency == SEPA_CURRENCY)

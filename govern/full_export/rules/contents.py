@@ -17,7 +17,7 @@ SECTIONS = {
     "minutes": _("Minutes"),
     "standards": _("Standards"),
     "books": _("Books"),
-    "invoices": _("Invoices"),
+    "invoices": _("Bills"),
     "attachments": _("Attachments"),
     "cases": _("Complaints"),
     "move-in": _("Tables to import into another cluster"),

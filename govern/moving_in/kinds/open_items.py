@@ -237,7 +237,7 @@ OPEN_ITEMS = TableKind(
     ),
     undo_text=_(
         "The debts and credits will be cancelled, and members will be able to see this. To reduce"
-        " just one invoice, issue a credit note instead."
+        " just one bill, issue a correction instead."
     ),
     list_rows=list_open_item_rows,
     list_page="dues.index",

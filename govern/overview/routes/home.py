@@ -223,7 +223,7 @@ def _dues_meter(totals: YearTotals) -> Meter:
         )
     elif totals.received_minor is None:
         # In a small cluster the sum paid would show a competitor who has not paid.
-        caption = _("%(all)s invoiced", all=invoiced)
+        caption = _("%(all)s billed", all=invoiced)
     elif totals.overdue_minor:
         caption = _(
             "%(part)s of %(all)s paid, %(late)s overdue",

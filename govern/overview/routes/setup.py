@@ -79,7 +79,7 @@ WAYS = {
     ),
     SetupStep.BILLING: Way(
         lambda: _("Enter bank account and address"),
-        lambda: _("every invoice shows where to pay"),
+        lambda: _("every bill shows where to pay"),
         "invoices.billing",
         "banknote",
     ),
@@ -138,7 +138,7 @@ def setup_cards() -> dict[str, Any]:
     }
     if steps and _must_set_up_mail():
         # It comes first, because most other steps send emails.
-        why = _("invitations, invoices and votes go out by email")
+        why = _("invitations, bills and votes go out by email")
         rows.insert(0, SetupRow(_("Set up email"), why, url_for("installation.mail"), icon="mail", skip=""))
     if steps and setup.past is None:
         offered = [extra for extra in ASKED_AT_THE_START if extra in extra_data.all() and not uses(extra)]
@@ -186,7 +186,7 @@ def find_next_page(saved_step: str) -> str | None:
     row = _row_of(later[0])
     if saved_step == SetupStep.TARIFF and later[0].step is SetupStep.BILLING:
         # The first invoices ask for the bank account themselves.
-        row = replace(row, title=_("Send invoices"), href=_first_invoices_page())
+        row = replace(row, title=_("Send bills"), href=_first_invoices_page())
     flash_message(
         _("Setting up: %(progress)s. Next: %(step)s.", progress=_describe_progress(setup), step=row.title),
         kind="info",

@@ -119,7 +119,7 @@ def _describe(part: YearPart, chosen_year: int) -> tuple[str, str]:
                 progress = _("%(done)s of %(all)s members have declared them", **counted)
         case Topic.INVOICES:
             title = _("Dues %(year)s", year=chosen_year)
-            progress = _("%(done)s of %(all)s members have been invoiced", **counted)
+            progress = _("%(done)s of %(all)s members have been billed", **counted)
         case Topic.ACCOUNTS:
             title = _("Accounts for %(year)s", year=chosen_year - 1)
             progress = _("The books are closed")

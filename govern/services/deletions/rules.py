@@ -27,7 +27,7 @@ USES = {
     "criterion": _("Admission criteria"),
     "evidence": _("Evidence"),
     "fund": _("Funds"),
-    "invoice": _("Invoices"),
+    "invoice": _("Bills"),
     "item_vote": MEETINGS,
     "leg": _("Entries in the books"),
     "mandate": _("Mandates"),

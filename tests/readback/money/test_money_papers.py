@@ -72,7 +72,7 @@ def test_an_invoice_states_the_credit_of_its_day_and_asks_for_the_rest():
     assert terms_of(get_xml_from_pdf(content)[1], *sums) == ["1000.00", "180.25", "819.75"]
 
     content = staff.get("/dues/invoices/2/pdf").data
-    says(content, "To pay EUR 0.00", "Your credit covers this invoice in full. You do not need to pay.")
+    says(content, "To pay EUR 0.00", "Your credit covers this bill in full. You do not need to pay.")
     assert scanned(content) == []
     assert terms_of(get_xml_from_pdf(content)[1], *sums) == ["1000.00", "1000.00", "0.00"]
 
@@ -170,14 +170,14 @@ def test_reminder_statement_and_receipt(go_to):
         "Hotel Aurora Rua do Mar 7 8000-001 Faro Portugal",
         "Fri 20 Mar 2026",
         "Reminder: EUR 500.00 of your dues is late",
-        "Dues 2026, invoice 2026-0001, due on Sat 28 Feb 2026: EUR 500.00",
+        "Dues 2026, bill 2026-0001, due on Sat 28 Feb 2026: EUR 500.00",
         f"Account: {ACCOUNT} Reference: RF31 2026 0001",
     )
     says(
         staff.get(f"/dues/statements/{aurora.id}/pdf").data,
         "Hotel Aurora",
         "Thu 1 Jan 2026 Fri 20 Mar 2026 EUR 700.00",
-        "Sat 10 Jan 2026 Invoice 2026-0001 Dues 2026 1,000.00 1,000.00",
+        "Sat 10 Jan 2026 Bill 2026-0001 Dues 2026 1,000.00 1,000.00",
         "Fri 20 Mar 2026 Payment Transfer 77 -123.45 876.55",
         "Fri 20 Mar 2026 Credit note 2026-0003 -100.00 776.55",
         "Fri 20 Mar 2026 Write-off 2026-0001 -76.55 700.00",

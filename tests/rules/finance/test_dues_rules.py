@@ -226,7 +226,7 @@ def test_sentences_say_cause_and_way_out():
 
 def test_labels():
     assert label_of("dues", 2026, 2, 2) == "second 2026 instalment"
-    assert label_of("dues", 2026, 1, 1) == "2026 dues invoice"
+    assert label_of("dues", 2026, 1, 1) == "2026 dues bill"
     assert label_of("joining", 2026, 1, 1) == "joining fee"
     assert label_of("opening", 2026, 1, 1) == "opening balance", "an old debt is not the invoice of this year"
     assert label_of("joining", 2026, 1, 2) == "first instalment of the joining fee"

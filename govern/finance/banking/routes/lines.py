@@ -115,8 +115,8 @@ def book_parts(row: LineRow, parts: Sequence[Part]) -> None:
     has_typed_cost = row.line.amount_minor < 0 and any(one.kind is BookingKind.KNOWN for one in posted)
     if has_typed_cost and any(one.kind is BookingKind.CHARGE and one.minor > 0 for one in posted):
         warning = _(
-            "The bank charged less than you recorded, so the cost has been corrected. If you invoiced the "
-            "charges to the member, issue a credit note for the difference."
+            "The bank charged less than you recorded, so the cost has been corrected. If you billed the "
+            "charges to the member, issue a correction for the difference."
         )
         flash_message(warning, kind="warn")
 

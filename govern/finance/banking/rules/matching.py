@@ -251,7 +251,7 @@ def with_paid_invoices(proposal: ProposedBooking, payable: Collection[str]) -> P
         return proposal
     if any(number in payable for number in proposal.invoices):
         return proposal
-    return _doubt(proposal, _("but that invoice has already been paid"), most=LIKELY - 1)
+    return _doubt(proposal, _("but that bill has already been paid"), most=LIKELY - 1)
 
 
 def with_purpose_in_doubt(proposal: ProposedBooking, owed_minor: int) -> ProposedBooking:
@@ -264,7 +264,7 @@ def with_purpose_in_doubt(proposal: ProposedBooking, owed_minor: int) -> Propose
         return _doubt(proposal, _("but the member owes less, so the rest would be held as credit"), most=LIKELY - 1)
     if proposal.is_doubted or proposal.invoices:
         return proposal
-    return _doubt(proposal, _("but it matches no invoice, so check that it is for dues"), most=CERTAIN - 1)
+    return _doubt(proposal, _("but it matches no bill, so check that it is for dues"), most=CERTAIN - 1)
 
 
 def _build_index(invoices: Sequence[OpenInvoice], members: Sequence[Known], senders: Sequence[Sender]) -> _Index:
@@ -298,7 +298,7 @@ def _propose(index: _Index, line: Received) -> ProposedBooking | None:
     if proposal is None:
         return None
     if named.is_ambiguous:
-        proposal = _doubt(proposal, _("the number matches two invoices"), most=CERTAIN - 1)
+        proposal = _doubt(proposal, _("the number matches two bills"), most=CERTAIN - 1)
     # The word may also be part of the sender's name.
     if _GIFT.search(line.text) and not _GIFT.search(line.name) and not named.invoices:
         proposal = _doubt(proposal, _("but the text mentions a gift"), most=LIKELY - 1)

@@ -246,7 +246,7 @@ def propose_plan(actor: Actor, invoice: Invoice, parts: Parts, *, document: str)
     lock_accounts()
     check_plan(invoice, parts, document)
     if has_waiting_plan(invoice):
-        raise RuleBrokenError(_("Another plan for this invoice is waiting for approval. Refuse it first."))
+        raise RuleBrokenError(_("Another plan for this bill is waiting for approval. Refuse it first."))
     relief = propose_relief(
         actor,
         get_member(invoice.member_id),

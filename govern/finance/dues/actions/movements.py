@@ -58,7 +58,7 @@ def refund(  # noqa: PLR0913 - the fields of a movement
         )
         if 0 < amount_minor <= _refundable(member.id, on, bank_day or on):
             refusal = _(
-                "%(refusal)s An invoice has used the rest. If you have already paid it back, import the bank "
+                "%(refusal)s A bill has used the rest. If you have already paid it back, import the bank "
                 "statement and book the refund there.",
                 refusal=refusal,
             )

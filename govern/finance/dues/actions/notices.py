@@ -251,7 +251,7 @@ def payment_recovered(payment: Payment, minor: int, on: date) -> Change:
     subject = _("%(amount)s has gone towards your written-off debt", amount=amount)
     text = _(
         "%(amount)s of your payment dated %(day)s was for a debt that we had written off. It does"
-        " not count towards any other invoice.",
+        " not count towards any other bill.",
         amount=amount,
         day=payment.received_on,
     )

@@ -35,16 +35,14 @@ def send_invoice(actor: Actor, invoice: Invoice, *, on: date) -> InvoiceSending:
     """
     if is_cancelled(invoice):
         raise RuleBrokenError(
-            _("Invoice %(number)s has been cancelled. Send the credit note instead.", number=invoice.number)
+            _("Bill %(number)s has been cancelled. Send the correction instead.", number=invoice.number)
         )
     if invoice.kind in NOTES:
         sending = send_note(actor, invoice, had_vote=has_vote(invoice.member_id, invoice.issued_on))
     else:
         (sending,) = send_invoices(actor, [invoice], on=on)
     if not sending.sent_to:
-        raise RuleBrokenError(
-            _("This member has no dues contact, no delegate and no email address. Print the invoice.")
-        )
+        raise RuleBrokenError(_("This member has no dues contact, no delegate and no email address. Print the bill."))
     return sending
 
 
@@ -114,15 +112,15 @@ def _correction(invoice: Invoice, payment: NextPayment | None) -> str:
     paper = get_paper(invoice)
     if paper.debit is not None:
         return _(
-            "The attached invoice says that we will collect the amount. That no longer applies: "
+            "The attached bill says that we will collect the amount. That no longer applies: "
             "please pay by bank transfer."
         )
     # The invoice asked for no payment, so it names no account that could mislead.
     if not paper.payable_minor:
         return ""
     return _(
-        "Our bank account has changed since the invoice was issued. Pay into the account below. "
-        "Do not use the account or the codes on the attached invoice."
+        "Our bank account has changed since the bill was issued. Pay into the account below. "
+        "Do not use the account or the codes on the attached bill."
     )
 
 
@@ -136,11 +134,11 @@ def send_note(actor: Actor, note: Invoice, *, had_vote: bool) -> InvoiceSending:
     amount = Money(abs(note.amount_minor), note.currency)
     values = {"note": note.number, "number": answered.number, "amount": amount, "reason": note.text}
     if note.kind == DEBIT_NOTE:
-        text = _("Debit note %(note)s for %(amount)s reverses credit note %(number)s: %(reason)s", **values)
+        text = _("Correction %(note)s for %(amount)s reverses correction %(number)s: %(reason)s", **values)
     elif note.corrects_id is not None:
-        text = _("Credit note %(note)s takes %(amount)s off invoice %(number)s: %(reason)s", **values)
+        text = _("Correction %(note)s takes %(amount)s off bill %(number)s: %(reason)s", **values)
     else:
-        text = _("Credit note %(note)s for %(amount)s cancels invoice %(number)s: %(reason)s", **values)
+        text = _("Correction %(note)s for %(amount)s cancels bill %(number)s: %(reason)s", **values)
     change = Change(
         cause="",
         member_id=note.member_id,

@@ -404,7 +404,7 @@ def reassess(actor: Actor, member: Member, year: int, *, reason: str) -> Assessm
             )
         )
     if find_live_invoice(member.id, year) is not None:
-        raise RuleBrokenError(_("An invoice uses these figures. Cancel it first, then recalculate."))
+        raise RuleBrokenError(_("A bill uses these figures. Cancel it first, then recalculate."))
     if not reason.strip():
         raise RuleBrokenError(_("Say why the dues are being recalculated."))
     tariff = tariff_of_year(year)

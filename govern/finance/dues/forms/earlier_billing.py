@@ -10,7 +10,7 @@ from govern.web.forms import CheckboxList, EditForm
 
 
 class EarlierBillingForm(EditForm):
-    members = CheckboxList(_l("Invoiced before Govern"), coerce=int)
+    members = CheckboxList(_l("Billed before Govern"), coerce=int)
 
     def offer(self, payers: Sequence[Payer]) -> None:
         self.members.choices = [SelectChoice(payer.member_id, payer.name) for payer in payers]

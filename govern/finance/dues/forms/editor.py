@@ -95,7 +95,7 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
                     Shape(
                         (
                             Spot("until", _l("All paid by"), hint=_l("Month and day, such as 01-31.")),
-                            Spot("days", _l("Or days after the invoice date")),
+                            Spot("days", _l("Or days after the bill date")),
                             Spot("percent", _l("Percentage off")),
                             Spot("amount", _l("Or an amount off")),
                         )

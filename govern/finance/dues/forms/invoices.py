@@ -48,7 +48,7 @@ class IssueForm(OnceForm):
 class YearIssueForm(IssueForm):
     """The day on which a year is billed and, while Govern does not know it, the number from which it goes on."""
 
-    last_number = IntegerField(_l("Last invoice number"), [Optional(), NumberRange(0, HIGHEST_NUMBER)])
+    last_number = IntegerField(_l("Last bill number"), [Optional(), NumberRange(0, HIGHEST_NUMBER)])
 
 
 class FirstIssueForm(YearIssueForm, SenderForm):

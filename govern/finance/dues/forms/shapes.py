@@ -82,7 +82,7 @@ STEPS = Rows(
     _l("Band"),
 )
 COMPONENT_MORE = (
-    Spot("label", _l("Text on the invoice")),
+    Spot("label", _l("Text on the bill")),
     Spot("when", _l("Only when"), hint=_l("A condition, such as category == 'HOS'.")),
     Spot("times", _l("Times"), "names"),
     Spot("floor", _l("At least")),
@@ -147,7 +147,7 @@ COMPONENTS = {
         (
             Spot("share_of", _l("Total that members share")),
             Spot("by", _l("Shared by"), "names", hint=_l("A unit, a formula, or votes; leave empty for equal shares.")),
-            Spot("label", _l("Text on the invoice"), hint=_l("Shares with the same text belong to the same total.")),
+            Spot("label", _l("Text on the bill"), hint=_l("Shares with the same text belong to the same total.")),
         ),
         more=tuple(spot for spot in COMPONENT_MORE if spot.key in ("when", "part", "indexed", "prorated")),
     ),

@@ -31,8 +31,8 @@ NAMES = {
     MovementKind.REFUND: _("Refund"),
     MovementKind.WITHHELD: _("Tax withheld"),
     MovementKind.MOVE: _("Merger"),
-    MovementKind.RECLAIMED: _("Refund moved to invoice"),
-    MovementKind.RECOVERY: _("Recovery of written-off invoice"),
+    MovementKind.RECLAIMED: _("Refund moved to bill"),
+    MovementKind.RECOVERY: _("Recovery of written-off bill"),
     MovementKind.OPENING: _("Opening credit"),
 }
 
@@ -132,7 +132,7 @@ def _invoices(members: Collection[int]) -> Iterator[StatementLine]:
         if invoice.kind not in NOTES:
             text = _("%(number)s %(title)s", number=invoice.number, title=invoice.title)
         if invoice.known_date is None:
-            text = _("%(text)s (invoice date not known)", text=text)
+            text = _("%(text)s (bill date not known)", text=text)
         if invoice.id in void_ids:
             text = _("Void: %(invoice)s", invoice=text)
         heading = Heading.INVOICED
@@ -143,7 +143,7 @@ def _invoices(members: Collection[int]) -> Iterator[StatementLine]:
         yield StatementLine(
             member_id=invoice.member_id,
             on=invoice.issued_on,
-            name=NOTES.get(invoice.kind, _("Invoice")),
+            name=NOTES.get(invoice.kind, _("Bill")),
             text=text,
             minor=invoice.amount_minor,
             heading=heading,

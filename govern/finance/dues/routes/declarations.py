@@ -237,7 +237,7 @@ def approve_relief(relief: Relief) -> Response:
             flash_message(_("The debt has been written off.") if is_write_off else _("The relief is in force."))
         else:
             flash_message(
-                _("The relief is in force. Invoice %(number)s was issued without it.", number=earlier_invoice.number),
+                _("The relief is in force. Bill %(number)s was issued without it.", number=earlier_invoice.number),
                 kind="warn",
                 href=url_for("dues.cancel", invoice_id=earlier_invoice.id) if may_manage_dues(actor()) else None,
                 href_text=_("Cancel and reissue it"),

@@ -103,7 +103,7 @@ def send_invoice(invoice: Invoice) -> Response:
     sent = attempt(form, lambda: send_one(actor(), invoice, on=today_here())) if form.validate_on_submit() else None
     if sent is None:
         return _invoice_page(invoice, form)
-    flash_message(_("The invoice will be sent to %(address)s.", address=sent.sent_to))
+    flash_message(_("The bill will be sent to %(address)s.", address=sent.sent_to))
     return _to(invoice.id)
 
 
@@ -115,14 +115,14 @@ def send_chosen() -> Response:
     if PlainForm().validate_on_submit() and chosen:
         sent = send_invoices(actor(), list_live(chosen), on=today_here())
         reached = sum(bool(sending.sent_to) for sending in sent)
-        flash_message(ngettext("%(num)s invoice is on its way.", "%(num)s invoices are on their way.", reached))
+        flash_message(ngettext("%(num)s bill is on its way.", "%(num)s bills are on their way.", reached))
         if unreached := len(sent) - reached:
             missing = ngettext(
                 "%(num)s member has no email address.", "%(num)s members have no email address.", unreached
             )
             flash_message(missing, kind="warn")
     else:
-        flash_message(_("Select the invoices first."), kind="warn")
+        flash_message(_("Select the bills first."), kind="warn")
     return redirect(url_for("dues.index"), code=303)
 
 
@@ -144,7 +144,7 @@ def cancel(invoice: Invoice) -> Response:
         whole = note.corrects_id is None
         issued = _("%(name)s has been issued.", name=name_of(note.kind, note.number))
         flash_message(
-            _("The invoice has been cancelled by credit note %(number)s.", number=note.number) if whole else issued
+            _("The bill has been cancelled by correction %(number)s.", number=note.number) if whole else issued
         )
         return _to(note.corrects_id or invoice.id)
     # The page says what is left after earlier credit notes, and what a note would do to the member's vote.
@@ -167,7 +167,7 @@ def reissue(invoice: Invoice) -> Response:
         return reissue_invoice(actor(), invoice, issued_on=date_value(form.issued_on), key=key)
 
     if form.validate_on_submit() and (replacement := attempt(form, act)):
-        flash_message(_("Invoice %(number)s has been issued.", number=replacement.number))
+        flash_message(_("Bill %(number)s has been issued.", number=replacement.number))
         return _to(replacement.id)
     # The forecast of no change is asked only for whether the member has an e-mail address.
     is_reached = Forecast([invoice.member_id], today_here()).of_money(invoice.member_id, minor=0).is_reached
@@ -210,7 +210,7 @@ def joiner(member: Card) -> Response:
     invoices = attempt(form, act) if form.validate_on_submit() else None
     if invoices is not None:
         flash_message(
-            _("The first dues and the joining fee have been invoiced.") if invoices else _("There is nothing to pay.")
+            _("The first dues and the joining fee have been billed.") if invoices else _("There is nothing to pay.")
         )
         return redirect(url_for("members.show", member_id=member.member.id) + "#dues", code=303)
     return page("dues/joiner.html", form=form, card=member)

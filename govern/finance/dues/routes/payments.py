@@ -200,8 +200,7 @@ def reverse_movement(movement: AccountMovement) -> Response:
         lead += " " + _("It counts until the date below. To correct a mistake, keep that date.")
     if movement.kind is MovementKind.RECOVERY:
         lead = _(
-            "The money will then go towards unpaid invoices or be held as credit, and the debt will "
-            "count as a loss again."
+            "The money will then go towards unpaid bills or be held as credit, and the debt will count as a loss again."
         )
     return _movement_page(form, member, title=title, lead=lead, submit=_("Reverse"), effect=_undoing(movement))
 

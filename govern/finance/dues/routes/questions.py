@@ -45,6 +45,6 @@ def _list_facts(relief: Relief, plan: InvoicePlan | None) -> list[Fact]:
     facts.append(Fact(_("Last day"), relief.valid_to))
     facts.append(Fact(_("Instalments"), relief.parts))
     if plan is not None:
-        facts.append(Fact(_("Invoice"), get_invoice(plan.invoice_id).number))
+        facts.append(Fact(_("Bill"), get_invoice(plan.invoice_id).number))
         facts += [Fact(shown(due_on), Money(minor, currency)) for due_on, minor in plan.instalments]
     return facts

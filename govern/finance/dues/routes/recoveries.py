@@ -66,7 +66,7 @@ def flash_recovery(payment: Payment, text: str) -> None:
         amount = money(debtor.lost_minor, payment.currency)
         flash_message(
             _(
-                "The payment went towards unpaid invoices. Was it meant for the %(amount)s written off for %(name)s?",
+                "The payment went towards unpaid bills. Was it meant for the %(amount)s written off for %(name)s?",
                 amount=amount,
                 name=name,
             ),

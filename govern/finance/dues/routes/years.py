@@ -185,7 +185,7 @@ def _start(year: FiscalYear, form: YearIssueForm, kind: str, *, total: int, back
     # Figures or reliefs may have changed since the dues were calculated.
     renew_unbilled(actor(), year.year)
     arguments = {"year": year.year, "issued_on": date_value(form.issued_on).isoformat()}
-    title = messages.gettext("Invoices for %(year)s", year=str(year.year))
+    title = messages.gettext("Bills for %(year)s", year=str(year.year))
     return start_export(actor(), kind, title, arguments=arguments, total=total, back=back, for_staff=True)
 
 
@@ -198,7 +198,7 @@ def _continue_numbers(form: YearIssueForm) -> None:
         confirm_numbering(actor(), this_year, form.last_number.data, invoices_only=True)
     elif form.last_number.raw_data:
         # A form without the field gets the link of ``check_numbering``. Here that would lead away from the typing.
-        raise InputError(messages.gettext("Enter your last invoice number, or 0 if there is none."))
+        raise InputError(messages.gettext("Enter your last bill number, or 0 if there is none."))
 
 
 @bp.post("/years/<int:year_id>/open")
@@ -251,7 +251,7 @@ def send_year(year: FiscalYear) -> Response:
 
 def _mail(year: FiscalYear) -> ExportJob:
     """Start the background job that mails the year's invoices which were never sent, and return it."""
-    title = messages.gettext("Invoices for %(year)s", year=str(year.year))
+    title = messages.gettext("Bills for %(year)s", year=str(year.year))
     back = url_for("dues.year", year_id=year.year)
     total = len(list_unsent(year.year, today_here()))
     return start_export(
@@ -267,7 +267,7 @@ def zip_invoices(year: FiscalYear) -> Response:
 
 
 def _zip(year: FiscalYear) -> ExportJob:
-    title = messages.gettext("Invoices for %(year)s as PDF", year=str(year.year))
+    title = messages.gettext("Bills for %(year)s as PDF", year=str(year.year))
     back = url_for("dues.year", year_id=year.year)
     total = count_issued(year.year)
     return start_export(actor(), INVOICES_ZIP, title, arguments={"year": year.year}, total=total, back=back)

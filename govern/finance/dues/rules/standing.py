@@ -106,7 +106,7 @@ MOVED = Standing(reason=_("Another member has taken over this member and its deb
 
 
 def label_of(kind: str, fiscal_year: int, position: int, count: int) -> str:
-    """Return how a sentence names an instalment: "second 2026 instalment", "2026 dues invoice", "joining fee"."""
+    """Return how a sentence names an instalment: "second 2026 instalment", "2026 dues bill", "joining fee"."""
     if kind == "charge":
         return _("charge")
     if kind == "opening":
@@ -114,7 +114,7 @@ def label_of(kind: str, fiscal_year: int, position: int, count: int) -> str:
     if count == 1 and kind == "joining":
         return _("joining fee")
     if count == 1:
-        return _("%(year)s dues invoice", year=fiscal_year)
+        return _("%(year)s dues bill", year=fiscal_year)
     if position <= len(ORDINALS):
         nth = ORDINALS[position - 1]
     else:
@@ -243,7 +243,7 @@ def _nothing_to_pay(found: Standing, policy: Policy) -> str:
 
 def _in_credit(credit: int, policy: Policy) -> Standing:
     paid = Money(credit, policy.currency)
-    reason = _("Nothing is owed; %(amount)s was paid in advance and will go towards the next invoice.", amount=paid)
+    reason = _("Nothing is owed; %(amount)s was paid in advance and will go towards the next bill.", amount=paid)
     return Standing(reason=reason, credit_minor=credit)
 
 

@@ -40,7 +40,7 @@ def get_payer(text: str) -> Member:
         raise InputError(_("Several members are called %(text)s. Enter the member code.", text=text))
     if near := [member.name for member in members if key and key in key_of(member.name)][:MOST_NAMED]:
         raise InputError(_("No member is called %(text)s. Did you mean: %(names)s?", text=text, names=", ".join(near)))
-    raise InputError(_("No member has the name or code %(text)s, and no invoice has this number.", text=text))
+    raise InputError(_("No member has the name or code %(text)s, and no bill has this number.", text=text))
 
 
 @dataclass(frozen=True, slots=True)

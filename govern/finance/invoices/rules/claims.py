@@ -121,7 +121,7 @@ def check_instalments(parts: Parts, amount_minor: int, currency: str, issued_on:
     if total != amount_minor:
         raise RuleBrokenError(
             _(
-                "The instalments add up to %(sum)s, but the invoice is for %(amount)s.",
+                "The instalments add up to %(sum)s, but the bill is for %(amount)s.",
                 sum=Money(total, currency),
                 amount=Money(amount_minor, currency),
             )

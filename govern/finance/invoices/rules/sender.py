@@ -114,7 +114,7 @@ def _tax_faults(sender: Sender) -> Iterator[str]:
     if sender.tax_category != OUTSIDE and not sender.vat_id:
         yield _("Enter the tax number: a taxable or tax-exempt invoice must show it.")
     if sender.tax_category != TAXED and not sender.exemption:
-        yield _("Say why no VAT is charged. This will be printed on every invoice.")
+        yield _("Say why no VAT is charged. This will be printed on every bill.")
     if sender.tax_category == TAXED and not (sender.tax_name and 0 < sender.tax_rate < WHOLE_RATE):
         yield _("Enter the name of the tax and its rate, such as GST and 18.")
 
@@ -127,4 +127,4 @@ def may_be_paid(sender: Sender) -> bool:
 def check_payable(sender: Sender) -> None:
     """Refuse to issue invoices that would not say who bills and how to pay."""
     if not may_be_paid(sender):
-        raise RuleBrokenError(_("Enter your billing details and bank account first: invoices must show both."))
+        raise RuleBrokenError(_("Enter your billing details and bank account first: bills must show both."))

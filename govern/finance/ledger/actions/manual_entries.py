@@ -86,7 +86,7 @@ def _check_no_dues(legs: Sequence[LegDraft]) -> None:
     )
     if is_money_in and db.session.scalar(invoiced.limit(1)) is not None:
         raise RuleBrokenError(
-            _("Dues count as income when they are invoiced. Book this money to the members who paid it instead.")
+            _("Dues count as income when they are billed. Book this money to the members who paid it instead.")
         )
 
 
@@ -172,7 +172,7 @@ def _reverse(actor: Actor, entry: Entry, booked_on: date, reason: str) -> Entry:
     # Only entries by hand have a voucher. Reversing any other would set the books apart from invoices and payments.
     if find_voucher(entry) is None:
         raise RuleBrokenError(
-            _("This is not a manual entry. Reverse the invoice, payment or bank transaction that created it.")
+            _("This is not a manual entry. Reverse the bill, payment or bank transaction that created it.")
         )
     if find_reversal(entry) is not None:
         raise RuleBrokenError(_("This entry has already been reversed."))

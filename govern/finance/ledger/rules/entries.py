@@ -144,7 +144,7 @@ def check_by_hand(legs: Sequence[LegDraft]) -> None:
     if reserved:
         raise RuleBrokenError(
             _(
-                "Invoices and payments are booked to account %(value)s automatically. Record one of those instead.",
+                "Bills and payments are booked to account %(value)s automatically. Record one of those instead.",
                 value=min(reserved),
             )
         )

@@ -19,7 +19,7 @@ OLD_PATTERNS: tuple[tuple[str, Callable[..., str]], ...] = (
     (r"Fee for reminder (\d+)", lambda level: _("Fee for reminder %(level)s", level=level)),
     (
         r"Charges for the returned debit of (?:invoice )?(.+)",
-        lambda number: _("Charges for the returned debit of invoice %(number)s", number=number),
+        lambda number: _("Charges for the returned debit of bill %(number)s", number=number),
     ),
     (r"Refund asked back", lambda: _("Refund asked back")),
     # What only the books say.
@@ -35,11 +35,11 @@ OLD_PATTERNS: tuple[tuple[str, Callable[..., str]], ...] = (
     ),
     (
         r"(.+), invoice (\S+)",
-        lambda text, number: _("%(text)s, invoice %(number)s", text=translate_old_text(text), number=number),
+        lambda text, number: _("%(text)s, bill %(number)s", text=translate_old_text(text), number=number),
     ),
     (
         r"Credit note (\S+) for (\S+): (.+)",
-        lambda number, of, why: _("Credit note %(number)s for %(of)s: %(why)s", number=number, of=of, why=why),
+        lambda number, of, why: _("Correction %(number)s for %(of)s: %(why)s", number=number, of=of, why=why),
     ),
     (
         r"(.+): income of (\d{4})",
@@ -59,7 +59,7 @@ OLD_PATTERNS: tuple[tuple[str, Callable[..., str]], ...] = (
         lambda member: _("Discount for early payment by %(member)s", member=member),
     ),
     (r"Credit set against what is owed", lambda: _("Credit set against what is owed")),
-    (r"Credit kept for the next invoice", lambda: _("Credit kept for the next invoice")),
+    (r"Credit kept for the next invoice", lambda: _("Credit kept for the next bill")),
     (r"Bank charges", lambda: _("Bank charges")),
     (r"Bank charges: (.+)", lambda text: _("Bank charges: %(text)s", text=text)),
     # Where an entry comes from.

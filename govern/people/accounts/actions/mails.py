@@ -44,7 +44,7 @@ WORK = {
         "you when you need to do something."
     ),
     Role.ALTERNATE: lazy("You can vote on behalf of your organisation when its delegate does not."),
-    Role.DUES_CONTACT: lazy("You will get your organisation's invoices and can see what it has paid."),
+    Role.DUES_CONTACT: lazy("You will get your organisation's bills and can see what it has paid."),
     Role.LIAISON: lazy(
         "You will respond on behalf of your department when a decision concerns its money or its licences."
     ),

@@ -33,9 +33,9 @@ def list_addresses(actor: Actor, user: User) -> Iterator[Belonging]:
         if is_contact or user.email in _split(member.email):
             yield Belonging(
                 key=f"address:{member.id}",
-                label=_("Invoices for %(member)s can go to %(email)s", member=member.name, email=user.email),
+                label=_("Bills for %(member)s can go to %(email)s", member=member.name, email=user.email),
                 detail=_("This address will be removed. A successor who acts for this member gets them instead."),
-                for_successor=_("The invoices for %(member)s", member=member.name),
+                for_successor=_("The bills for %(member)s", member=member.name),
                 pass_on=partial(_replace_address, actor, member, user.email),
                 member_id=member.id,
                 gets_invoices=True,

@@ -35,7 +35,7 @@ class MemberForm(EditForm):
     country = SelectField(_l("Country"), default="")
     tax_number = StringField(_l("Tax number"), [Length(max=SHORT)])
     tax_exemption = StringField(_l("Reason for tax exemption"), [Length(max=LONG), a_reason])
-    buyer_reference = StringField(_l("Reference on invoices"), [Length(max=LONG)])
+    buyer_reference = StringField(_l("Reference on bills"), [Length(max=LONG)])
     public_body = BooleanField(_l("Public body"))
     needs_mandate = BooleanField(_l("Votes only with a resolution of its own council"))
     start_up = BooleanField(_l("Start-up"))

@@ -24,7 +24,7 @@ ROLE_NAMES = {
 ROLE_MEANINGS = {
     Role.DELEGATE.value: _l("Casts the member's vote and speaks for it. One person at a time."),
     Role.ALTERNATE.value: _l("Votes when the delegate does not."),
-    Role.DUES_CONTACT.value: _l("Sees what is owed and gets the invoices. No vote."),
+    Role.DUES_CONTACT.value: _l("Sees what is owed and gets the bills. No vote."),
     Role.MEMBER_ADMIN.value: _l("Manages the member's own people and data. No vote."),
 }
 

@@ -200,9 +200,9 @@ def _warn_of_invoices(member: Member) -> None:
         if invoice.kind != "dues" or invoice.fiscal_year < this_year or not invoice.live:
             continue
         warning = _(
-            "Invoice %(number)s was calculated for the old category and has not changed. "
-            "If it is wrong, cancel it with a credit note and reissue it.",
+            "Bill %(number)s was calculated for the old category and has not changed. "
+            "If it is wrong, cancel it with a correction and reissue it.",
             number=invoice.number,
         )
         href = url_for("dues.invoice", invoice_id=invoice.id)
-        flash_message(warning, kind="warn", href=href, href_text=_("See the invoice"))
+        flash_message(warning, kind="warn", href=href, href_text=_("See the bill"))

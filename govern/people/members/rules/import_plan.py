@@ -551,12 +551,12 @@ class _Planner:
         brings_fields = not new.keys().isdisjoint({"street", "postcode", "town"})
         if brings_fields and postal.is_unsplit:
             why = _(
-                "the street or town is missing, so invoices will show the address as one block of text. "
+                "the street or town is missing, so bills will show the address as one block of text. "
                 "Complete it on the member's page"
             )
         elif "address" in new and postal.is_complete and not brings_fields:
             why = _(
-                "invoices will still show its street and town, not this text. If it has moved, change them on its page"
+                "bills will still show its street and town, not this text. If it has moved, change them on its page"
             )
         else:
             return

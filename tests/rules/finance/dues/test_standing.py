@@ -113,7 +113,7 @@ def test_a_deferral_does_not_move_the_due_day(due_offset, last_offset):
         (label_of, ("charge", 2026, 1, 1), "charge"),
         (label_of, ("opening", 2026, 1, 1), "opening balance"),
         (label_of, ("joining", 2026, 1, 1), "joining fee"),
-        (label_of, ("dues", 2026, 1, 1), "2026 dues invoice"),
+        (label_of, ("dues", 2026, 1, 1), "2026 dues bill"),
         (label_of, ("joining", 2026, 1, 2), "first instalment of the joining fee"),
         (label_of, ("dues", 2026, 10, 12), "tenth 2026 instalment"),
         (label_of, ("dues", 2026, 11, 12), "11th 2026 instalment"),

@@ -61,7 +61,7 @@ def test_what_an_invoice_says_of_its_sender(changes, words):
         (
             claims.check_instalments,
             ([(MAY, 1)], 3, "EUR", MAY),
-            f"to {shown(Money(1, 'EUR'))}, but the invoice is for {shown(Money(3, 'EUR'))}",
+            f"to {shown(Money(1, 'EUR'))}, but the bill is for {shown(Money(3, 'EUR'))}",
         ),
     ],
 )
