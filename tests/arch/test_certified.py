@@ -51,6 +51,7 @@ NOT_CERTIFIED = {
     "waits for its preview": "minutes_upload minutes_notes",
     "what a waiting mail is worded from": "account_notice",
     "only keeps an id from being given twice": "deleted_key",
+    "a reminder on Home, which is worked out again every day": "year_to_correct",
     "whom a mail has told already": "told_vote",
     "why the worker has to try again": "seal_failure",
     "signed by others, and verified by a check of its own": "cosignature",

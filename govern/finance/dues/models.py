@@ -24,10 +24,13 @@ class Tariff(Model):
     """
 
     __tablename__ = "tariff"
+    __table_args__ = (UniqueConstraint("from_year", "version", name="uq_tariff_version"),)
 
     id: Mapped[int] = mapped_column(primary_key=True)
     name: Mapped[str]
-    from_year: Mapped[int] = mapped_column(unique=True)
+    from_year: Mapped[int]
+    # A correction stands beside the tariff that it corrects, with the same first year.
+    version: Mapped[int] = mapped_column(default=1, server_default="1")
     currency: Mapped[str]
     adopted_by: Mapped[str] = mapped_column(default="")
     due_month: Mapped[int] = mapped_column(default=2)
@@ -40,6 +43,9 @@ class Tariff(Model):
     half_after_month: Mapped[int] = mapped_column(default=7)
     half_after_day: Mapped[int] = mapped_column(default=1)
     joining_fees: Mapped[int] = mapped_column(default=1)
+
+
+NEWEST_TARIFF_FIRST = (Tariff.from_year.desc(), Tariff.version.desc())
 
 
 @certified()
@@ -91,6 +97,8 @@ class Assessment(Model):
     relieved_minor: Mapped[int] = mapped_column(BigInteger, default=0, server_default="0")
     computation: Mapped[str]
     assessed_at: Mapped[datetime] = mapped_column(Instant)
+    # The day from which a new member was charged before the register had one. Paying late does not move it.
+    joined_on: Mapped[date | None]
 
 
 @certified(without=("reference_wording",))
@@ -306,6 +314,43 @@ class TariffDraft(Model):
     discarded_at: Mapped[datetime | None] = mapped_column(Instant)
     tariff_id: Mapped[int | None] = mapped_column(ForeignKey("tariff.id"), unique=True)
     proposed_at: Mapped[datetime | None] = mapped_column(Instant)
+
+
+@certified()
+class TariffCorrection(Model):
+    """A request to put a draft in force for a year that is billed already. It takes a second person."""
+
+    __tablename__ = "tariff_correction"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    draft_id: Mapped[int] = mapped_column(ForeignKey("tariff_draft.id"), index=True)
+    adopted_by: Mapped[str]
+    reason: Mapped[str]
+    asked_by_id: Mapped[int]
+    asked_by: Mapped[str]
+    closed_at: Mapped[datetime | None] = mapped_column(Instant)
+    agreed_by: Mapped[str] = mapped_column(default="")
+
+    draft: Mapped[TariffDraft] = relationship(lazy="joined", innerjoin=True)
+
+
+@certified()
+class KeptInvoice(Model):
+    """An invoice that is to stay as it is, for as long as the tariff gives this other amount and first due day."""
+
+    __tablename__ = "kept_invoice"
+
+    invoice_id: Mapped[int] = mapped_column(ForeignKey("invoice.id"), primary_key=True)
+    calculated_minor: Mapped[int] = mapped_column(BigInteger)
+    due_on: Mapped[date]
+
+
+class YearToCorrect(Model):
+    """A year in which invoices differ from the tariff, kept so that Home need not calculate everybody's dues."""
+
+    __tablename__ = "year_to_correct"
+
+    year: Mapped[int] = mapped_column(primary_key=True, autoincrement=False)
 
 
 @certified()

@@ -2,7 +2,18 @@
 
 from datetime import date, datetime
 
-from sqlalchemy import BigInteger, CheckConstraint, ColumnElement, ForeignKey, Index, UniqueConstraint, case, func, text
+from sqlalchemy import (
+    BigInteger,
+    CheckConstraint,
+    ColumnElement,
+    ForeignKey,
+    Index,
+    UniqueConstraint,
+    case,
+    false,
+    func,
+    text,
+)
 from sqlalchemy.ext.hybrid import hybrid_property
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
@@ -103,6 +114,8 @@ class Replacement(Model):
 
     invoice_id: Mapped[int] = mapped_column(ForeignKey("invoice.id"), primary_key=True)
     replaced_id: Mapped[int] = mapped_column(ForeignKey("invoice.id"), unique=True)
+    # Earlier credit notes that its amount already allows for, without tax.
+    credited_minor: Mapped[int] = mapped_column(BigInteger, default=0, server_default="0")
 
 
 @certified()
@@ -124,6 +137,8 @@ class Instalment(Model):
     replaced_on: Mapped[date | None]
     due_on: Mapped[date]
     amount_minor: Mapped[int] = mapped_column(BigInteger)
+    # In a replacement, the instalment that first asked for this debt. Its reminders count for this one too.
+    original_id: Mapped[int | None]
 
 
 @certified()
@@ -218,3 +233,4 @@ class InvoiceSending(Model):
     sent_to: Mapped[str]
     sent_at: Mapped[datetime] = mapped_column(Instant)
     sent_by: Mapped[str]
+    by_post: Mapped[bool] = mapped_column(default=False, server_default=false())

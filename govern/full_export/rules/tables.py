@@ -75,7 +75,7 @@ AREAS = (
         may_manage_dues,
         """tariff tariff_rule tariff_document tariff_draft weight_band unit_declaration assessment assessment_votes
         billing invoice invoice_party invoice_sending instalment invoice_plan early_offer early_discount applied_credit
-        invoice_replacement
+        invoice_replacement kept_invoice tariff_correction
         open_item member_credit account_movement recovery relief dues_request mandate debit debit_batch reminder
         dunning_terms dunning_text dunning_run dunning_notice dunning_item dunning_letter dunning_override dunning_hold
         exclusion_proposal earlier_billing""",
@@ -104,7 +104,7 @@ LEFT_OUT = {
         audit_key calendar_feed provider provider_account rate_window recovery_code rescue sign_in_link
         sign_in_session""",
     _("The emails that Govern sent, and people's email preferences."): """
-        mail mail_opt_out summary_reader account_notice told_vote untold_result vote_reminder
+        mail mail_opt_out summary_reader account_notice told_vote year_to_correct untold_result vote_reminder
         notice_party notice_mail""",
     _("Sealed ballots, their keys, and receipts. The count for each decision is included instead."): """
         sealed_ballot opened_ballot ballot_box key_holder ballot_receipt""",

@@ -71,6 +71,11 @@ class Member(Model):
     town: Mapped[str] = mapped_column(default="", server_default="")
     tax_number: Mapped[str] = mapped_column(default="", server_default="")
     tax_exemption: Mapped[str] = mapped_column(default="", server_default="")
+    # To whom its invoices are made out. Each that is empty means the member's own.
+    billing_name: Mapped[str] = mapped_column(default="", server_default="")
+    billing_address: Mapped[str] = mapped_column(default="", server_default="")
+    billing_country: Mapped[str] = mapped_column(default="", server_default="")
+    billing_tax_number: Mapped[str] = mapped_column(default="", server_default="")
 
     licences: Mapped[list["Licence"]] = relationship(order_by="Licence.number, Licence.id", viewonly=True)
     sites: Mapped[list["Site"]] = relationship(order_by="Site.name, Site.id", viewonly=True)

@@ -12,7 +12,16 @@ from govern.database import fetch
 from govern.database.statements import build_once
 from govern.extensions import db
 from govern.finance.dues import signals
-from govern.finance.dues.models import AccountMovement, Credit, InvoicePlan, OpenItem, Payment, Relief, Tariff
+from govern.finance.dues.models import (
+    NEWEST_TARIFF_FIRST,
+    AccountMovement,
+    Credit,
+    InvoicePlan,
+    OpenItem,
+    Payment,
+    Relief,
+    Tariff,
+)
 from govern.finance.dues.rules.account import NEVER, Facts, Item, LiveInstalment, MovementKind, Span, history
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dues.rules.standing import MOVED, Due, Policy, Standing, after_deferral, label_of, standing
@@ -73,7 +82,7 @@ def list_late(on: date) -> dict[int, Standing]:
 
 def suspension_on(day: date) -> ColumnElement[int]:
     """Select how many days late suspend the vote on ``day``: by the tariff of its year, or by default without one."""
-    tariffs = select(Tariff.suspend_after_days).where(Tariff.from_year <= day.year).order_by(Tariff.from_year.desc())
+    tariffs = select(Tariff.suspend_after_days).where(Tariff.from_year <= day.year).order_by(*NEWEST_TARIFF_FIRST)
     default_days = Policy(currency="").suspend_after_days
     return func.coalesce(tariffs.limit(1).scalar_subquery(), default_days)
 

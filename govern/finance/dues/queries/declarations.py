@@ -11,6 +11,7 @@ from govern import tariffs as engine
 from govern.database import fetch
 from govern.extensions import db
 from govern.finance.dues.models import (
+    NEWEST_TARIFF_FIRST,
     Assessment,
     DuesRequest,
     InvoicePlan,
@@ -78,7 +79,7 @@ FACTS = ("category", "class", "kind", "country", "start_up", "public_body", "age
 def list_names() -> list[str]:
     """Return the names that formulas can use: units of categories, those of the newest tariff, and common facts."""
     written = select(TariffDocument.document).join(Tariff, Tariff.id == TariffDocument.tariff_id)
-    newest = db.session.scalar(written.order_by(Tariff.from_year.desc()).limit(1))
+    newest = db.session.scalar(written.order_by(*NEWEST_TARIFF_FIRST).limit(1))
     document = read_document(newest) if newest else None
     units = {engine.slug(category.unit) for category in list_categories()}
     known = {*document.units, *document.attributes} if document is not None else set()

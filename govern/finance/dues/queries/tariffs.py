@@ -14,6 +14,7 @@ from sqlalchemy import and_, or_, select
 from govern import tariffs as engine
 from govern.extensions import db
 from govern.finance.dues.models import (
+    NEWEST_TARIFF_FIRST,
     Assessment,
     AssessmentVotes,
     Relief,
@@ -164,7 +165,7 @@ def granted_of(reliefs: Iterable[Relief]) -> dict[int, list[GrantedRelief]]:
 
 def find_tariff(year: int) -> Tariff | None:
     """Return the newest tariff for ``year`` or earlier. Its terms for lateness hold even after it has run out."""
-    return db.session.scalar(select(Tariff).where(Tariff.from_year <= year).order_by(Tariff.from_year.desc()).limit(1))
+    return db.session.scalar(select(Tariff).where(Tariff.from_year <= year).order_by(*NEWEST_TARIFF_FIRST).limit(1))
 
 
 def find_running(year: int) -> tuple[Tariff | None, str | None]:
@@ -173,7 +174,7 @@ def find_running(year: int) -> tuple[Tariff | None, str | None]:
         select(Tariff, TariffDocument.document, TariffDocument.valid_to)
         .outerjoin(TariffDocument, TariffDocument.tariff_id == Tariff.id)
         .where(Tariff.from_year <= year)
-        .order_by(Tariff.from_year.desc())
+        .order_by(*NEWEST_TARIFF_FIRST)
         .limit(1)
     ).first()
     if row is None:
@@ -193,7 +194,7 @@ def tariff_of_year(year: int) -> Tariff:
 
 
 def list_tariffs() -> Sequence[Tariff]:
-    return db.session.scalars(select(Tariff).order_by(Tariff.from_year.desc())).all()
+    return db.session.scalars(select(Tariff).order_by(*NEWEST_TARIFF_FIRST)).all()
 
 
 def list_assessments(year: int) -> Sequence[Assessment]:
