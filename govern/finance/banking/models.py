@@ -216,3 +216,13 @@ class PastPayment(Model):
     identity: Mapped[str]
     occurrence: Mapped[int]
     undone_at: Mapped[datetime | None] = mapped_column(Instant)
+
+
+@certified()
+class QuietAccount(Model):
+    """Somebody has confirmed that up to this day nothing came into the account that Govern does not have."""
+
+    __tablename__ = "quiet_account"
+
+    account_id: Mapped[int] = mapped_column(ForeignKey("bank_account.id"), primary_key=True)
+    until_on: Mapped[date]

@@ -103,7 +103,7 @@ class Assessment(Model):
 
 @certified(without=("reference_wording",))
 class Payment(Model):
-    """Money received from or for a member. Which invoices it settles is derived, oldest due first.
+    """Money received from or for a member. Which invoices it settles is derived; see ``NamedInvoice``.
 
     One that was returned by the bank or recorded wrongly is taken back from ``reversed_on`` by a reversing entry.
     """
@@ -170,6 +170,49 @@ class Recovery(Model):
     movement_id: Mapped[int] = mapped_column(ForeignKey("account_movement.id"), primary_key=True)
     payment_id: Mapped[int] = mapped_column(ForeignKey("payment.id"), index=True)
     write_off_id: Mapped[int] = mapped_column(ForeignKey("account_movement.id"), index=True)
+
+
+@certified()
+class NamedInvoice(Model):
+    """The invoice that the money of an entry pays before any other. It books nothing, and can be changed."""
+
+    __tablename__ = "named_invoice"
+
+    entry_id: Mapped[int] = mapped_column(ForeignKey("entry.id"), primary_key=True)
+    invoice_id: Mapped[int] = mapped_column(ForeignKey("invoice.id"), index=True)
+
+
+@certified()
+class Deduction(Model):
+    """The bank fee or withheld tax by which a payment came short. It stands and falls with the payment.
+
+    A fee that needs a second person has a relief, and no movement until that is approved.
+    """
+
+    __tablename__ = "deduction"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    payment_id: Mapped[int] = mapped_column(ForeignKey("payment.id"), unique=True)
+    movement_id: Mapped[int | None] = mapped_column(ForeignKey("account_movement.id"))
+    relief_id: Mapped[int | None] = mapped_column(ForeignKey("relief.id"))
+
+
+@certified()
+class SmallAmount(Model):
+    """Arrears of no more than this have no consequences, from ``valid_from`` on. A change adds a row.
+
+    Without that day it is only proposed: with the first tariff (``draft_id``), or else to a second person.
+    """
+
+    __tablename__ = "small_amount"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    amount_minor: Mapped[int] = mapped_column(BigInteger)
+    valid_from: Mapped[date | None]
+    draft_id: Mapped[int | None] = mapped_column(ForeignKey("tariff_draft.id"), unique=True)
+    asked_by_id: Mapped[int]
+    asked_by: Mapped[str]
+    refused_on: Mapped[date | None]
 
 
 class OpenItem(Model):

@@ -78,12 +78,13 @@ AREAS = (
         invoice_replacement kept_invoice tariff_correction
         open_item member_credit account_movement recovery relief dues_request mandate debit debit_batch reminder
         dunning_terms dunning_text dunning_run dunning_notice dunning_item dunning_letter dunning_override dunning_hold
-        exclusion_proposal earlier_billing""",
+        exclusion_proposal earlier_billing named_invoice deduction small_amount""",
     ),
     Area(
         "bank",
         may_manage_bank,
-        "bank_account bank_import bank_statement bank_movement bank_line line_booking clearing earlier_books",
+        """bank_account bank_import bank_statement bank_movement bank_line line_booking clearing earlier_books
+        quiet_account""",
     ),
 )
 CASE_TABLES = (

@@ -208,7 +208,7 @@ def return_payment(payment: Payment) -> Response:
         card=get_card(payment.member_id),
         refunded=was_refunded(payment.member_id),
         recovered=recovered,
-        effect=forecast.of_money(payment.member_id, recovered - payment.amount_minor),
+        effect=forecast.of_return(payment, recovered),
     )
 
 

@@ -10,7 +10,7 @@ from sqlalchemy import delete, insert, select, text
 from govern.extensions import db
 from govern.finance.dues.actions.notices import has_vote, held_notices, merger_recorded, merger_taken_back, tell_member
 from govern.finance.dues.actions.sending import send_invoices, send_note
-from govern.finance.dues.models import AccountMovement, Credit, OpenItem, Relief
+from govern.finance.dues.models import AccountMovement, Credit, NamedInvoice, OpenItem, Relief
 from govern.finance.dues.queries.accounts import list_mergers, load_facts, reckon_rows, standing_of
 from govern.finance.dues.queries.asking import payer_of
 from govern.finance.dues.queries.invoices import list_reclaims, sum_movements
@@ -114,6 +114,13 @@ def _store_accounts(facts: dict[int, Facts]) -> None:
         if rows:
             names = table.__table__.columns.keys()
             db.session.execute(insert(table), [dict(zip(names, row, strict=True)) for row in rows])
+
+
+def name_invoice(entry_id: int | None, invoice_id: int | None) -> None:
+    """Store which invoice the money of a new entry pays first, if any. The caller brings the account up to date."""
+    if invoice_id is not None:
+        db.session.add(NamedInvoice(entry_id=entry_id, invoice_id=invoice_id))
+        db.session.flush()
 
 
 def add_movement(

@@ -4,12 +4,13 @@ from collections import Counter
 from datetime import date, timedelta
 
 from govern.extensions import db
-from govern.finance.dues.actions.accounts import add_movement, defer, lock_accounts, recompute_accounts
+from govern.finance.dues.actions.accounts import add_movement, defer, lock_accounts, name_invoice, recompute_accounts
 from govern.finance.dues.actions.notices import credit_refunded, has_vote, movement_taken_back, tell_member
 from govern.finance.dues.actions.payments import activate_paid_members, review_discounts
 from govern.finance.dues.actions.recoveries import undo_recoveries
 from govern.finance.dues.models import AccountMovement, Recovery, Relief
 from govern.finance.dues.queries.accounts import list_open_items, load_facts, standing_of
+from govern.finance.dues.queries.naming import find_paid_short
 from govern.finance.dues.rules.account import MovementKind, history, reckon, unrefunded_credit
 from govern.finance.dues.rules.declarations import sum_to_defer
 from govern.finance.invoices.models import Invoice
@@ -113,15 +114,18 @@ def record_withheld(  # noqa: PLR0913 - the fields of a movement
     movement = AccountMovement(
         member_id=member.id, kind=MovementKind.WITHHELD, on=on, amount_minor=-amount_minor, text=reason
     )
-    _record_movement(actor, movement, TAX_WITHHELD, key)
+    _record_movement(actor, movement, TAX_WITHHELD, key, named_id=find_paid_short(member.id, amount_minor, reason))
     # A new member that has thereby paid its first dues becomes active.
     activate_paid_members(actor, {member.id: on})
     return movement
 
 
-def _record_movement(actor: Actor, movement: AccountMovement, against: str, key: str = "") -> None:
+def _record_movement(
+    actor: Actor, movement: AccountMovement, against: str, key: str = "", *, named_id: int | None = None
+) -> None:
     """Book a movement against an account of the chart, and bring the member's account and discounts up to date."""
     add_movement(actor, movement, against=against)
+    name_invoice(movement.entry_id, named_id)
     note_made(key, movement.id)
     recompute_accounts(actor, [movement.member_id], on=movement.on)
     review_discounts(actor, movement.member_id, on=movement.on)

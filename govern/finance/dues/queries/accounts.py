@@ -17,15 +17,17 @@ from govern.finance.dues.models import (
     AccountMovement,
     Credit,
     InvoicePlan,
+    NamedInvoice,
     OpenItem,
     Payment,
+    Recovery,
     Relief,
     Tariff,
 )
-from govern.finance.dues.rules.account import NEVER, Facts, Item, LiveInstalment, MovementKind, Span, history
+from govern.finance.dues.rules.account import NEVER, Facts, Item, LiveInstalment, MovementKind, Named, Span, history
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dues.rules.standing import MOVED, Due, Policy, Standing, after_deferral, label_of, standing
-from govern.finance.invoices.models import Instalment, Invoice
+from govern.finance.invoices.models import Instalment, Invoice, Replacement
 from govern.finance.invoices.rules.claims import CREDIT_NOTE, NOTES
 from govern.kernel.errors import NotFoundError
 from govern.people.members.models import Member, StatusChange, Succession
@@ -185,6 +187,7 @@ def load_facts(members: Collection[int] | None) -> dict[int, Facts]:
     _add_invoices(facts)
     _add_movements(facts)
     _add_payments(facts)
+    _add_names(facts)
     _add_holds(facts)
     list_debits = signals.running_debits.find()  # None where the cluster does without direct debits
     if list_debits:
@@ -200,6 +203,30 @@ def _add_payments(facts: dict[int, Facts]) -> None:
     ).where(Payment.member_id.in_(facts))
     for member_id, minor, received_on, reversed_on, entry_id in db.session.execute(payments):
         facts[member_id].money.append(Span(minor, first=received_on, until=reversed_on or NEVER, entry=entry_id))
+
+
+def _add_names(facts: dict[int, Facts]) -> None:
+    """Mark the money that names an invoice. What a payment recovers of a written-off debt comes out of that money."""
+    recoveries = (
+        select(Payment.entry_id.label("paid_by"), AccountMovement.entry_id)
+        .join_from(Recovery, Payment, Payment.id == Recovery.payment_id)
+        .join(AccountMovement, AccountMovement.id == Recovery.movement_id)
+        .subquery()
+    )
+    statement = (
+        select(NamedInvoice.entry_id, recoveries.c.entry_id, Invoice.id, Invoice.amount_minor)
+        .join_from(NamedInvoice, Invoice, Invoice.id == NamedInvoice.invoice_id)
+        .outerjoin(recoveries, recoveries.c.paid_by == NamedInvoice.entry_id)
+        .where(Invoice.member_id.in_(facts))
+    )
+    origins = {part.invoice_id: part.origin_id for own in facts.values() for part in own.parts}
+    names = {}
+    for entry_id, recovery_entry_id, invoice_id, amount_minor in db.session.execute(statement):
+        names[entry_id] = Named(origins[invoice_id], amount_minor)
+        if recovery_entry_id:
+            names[recovery_entry_id] = names[entry_id]
+    for own in facts.values():
+        own.money = [span._replace(named=names.get(span.entry)) for span in own.money]
 
 
 def _add_holds(facts: dict[int, Facts]) -> None:
@@ -221,24 +248,36 @@ def _add_invoices(facts: dict[int, Facts]) -> None:
     """Add the instalments of invoices, and the credit notes that lower an invoice by a part."""
     note = aliased(Invoice)
     statement = (
-        select(Invoice.member_id, Invoice.kind, Invoice.corrects_id, Invoice.issued_on)
+        select(Invoice.member_id, Invoice.kind, Invoice.corrects_id, Invoice.issued_on, Replacement.replaced_id)
         .add_columns(note.issued_on.label("cancelled_on"), *Instalment.__table__.columns)
-        .join(Instalment, Instalment.invoice_id == Invoice.id)
+        .join_from(Invoice, Instalment, Instalment.invoice_id == Invoice.id)
         .outerjoin(note, note.cancels_id == Invoice.id)
+        .outerjoin(Replacement, Replacement.invoice_id == Invoice.id)
         .where(Invoice.member_id.in_(facts))
+        .order_by(Instalment.id)
     )
+    parts_of: dict[int, list[LiveInstalment]] = defaultdict(list)
     # A note that cancels something adds no fact of its own. It only ends the span of what it cancels.
     for row in db.session.execute(statement):
         member_facts = facts[row.member_id]
         until = min(row.cancelled_on or NEVER, row.replaced_on or NEVER)
         if row.kind not in NOTES:
             span = Span(row.amount_minor, first=max(row.issued_on, row.agreed_on), until=until)
-            member_facts.parts.append(
-                LiveInstalment(row.due_on, id=row.id, invoice_id=row.invoice_id, issued_on=row.issued_on, span=span)
-            )
+            part = LiveInstalment(row.due_on, id=row.id, invoice_id=row.invoice_id, issued_on=row.issued_on, span=span)
+            if row.replaced_id in parts_of:
+                part = _in_place_of(parts_of[row.replaced_id], part)
+            parts_of[row.invoice_id].append(part)
+            member_facts.parts.append(part)
         elif row.kind == CREDIT_NOTE and row.corrects_id:
             span = Span(-row.amount_minor, first=row.issued_on, until=until)
             member_facts.forgiven.setdefault(row.corrects_id, []).append(span)
+
+
+def _in_place_of(replaced: Sequence[LiveInstalment], part: LiveInstalment) -> LiveInstalment:
+    """Give an instalment of a replacement the age and the rank that it had in the replaced invoice."""
+    ranks = {old.due_on: old.rank or old.id for old in replaced}
+    first = replaced[0]
+    return part._replace(replaces_id=first.origin_id, issued_on=first.issued_on, rank=ranks.get(part.due_on, 0))
 
 
 def _add_movements(facts: dict[int, Facts]) -> None:

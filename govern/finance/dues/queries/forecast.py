@@ -11,10 +11,10 @@ from datetime import date, timedelta
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.dues.models import AccountMovement, InvoicePlan, Relief
+from govern.finance.dues.models import AccountMovement, InvoicePlan, Payment, Relief
 from govern.finance.dues.queries.accounts import load_facts, suspension_on
 from govern.finance.dues.queries.declarations import first_day_of
-from govern.finance.dues.rules.account import Facts, LiveInstalment, MovementKind, Span, reckon
+from govern.finance.dues.rules.account import Facts, MovementKind, Span, reckon
 from govern.finance.dues.rules.declarations import ReliefKind, sum_to_defer
 from govern.finance.dues.rules.standing import Due, Policy, Standing, standing
 from govern.finance.invoices.models import Invoice
@@ -99,6 +99,16 @@ class Forecast:
         """Forecast that so much is paid or written off; below 0, that it is owed again."""
         return self._effect(member_id, lambda own: own.money.append(Span(minor, self.today)))
 
+    def of_return(self, payment: Payment, recovered_minor: int) -> Effect:
+        """Forecast that a payment comes back, of which so much went to a written-off debt."""
+        minor = payment.amount_minor - recovered_minor
+        return self._effect(payment.member_id, lambda own: self._take_back(own, payment.entry_id, minor))
+
+    def _take_back(self, own: Facts, entry_id: int | None, minor: int) -> None:
+        """Take money off the invoice that its entry names, if it names one."""
+        named = next((span.named for span in own.money if span.entry == entry_id), None)
+        own.money.append(Span(-minor, self.today, named=named))
+
     def of_write_off(self, member_id: int) -> Effect:
         """Forecast a write-off whose amount is yet to be typed."""
         needed = self._standing(member_id, self.today).suspending_minor
@@ -140,7 +150,7 @@ class Forecast:
                 own.forgiven[movement.invoice_id].append(Span(movement.amount_minor, self.today))
                 own.money.append(Span(recovered_minor, self.today))
             else:
-                own.money.append(Span(movement.amount_minor, self.today))
+                self._take_back(own, movement.entry_id, -movement.amount_minor)
 
         return self._effect(movement.member_id, undo, max(self.today, movement.on))
 
@@ -205,4 +215,4 @@ def _replace_parts(own: Facts, plan: InvoicePlan, on: date) -> None:
     earlier = [part for part in own.parts if part.invoice_id == plan.invoice_id]
     own.parts = [part for part in own.parts if part.invoice_id != plan.invoice_id]
     for position, (due_on, minor) in enumerate(plan.instalments):
-        own.parts.append(LiveInstalment(due_on, position, plan.invoice_id, earlier[0].issued_on, Span(minor, on)))
+        own.parts.append(earlier[0]._replace(due_on=due_on, id=position, rank=0, span=Span(minor, on)))

@@ -1,7 +1,8 @@
 """What a member owes on a day: ``reckon`` is the one place that decides it. Pure; minor units, days of the cluster.
 
-Credit notes and write-offs lower their own invoice. Money pays the oldest due day first, in whatever order it was
-recorded. Of what is open then, the oldest is deferred; of what is asked, the oldest is under way by direct debit.
+Credit notes and write-offs lower their own invoice. Money that names an invoice pays that one. All other money pays the
+oldest due day first, in whatever order it was recorded. Of what is open then, the oldest is deferred; of what is asked,
+the oldest is under way by direct debit.
 """
 
 from collections import Counter
@@ -34,6 +35,13 @@ class MovementKind(StrEnum):
     OPENING = "opening"
 
 
+class Named(NamedTuple):
+    """The invoice that money is for: the ``origin_id`` of its instalments, and its amount when it was named."""
+
+    origin_id: int
+    most_minor: int
+
+
 class Span(NamedTuple):
     """An amount that counts from ``first`` on, and no longer on ``until``.
 
@@ -46,12 +54,14 @@ class Span(NamedTuple):
     until: date = NEVER
     day: date | None = None
     entry: int = 0
+    named: Named | None = None
 
 
 class LiveInstalment(NamedTuple):
     """An instalment, owed while its plan holds and its invoice is not cancelled.
 
-    The due day is the first field, so that instalments sort in the order in which money pays them.
+    That of a replacement stands in for the first invoice of its chain, ``replaces_id``. It has that invoice's
+    ``issued_on``, and as ``rank`` the key of the instalment whose place it takes.
     """
 
     due_on: date
@@ -59,6 +69,17 @@ class LiveInstalment(NamedTuple):
     invoice_id: int
     issued_on: date
     span: Span
+    replaces_id: int = 0
+    rank: int = 0
+
+    @property
+    def origin_id(self) -> int:
+        """The key by which its invoice stays the same through corrections."""
+        return self.replaces_id or self.invoice_id
+
+
+def _oldest_first(parts: Iterable[LiveInstalment]) -> list[LiveInstalment]:
+    return sorted(parts, key=lambda part: (part.due_on, part.rank or part.id, part.id))
 
 
 @dataclass(slots=True, eq=False)
@@ -181,7 +202,7 @@ def claims_on(facts: Facts, on: date) -> dict[LiveInstalment, int]:
         forgiven[invoice_id] = _total(_in_force(spans, on))
     live_parts = [part for part in facts.parts if part.span.first <= on < part.span.until]
     claims = {}
-    for part in sorted(live_parts):
+    for part in _oldest_first(live_parts):
         # Unlike money, a note or write-off lowers only its own invoice, beginning with the earliest instalment.
         taken_off = min(part.span.minor, forgiven[part.invoice_id])
         forgiven[part.invoice_id] -= taken_off
@@ -217,10 +238,89 @@ def unrefunded_credit(facts: Facts, first: date, last: date, today: date) -> int
     return highest
 
 
+@dataclass(slots=True)
+class _Unsettled:
+    """One member's own claims and money, as far as they have not been set against each other."""
+
+    claims: dict[LiveInstalment, int]
+    money: list[Span]
+
+
 def _apply_money(facts: Facts, on: date) -> tuple[dict[LiveInstalment, int], int]:
+    """Return what stays unpaid of each instalment, and the money that is left."""
+    family = {one: _Unsettled(claims_on(one, on), _in_force(one.money, on)) for one in facts.family(on)}
+    unpaid, credit_minor = _pay_oldest_first(facts, family, on)
+    named = _sum_named(family)
+    if not named:
+        return unpaid, credit_minor
+    _pay_named(family, named)
+    unpaid_by_name, credit_by_name = _pay_oldest_first(facts, family, on)
+    if credit_by_name != credit_minor:
+        # One party to a merger was paid back what the other had named. A name never changes how much is owed.
+        return unpaid, credit_minor
+    return unpaid_by_name, credit_minor
+
+
+def _sum_named(family: dict[Facts, _Unsettled]) -> Counter[int]:
+    """Return by ``origin_id`` how much money is for each invoice.
+
+    An excess is not: it has paid other debts or was refunded, so a later increase of the invoice cannot claim it.
+    """
+    paid = Counter[int]()
+    most = Counter[int]()
+    for span in _in_order(span for own in family.values() for span in own.money):
+        if span.named:
+            origin_id = span.named.origin_id
+            paid[origin_id] += span.minor
+            most[origin_id] = max(most[origin_id], span.named.most_minor)
+        elif span.minor < 0 and paid:
+            for origin_id, minor in _sum_claims(family, span.first).items():
+                most[origin_id] = min(most[origin_id], minor)
+    return paid & most
+
+
+def _sum_claims(family: Iterable[Facts], on: date) -> Counter[int]:
+    claims = Counter[int]()
+    for facts in family:
+        for part, minor in claims_on(facts, on).items():
+            claims[part.origin_id] += minor
+    return claims
+
+
+def _pay_named(family: dict[Facts, _Unsettled], named: Counter[int]) -> None:
+    """Set money against the invoices that it names, in place. After a merger they may be another member's."""
+    for payer in family.values():
+        # What was paid back pays nothing, whatever it named.
+        available = _total(payer.money)
+        rest = []
+        for span in _in_order(payer.money):
+            used = 0
+            if span.named:
+                origin_id = span.named.origin_id
+                used = _pay_invoice(family.values(), origin_id, min(span.minor, named[origin_id], available))
+                named[origin_id] -= used
+                available -= used
+            rest.append(span._replace(minor=span.minor - used))
+        payer.money = rest
+
+
+def _pay_invoice(family: Iterable[_Unsettled], origin_id: int, minor: int) -> int:
+    """Pay up to ``minor`` of one invoice, and return how much it took."""
+    left = minor
+    for debtor in family:
+        parts = [part for part in debtor.claims if part.origin_id == origin_id]
+        left = _deduct(debtor.claims, parts, left)
+    return minor - left
+
+
+def _in_order(money: Iterable[Span]) -> list[Span]:
+    return sorted(money, key=lambda span: (span.first, span.entry))
+
+
+def _pay_oldest_first(facts: Facts, family: dict[Facts, _Unsettled], on: date) -> tuple[dict[LiveInstalment, int], int]:
     """Pay the oldest due days first; return what stays unpaid of each instalment, and the money that is left."""
-    unpaid = claims_on(facts, on)
-    money = _in_force(facts.money, on)
+    unpaid = dict(family[facts].claims)
+    money = family[facts].money
     money_left = _total(money)
     for absorbed in facts.absorbed:
         if absorbed.merged_on > on:
@@ -235,8 +335,9 @@ def _apply_money(facts: Facts, on: date) -> tuple[dict[LiveInstalment, int], int
         money_left -= paid_earlier - unused
 
         # From here on the two accounts are one.
-        their_unpaid, their_credit = _apply_money(absorbed, on)
-        unpaid = dict(sorted((unpaid | their_unpaid).items()))
+        their_unpaid, their_credit = _pay_oldest_first(absorbed, family, on)
+        unpaid |= their_unpaid
+        unpaid = {part: unpaid[part] for part in _oldest_first(unpaid)}
         money_left += their_credit
     credit_minor = _deduct(unpaid, unpaid, money_left)
     return unpaid, credit_minor

@@ -1,0 +1,110 @@
+"""The names by which payers call their open invoices, and which invoice recorded money names."""
+
+from collections import defaultdict
+from collections.abc import Collection
+
+from sqlalchemy import select
+from sqlalchemy.orm import aliased
+
+from govern.extensions import db
+from govern.finance.dues.models import NamedInvoice, OpenItem, Payment
+from govern.finance.dues.queries.accounts import open_on
+from govern.finance.dues.rules.naming import OpenPart, find_named
+from govern.finance.invoices.models import Invoice, InvoiceParty, Replacement
+from govern.finance.invoices.queries.numbers import list_old_numbers
+from govern.finance.invoices.rules.references import key_of_number
+from govern.people.members.queries.mergers import list_heirs
+from govern.services.cluster.queries import today_here
+
+
+def list_open_parts(members: Collection[int] | None = None) -> dict[int, list[OpenPart]]:
+    """Return by member what it owes today, the oldest first. One that has merged gets its successor's."""
+    today = today_here()
+    statement = (
+        select(OpenItem.__table__, Invoice.number, InvoiceParty.purchase_order, Replacement.replaced_id)
+        .join_from(OpenItem, Invoice, Invoice.id == OpenItem.invoice_id)
+        .outerjoin(InvoiceParty, InvoiceParty.invoice_id == Invoice.id)
+        .outerjoin(Replacement, Replacement.invoice_id == Invoice.id)
+        .where(open_on(today))
+        .order_by(OpenItem.due_on, OpenItem.instalment_id)
+    )
+    heirs = {}
+    if members is not None:
+        heirs = list_heirs(today)
+        statement = statement.where(OpenItem.member_id.in_({heirs.get(key, key) for key in members}))
+    rows = db.session.execute(statement).all()
+    replaced = list_replaced_numbers() if any(row.replaced_id for row in rows) else {}
+    old_numbers = list_old_numbers()
+    parts: dict[int, list[OpenPart]] = defaultdict(list)
+    for row in rows:
+        numbers = [row.number, *replaced.get(row.number, ())]
+        numbers += [old_numbers[number] for number in numbers if number in old_numbers]
+        part = OpenPart(
+            invoice_id=row.invoice_id,
+            number=row.number,
+            due_on=row.due_on,
+            open_minor=row.open_minor,
+            to_pay_minor=row.to_pay_minor,
+            keys=frozenset(map(key_of_number, numbers)),
+            order=key_of_number(row.purchase_order or ""),
+        )
+        parts[row.member_id].append(part)
+    for member_id, heir_id in heirs.items():
+        parts[member_id] = parts[heir_id]
+    return parts
+
+
+def list_replaced_numbers() -> dict[str, list[str]]:
+    """Return by the number of each replacement the numbers of all the invoices whose place it has taken."""
+    old = aliased(Invoice)
+    statement = (
+        select(Invoice.number, old.number)
+        .join_from(Replacement, Invoice, Invoice.id == Replacement.invoice_id)
+        .join(old, old.id == Replacement.replaced_id)
+        .order_by(Invoice.id)
+    )
+    replaced: dict[str, list[str]] = {}
+    for number, old_number in db.session.execute(statement):
+        replaced[number] = [old_number, *replaced.pop(old_number, ())]
+    return replaced
+
+
+def list_named(entry_ids: Collection[int]) -> dict[int, Invoice]:
+    """Return by entry the invoice that its money names, or the one that has replaced that."""
+    statement = select(NamedInvoice.entry_id, Invoice).join(Invoice, Invoice.id == NamedInvoice.invoice_id)
+    named = dict(db.session.execute(statement.where(NamedInvoice.entry_id.in_(entry_ids))).all())
+    if not named:
+        return {}
+    replacements = (
+        select(Replacement.replaced_id, Invoice)
+        .join(Invoice, Invoice.id == Replacement.invoice_id)
+        .where(Invoice.member_id.in_({invoice.member_id for invoice in named.values()}))
+    )
+    successors = dict(db.session.execute(replacements).all())
+    current = {}
+    for entry_id, invoice in named.items():
+        current[entry_id] = invoice
+        while successor := successors.get(current[entry_id].id):
+            current[entry_id] = successor
+    return current
+
+
+def find_paid_short(member_id: int, minor: int, text: str) -> int | None:
+    """Return the open invoice that withheld tax is for.
+
+    That is the one that ``text`` names, or that a payment by name has left so short, or that the last payment named.
+    """
+    parts = list_open_parts([member_id])[member_id]
+    if invoice_id := find_named(parts, text, minor, today_here()):
+        return invoice_id
+    payments = select(Payment.entry_id).where(Payment.member_id == member_id, Payment.reversed_on.is_(None))
+    entry_ids = db.session.scalars(payments).all()
+    named = list_named(entry_ids)
+    paid_by_name = {invoice.id for invoice in named.values()}
+    for part in parts:
+        if part.invoice_id in paid_by_name and part.open_minor == minor:
+            return part.invoice_id
+    last = named.get(max(entry_ids, default=0))
+    if last and any(part.invoice_id == last.id for part in parts):
+        return last.id
+    return None
