@@ -19,7 +19,7 @@ from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.database import Instant
 from govern.extensions import Model
-from govern.finance.invoices.rules.claims import OPENING
+from govern.finance.invoices.rules.claims import OPENING, name_of
 from govern.finance.invoices.rules.references import is_a_number
 from govern.finance.ledger.rules.booking_texts import read_text
 from govern.people.members.rules.addresses import PostalAddress
@@ -66,6 +66,8 @@ class Invoice(Model):
     text_wording: Mapped[str | None]
     # The date of an imported invoice, or of the note that undoes it. Their ``issued_on`` says from when they count.
     dated_on: Mapped[date | None]
+    # It was issued as a payment notice, or as the correction of one, and so is no tax document.
+    is_notice: Mapped[bool] = mapped_column(default=False, server_default=false())
 
     corrects: Mapped["Invoice | None"] = relationship(foreign_keys=corrects_id, remote_side=id, viewonly=True)
 
@@ -85,6 +87,11 @@ class Invoice(Model):
     def undoes_import(self) -> bool:
         """Whether this is the note that makes an imported invoice void. No other note is outside our series."""
         return self.cancels_id is not None and self.sequence < 0
+
+    @property
+    def document_name(self) -> str:
+        """What the document calls itself, with its number: "Payment notice 2026-0001"."""
+        return name_of(self.kind, self.number, is_notice=self.is_notice)
 
     @property
     def title(self) -> str:
@@ -116,6 +123,16 @@ class Replacement(Model):
     replaced_id: Mapped[int] = mapped_column(ForeignKey("invoice.id"), unique=True)
     # Earlier credit notes that its amount already allows for, without tax.
     credited_minor: Mapped[int] = mapped_column(BigInteger, default=0, server_default="0")
+
+
+@certified()
+class AccountantNumber(Model):
+    """The number of the tax invoice that was issued elsewhere for a payment notice; "" once it is removed."""
+
+    __tablename__ = "accountant_number"
+
+    invoice_id: Mapped[int] = mapped_column(ForeignKey("invoice.id"), primary_key=True)
+    number: Mapped[str]
 
 
 @certified()
@@ -193,6 +210,8 @@ class Billing(Model):
     tax_rate: Mapped[int] = mapped_column(default=0, server_default="0")
     account: Mapped[str] = mapped_column(default="", server_default="")
     payment_link: Mapped[str] = mapped_column(default="", server_default="")
+    # "notices" or "invoices". Until somebody has chosen it is empty, and invoices are issued.
+    issues: Mapped[str] = mapped_column(default="", server_default="")
 
 
 @certified()

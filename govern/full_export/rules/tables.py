@@ -75,7 +75,7 @@ AREAS = (
         may_manage_dues,
         """tariff tariff_rule tariff_document tariff_draft weight_band unit_declaration assessment assessment_votes
         billing invoice invoice_party invoice_sending instalment invoice_plan early_offer early_discount applied_credit
-        invoice_replacement kept_invoice tariff_correction
+        invoice_replacement accountant_number kept_invoice tariff_correction
         open_item member_credit account_movement recovery relief dues_request mandate debit debit_batch reminder
         dunning_terms dunning_text dunning_run dunning_notice dunning_item dunning_letter dunning_override dunning_hold
         exclusion_proposal earlier_billing named_invoice deduction small_amount""",

@@ -30,7 +30,7 @@ from govern.finance.invoices.queries.invoices import (
     remainder_of,
 )
 from govern.finance.invoices.queries.papers import parties_of, tax_name_of
-from govern.finance.invoices.rules.claims import NOTES, OPENING, lines_of, name_of
+from govern.finance.invoices.rules.claims import NOTES, OPENING, lines_of
 from govern.finance.invoices.rules.einvoice import has_e_invoice
 from govern.finance.invoices.rules.references import reference_of
 from govern.finance.ledger.rules.access import may_read_books
@@ -69,9 +69,9 @@ def _invoice_page(invoice: Invoice, form: PlainForm) -> Response:
     return page(
         "dues/invoice.html",
         form=form,
-        title=name_of(invoice.kind, invoice.number),
-        related_names=[name_of(other.kind, other.number) for other in related],
-        e_invoice=has_e_invoice(invoice.currency) and invoice.kind != OPENING,
+        title=invoice.document_name,
+        related_names=[other.document_name for other in related],
+        e_invoice=has_e_invoice(invoice.currency) and invoice.kind != OPENING and not invoice.is_notice,
         sending=find_sending(invoice),
         invoice=invoice,
         tax_name=tax_name_of(invoice),
@@ -142,7 +142,7 @@ def cancel(invoice: Invoice) -> Response:
 
     if form.validate_on_submit() and (note := attempt(form, act)):
         whole = note.corrects_id is None
-        issued = _("%(name)s has been issued.", name=name_of(note.kind, note.number))
+        issued = _("%(name)s has been issued.", name=note.document_name)
         flash_message(
             _("The bill has been cancelled by correction %(number)s.", number=note.number) if whole else issued
         )

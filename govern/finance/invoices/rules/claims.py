@@ -62,8 +62,15 @@ IDLE = re.compile(
 """What older versions said where nothing changed."""
 
 
-def name_of(kind: str, number: str) -> str:
+def name_of(kind: str, number: str, *, is_notice: bool = False) -> str:
     """Return what an invoice or a note is called, with its number."""
+    if is_notice and kind in NOTES:
+        return _("Correction %(number)s", number=number)
+    if is_notice:
+        return _("Payment notice %(number)s", number=number)
+    if kind == OPENING:
+        # It was issued elsewhere, and nobody has said as what.
+        return _("Bill %(number)s", number=number)
     if kind == CREDIT_NOTE:
         return _("Credit note %(number)s", number=number)
     if kind == DEBIT_NOTE:
