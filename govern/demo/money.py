@@ -22,7 +22,7 @@ from govern.finance.dunning.actions.terms import pause_reminders, set_terms
 from govern.finance.dunning.rules.schedule import Level, Terms
 from govern.finance.invoices.actions.billing import set_billing
 from govern.finance.invoices.queries.invoices import find_live_invoice
-from govern.finance.invoices.rules.sender import Sender
+from govern.finance.invoices.rules.sender import INVOICES, Sender
 from govern.kernel import clock
 from govern.people.members.actions.register import report_units
 from govern.services.cluster.queries import get_cluster
@@ -80,6 +80,7 @@ def _look_ahead(world: World) -> None:
 def _say_who_bills(world: World) -> None:
     """Account and identifiers are those of examples: their digits are right and they belong to nobody."""
     sender = Sender(
+        issues=INVOICES,
         seller=get_cluster().name,
         address="Lighthouse Street 12\n8000-123 Aurel",
         country="PT",

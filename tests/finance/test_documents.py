@@ -332,7 +332,7 @@ def test_a_statement_adds_up_and_is_the_member_s_alone(lite_app, keys, needs_pdf
         assert own.get(f"/dues/statements/{keys['late']}{door}?first=2026-01-01").status_code == 200
         assert own.get(f"/dues/statements/{keys['good']}{door}").status_code == 403
     text = pdf_text(own.get(f"/dues/statements/{keys['late']}/pdf").data)
-    assert "Credit note 2026-0003" in text
+    assert "Correction 2026-0003" in text
     assert own.get("/dues/payments/1/receipt").status_code == 403
 
 

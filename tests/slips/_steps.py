@@ -18,7 +18,7 @@ STEPS = {
         withdraw_amendment""",
     "corrections": "line return_payment reverse_payment typed",
     "dues": """adopt_draft approve_relief approve_units cancel decline earlier_billing edit_draft
-        edit_draft_text open_year query_units recovery refuse_relief reverse_movement
+        edit_draft_text new_account open_year query_units recovery refuse_relief reverse_movement
         send_chosen send_invoice send_year take_up zip_invoices""",
     "dunning": "lift post_letter set_override set_text terms",
     "elections": "edit nomination",
@@ -26,7 +26,7 @@ STEPS = {
     "full_export": "delete everything finances",
     "insights": "ask assign count talked",
     "interests": "accept confirmation correct end withdraw yearly",
-    "invoices": "billing order",
+    "invoices": "accountant_number billing order",
     "ledger": """ask_reopen_create close_account close_fund correct delete_fund delete_promise deliver edit_account
         edit_fund edit_promise refuse_reopening reopen reverse scan undo_delivery""",
     "meeting_decisions": "confirm",

@@ -26,6 +26,7 @@ from tests.support import factories
 from tests.support.worlds import copied
 
 SENDER = Sender(
+    issues="invoices",
     seller="Aurel Coast Health Cluster",
     address="Rua do Farol 12\n8000-123 Faro",
     country="PT",

@@ -53,7 +53,15 @@ def cluster(**given):
     for code, name, kind in CHART:
         db.session.add(Account(code=code, name=in_cluster_language(name), kind=kind.value, cash=code in CASH))
     bills = {"seller": made.name, "address": "Quay 1", "country": "PT", "exemption": "Dues", "registration": "A-1"}
-    add(Billing(**bills, iban="PT50000201231234567890154", valid_from=date(2000, 1, 1), recorded_at=clock.now()))
+    add(
+        Billing(
+            **bills,
+            issues="invoices",
+            iban="PT50000201231234567890154",
+            valid_from=date(2000, 1, 1),
+            recorded_at=clock.now(),
+        )
+    )
     return made
 
 

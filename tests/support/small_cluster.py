@@ -23,7 +23,12 @@ NAME = "Clúster de Salud del Bajío"
 ZONE = "America/Mexico_City"
 ELECTED_ON = date(2026, 3, 12)
 SENDER = Sender(
-    seller=NAME, address="Calle Madero 12\n37000 León", country="MX", exemption="Cuotas", registration="A-1"
+    issues="invoices",
+    seller=NAME,
+    address="Calle Madero 12\n37000 León",
+    country="MX",
+    exemption="Cuotas",
+    registration="A-1",
 )
 DELEGATES = {
     "Hospital Álamo": "Andrés Ibáñez",

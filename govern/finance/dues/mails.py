@@ -8,7 +8,7 @@ from govern.finance.dues.queries.asking import NextPayment, PaymentRequest, ask_
 from govern.finance.dues.queries.invoices import asks_refund_back
 from govern.finance.dues.rules.standing import MOVED, Standing
 from govern.finance.invoices.models import Invoice
-from govern.finance.invoices.rules.claims import CHARGE, DEBIT_NOTE
+from govern.finance.invoices.rules.claims import CHARGE
 from govern.kernel.actor import Capacity
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
@@ -56,10 +56,10 @@ def invoice_words(invoice: Invoice, billed: str, asked: PaymentRequest, *, corre
 def _invoice_subject(invoice: Invoice, to_pay_minor: int) -> str:
     """Return the subject of an invoice's mail, which names what is still to pay of it."""
     if not to_pay_minor:
-        return _("Invoice %(number)s: nothing to pay", number=invoice.number)
+        return _("%(document)s: nothing to pay", document=invoice.document_name)
     if to_pay_minor < invoice.amount_minor:
-        return _("Invoice %(number)s: %(amount)s to pay", number=invoice.number, amount=_money(to_pay_minor))
-    return _("Invoice %(number)s: %(amount)s", number=invoice.number, amount=_money(to_pay_minor))
+        return _("%(document)s: %(amount)s to pay", document=invoice.document_name, amount=_money(to_pay_minor))
+    return _("%(document)s: %(amount)s", document=invoice.document_name, amount=_money(to_pay_minor))
 
 
 def moved_invoice_words(invoice: Invoice) -> Words:
@@ -81,10 +81,7 @@ def cancelled_invoice_words(invoice: Invoice) -> Words:
 
 
 def note_subject(note: Invoice) -> str:
-    amount = _money(abs(note.amount_minor))
-    if note.kind == DEBIT_NOTE:
-        return _("Debit note %(number)s: %(amount)s", number=note.number, amount=amount)
-    return _("Credit note %(number)s: %(amount)s", number=note.number, amount=amount)
+    return _("%(document)s: %(amount)s", document=note.document_name, amount=_money(abs(note.amount_minor)))
 
 
 def notice_words(notice: AccountNotice, today: date) -> Words:

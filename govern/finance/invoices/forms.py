@@ -10,7 +10,7 @@ from wtforms import RadioField, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, Optional, Regexp
 
-from govern.finance.invoices.rules.sender import Sender
+from govern.finance.invoices.rules.sender import INVOICES, NOTICES, Sender
 from govern.finance.invoices.rules.tax import EXEMPT, OUTSIDE, TAXED, rate_text
 from govern.web.forms import EditForm, Required, countries, text_value
 
@@ -21,7 +21,19 @@ class OrderForm(EditForm):
     purchase_order = StringField(_l("Purchase order"), [Length(max=LONG)])
 
 
+class AccountantNumberForm(EditForm):
+    number = StringField(_l("Invoice number"), [Length(max=60)])
+
+
 class SenderForm(FlaskForm):
+    issues = RadioField(
+        _l("Does your accountant or another program issue your tax invoices?"),
+        [Optional()],
+        choices=[
+            SelectChoice(NOTICES, _l("Yes, send payment notices")),
+            SelectChoice(INVOICES, _l("No, send invoices")),
+        ],
+    )
     seller = StringField(_l("Name"), [Required(), Length(max=LONG)])
     address = TextAreaField(
         _l("Address"), [InputRequired(_l("Enter the address, with each part on its own line.")), Length(max=LONG)]
@@ -51,6 +63,9 @@ class SenderForm(FlaskForm):
     def fill(self, sender: Sender) -> None:
         rate = rate_text(sender.tax_rate) if sender.tax_rate else ""
         shown = asdict(sender) | {"iban": sender.iban or sender.account, "tax_rate": rate}
+        if not sender.address:
+            # A new cluster is offered notices. One that bills already must not change over by saving something else.
+            shown["issues"] = NOTICES
         for name, value in shown.items():
             if name in self and value:
                 self[name].data = value

@@ -7,9 +7,11 @@ from govern.finance.invoices.actions.billing import follow_cluster_name
 from govern.finance.invoices.actions.sending import ENCLOSURE
 from govern.finance.invoices.handlers.papers import INVOICES_ZIP, draft_wordings, invoice_enclosure, invoices_zip
 from govern.finance.invoices.models import Billing, Invoice
+from govern.finance.invoices.pending import OPEN_CHOICE
 from govern.finance.invoices.queries.invariants import CHECKS
 from govern.finance.invoices.routes import bp
 from govern.finance.invoices.rules.claims import DOCUMENT, OPENING
+from govern.pending import rare_items
 from govern.services.audit.signals import checks
 from govern.services.cluster.signals import renamed
 from govern.services.documents.signals import DocumentKind, kinds
@@ -28,3 +30,4 @@ def register(app: Flask) -> None:
     enclosures.fill(app, {ENCLOSURE: invoice_enclosure})
     checks.connect(app, *CHECKS)
     renamed.connect(app, follow_cluster_name)
+    rare_items.fill(app, {"billing": OPEN_CHOICE})

@@ -29,6 +29,7 @@ from govern.database import Instant, holds_text, in_year, start_of_day_here
 from govern.database.titles import describe_title_correction
 from govern.extensions import db
 from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.queries.numbers import has_number
 from govern.finance.ledger.rules.access import may_read_books
 from govern.kernel.actor import VOTING_ROLES, Actor
 from govern.meetings.models import AgendaItem, Meeting, OldMinutes
@@ -306,7 +307,7 @@ def _invoices(actor: Actor, words: str) -> Select[*tuple[Any, ...]]:
     statement = (
         _hit(literal("invoice"), Invoice.id, Invoice.number, card.name, day=Invoice.known_date)
         .join_from(Invoice, member_card, card.id == Invoice.member_id)
-        .where(holds_text(words, Invoice.number))
+        .where(has_number(lambda number: holds_text(words, number)))
     )
     if may_read_books(actor):
         return statement

@@ -21,6 +21,7 @@ KEPT = (
     "bill",
     "issue",
     "send_invoice",
+    "new_account",
     "send_chosen",
     "approve_units",
     "record_units",

@@ -6,5 +6,6 @@ TABLE = {
     "invoices.pdf": ("may_open_invoice", READERS),
     "invoices.e_invoice": ("may_open_invoice", READERS),
     "invoices.order": ("may_name_order", {"secretariat"}),
+    "invoices.accountant_number": ("may_manage_billing", {"secretariat"}),
     "invoices.billing": ("may_manage_billing", {"secretariat"}),
 }

@@ -78,7 +78,7 @@ def test_an_invoice_states_the_credit_of_its_day_and_asks_for_the_rest():
 
     content = staff.get("/dues/invoices/3/pdf").data
     says(content, "Credit note 2026-0003", "Hotel Aurora", "Credited EUR 120.00")
-    says(content, "Cancels part of invoice 2026-0001 dated Sat 10 Jan 2026: Fewer rooms")
+    says(content, "Invoice 2026-0001 dated Sat 10 Jan 2026 is cancelled in part: Fewer rooms")
 
 
 @pytest.mark.slow
@@ -179,7 +179,7 @@ def test_reminder_statement_and_receipt(go_to):
         "Thu 1 Jan 2026 Fri 20 Mar 2026 EUR 700.00",
         "Sat 10 Jan 2026 Bill 2026-0001 Dues 2026 1,000.00 1,000.00",
         "Fri 20 Mar 2026 Payment Transfer 77 -123.45 876.55",
-        "Fri 20 Mar 2026 Credit note 2026-0003 -100.00 776.55",
+        "Fri 20 Mar 2026 Correction 2026-0003 -100.00 776.55",
         "Fri 20 Mar 2026 Write-off 2026-0001 -76.55 700.00",
         "Deferral EUR 200.00 until Wed 30 Sep 2026",
     )

@@ -13,7 +13,9 @@ from govern.finance.banking.queries.lines import LineRow, get_collector
 from govern.finance.banking.rules.confirming import Unconfirmed
 from govern.finance.banking.rules.parts import EntryPart, Part, ReturnPart
 from govern.finance.dues.models import EarlyDiscount, Payment
+from govern.finance.dues.rules.references import SHORTEST_DIGITS
 from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.queries.numbers import has_number
 from govern.people.members.queries.register import member_card
 
 MOST_RETURNS = 10
@@ -85,7 +87,9 @@ def find_possible_returns(line_ids: Collection[int]) -> dict[int, bool]:
     payments = payments.correlate(BankLine, BankMovement)
     payers = union(
         select(AccountMemory.member_id).where(AccountMemory.account == BankLine.counter_account).correlate(BankLine),
-        select(Invoice.member_id).where(BankLine.reference.contains(Invoice.number)).correlate(BankLine),
+        select(Invoice.member_id)
+        .where(has_number(BankLine.reference.contains, shortest=SHORTEST_DIGITS))
+        .correlate(BankLine),
         select(member_card.c.id).where(Folded(member_card.c.name) == Folded(BankLine.counterparty)).correlate(BankLine),
     )
     is_most_of_line = Payment.amount_minor.between(returned_minor // 2 + 1, returned_minor)
@@ -100,7 +104,7 @@ def find_possible_returns(line_ids: Collection[int]) -> dict[int, bool]:
 
 def _is_payer_named(line: BankLine) -> ColumnElement[bool]:
     """Return the condition that the line has the name of a payment's member, or the number of one of its invoices."""
-    invoiced = select(Invoice.member_id).where(literal(line.reference).contains(Invoice.number))
+    invoiced = select(Invoice.member_id).where(has_number(literal(line.reference).contains, shortest=SHORTEST_DIGITS))
     return (Folded(member_card.c.name) == Folded(literal(line.counterparty))) | Payment.member_id.in_(invoiced)
 
 

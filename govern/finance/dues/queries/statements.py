@@ -143,7 +143,7 @@ def _invoices(members: Collection[int]) -> Iterator[StatementLine]:
         yield StatementLine(
             member_id=invoice.member_id,
             on=invoice.issued_on,
-            name=NOTES.get(invoice.kind, _("Bill")),
+            name=_("Correction") if invoice.kind in NOTES else _("Bill"),
             text=text,
             minor=invoice.amount_minor,
             heading=heading,

@@ -6,6 +6,7 @@ from govern.finance.dues.routes import (
     earlier_billing,
     invoices,
     ledger,
+    new_account,
     payments,
     recoveries,
     years,

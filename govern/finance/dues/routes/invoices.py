@@ -29,7 +29,9 @@ from govern.finance.invoices.queries.invoices import (
     may_open_invoice,
     remainder_of,
 )
+from govern.finance.invoices.queries.numbers import find_accountant_number
 from govern.finance.invoices.queries.papers import parties_of, tax_name_of
+from govern.finance.invoices.rules.access import may_name_order
 from govern.finance.invoices.rules.claims import NOTES, OPENING, lines_of
 from govern.finance.invoices.rules.einvoice import has_e_invoice
 from govern.finance.invoices.rules.references import reference_of
@@ -72,6 +74,8 @@ def _invoice_page(invoice: Invoice, form: PlainForm) -> Response:
         title=invoice.document_name,
         related_names=[other.document_name for other in related],
         e_invoice=has_e_invoice(invoice.currency) and invoice.kind != OPENING and not invoice.is_notice,
+        accountant_number=find_accountant_number(invoice),
+        names_order=may_name_order(actor(), invoice),
         sending=find_sending(invoice),
         invoice=invoice,
         tax_name=tax_name_of(invoice),

@@ -20,6 +20,7 @@ from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.rules.access import may_manage_dues, may_read_ledger, may_read_own_dues, may_read_totals
 from govern.finance.dues.rules.declarations import may_declare_units
 from govern.finance.dues.rules.standing import MOVED, days_late
+from govern.finance.invoices.queries.accountant import ACCOUNTANT_HEAD, list_accountant_cells
 from govern.finance.invoices.queries.invoices import find_live_invoice
 from govern.finance.invoices.queries.papers import tax_name_of
 from govern.finance.invoices.rules.claims import lines_of
@@ -146,7 +147,9 @@ def _invoice(row: InvoiceRow) -> list[Cell]:
 def _invoices() -> Table:
     today = today_here()
     found = list_invoices(actor(), chosen_filter(InvoiceFilter(year=today.year)), on=today)
-    return f"dues-{today}", INVOICE_HEAD, [_invoice(row) for row in found]
+    for_accountant = list_accountant_cells([row.id for row in found])
+    rows = [[*_invoice(row), *for_accountant[row.id]] for row in found]
+    return f"dues-{today}", (*INVOICE_HEAD, *ACCOUNTANT_HEAD), rows
 
 
 def _items() -> Table:

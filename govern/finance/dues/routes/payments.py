@@ -26,7 +26,7 @@ from govern.finance.dues.rules.access import may_manage_dues, may_read_dues_of, 
 from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.invoices.queries.invoices import get_invoice
-from govern.finance.invoices.queries.papers import party_of, sender_on
+from govern.finance.invoices.queries.papers import is_billed_by_notice, party_of, sender_on
 from govern.finance.invoices.queries.payers import get_payer
 from govern.finance.invoices.rules.access import may_read_invoice
 from govern.finance.ledger.queries.periods import first_bookable_day
@@ -277,6 +277,7 @@ def receipt_paper(payment: Payment) -> dict[str, Any]:
         "credited": is_discount(payment.id),
         "recoveries": list_recoveries_of(payment),
         "sender": sender_on(payment.received_on),
+        "answers_notice": is_billed_by_notice(payment.member_id, payment.received_on),
         "party": party_of(payment.member_id),
     }
 

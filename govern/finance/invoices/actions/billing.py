@@ -8,6 +8,7 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.finance.invoices.models import Billing
 from govern.finance.invoices.queries.papers import sender_on
+from govern.finance.invoices.rules.check_digits import check_account_digits
 from govern.finance.invoices.rules.claims import DOCUMENT
 from govern.finance.invoices.rules.sender import Sender, check_sender, checked_bic, compact, split_account
 from govern.finance.invoices.rules.tax import TAXED
@@ -36,7 +37,9 @@ def set_billing(actor: Actor, sender: Sender, *, from_day: date) -> Billing:
         tax_rate=sender.tax_rate if sender.tax_category == TAXED else 0,
         bic=checked_bic(sender.bic),
         creditor_id=compact(sender.creditor_id),
+        issues=sender.issues or sender_on(from_day).issues,
     )
+    check_account_digits(clean.account, clean.country)
     check_sender(clean)
     return _store(actor, clean, from_day)
 

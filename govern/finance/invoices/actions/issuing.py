@@ -11,7 +11,7 @@ from govern.finance.invoices.queries.invoices import agreed_on, find_order, is_c
 from govern.finance.invoices.queries.numbering import check_numbering
 from govern.finance.invoices.queries.numbers import SERIES
 from govern.finance.invoices.queries.orders import ORDER_NAMED
-from govern.finance.invoices.queries.papers import list_billings, parties_of
+from govern.finance.invoices.queries.papers import issues_notices, list_billings, parties_of
 from govern.finance.invoices.rules.claims import (
     CHARGE,
     CREDIT_NOTE,
@@ -115,6 +115,7 @@ def give_back(actor: Actor, invoice: Invoice) -> Invoice:
         cancels_id=invoice.id,
         entry_id=reversal.id,
         dated_on=today_here(),
+        is_notice=issues_notices(),
     )
     db.session.add(note)
     db.session.flush()
@@ -166,6 +167,7 @@ def _book_invoice(  # noqa: PLR0913 - the days and the number of an invoice
         tax_minor=draft.tax_minor,
         tax_rate=draft.tax_rate,
         computation=lines_text(draft.lines),
+        is_notice=draft.kind != OPENING and issues_notices(),
         entry_id=entry.id,
     )
     db.session.add(invoice)
@@ -305,6 +307,8 @@ def issue_note(actor: Actor, invoice: Invoice, *, reason: str, on: date, amount_
         currency=invoice.currency,
         cancels_id=cancels_id,
         corrects_id=corrects_id,
+        # A note follows what it answers. What an imported bill was issued as is not known.
+        is_notice=issues_notices() if invoice.kind == OPENING else invoice.is_notice,
     )
     note.entry_id = _book_note(actor, note, invoice).id
     db.session.add(note)

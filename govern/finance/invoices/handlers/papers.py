@@ -15,7 +15,7 @@ from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.invoices import get_invoice, list_issued, list_notes
 from govern.finance.invoices.queries.orders import NamedOrder, list_named_orders
 from govern.finance.invoices.queries.papers import InvoiceDocument, get_paper, papers_of
-from govern.finance.invoices.rules.claims import DOCUMENT, NOTES
+from govern.finance.invoices.rules.claims import DOCUMENT, NOTES, OPENING
 from govern.finance.invoices.rules.einvoice import FILE_NAME, facturx_metadata, with_order, write_xml
 from govern.finance.invoices.rules.payment_codes import payment_address
 from govern.kernel import messages
@@ -45,7 +45,7 @@ def _draft(paper: InvoiceDocument) -> Wording:
     invoice = paper.invoice
     files = []
     xmp = []
-    with suppress(RuleBrokenError):  # a country is missing: the paper is an invoice all the same
+    with suppress(RuleBrokenError):  # a notice has none; an invoice that lacks a country is valid without
         files.append(EmbeddedFile(FILE_NAME, write_xml(paper.e_invoice), "Factur-X"))
         xmp.append(facturx_metadata())
     link = ""
@@ -53,7 +53,7 @@ def _draft(paper: InvoiceDocument) -> Wording:
         link = payment_address(paper.sender, paper.reference, paper.parts_to_pay[0][1], invoice.currency)
     return draft_wording(
         "invoices/paper.html",
-        file_name=_file_name(invoice),
+        file_name=_file_name(paper),
         files=files,
         xmp=xmp,
         paper=paper,
@@ -66,9 +66,17 @@ def _draft(paper: InvoiceDocument) -> Wording:
     )
 
 
-def _file_name(invoice: Invoice) -> str:
+def _file_name(paper: InvoiceDocument) -> str:
     """Return a name such as ``invoice-2026-0001``: the same in every language, so that programs find it."""
-    kind = invoice.kind.replace("_", "-") if invoice.kind in NOTES else "invoice"
+    invoice = paper.invoice
+    if invoice.is_notice:
+        kind = "correction" if invoice.kind in NOTES else "payment-notice"
+    elif invoice.kind in NOTES:
+        kind = invoice.kind.replace("_", "-")
+    elif invoice.kind == OPENING and paper.sender.issues_notices:
+        kind = "bill"
+    else:
+        kind = "invoice"
     # A number of earlier books may have slashes and blanks.
     number = re.sub(r"[^A-Za-z0-9]+", "-", invoice.number)
     return f"{kind}-{number}"
@@ -123,7 +131,7 @@ def list_copies(invoices: Sequence[Invoice]) -> list[Copy]:
         wording = issued.wording
         if any(note.undoes_import for note in notes[invoice.id]):
             wording = _as_void(invoice, wording)
-        else:
+        elif not invoice.is_notice:
             with suppress(RuleBrokenError):
                 xml = _e_invoice(invoice, wording, orders)
                 files = [EmbeddedFile(FILE_NAME, xml, "Factur-X")]

@@ -1,11 +1,13 @@
-"""Which numbers invoices have: those drawn here, and those that they had in earlier books."""
+"""Which numbers invoices have: those drawn here, those that they had in earlier books, and the accountant's."""
 
 from collections import defaultdict
+from collections.abc import Callable
+from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import CTE, ColumnElement, func, or_, select
 
 from govern.extensions import db
-from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.models import AccountantNumber, Invoice, Replacement
 from govern.finance.invoices.rules.claims import OPENING
 from govern.finance.invoices.rules.references import key_of_number, place_in_series
 
@@ -13,6 +15,36 @@ SERIES = "invoice"
 _NOTE = Invoice.__table__.alias("undoing")
 NOT_UNDONE = Invoice.id.not_in(select(_NOTE.c.cancels_id).where(_NOTE.c.sequence < 0, _NOTE.c.cancels_id.is_not(None)))
 """Condition: the invoice did not come with an import that was undone. The number of one that did means nothing."""
+
+
+def _select_accountant_numbers() -> CTE:
+    entered = AccountantNumber.__table__
+    replacement = Replacement.__table__
+    numbers = select(entered.c.invoice_id, entered.c.number).cte("accountant_numbers", recursive=True)
+    handed_on = (
+        select(replacement.c.invoice_id, numbers.c.number)
+        .join_from(numbers, replacement, replacement.c.replaced_id == numbers.c.invoice_id)
+        .where(replacement.c.invoice_id.not_in(select(entered.c.invoice_id)))
+    )
+    return numbers.union_all(handed_on)
+
+
+ACCOUNTANT_NUMBERS = _select_accountant_numbers()
+"""Rows of ``invoice_id`` and ``number``. A replacement has the number of the bill before it, until it gets its own."""
+
+
+def find_accountant_number(invoice: Invoice) -> str:
+    if not invoice.is_notice:
+        return ""
+    numbers = ACCOUNTANT_NUMBERS.c
+    return db.session.scalar(select(numbers.number).where(numbers.invoice_id == invoice.id)) or ""
+
+
+def has_number(fits: Callable[[Any], ColumnElement[bool]], *, shortest: int = 1) -> ColumnElement[bool]:
+    """Condition: the bill's own number ``fits``, or the accountant's does and has at least ``shortest`` characters."""
+    numbers = ACCOUNTANT_NUMBERS.c
+    fitting = select(numbers.invoice_id).where(func.length(numbers.number) >= shortest, fits(numbers.number))
+    return or_(fits(Invoice.number), Invoice.id.in_(fitting.correlate_except(ACCOUNTANT_NUMBERS)))
 
 
 def list_number_keys() -> set[str]:
@@ -32,13 +64,31 @@ def find_highest_in_use(year: int) -> int:
 
 
 def list_old_numbers() -> dict[str, str]:
-    """Return, by its number here, the number in earlier books of each imported invoice that could not keep it."""
-    renumbered = select(Invoice).where(Invoice.kind == OPENING, Invoice.sequence > 0, NOT_UNDONE)
-    return {invoice.number: invoice.old_number for invoice in db.session.scalars(renumbered) if invoice.old_number}
+    """Return, by its number here, the other number that a payer may quote for a bill.
+
+    That is the accountant's, or the one in earlier books of an imported bill that could not keep it.
+    """
+    numbers = ACCOUNTANT_NUMBERS.c
+    is_renumbered = (Invoice.kind == OPENING) & (Invoice.sequence > 0)
+    statement = (
+        select(Invoice, numbers.number, Replacement.replaced_id)
+        .outerjoin(ACCOUNTANT_NUMBERS, numbers.invoice_id == Invoice.id)
+        .outerjoin(Replacement, Replacement.invoice_id == Invoice.id)
+        .where(is_renumbered | (numbers.number != ""), NOT_UNDONE)
+    )
+    rows = db.session.execute(statement).all()
+    # A number that went on to a replacement means that bill alone.
+    handed_on = {(replaced_id, number) for _invoice, number, replaced_id in rows}
+    others = {}
+    for invoice, number, _replaced_id in rows:
+        other = number or invoice.old_number
+        if other and (invoice.id, number) not in handed_on:
+            others[invoice.number] = other
+    return others
 
 
 def list_members_by_number() -> dict[str, set[int]]:
-    """Return the members that each number can mean: an invoice's own, or the one that it had in earlier books."""
+    """Return the members that each number can mean: a bill's own, or its other one."""
     old_numbers = list_old_numbers()
     members: dict[str, set[int]] = defaultdict(set)
     for number, member_id in db.session.execute(select(Invoice.number, Invoice.member_id).where(NOT_UNDONE)):

@@ -12,7 +12,7 @@ from govern.finance.invoices import signals
 from govern.finance.invoices.models import AppliedCredit, Billing, Instalment, Invoice, InvoiceParty
 from govern.finance.invoices.queries.invoices import list_offers
 from govern.finance.invoices.queries.orders import list_named_orders
-from govern.finance.invoices.rules.claims import NOTES, OPENING, Line, Parts, lines_of, name_of, parts_left
+from govern.finance.invoices.rules.claims import NOTES, OPENING, Line, Parts, lines_of, parts_left
 from govern.finance.invoices.rules.einvoice import DirectDebit, EInvoice, Item, Party
 from govern.finance.invoices.rules.references import reference_of
 from govern.finance.invoices.rules.sender import Sender
@@ -22,7 +22,7 @@ from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member
 from govern.people.members.queries.register import get_member
 from govern.people.members.rules.addresses import PostalAddress
-from govern.services.cluster.queries import get_cluster
+from govern.services.cluster.queries import get_cluster, today_here
 
 
 def list_billings() -> Sequence[Billing]:
@@ -32,6 +32,19 @@ def list_billings() -> Sequence[Billing]:
 def sender_on(on: date) -> Sender:
     """Return the sender of a document of that day; only the cluster's name while nobody has filled in the rest."""
     return sender_of(list_billings(), on)
+
+
+def issues_notices() -> bool:
+    """Return whether a bill issued now is a payment notice, even if it is dated back to before that was chosen."""
+    return sender_on(today_here()).issues_notices
+
+
+def is_billed_by_notice(member_id: int, on: date) -> bool:
+    """Return whether money of that day answers a notice: the cluster issued notices, or the last bill was one."""
+    if sender_on(on).issues_notices:
+        return True
+    bills = select(Invoice.is_notice).where(Invoice.member_id == member_id, Invoice.kind.not_in(NOTES))
+    return bool(db.session.scalar(bills.where(Invoice.issued_on <= on).order_by(Invoice.id.desc()).limit(1)))
 
 
 def letterhead_on(on: date) -> Sender:
@@ -90,7 +103,7 @@ class InvoiceDocument:
 
     @property
     def title(self) -> str:
-        return name_of(self.invoice.kind, self.invoice.number)
+        return self.invoice.document_name
 
     @property
     def reference(self) -> str:
@@ -108,10 +121,12 @@ class InvoiceDocument:
 
     @property
     def e_invoice(self) -> EInvoice:
-        """The same as other programs read it; RuleBrokenError for an imported invoice, whose tax is not known."""
+        """The same as other programs read it; RuleBrokenError for a notice, and for an imported invoice."""
         invoice = self.invoice
+        if invoice.is_notice:
+            raise RuleBrokenError(_("This is not a tax document, so it has no Factur-X file."))
         if invoice.kind == OPENING or invoice.known_date is None:
-            raise RuleBrokenError(_("Only the unpaid amount of this invoice was imported, so it has no e-invoice."))
+            raise RuleBrokenError(_("Only the unpaid amount of this bill was imported, so it has no Factur-X file."))
         original = self.original
         return EInvoice(
             number=invoice.number,

@@ -12,7 +12,8 @@ from sqlalchemy.orm import aliased
 
 from govern.extensions import db
 from govern.finance.invoices.models import Invoice
-from govern.finance.invoices.queries.numbers import NOT_UNDONE
+from govern.finance.invoices.queries.numbers import NOT_UNDONE, list_old_numbers
+from govern.finance.invoices.rules.references import key_of_number
 from govern.kernel.actor import Role
 from govern.kernel.errors import InputError
 from govern.people.accounts.models import Appointment, User
@@ -31,9 +32,7 @@ def get_payer(text: str) -> Member:
     """Return the member that ``text`` names, or whose invoice has that number; InputError for none or several."""
     members = list_names()
     key = key_of(text)
-    found = index_by_code_and_name(members).get(key) or db.session.scalar(
-        select(Invoice.member_id).where(Invoice.number == text, NOT_UNDONE)
-    )
+    found = index_by_code_and_name(members).get(key) or _find_billed(text)
     if found is not None:
         return get_member(found)
     if any(key_of(member.name) == key for member in members):
@@ -41,6 +40,16 @@ def get_payer(text: str) -> Member:
     if near := [member.name for member in members if key and key in key_of(member.name)][:MOST_NAMED]:
         raise InputError(_("No member is called %(text)s. Did you mean: %(names)s?", text=text, names=", ".join(near)))
     raise InputError(_("No member has the name or code %(text)s, and no bill has this number.", text=text))
+
+
+def _find_billed(text: str) -> int | None:
+    """Return the member whose bill has this number, as its own or as its other one; InputError for several."""
+    key = key_of_number(text)
+    numbers = [number for number, other in list_old_numbers().items() if key_of_number(other) == key]
+    members = set(db.session.scalars(select(Invoice.member_id).where(Invoice.number.in_([text, *numbers]), NOT_UNDONE)))
+    if len(members) > 1:
+        raise InputError(_("Bills of several members have the number %(text)s. Enter the member's name.", text=text))
+    return members.pop() if members else None
 
 
 @dataclass(frozen=True, slots=True)

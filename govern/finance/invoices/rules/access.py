@@ -6,15 +6,18 @@ from govern.kernel.actor import Actor
 
 def may_read_invoice(actor: Actor, invoice: object) -> bool:
     """Representatives of a member, the secretariat, the treasurer and auditors may read its invoices and receipts."""
-    own = actor.pays_for is not None and actor.pays_for == getattr(invoice, "member_id", None)
-    return own or may_read_books(actor)
+    return _is_own(actor, invoice) or may_read_books(actor)
 
 
-def may_name_order(actor: Actor, *_objects: object) -> bool:
-    """The secretariat may put the payer's purchase order on an invoice."""
-    return actor.is_staff
+def may_name_order(actor: Actor, invoice: object) -> bool:
+    """Representatives of a member and the secretariat may put its purchase order on its bill."""
+    return actor.is_staff or _is_own(actor, invoice)
 
 
 def may_manage_billing(actor: Actor, *_objects: object) -> bool:
-    """The secretariat may set the cluster's billing details."""
+    """The secretariat may set the cluster's billing details, and enter the accountant's invoice numbers."""
     return actor.is_staff
+
+
+def _is_own(actor: Actor, invoice: object) -> bool:
+    return actor.pays_for is not None and actor.pays_for == getattr(invoice, "member_id", None)

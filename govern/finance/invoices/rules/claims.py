@@ -20,7 +20,7 @@ OPENING = "opening"
 CREDIT_NOTE = "credit_note"
 DEBIT_NOTE = "debit_note"
 """Kinds of invoices. What was taken over from earlier books is an opening balance."""
-NOTES = {CREDIT_NOTE: _("Credit note"), DEBIT_NOTE: _("Debit note")}
+NOTES = (CREDIT_NOTE, DEBIT_NOTE)
 """The kinds that answer an invoice, and are no claim by themselves. A debit note takes a credit note back."""
 DOCUMENT = "invoice"
 """The kind of issued document under which invoices and notes are stored."""

@@ -119,10 +119,12 @@ def has_e_invoice(currency: str) -> bool:
 def check_ready(invoice: EInvoice) -> None:
     """Refuse an invoice that the standard cannot express: it lacks a country, or its currency has three decimals."""
     if not invoice.sender.country:
-        raise RuleBrokenError(_("Enter your billing details under Dues > More > Billing before you send e-invoices."))
+        raise RuleBrokenError(
+            _("Enter your billing details under Dues > More > Billing before you send Factur-X files.")
+        )
     if not has_e_invoice(invoice.currency):
         raise RuleBrokenError(
-            _("E-invoices allow two decimal places, but %(currency)s has more.", currency=invoice.currency)
+            _("Factur-X allows two decimal places, but %(currency)s has more.", currency=invoice.currency)
         )
     if invoice.party.country_code:
         return
@@ -133,7 +135,7 @@ def check_ready(invoice: EInvoice) -> None:
         why = _("It is missing")
     raise RuleBrokenError(
         _(
-            "An e-invoice must state the country for %(name)s. %(why)s: choose it in the register.",
+            "A Factur-X file must state the country for %(name)s. %(why)s: choose it in the register.",
             name=invoice.party.name,
             why=why,
         )

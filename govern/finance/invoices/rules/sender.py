@@ -19,6 +19,8 @@ from govern.kernel.texts import in_fours
 
 LIKE_IBAN = re.compile(r"[A-Z]{2}\d{2}[A-Z0-9]*")
 PLACEHOLDERS = ("amount", "cents", "currency", "reference")
+NOTICES = "notices"
+INVOICES = "invoices"
 SEPA_CURRENCY = "EUR"
 BIC = re.compile(r"[A-Z]{6}[A-Z0-9]{2}(?:[A-Z0-9]{3})?")
 
@@ -42,6 +44,12 @@ class Sender:
     tax_rate: int = 0
     account: str = ""
     payment_link: str = ""
+    issues: str = ""
+
+    @property
+    def issues_notices(self) -> bool:
+        """Whether somebody else issues the tax invoices, so that bills are payment notices."""
+        return self.issues == NOTICES
 
     @property
     def pay_to(self) -> str:
@@ -82,6 +90,8 @@ def check_sender(sender: Sender) -> None:
     faults: list[str] = []
     if sender.country not in country_names():
         faults.append(_("Enter the country as a two-letter code, such as PT."))
+    if not sender.issues_notices:
+        faults += _identity_faults(sender)
     faults += _tax_faults(sender)
     if sender.payment_link and not _is_payment_link(sender.payment_link):
         faults.append(
@@ -106,13 +116,17 @@ def _is_payment_link(link: str) -> bool:
     return placeholders.issubset(PLACEHOLDERS)
 
 
-def _tax_faults(sender: Sender) -> Iterator[str]:
+def _identity_faults(sender: Sender) -> Iterator[str]:
+    """Yield what is wrong with the numbers by which a tax invoice identifies its sender."""
     if sender.tax_category == OUTSIDE and sender.vat_id:
         yield _("You do not need a VAT number if dues are outside the scope of VAT: leave it empty, or choose exempt.")
     if sender.tax_category == OUTSIDE and not sender.registration:
         yield _("Enter the registration number: an invoice without VAT must identify its sender.")
     if sender.tax_category != OUTSIDE and not sender.vat_id:
         yield _("Enter the tax number: a taxable or tax-exempt invoice must show it.")
+
+
+def _tax_faults(sender: Sender) -> Iterator[str]:
     if sender.tax_category != TAXED and not sender.exemption:
         yield _("Say why no VAT is charged. This will be printed on every bill.")
     if sender.tax_category == TAXED and not (sender.tax_name and 0 < sender.tax_rate < WHOLE_RATE):

@@ -41,7 +41,7 @@ PHRASES = {
     # What an entry books.
     "invoice": Phrase("{text}, invoice {number}", _("%(text)s, bill %(number)s")),
     "credit_note": Phrase("Credit note {number} for {of}: {why}", _("Correction %(number)s for %(of)s: %(why)s")),
-    "debit_note": Phrase("Debit note {number} for {of}: {why}", _("Debit note %(number)s for %(of)s: %(why)s")),
+    "debit_note": Phrase("Debit note {number} for {of}: {why}", _("Correction %(number)s for %(of)s: %(why)s")),
     "income_of_year": Phrase("{text}: income of {year}", _("%(text)s: income of %(year)s")),
     "payment": Phrase("Payment by {member}", _("Payment by %(member)s")),
     "payment_taken_back": Phrase("Payment taken back: {why}", _("Payment taken back: %(why)s")),

@@ -31,7 +31,7 @@ OLD_PATTERNS: tuple[tuple[str, Callable[..., str]], ...] = (
     (r"Refund asked back: (.+)", lambda text: _("Refund asked back: %(text)s", text=text)),
     (
         r"Debit note (\S+) for (\S+): (.+)",
-        lambda number, of, why: _("Debit note %(number)s for %(of)s: %(why)s", number=number, of=of, why=why),
+        lambda number, of, why: _("Correction %(number)s for %(of)s: %(why)s", number=number, of=of, why=why),
     ),
     (
         r"(.+), invoice (\S+)",

@@ -238,6 +238,7 @@ ACTIONS = {
     "invoice.cancelled": _("Bill cancelled"),
     "invoice.credited": _("Part of a bill credited"),
     "invoice.issued": _("Bill issued"),
+    "invoice.number_noted": _("Tax invoice number entered"),
     "invoice.order_named": _("Order number set for a bill"),
     "invoice.rescheduled": _("Bill instalments changed"),
     "invoice.sent": _("Bill sent"),

@@ -1,0 +1,78 @@
+"""What the accountant needs to issue tax invoices for payment notices."""
+
+from collections.abc import Sequence
+
+from sqlalchemy import func, select
+from sqlalchemy.orm import aliased
+
+from govern.extensions import db
+from govern.finance.invoices.models import Invoice, Replacement
+from govern.finance.invoices.queries.invoices import never_cancelled
+from govern.finance.invoices.queries.numbers import ACCOUNTANT_NUMBERS
+from govern.finance.invoices.queries.papers import parties_of
+from govern.finance.invoices.rules.claims import NOTES
+from govern.finance.invoices.rules.references import reference_of
+from govern.people.members.models import Member
+
+ACCOUNTANT_HEAD = (
+    "billed to",
+    "address",
+    "country",
+    "tax number",
+    "tax exemption",
+    "buyer reference",
+    "purchase order",
+    "payment reference",
+    "corrects",
+    "replaces",
+    "payment notice",
+    "accountant's invoice",
+)
+
+
+def list_accountant_cells(invoice_ids: Sequence[int]) -> dict[int, list[str]]:
+    """Return by bill or note its cells under ``ACCOUNTANT_HEAD``, with the payer as it was billed."""
+    corrected = aliased(Invoice)
+    replaced = aliased(Invoice)
+    statement = (
+        select(Invoice, corrected.number, replaced.number, ACCOUNTANT_NUMBERS.c.number, Member.tax_number)
+        .join(Member, Member.id == Invoice.member_id)
+        .outerjoin(corrected, corrected.id == func.coalesce(Invoice.corrects_id, Invoice.cancels_id))
+        .outerjoin(Replacement, Replacement.invoice_id == Invoice.id)
+        .outerjoin(replaced, replaced.id == Replacement.replaced_id)
+        .outerjoin(ACCOUNTANT_NUMBERS, ACCOUNTANT_NUMBERS.c.invoice_id == Invoice.id)
+        .where(Invoice.id.in_(invoice_ids))
+    )
+    rows = db.session.execute(statement).all()
+    parties = parties_of([row.Invoice for row in rows])
+    cells = {}
+    for invoice, corrects, replaces, accountant_number, tax_number_now in rows:
+        party = parties[invoice.id]
+        cells[invoice.id] = [
+            party.name,
+            ", ".join(party.address.splitlines()),
+            party.country,
+            # A member often tells its tax number only when the accountant asks for it.
+            party.tax_number or (tax_number_now if invoice.is_notice else ""),
+            party.tax_exemption,
+            party.reference,
+            party.order,
+            reference_of(corrects or invoice.number),
+            corrects or "",
+            replaces or "",
+            "yes" if invoice.is_notice else "no",
+            accountant_number or "",
+        ]
+    return cells
+
+
+def find_next_unnumbered(after: Invoice) -> Invoice | None:
+    """Return the next valid payment notice for which no accountant's number was entered."""
+    statement = select(Invoice).where(
+        Invoice.id > after.id,
+        Invoice.is_notice,
+        Invoice.kind.not_in(NOTES),
+        never_cancelled(),
+        Invoice.id.not_in(select(ACCOUNTANT_NUMBERS.c.invoice_id)),
+    )
+    return db.session.scalar(statement.order_by(Invoice.id).limit(1))
