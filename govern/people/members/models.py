@@ -2,7 +2,7 @@
 
 from datetime import date, datetime
 
-from sqlalchemy import CheckConstraint, ForeignKey, Index, LargeBinary, UniqueConstraint
+from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, Integer, LargeBinary, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.database import Instant, choice_type
@@ -12,6 +12,9 @@ from govern.people.members.rules.addresses import PostalAddress
 from govern.people.members.rules.admission import Finding
 from govern.people.members.rules.status import MemberStatus
 from govern.services.audit.models import certified
+
+FIGURE = BigInteger().with_variant(Integer(), "sqlite")
+"""A declared count, or a turnover."""
 
 
 @certified()
@@ -147,7 +150,7 @@ class UnitReport(Model):
     id: Mapped[int] = mapped_column(primary_key=True)
     member_id: Mapped[int] = mapped_column(ForeignKey("member.id"))
     year: Mapped[int]
-    units: Mapped[int]
+    units: Mapped[int] = mapped_column(FIGURE)
     evidence: Mapped[str] = mapped_column(default="")
     reported_on: Mapped[date]
 
@@ -347,7 +350,7 @@ class Application(Model):
     country: Mapped[str] = mapped_column(default="")
     website: Mapped[str] = mapped_column(default="")
     licence: Mapped[str] = mapped_column(default="")
-    units: Mapped[int | None]
+    units: Mapped[int | None] = mapped_column(FIGURE)
     inside_territory: Mapped[bool] = mapped_column(default=True)
     statement: Mapped[str] = mapped_column(default="")
     received_on: Mapped[date]
