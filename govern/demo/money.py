@@ -10,11 +10,14 @@ from govern.demo.people import BANDS, CATEGORIES, FINANCE, ORGANISATIONS
 from govern.demo.timeline import ZONE
 from govern.finance.direct_debits.actions.mandates import add_mandate
 from govern.finance.direct_debits.rules.mandates import Scheme
+from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.declarations import declare_units, propose_relief
-from govern.finance.dues.actions.invoicing import cancel_invoice, issue_invoices, reissue_invoice
+from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.payments import record_payment
+from govern.finance.dues.actions.replacing import correct_invoice
 from govern.finance.dues.actions.requests import ask_relief
-from govern.finance.dues.actions.tariffs import adopt_tariff, open_year, save_draft
+from govern.finance.dues.actions.tariffs import adopt_tariff, save_draft
+from govern.finance.dues.queries.replacements import Basis
 from govern.finance.dues.queries.tariffs import document_of, find_tariff, list_assessments
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dunning.actions.sending import ask_sending, send_in_worker
@@ -165,8 +168,9 @@ def _correct_rooms(world: World) -> None:
     invoice = find_live_invoice(member.id, year)
     if invoice is None:
         raise AssertionError("the story invoices M15 before it corrects the invoice")
-    cancel_invoice(staff, invoice, reason="160 rooms billed, the licence says 150", on=world.timeline.on(-297))
-    reissue_invoice(staff, invoice, issued_on=world.timeline.on(-297))
+    correct_invoice(
+        staff, invoice, Basis.TARIFF, reason="160 rooms billed, the licence says 150", on=world.timeline.on(-297)
+    )
 
 
 def _pay_in_full(world: World, code: str) -> None:

@@ -8,8 +8,8 @@ import pytest
 from sqlalchemy import event, func, select
 
 from govern.extensions import db
+from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.invoicing import issue_invoices
-from govern.finance.dues.actions.tariffs import open_year
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.invariants import check_numbers
 from govern.finance.ledger.queries.balances import balance_of

@@ -8,8 +8,9 @@ import pytest
 from sqlalchemy import func, select
 
 from govern.extensions import db
+from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.invoicing import issue_invoices
-from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
+from govern.finance.dues.actions.tariffs import adopt_tariff
 from govern.finance.dues.queries.invariants import CHECKS
 from govern.finance.invoices.actions import issuing
 from govern.finance.invoices.models import Invoice

@@ -11,10 +11,10 @@ from govern.finance.banking.actions.corrections import take_back_payment
 from govern.finance.banking.models import BankLine
 from govern.finance.banking.queries.agreement import closing_points
 from govern.finance.banking.queries.lines import count_open
+from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.movements import record_withheld, refund, reverse_movement
 from govern.finance.dues.actions.payments import record_payment, reverse_payments
-from govern.finance.dues.actions.tariffs import open_year
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.invoices import list_unsent
 from govern.finance.dues.queries.totals import year_figures

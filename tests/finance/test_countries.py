@@ -14,9 +14,10 @@ from govern.finance.banking.actions.booking import book_line
 from govern.finance.banking.queries.lines import list_open
 from govern.finance.banking.queries.proposals import parts_of, propose_bookings
 from govern.finance.banking.rules.parts import WithheldPart
+from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.invoicing import cancel_invoice, issue_invoices
 from govern.finance.dues.actions.sending import send_invoice
-from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
+from govern.finance.dues.actions.tariffs import adopt_tariff
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.tariffs import weights
 from govern.finance.invoices.actions.billing import set_billing

@@ -15,7 +15,9 @@ from facturx import get_xml_from_pdf, xml_check_xsd
 from openpyxl import load_workbook
 
 from govern.extensions import db
-from govern.finance.dues.actions.invoicing import cancel_invoice, reissue_invoice
+from govern.finance.dues.actions.invoicing import cancel_invoice
+from govern.finance.dues.actions.replacing import correct_invoice
+from govern.finance.dues.queries.replacements import Basis
 from govern.finance.dues.queries.statements import get_statement
 from govern.finance.invoices.actions.billing import set_billing
 from govern.finance.invoices.actions.issuing import agree_plan
@@ -157,7 +159,7 @@ def _taxed(keys):
     set_billing(SYSTEM, taxed, from_day=date(2026, 1, 1))
     cancelled = db.session.get(Invoice, keys["invoice"])
     cancel_invoice(SYSTEM, cancelled, reason="Without tax", on=date(2026, 11, 20))
-    return get_paper(reissue_invoice(SYSTEM, cancelled, issued_on=date(2026, 11, 20))).e_invoice
+    return get_paper(correct_invoice(SYSTEM, cancelled, Basis.TARIFF, reason="Wrong", on=date(2026, 11, 20))).e_invoice
 
 
 def _exempt_member(keys):
@@ -225,7 +227,7 @@ def test_without_a_country_there_is_no_e_invoice_and_the_member_is_named(keys, l
 
 def test_purchase_order_and_buyer_reference_stand_on_the_invoice(keys, lite_app):
     change_member(SYSTEM, db.session.get(factories.Member, keys["late"]), buyer_reference="04011000-12345-03")
-    invoice = reissue_invoice(SYSTEM, _cancelled(keys), issued_on=date(2026, 11, 20)).id
+    invoice = correct_invoice(SYSTEM, _cancelled(keys), Basis.TARIFF, reason="Wrong", on=date(2026, 11, 20)).id
     db.session.commit()
     client, path = browse(lite_app, keys["staff"]), f"/dues/invoices/{invoice}"
     assert client.get(f"{path}/order").status_code == 200

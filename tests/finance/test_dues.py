@@ -8,12 +8,14 @@ from sqlalchemy import func, select
 
 from govern.extensions import db
 from govern.finance.dues.actions.accounts import store_open_items
-from govern.finance.dues.actions.invoicing import cancel_invoice, charge_joiner, issue_invoices, reissue_invoice
+from govern.finance.dues.actions.assessing import open_year
+from govern.finance.dues.actions.invoicing import cancel_invoice, charge_joiner, issue_invoices
 from govern.finance.dues.actions.payments import record_payment, reverse_payment
-from govern.finance.dues.actions.tariffs import open_year
+from govern.finance.dues.actions.replacing import correct_invoice
 from govern.finance.dues.models import Assessment
 from govern.finance.dues.queries.accounts import list_standing, standing_of
 from govern.finance.dues.queries.invoices import InvoiceRow, list_invoices
+from govern.finance.dues.queries.replacements import Basis
 from govern.finance.dues.queries.tariffs import category_cap, weights
 from govern.finance.invoices.actions.billing import set_billing
 from govern.finance.invoices.actions.issuing import agree_plan
@@ -181,7 +183,7 @@ def test_an_invoice_is_not_reissued_while_it_could_not_say_how_to_pay(app, at_d)
     cancel_invoice(STAFF, wrong, reason="Wrong number of rooms", on=TODAY)
     set_billing(STAFF, replace(SENDER, iban="", bic="", creditor_id="", terms=""), from_day=TODAY)
     with pytest.raises(RuleBrokenError, match="billing details and bank account"):
-        reissue_invoice(STAFF, wrong, issued_on=TODAY)
+        correct_invoice(STAFF, wrong, Basis.TARIFF, reason="Wrong", on=TODAY)
     assert find_live_invoice(member.id, 2026) is None
 
 
@@ -193,7 +195,7 @@ def test_a_cancelled_invoice_is_answered_by_a_credit_note_and_reissued(billed):
     note = cancel_invoice(STAFF, wrong, reason="160 rooms, not 150", on=date(2026, 3, 2))
     assert (note.amount_minor, note.number) == (-220_000, "2026-0025")
     assert balance_of(PREPAYMENTS, member_id=member.id) == -220_000
-    again = reissue_invoice(STAFF, wrong, issued_on=date(2026, 3, 2))
+    again = correct_invoice(STAFF, wrong, Basis.TARIFF, reason="Wrong", on=date(2026, 3, 2))
     assert (again.number, again.amount_minor) == ("2026-0026", 228_000)
     assert balance_of(RECEIVABLES, member_id=member.id) == 8_000
     assert standing_of(member.id, date(2026, 11, 20)).overdue_minor == 8_000

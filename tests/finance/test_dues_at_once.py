@@ -19,13 +19,13 @@ from govern.finance.banking.actions.reopening import follow_reversals
 from govern.finance.banking.queries.lines import list_open
 from govern.finance.banking.rules.parts import MemberPart
 from govern.finance.dues.actions.accounts import recompute_accounts
+from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.declarations import take_up
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.movements import cancel_movement, refund, reverse_movement
 from govern.finance.dues.actions.payments import record_payment, record_payments, reverse_payment, reverse_payments
 from govern.finance.dues.actions.requests import ask_relief
 from govern.finance.dues.actions.restoring import restore_payment
-from govern.finance.dues.actions.tariffs import open_year
 from govern.finance.dues.actions.votes import tell_changed_votes
 from govern.finance.dues.models import Assessment, DuesRequest, Payment, Relief
 from govern.finance.dues.queries.accounts import standing_of

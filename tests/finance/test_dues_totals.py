@@ -7,10 +7,10 @@ import pytest
 from sqlalchemy import func, select
 
 from govern.extensions import db
+from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.opening import book_open_items
 from govern.finance.dues.actions.payments import record_payment
-from govern.finance.dues.actions.tariffs import open_year
 from govern.finance.dues.queries.totals import list_year_totals, open_figures
 from govern.finance.dues.rules.opening import OpenItem
 from govern.finance.invoices.models import Invoice

@@ -9,9 +9,9 @@ import pytest
 from sqlalchemy import func, select
 
 from govern.extensions import db
+from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.payments import record_payment
-from govern.finance.dues.actions.tariffs import open_year
 from govern.finance.dues.models import Payment
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.invoices.models import Invoice

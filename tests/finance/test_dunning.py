@@ -12,9 +12,10 @@ from govern.finance.banking.models import BankImport, BankStatement
 from govern.finance.direct_debits.actions.batches import prepare_batch
 from govern.finance.direct_debits.actions.mandates import add_mandate
 from govern.finance.direct_debits.rules.mandates import Scheme
+from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.invoicing import charge_costs, issue_invoices
 from govern.finance.dues.actions.payments import record_payment
-from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
+from govern.finance.dues.actions.tariffs import adopt_tariff
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dunning.actions.exclusions import propose_exclusions
 from govern.finance.dunning.actions.sending import ask_sending, send_in_worker

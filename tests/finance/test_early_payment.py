@@ -11,9 +11,10 @@ from govern.extensions import db
 from govern.finance.banking.actions.accounts import add_account
 from govern.finance.banking.queries.lines import list_open
 from govern.finance.banking.queries.returns import list_returnable
+from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.invoicing import cancel_invoice, issue_invoices
 from govern.finance.dues.actions.payments import record_payment, reverse_payment
-from govern.finance.dues.actions.tariffs import adopt_document, open_year
+from govern.finance.dues.actions.tariffs import adopt_document
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.invoices import list_payments
 from govern.finance.dues.queries.statements import get_statement

@@ -8,10 +8,13 @@ import pytest
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs, issue_invoices, reissue_invoice
+from govern.finance.dues.actions.assessing import open_year
+from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs, issue_invoices
 from govern.finance.dues.actions.payments import record_payment, reverse_payment
-from govern.finance.dues.actions.tariffs import adopt_document, open_year
+from govern.finance.dues.actions.replacing import correct_invoice
+from govern.finance.dues.actions.tariffs import adopt_document
 from govern.finance.dues.queries.accounts import standing_of
+from govern.finance.dues.queries.replacements import Basis
 from govern.finance.invoices.queries.invoices import get_invoice
 from govern.finance.ledger.actions.manual_entries import book_opening, reverse_by_hand
 from govern.finance.ledger.actions.periods import close_period
@@ -91,7 +94,7 @@ def test_a_credit_note_lowers_the_income_its_invoice_made(member, on):
     cancel_invoice(SYSTEM, invoice, reason="Left", on=on)
     assert income(2026, 2027, 2028) == [0, 0, 0]
     assert on_the_last_day(2028) == {"Bank": 5700, "Prepayments by members": -5700}
-    reissue_invoice(SYSTEM, invoice, issued_on=on)
+    correct_invoice(SYSTEM, invoice, Basis.TARIFF, reason="Wrong", on=on)
     assert income(2026, 2027, 2028) == [0, 5700 if on <= date(2027, 1, 31) else 6000, 0]
     assert holds()
 
@@ -104,7 +107,7 @@ def test_dues_of_a_year_that_is_over_belong_to_it_until_its_books_are_closed(mem
     close_period(SYSTEM, name="2025", last_on=date(2025, 12, 31), today=ADVENT)
     cancel_invoice(SYSTEM, invoice, reason="Wrong figure", on=date(2026, 5, 4))
     assert income(2025, 2026) == [6000, -6000]
-    reissue_invoice(SYSTEM, invoice, issued_on=date(2026, 5, 4))
+    correct_invoice(SYSTEM, invoice, Basis.TARIFF, reason="Wrong", on=date(2026, 5, 4))
     assert income(2025, 2026) == [6000, 0]
     assert holds()
 

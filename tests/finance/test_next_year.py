@@ -5,11 +5,14 @@ from datetime import UTC, date, datetime
 import pytest
 
 from govern.extensions import db
+from govern.finance.dues.actions.assessing import open_year, renew_unbilled
 from govern.finance.dues.actions.declarations import propose_relief, record_figure
-from govern.finance.dues.actions.invoicing import cancel_invoice, charge_joiner, issue_invoices, reissue_invoice
+from govern.finance.dues.actions.invoicing import cancel_invoice, charge_joiner, issue_invoices
 from govern.finance.dues.actions.payments import Received, record_payment, record_payments
-from govern.finance.dues.actions.tariffs import adopt_tariff, open_year, renew_unbilled
+from govern.finance.dues.actions.replacing import correct_invoice
+from govern.finance.dues.actions.tariffs import adopt_tariff
 from govern.finance.dues.queries.accounts import standing_of
+from govern.finance.dues.queries.replacements import Basis
 from govern.finance.dues.queries.tariffs import find_assessment, list_assessable
 from govern.finance.dues.queries.unbilled import first_unbilled
 from govern.finance.dues.queries.years import get_year
@@ -207,7 +210,7 @@ def test_a_relief_that_comes_late_names_the_invoice_it_is_not_on(app, keys):
     assert leads_to(other.get("/dues/reliefs"), f"/dues/invoices/{keys['invoice']}", "reliefs"), "also later"
     with clock.frozen_at(datetime(2026, 11, 22, 9, tzinfo=UTC)):
         cancel_invoice(SYSTEM, get_invoice(keys["invoice"]), reason="Relief", on=date(2026, 11, 22))
-        reissue_invoice(SYSTEM, get_invoice(keys["invoice"]), issued_on=date(2026, 11, 22))
+        correct_invoice(SYSTEM, get_invoice(keys["invoice"]), Basis.TARIFF, reason="Wrong", on=date(2026, 11, 22))
         db.session.commit()
     assert not leads_to(other.get("/dues/reliefs"), f"/dues/invoices/{keys['invoice']}", "reliefs")
 

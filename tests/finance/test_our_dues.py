@@ -6,10 +6,10 @@ import pytest
 from flask import current_app
 
 from govern.extensions import db
+from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.declarations import approve_relief, propose_relief
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.payments import record_payment
-from govern.finance.dues.actions.tariffs import open_year
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.invoices.actions.billing import set_billing
 from govern.finance.invoices.queries.invoices import find_live_invoice

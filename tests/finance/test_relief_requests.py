@@ -7,11 +7,11 @@ from flask import current_app
 from sqlalchemy import select
 
 from govern.extensions import db
+from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.declarations import approve_relief, propose_relief, refuse_relief, take_up
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.actions.requests import ask_relief, decline_request, withdraw_request
-from govern.finance.dues.actions.tariffs import open_year
 from govern.finance.dues.models import DuesRequest, Relief
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.declarations import find_last

@@ -11,6 +11,7 @@ from flask import current_app
 from sqlalchemy import select
 
 from govern.extensions import db
+from govern.finance.dues.actions.assessing import open_year, renew_unbilled
 from govern.finance.dues.actions.declarations import (
     approve_relief,
     approve_units,
@@ -20,7 +21,7 @@ from govern.finance.dues.actions.declarations import (
 )
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.payments import record_payment
-from govern.finance.dues.actions.tariffs import adopt_document, open_year, put_in_force, reassess, save_draft
+from govern.finance.dues.actions.tariffs import adopt_document, put_in_force, save_draft
 from govern.finance.dues.handlers.decisions import adopt_tariffs, withdraw_tariffs
 from govern.finance.dues.models import Tariff, UnitDeclaration
 from govern.finance.dues.queries.accounts import list_late, list_standing, standing_of
@@ -174,7 +175,8 @@ def test_a_budget_is_shared_by_all_and_a_later_change_moves_nobody_else(at_d, cl
     (late,) = open_year(STAFF, 2028)
     assert late.amount_minor == 3_225_80, "one of 31 parts; nobody else is billed again"
     members["M20"].category_id = categories["CLI"].id
-    assert reassess(STAFF, members["M20"], 2028, reason="Privatised").amount_minor == 3_448_27
+    renew_unbilled(STAFF, 2028, members["M20"].id)
+    assert find_assessment(members["M20"].id, 2028).amount_minor == 3_448_27
     assert find_assessment(members["M21"].id, 2028).amount_minor == 10_000_00
 
 
@@ -194,7 +196,7 @@ def test_only_approved_figures_bill(at_d, cluster):
     approve_units(STAFF, later, on=ON)
     states = db.session.scalars(select(UnitDeclaration.state).order_by(UnitDeclaration.id)).all()
     assert states == [DeclarationState.REPLACED, DeclarationState.QUERIED, DeclarationState.APPROVED]
-    assert reassess(STAFF, member, 2027, reason="More beds").amount_minor == (2000 + 12 * 210) * 100
+    assert find_assessment(member.id, 2027).amount_minor == (2000 + 12 * 210) * 100
 
 
 def test_a_member_may_declare_every_figure_that_its_dues_read(at_d, cluster):

@@ -9,8 +9,8 @@ import pytest
 from facturx import xml_check_xsd
 
 from govern.extensions import db
+from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.invoicing import cancel_invoice, issue_invoices
-from govern.finance.dues.actions.tariffs import open_year
 from govern.finance.invoices.actions.billing import set_billing
 from govern.finance.invoices.handlers.papers import e_invoice_file, get_copy
 from govern.finance.invoices.queries.papers import get_paper

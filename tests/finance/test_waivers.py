@@ -8,10 +8,10 @@ from flask import current_app
 from govern.finance.direct_debits.actions.mandates import add_mandate
 from govern.finance.direct_debits.queries.batches import list_collectable
 from govern.finance.direct_debits.rules.mandates import Scheme
+from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.declarations import approve_relief, propose_relief
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.payments import record_payment
-from govern.finance.dues.actions.tariffs import open_year
 from govern.finance.dues.queries.accounts import list_late, standing_of
 from govern.finance.dues.queries.totals import list_year_totals, open_figures, year_figures
 from govern.finance.dues.rules.declarations import ReliefKind

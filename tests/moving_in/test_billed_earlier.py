@@ -4,8 +4,9 @@ from datetime import date
 
 import pytest
 
+from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.invoicing import issue_invoices
-from govern.finance.dues.actions.tariffs import adopt_document, open_year
+from govern.finance.dues.actions.tariffs import adopt_document
 from govern.kernel.actor import SYSTEM
 from tests.support.moving_in import bring_in, faults_of_check, give_last_number
 from tests.support.pages import has, leads_to, text_in

@@ -6,8 +6,9 @@ from datetime import date
 import pytest
 
 from govern.extensions import db
+from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs, issue_invoices
-from govern.finance.dues.actions.tariffs import adopt_document, open_year
+from govern.finance.dues.actions.tariffs import adopt_document
 from govern.finance.invoices.actions.billing import set_billing
 from govern.finance.invoices.handlers.papers import get_copy
 from govern.finance.invoices.models import Billing, Invoice

@@ -6,8 +6,9 @@ from datetime import date, timedelta
 import pytest
 
 from govern.extensions import db
+from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.invoicing import issue_invoices
-from govern.finance.dues.actions.tariffs import adopt_document, open_year
+from govern.finance.dues.actions.tariffs import adopt_document
 from govern.insights.actions import count_figures
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM

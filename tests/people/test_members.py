@@ -7,8 +7,9 @@ import pytest
 from sqlalchemy import select
 
 from govern.extensions import db
+from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.invoicing import issue_invoices
-from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
+from govern.finance.dues.actions.tariffs import adopt_tariff
 from govern.finance.invoices.models import Invoice
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import RuleBrokenError

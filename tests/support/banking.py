@@ -9,8 +9,9 @@ from govern.finance.banking.actions.accounts import add_account
 from govern.finance.banking.actions.imports import confirm_import, upload_statement
 from govern.finance.banking.models import BankLine, BankMovement, BankStatement
 from govern.finance.banking.queries.comparison import list_comparisons
+from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.invoicing import issue_invoices
-from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
+from govern.finance.dues.actions.tariffs import adopt_tariff
 from govern.kernel.actor import SYSTEM
 from govern.people.members.actions.register import report_units
 from tests.support import factories

@@ -7,10 +7,11 @@ import pypdfium2
 import pytest
 
 from govern.extensions import db
+from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.declarations import approve_relief, propose_relief
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.payments import record_payment
-from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
+from govern.finance.dues.actions.tariffs import adopt_tariff
 from govern.finance.dues.rules.account import Facts, LiveInstalment, Span, reckon
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dues.rules.standing import Due, Policy, standing

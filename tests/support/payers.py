@@ -12,10 +12,11 @@ from sqlalchemy import inspect
 from govern.extensions import db
 from govern.finance.direct_debits.actions.mandates import add_mandate
 from govern.finance.direct_debits.rules.mandates import Scheme
+from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.declarations import approve_relief, propose_relief
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.payments import record_payment
-from govern.finance.dues.actions.tariffs import adopt_document, open_year
+from govern.finance.dues.actions.tariffs import adopt_document
 from govern.finance.invoices.actions.billing import set_billing
 from govern.kernel.actor import SYSTEM, Role
 from govern.people.members.models import Member

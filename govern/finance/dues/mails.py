@@ -8,6 +8,7 @@ from govern.finance.dues.queries.asking import NextPayment, PaymentRequest, ask_
 from govern.finance.dues.queries.invoices import asks_refund_back
 from govern.finance.dues.rules.standing import MOVED, Standing
 from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.queries.invoices import Replaced
 from govern.finance.invoices.rules.claims import CHARGE
 from govern.kernel.actor import Capacity
 from govern.kernel.currency import Money
@@ -17,10 +18,12 @@ from govern.people.accounts.rules.appointments import capacity_key
 from govern.people.members.queries.register import get_card
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.notifications.actions.formats import link
-from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Outcome, Part, Words
+from govern.services.notifications.rules.shape import Fact, Facts, Item, Listing, Outcome, Part, Quote, Words
 
 
-def invoice_words(invoice: Invoice, billed: str, asked: PaymentRequest, *, correction: str = "") -> Words:
+def invoice_words(
+    invoice: Invoice, billed: str, asked: PaymentRequest, *, replaced: Replaced | None = None, correction: str = ""
+) -> Words:
     """Write the email of an invoice to the member that owes it; ``billed``: the name of the one it was issued to.
 
     ``correction``: what the enclosed paper says about paying that no longer holds.
@@ -28,6 +31,8 @@ def invoice_words(invoice: Invoice, billed: str, asked: PaymentRequest, *, corre
     whole = _money(invoice.amount_minor)
     open_minor = asked.figures.owed_minor
     text: list[Part] = [_("%(member)s: %(text)s", member=billed, text=invoice.title)]
+    if replaced:
+        text += _replacement_parts(replaced)
     if invoice.kind == CHARGE and asks_refund_back(invoice):
         text.append(_("We refunded this amount to you, but the credit it was based on no longer exists."))
     if asked.member_id != invoice.member_id:
@@ -53,6 +58,16 @@ def invoice_words(invoice: Invoice, billed: str, asked: PaymentRequest, *, corre
     }
 
 
+def _replacement_parts(replaced: Replaced) -> list[Part]:
+    sentence = _(
+        "This replaces bill %(number)s for %(amount)s, whose cancellation is also attached. "
+        "Anything you have paid counts towards the new bill.",
+        number=replaced.invoice.number,
+        amount=_money(-replaced.note.amount_minor),
+    )
+    return [sentence, Quote(replaced.note.title, _("Reason"))]
+
+
 def _invoice_subject(invoice: Invoice, to_pay_minor: int) -> str:
     """Return the subject of an invoice's mail, which names what is still to pay of it."""
     if not to_pay_minor:
@@ -72,8 +87,11 @@ def moved_invoice_words(invoice: Invoice) -> Words:
     }
 
 
-def cancelled_invoice_words(invoice: Invoice) -> Words:
+def cancelled_invoice_words(invoice: Invoice, replacement: Invoice | None) -> Words:
     """Write the email of an invoice that was cancelled while the email waited. Its credit note follows it."""
+    if replacement:
+        text = _("Bill %(number)s has been replaced by %(other)s.", number=invoice.number, other=replacement.number)
+        return {"subject": text, "text": text}
     return {
         "subject": _invoice_subject(invoice, to_pay_minor=0),
         "text": _("Bill %(number)s has been cancelled. You do not need to pay.", number=invoice.number),

@@ -7,9 +7,11 @@ from typing import Any
 from sqlalchemy import Select, exists, select
 
 from govern.database.statements import build_once, fetch_rows
-from govern.finance.dues.models import DuesRequest
+from govern.extensions import db
+from govern.finance.dues.models import DuesRequest, YearToCorrect
 from govern.finance.dues.queries.asking import ask_account
 from govern.finance.dues.queries.unbilled import DECEMBER, is_unbilled
+from govern.finance.dues.queries.unsent import IS_UNDELIVERED, count_undelivered
 from govern.finance.dues.rules.access import may_manage_dues
 from govern.finance.dues.second_person import RELIEF
 from govern.finance.invoices.models import Invoice
@@ -28,6 +30,8 @@ from govern.services.cluster.queries import day_here, select_set_up_time
 PAYMENT = PendingKind(name="invoice", menu_entry="dues", icon="wallet", action=_("See how to pay"))
 DIRECT_DEBIT = PendingKind(name="collected", menu_entry="dues", icon="wallet", action=_("See the bill"))
 UNBILLED_YEAR = PendingKind(name="year", menu_entry="dues", icon="receipt-text", action=_("View them"))
+UNSENT = PendingKind(name="unsent_bills", menu_entry="dues", icon="mail", action=_("View them"))
+DIFFERING = PendingKind(name="differing_bills", menu_entry="dues", icon="receipt-text", action=_("View them"))
 FIRST_INVOICE = PendingKind(
     name="joiner",
     menu_entry="dues",
@@ -138,3 +142,19 @@ def _unbilled_years(today: date) -> Iterator[PendingItem]:
 @build_once
 def _select_is_unbilled(year: int) -> Select[bool, datetime]:
     return select(is_unbilled(year), select_set_up_time().scalar_subquery())
+
+
+def _list_unsent(_actor: Actor, today: date) -> Iterator[PendingItem]:
+    if count := count_undelivered(today):
+        headline = ngettext("%(num)s bill has not been sent", "%(num)s bills have not been sent", count)
+        yield PendingItem(UNSENT, headline, link_to("dues.unsent"))
+
+
+def _list_years_to_correct(_actor: Actor, _today: date) -> Iterator[PendingItem]:
+    for year in db.session.scalars(select(YearToCorrect.year).order_by(YearToCorrect.year)):
+        headline = _("Bills for %(year)s differ from the fee scale", year=year)
+        yield PendingItem(DIFFERING, headline, link_to("dues.differences", year_id=year))
+
+
+UNSENT_BILLS = RareItems(may_manage_dues, exists().where(IS_UNDELIVERED), _list_unsent)
+DIFFERING_BILLS = RareItems(may_manage_dues, select(YearToCorrect).exists(), _list_years_to_correct)

@@ -6,7 +6,7 @@ from sqlalchemy import exists, select
 from sqlalchemy.orm import joinedload
 
 from govern.extensions import db
-from govern.finance.dues.models import Relief
+from govern.finance.dues.models import Relief, TariffCorrection, TariffDraft
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.kernel.actor import STAFF_ROLES, Role
 from govern.kernel.links import link_to
@@ -80,4 +80,36 @@ RELIEF = RequestKind(
     whom_to_appoint=SECRETARIAT_OR_TREASURER,
     any_waits=exists().where(_WAITS),
     list_waiting=_list_reliefs,
+)
+
+
+# A decision on paper can put the same draft in force meanwhile.
+_CORRECTION_WAITS = TariffCorrection.closed_at.is_(None) & TariffCorrection.draft_id.in_(
+    select(TariffDraft.id).where(TariffDraft.tariff_id.is_(None))
+)
+
+
+def describe_correction(correction: TariffCorrection) -> OpenRequest:
+    return OpenRequest(
+        TARIFF_CORRECTION,
+        headline=_("Correction of the fee scale for %(year)s", year=correction.draft.from_year),
+        link=link_to("dues.draft", draft_id=correction.draft_id),
+        asked_by_id=correction.asked_by_id,
+        asked_by=correction.asked_by,
+        reason=correction.reason,
+        key=correction.id,
+    )
+
+
+def _list_corrections() -> list[OpenRequest]:
+    waiting = select(TariffCorrection).where(_CORRECTION_WAITS).order_by(TariffCorrection.id)
+    return [describe_correction(correction) for correction in db.session.scalars(waiting)]
+
+
+TARIFF_CORRECTION = RequestKind(
+    PendingKind(name="tariff_correction", menu_entry="dues", icon="scale", action=_("Answer"), personal=True),
+    roles=STAFF_ROLES | {Role.TREASURER},
+    whom_to_appoint=SECRETARIAT_OR_TREASURER,
+    any_waits=exists().where(_CORRECTION_WAITS),
+    list_waiting=_list_corrections,
 )

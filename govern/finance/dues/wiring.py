@@ -3,12 +3,14 @@
 from flask import Flask
 
 from govern.finance.dues.actions.accounts import book_mergers, follow_merger
+from govern.finance.dues.actions.assessing import look_for_differences
+from govern.finance.dues.actions.declarations import follow_register
 from govern.finance.dues.actions.notices import INVITED, NOTICE, rewrite_invited, rewrite_notice
 from govern.finance.dues.actions.resending import resend_invoices
 from govern.finance.dues.actions.sending import SENDING, rewrite_invoice_mail
 from govern.finance.dues.actions.votes import tell_changed_votes
 from govern.finance.dues.handlers.runs import MAKERS
-from govern.finance.dues.pending import MEMBERS_REQUESTS, list_pending_items
+from govern.finance.dues.pending import DIFFERING_BILLS, MEMBERS_REQUESTS, UNSENT_BILLS, list_pending_items
 from govern.finance.dues.queries.accounts import list_standing, standing_of
 from govern.finance.dues.queries.entries import years_of_entries
 from govern.finance.dues.queries.invariants import CHECKS
@@ -16,12 +18,14 @@ from govern.finance.dues.queries.invoices import list_invoices_of, list_payments
 from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.routes.payments import proof_href
 from govern.finance.dues.routes.questions import ask_about_relief
-from govern.finance.dues.second_person import RELIEF
+from govern.finance.dues.routes.replacements import warn_of_differences
+from govern.finance.dues.routes.tariff_corrections import ask_about_correction
+from govern.finance.dues.second_person import RELIEF, TARIFF_CORRECTION
 from govern.finance.ledger.signals import entry_proof, income_years
 from govern.pending import pending_items, rare_items
 from govern.people.accounts.routes.stand_in import allow_stand_ins
 from govern.people.accounts.signals import address_corrected
-from govern.people.members.signals import DuesReader, dues_reader, merger_changed
+from govern.people.members.signals import DuesReader, dues_reader, merger_changed, units_reported
 from govern.second_person import add_request_kinds
 from govern.services.audit.signals import checks
 from govern.services.files.signals import makers
@@ -33,7 +37,9 @@ def register(app: Flask) -> None:
     """Add the pages of dues to the application, and connect their jobs, mails and services for other packages."""
     app.register_blueprint(bp)
     makers.fill(app, MAKERS)
-    dues_reader.fill(app, DuesReader(standing_of, list_standing, list_invoices_of, list_payments))
+    dues_reader.fill(app, DuesReader(standing_of, list_standing, list_invoices_of, list_payments, warn_of_differences))
+    units_reported.connect(app, follow_register)
+    daily_jobs.fill(app, {"dues.look_for_differences": look_for_differences})
     address_corrected.connect(app, resend_invoices)
     merger_changed.connect(app, follow_merger)
     daily_jobs.fill(app, {"dues.book_mergers": book_mergers, "dues.tell_changed_votes": tell_changed_votes})
@@ -41,6 +47,9 @@ def register(app: Flask) -> None:
     entry_proof.fill(app, proof_href)
     income_years.fill(app, years_of_entries)
     checks.connect(app, *CHECKS)
+    rare_items.fill(app, {"unsent_bills": UNSENT_BILLS, "differing_bills": DIFFERING_BILLS})
+    add_request_kinds(app, TARIFF_CORRECTION)
+    allow_stand_ins(app, TARIFF_CORRECTION, ask_about_correction)
     pending_items.connect(app, list_pending_items)
     rare_items.fill(app, {"dues_request": MEMBERS_REQUESTS})
     add_request_kinds(app, RELIEF)

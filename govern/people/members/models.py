@@ -87,6 +87,17 @@ class Member(Model):
     category: Mapped[Category] = relationship(viewonly=True)
 
     @property
+    def billed_name(self) -> str:
+        return self.billing_name or self.name
+
+    @property
+    def billed_postal(self) -> PostalAddress:
+        """Where its invoices and reminders go."""
+        if not self.billing_address:
+            return self.postal
+        return PostalAddress(country=self.billing_country or self.country, typed=self.billing_address)
+
+    @property
     def postal(self) -> PostalAddress:
         return PostalAddress(self.street, self.postcode, self.town, self.country, typed=self.address)
 

@@ -23,6 +23,7 @@ class DuesReader:
     list_standing: Callable[[date], Mapping[int, Any]]
     list_invoices: Callable[[Actor, int], Sequence[Any]]
     list_payments: Callable[[Actor, int], Sequence[Any]]
+    warn_of_differences: Callable[[int], None]
 
 
 admission_proposer: Slot[Callable[[Actor, AdmissionMotion], int]] = Slot()
@@ -39,5 +40,7 @@ sanctioned: Signal[[StatusChange | Restriction], None] = Signal()
 """A member is suspended or excluded, or its vote is restricted."""
 merger_changed: Signal[[Actor, int, int, date], None] = Signal()
 """A merger of a member into its successor on a day was recorded, or taken back."""
+units_reported: Signal[[Actor, int, int, int], None] = Signal()
+"""The register has a new count: for this member (by key), in this year, so many."""
 dues_reader: Slot[DuesReader] = Slot()
 """Reads dues for the pages of members."""

@@ -7,6 +7,11 @@ EVERYBODY = READERS | MEMBERS | {"seat", "chair", "liaison", "observer"}
 KEPT = (
     "cancel",
     "reissue",
+    "correct",
+    "differences",
+    "unsent",
+    "joiner_figures",
+    "ask_correction",
     "plan",
     "joiner",
     "new_payment",
@@ -66,6 +71,8 @@ TABLE = {
     "dues.reliefs": ("may_read_ledger", READERS),
     "dues.approve_relief": ("may_approve_relief", {"secretariat", "treasurer"}),
     "dues.refuse_relief": ("may_approve_relief", {"secretariat", "treasurer"}),
+    "dues.agree_correction": ("may_answer_correction", {"secretariat", "treasurer"}),
+    "dues.refuse_correction": ("may_answer_correction", {"secretariat", "treasurer"}),
     "dues.draft": ("may_read_ledger", READERS),
     **{f"dues.{name}": ("may_manage_dues", STAFF) for name in KEPT},
 }

@@ -9,10 +9,10 @@ from sqlalchemy import select
 from govern import tariffs as engine
 from govern.extensions import db
 from govern.finance.dues.actions.accounts import lock_accounts, store_open_items
+from govern.finance.dues.actions.assessing import note_differences, renew_unbilled
 from govern.finance.dues.actions.movements import check_write_off, start_deferral, write_off
 from govern.finance.dues.actions.notices import has_vote
 from govern.finance.dues.actions.requests import reschedule, tell_granted, tell_refused
-from govern.finance.dues.actions.tariffs import renew_unbilled
 from govern.finance.dues.models import Assessment, DuesRequest, InvoicePlan, Relief, UnitDeclaration
 from govern.finance.dues.queries.accounts import has_waiting_plan, standing_of
 from govern.finance.dues.queries.declarations import first_day_of
@@ -164,10 +164,22 @@ def approve_units(actor: Actor, declaration: UnitDeclaration, *, on: date) -> Un
 
 
 def _compute_again(actor: Actor, member_id: int, first: int, last: int) -> None:
-    """Bring the member's dues of these years up to date where no invoice asks for them yet."""
+    """Bring the member's dues of these years up to date, or note that the invoice for them differs."""
     years = select(Assessment.year).where(Assessment.member_id == member_id, Assessment.year.between(first, last))
     for year in db.session.scalars(years.order_by(Assessment.year)).all():
         renew_unbilled(actor, year, member_id)
+        note_differences(year)
+
+
+def follow_register(actor: Actor, member_id: int, year: int, units: int) -> None:
+    """Let dues rest on a count that was typed into the register, although another had been declared."""
+    names = engine.names_of_count(get_card(member_id).category.unit)
+    approved = select(UnitDeclaration).filter_by(member_id=member_id, year=year, state=DeclarationState.APPROVED)
+    for declaration in db.session.scalars(approved).all():
+        if declaration.unit in names and declaration.value != str(units):
+            declaration.state = DeclarationState.REPLACED
+    db.session.flush()
+    _compute_again(actor, member_id, year, year)
 
 
 def query_units(actor: Actor, declaration: UnitDeclaration, *, remark: str, on: date) -> None:

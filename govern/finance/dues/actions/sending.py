@@ -11,7 +11,7 @@ from govern.finance.dues.mails import cancelled_invoice_words, invoice_words, mo
 from govern.finance.dues.queries.asking import NextPayment, ask_invoice, ask_invoices
 from govern.finance.invoices.actions.sending import ENCLOSURE, note_sendings
 from govern.finance.invoices.models import Invoice, InvoiceSending
-from govern.finance.invoices.queries.invoices import get_invoice, is_cancelled
+from govern.finance.invoices.queries.invoices import find_replacement, get_invoice, is_cancelled, list_replaced
 from govern.finance.invoices.queries.papers import get_paper, parties_of
 from govern.finance.invoices.queries.payers import contacts_of
 from govern.finance.invoices.rules.claims import DEBIT_NOTE, DOCUMENT, NOTES
@@ -57,18 +57,23 @@ def send_invoices(actor: Actor, invoices: Sequence[Invoice], *, on: date) -> lis
     readers = {invoice: contacts.get(requests[invoice.id].member_id, []) for invoice in invoices}
     parties = parties_of(invoices)
     sendings = note_sendings(actor, readers)
+    replaced = list_replaced([invoice.id for invoice in invoices])
     for invoice, sending in zip(readers, sendings, strict=True):
         asked = requests[invoice.id]
+        papers = [invoice]
+        if old := replaced.get(invoice.id):
+            papers.append(old.note)
+            note_sendings(actor, {old.note: readers[invoice]})
         for person in readers[invoice]:
             with translated_for(person):
-                words = invoice_words(invoice, parties[invoice.id].name, asked)
+                words = invoice_words(invoice, parties[invoice.id].name, asked, replaced=old)
                 if person.id is None:  # nobody at that address can sign in
                     words["button"] = None
                 queue_mail(
                     key=f"invoice-sending:{sending.id}:{person.id or person.email}:{asked.member_id}",
                     to=person.email,
                     user_id=person.id,
-                    enclosure=f"{ENCLOSURE}:{invoice.id}",
+                    enclosure=" ".join(f"{ENCLOSURE}:{paper.id}" for paper in papers),
                     **words,
                 )
     return sendings
@@ -84,7 +89,7 @@ def rewrite_invoice_mail(key: Sequence[str]) -> Words:
     if invoice.kind in NOTES:  # queued by an earlier version
         return {"subject": note_subject(invoice), "text": invoice.text}
     if is_cancelled(invoice):
-        return cancelled_invoice_words(invoice)
+        return cancelled_invoice_words(invoice, find_replacement(invoice))
     asked = ask_invoice(invoice, today_here())
     # An earlier version named no member in the key, and always wrote to the one that was billed.
     member_id = int(written_to[-1]) if written_to else invoice.member_id
@@ -92,7 +97,8 @@ def rewrite_invoice_mail(key: Sequence[str]) -> Words:
     if member_id != asked.member_id:
         return moved_invoice_words(invoice)
     billed = parties_of([invoice])[invoice.id].name
-    return invoice_words(invoice, billed, asked, correction=_correction(invoice, asked.payment))
+    replaced = list_replaced([invoice.id]).get(invoice.id)
+    return invoice_words(invoice, billed, asked, replaced=replaced, correction=_correction(invoice, asked.payment))
 
 
 def _correction(invoice: Invoice, payment: NextPayment | None) -> str:

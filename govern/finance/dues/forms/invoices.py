@@ -5,13 +5,14 @@ from datetime import date
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
-from wtforms import IntegerField, StringField, TextAreaField
-from wtforms.validators import InputRequired, NumberRange, Optional
+from wtforms import IntegerField, RadioField, StringField, TextAreaField
+from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
-from govern.finance.dues.forms.fields import until_today
+from govern.finance.dues.forms.fields import LONG, until_today
 from govern.finance.invoices.forms import SenderForm
 from govern.finance.ledger.forms import OnceForm
 from govern.kernel.errors import InputError
+from govern.people.members.forms.billing import BillingFields
 from govern.services.cluster.rules.settings import HIGHEST_NUMBER
 from govern.tables.days import read_day
 from govern.web.amounts import minor_typed
@@ -53,3 +54,12 @@ class YearIssueForm(IssueForm):
 
 class FirstIssueForm(YearIssueForm, SenderForm):
     """The same, and who bills, while nobody has said it."""
+
+
+class ReasonForm(OnceForm):
+    reason = StringField(_l("Reason"), [Required(), Length(max=LONG)])
+
+
+class ReplacementForm(ReasonForm, BillingFields):
+    # A choice that is no longer offered is refused by the action, which says why.
+    basis = RadioField(_l("Amount"), [Required()], validate_choice=False)

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from govern import tariffs as engine
 from govern.finance.dues.models import Tariff, TariffDraft
-from govern.finance.dues.queries.tariffs import engine_of, read_document
+from govern.finance.dues.queries.tariffs import engine_of, find_tariff, read_document
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.people.members.queries.categories import list_categories
@@ -60,10 +60,7 @@ def text_of_draft(draft: TariffDraft) -> str:
             year=str(draft.from_year),
             currency=document.currency,
         )
-        pays = [
-            (rule.who, "; ".join(filter(None, [" + ".join(map(str, rule.parts)), str(rule.limits)])))
-            for rule in tariff_words.rules
-        ]
+        pays = _who_pays_what(tariff_words)
         lists = ((_("Who pays what"), pays), (_("Votes by dues"), tariff_words.votes), (_("Terms"), tariff_words.terms))
         parts = [f"# {name}\n\n" + "\n".join(f"- {key}: {text}" for key, text in rows) for name, rows in lists if rows]
         return "\n\n".join([str(begins), *parts])
@@ -104,3 +101,31 @@ def _terms(tariff: Tariff, document: engine.Tariff) -> Iterator[tuple[str, str]]
         yield _("Votes"), document.votes.formula.text if document.votes.formula else ""
         cap = document.votes.category_cap
         yield _("No category above"), _("%(cap)s of the votes", cap=cap) if cap else ""
+
+
+def list_changed_terms(draft: TariffDraft) -> list[tuple[str, str, str]]:
+    """Return (name, before, after) of each line that a draft changes in the tariff of its first year."""
+    tariff = find_tariff(draft.from_year)
+    before = _by_name(words_of(tariff)) if tariff else {}
+    document = read_document(draft.document)
+    after = _by_name(_words(terms_in_force(document), document))
+    lines = [(name, before.get(name, ""), after.get(name, "")) for name in before | after]
+    return [(name, old, new) for name, old, new in lines if old != new]
+
+
+def _by_name(tariff_words: TariffWords) -> dict[str, str]:
+    votes = [(_("Votes by dues"), f"{dues}: {count}") for dues, count in tariff_words.votes]
+    texts: dict[str, list[str]] = {}
+    for name, text in [*_who_pays_what(tariff_words), *votes, *tariff_words.terms]:
+        texts.setdefault(str(name), []).append(str(text))
+    return {name: "; ".join(pieces) for name, pieces in texts.items()}
+
+
+def _who_pays_what(tariff_words: TariffWords) -> list[tuple[str, str]]:
+    lines = []
+    for rule in tariff_words.rules:
+        text = " + ".join(map(str, rule.parts))
+        if rule.limits:
+            text += f"; {rule.limits}"
+        lines.append((rule.who, text))
+    return lines

@@ -14,6 +14,7 @@ from govern.services.cluster.models import SetupSkip
 from govern.services.cluster.queries import get_set_up_day
 from govern.services.cluster.rules.settings import Past
 
+OCTOBER = 10
 DECEMBER = 12
 
 

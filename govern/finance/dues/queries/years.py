@@ -281,7 +281,7 @@ def _done(year: int) -> Sequence[Any]:
             case((Invoice.id.is_(None), last.scalar_subquery())).label("cancelled_id"),
             is_to_send(today_here()).label("is_to_send"),
             sent.label("sent"),
-            sent.where(InvoiceSending.sent_to != "").label("reached"),
+            sent.where((InvoiceSending.sent_to != "") | InvoiceSending.by_post).label("reached"),
         )
         .join(member_card, member_card.c.id == Assessment.member_id)
         .outerjoin(Invoice, standing)

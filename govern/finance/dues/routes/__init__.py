@@ -5,9 +5,13 @@ from govern.finance.dues.routes import (
     drafts,
     earlier_billing,
     invoices,
+    joiners,
     ledger,
     new_account,
     payments,
     recoveries,
+    replacements,
+    sending,
+    tariff_corrections,
     years,
 )

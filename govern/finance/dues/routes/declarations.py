@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from functools import partial
 from typing import Any
 
-from flask import redirect, url_for
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
@@ -21,8 +21,9 @@ from govern.finance.dues.queries.accounts import list_granted, standing_of
 from govern.finance.dues.queries.asking import ask_account
 from govern.finance.dues.queries.declarations import find_last, find_waiting, get_request, list_requests
 from govern.finance.dues.queries.forecast import Effect, Forecast
-from govern.finance.dues.queries.unbilled import first_unbilled
+from govern.finance.dues.queries.unbilled import OCTOBER, first_unbilled
 from govern.finance.dues.routes.blueprint import bp
+from govern.finance.dues.routes.replacements import warn_of_differences
 from govern.finance.dues.rules.access import may_manage_dues, may_read_ledger, may_read_units, may_restore_vote
 from govern.finance.dues.rules.declarations import (
     AT_ASSESSMENT,
@@ -66,7 +67,8 @@ def _own_member_id() -> int:
 def units() -> Response:
     """What was declared: a member sees its own, the secretariat everybody's."""
     form_class = RecordUnitsForm if may_manage_dues(actor()) else UnitsForm
-    return _units_page(_offered(form_class(formdata=None)), QueryForm(formdata=None))
+    form = form_class(formdata=None, member=request.args.get("member"), year=request.args.get("year", type=int))
+    return _units_page(_offered(form), QueryForm(formdata=None))
 
 
 def _offered(form: UnitsForm) -> UnitsForm:
@@ -75,11 +77,15 @@ def _offered(form: UnitsForm) -> UnitsForm:
     The secretariat can choose any figure, a member only those that its own dues rest on.
     """
     who = actor()
-    coming = first_unbilled(today_here())
+    today = today_here()
+    coming = first_unbilled(today)
+    if may_manage_dues(who) and today.month < OCTOBER:
+        # Until the autumn, a figure that the secretariat types is most likely a correction.
+        coming = today.year
     form.year.data = form.year.data if isinstance(form.year.data, int) else coming
     names: list[tuple[str, str]] = []
     if may_manage_dues(who):
-        names = queries.list_asked(coming)
+        names = list(dict.fromkeys([*queries.list_asked(today.year), *queries.list_asked(today.year + 1)]))
     elif who.member_id is not None:
         names = queries.list_declarable(who.member_id, coming)
     form.unit.choices = [SelectChoice(*name) for name in names]
@@ -122,6 +128,7 @@ def record_units() -> Response:
     form = RecordUnitsForm()
     _offered(form)
     if submitted(form, lambda: _declare(form, get_payer(text_value(form.member))), _("Saved.")):
+        warn_of_differences(int_value(form.year))
         return redirect(url_for("dues.units"), code=303)
     return _units_page(form, QueryForm(formdata=None))
 
@@ -136,6 +143,7 @@ def _declare(form: UnitsForm, member: Member) -> UnitDeclaration:
 @allow(may_manage_dues, declaration=queries.get_declaration)
 def approve_units(declaration: UnitDeclaration) -> Response:
     run_and_flash(lambda: actions.approve_units(actor(), declaration, on=today_here()), _("Declared figure approved"))
+    warn_of_differences(declaration.year)
     return redirect(url_for("dues.units"), code=303)
 
 

@@ -14,19 +14,23 @@ from govern.finance.dues.forms.editor import EditorForm, editor, node_of, sent_n
 from govern.finance.dues.models import TariffDraft
 from govern.finance.dues.queries import declarations as queries
 from govern.finance.dues.queries.declarations import list_drafts
+from govern.finance.dues.queries.tariff_corrections import list_corrected_years
 from govern.finance.dues.queries.tariff_wording import terms_of_draft
 from govern.finance.dues.queries.tariffs import (
     document_of,
     engine_of,
     find_running,
+    find_tariff,
     list_assessable,
     list_tariffs,
     read_document,
     reliefs_of_year,
 )
-from govern.finance.dues.queries.unbilled import first_unbilled
+from govern.finance.dues.queries.unbilled import OCTOBER, first_unbilled
 from govern.finance.dues.queries.years import try_draft
 from govern.finance.dues.routes.blueprint import bp
+from govern.finance.dues.routes.tariff_corrections import correction_page
+from govern.finance.dues.routes.years import possible_year
 from govern.finance.dues.rules.access import may_manage_dues, may_read_ledger
 from govern.finance.dues.rules.assessment import Assessed, assess_all
 from govern.finance.dues.rules.scenarios import Shock, apply_shock, named_in, unknown_in
@@ -43,7 +47,6 @@ from govern.web.paging import PAGE_SIZE
 
 ITS_OWN = ("name", "adopted_by", "valid_from", "valid_to")
 """What a new version of a tariff does not take over."""
-OCTOBER = 10
 YEAR = re.compile(r"\b20\d\d\b")
 
 
@@ -78,6 +81,9 @@ def _beginning() -> tuple[str, int]:
         # This year needs a tariff to be billed. But a cluster that starts late in the year has usually billed it.
         year = today.year + 1 if today.month >= OCTOBER else today.year
         return _blank_tariff(year), year
+    corrected_year = request.args.get("corrects", type=int)
+    if corrected_year and (corrected := find_tariff(possible_year(corrected_year))):
+        return document_of(corrected), corrected_year
     year = first_unbilled(today_here())
     newest = tariffs[0]
     # The copy has the new year in its name, and takes over neither the adoption nor the period of validity.
@@ -200,7 +206,10 @@ def draft(draft: TariffDraft) -> Response:
 
 def _draft_page(tariff_draft: TariffDraft, form: DecisionForm) -> Response:
     """Show a drafted tariff tried on every member, with the ``form`` that puts it in force by an outside decision."""
-    manages = may_manage_dues(actor()) and tariff_draft.tariff_id is None and tariff_draft.discarded_at is None
+    is_open = tariff_draft.tariff_id is None and tariff_draft.discarded_at is None
+    if is_open and list_corrected_years(tariff_draft.from_year):
+        return correction_page(tariff_draft, form)
+    manages = may_manage_dues(actor()) and is_open
     trial = try_draft(tariff_draft)
     first = max(0, request.args.get("row", 0, type=int))
     return page(

@@ -1,15 +1,13 @@
-"""One invoice: why this amount, its instalments, cancelling, reissuing, payment plans; charging a new member."""
+"""One invoice: why this amount, its instalments, cancelling, payment plans."""
 
-from flask import redirect, request, url_for
+from flask import redirect, url_for
 from flask_babel import gettext as _
-from flask_babel import ngettext
 from werkzeug.wrappers import Response
 
 from govern.finance.dues.actions import declarations
-from govern.finance.dues.actions.invoicing import cancel_invoice, charge_joiner, reissue_invoice
+from govern.finance.dues.actions.invoicing import cancel_invoice
 from govern.finance.dues.actions.sending import send_invoice as send_one
-from govern.finance.dues.actions.sending import send_invoices
-from govern.finance.dues.forms.invoices import IssueForm, PlanForm
+from govern.finance.dues.forms.invoices import PlanForm
 from govern.finance.dues.forms.payments import CreditNoteForm
 from govern.finance.dues.queries.accounts import has_waiting_plan
 from govern.finance.dues.queries.asking import ask_invoice
@@ -21,11 +19,12 @@ from govern.finance.dues.rules.access import may_manage_dues
 from govern.finance.dues.rules.account import MovementKind
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.invoices import (
+    find_replacement,
     find_sending,
     get_invoice,
-    list_live,
     list_offers,
     list_related,
+    list_replaced,
     may_open_invoice,
     remainder_of,
 )
@@ -37,7 +36,7 @@ from govern.finance.invoices.rules.einvoice import has_e_invoice
 from govern.finance.invoices.rules.references import reference_of
 from govern.finance.ledger.rules.access import may_read_books
 from govern.kernel.currency import major_text
-from govern.people.members.queries.register import Card, get_card
+from govern.people.members.queries.register import get_card
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.web.access import actor, allow
 from govern.web.amounts import read_amount
@@ -90,6 +89,8 @@ def _invoice_page(invoice: Invoice, form: PlainForm) -> Response:
         recovered=sum_movements(invoice, MovementKind.RECOVERY),
         proposed=has_waiting_plan(invoice),
         related=related,
+        replacement=None if row.live else find_replacement(invoice),
+        replaced=list_replaced([invoice.id]).get(invoice.id),
         # A note is paid under the reference of the invoice that it answers, which is the first related one.
         reference=reference_of((related[0] if invoice.kind in NOTES else invoice).number),
         cluster=get_cluster(),
@@ -109,25 +110,6 @@ def send_invoice(invoice: Invoice) -> Response:
         return _invoice_page(invoice, form)
     flash_message(_("The bill will be sent to %(address)s.", address=sent.sent_to))
     return _to(invoice.id)
-
-
-@bp.post("/invoices/send")
-@allow(may_manage_dues)
-def send_chosen() -> Response:
-    """Mail the invoices that were ticked in the list, and say how many members have no address."""
-    chosen = set(request.form.getlist("invoice", type=int))
-    if PlainForm().validate_on_submit() and chosen:
-        sent = send_invoices(actor(), list_live(chosen), on=today_here())
-        reached = sum(bool(sending.sent_to) for sending in sent)
-        flash_message(ngettext("%(num)s bill is on its way.", "%(num)s bills are on their way.", reached))
-        if unreached := len(sent) - reached:
-            missing = ngettext(
-                "%(num)s member has no email address.", "%(num)s members have no email address.", unreached
-            )
-            flash_message(missing, kind="warn")
-    else:
-        flash_message(_("Select the bills first."), kind="warn")
-    return redirect(url_for("dues.index"), code=303)
 
 
 @bp.route("/invoices/<int:invoice_id>/cancel", methods=["GET", "POST"])
@@ -159,26 +141,6 @@ def cancel(invoice: Invoice) -> Response:
     return page("dues/cancel.html", form=form, invoice=invoice, left=left, effect=effect, earned=earned)
 
 
-@bp.route("/invoices/<int:invoice_id>/reissue", methods=["GET", "POST"])
-@allow(may_manage_dues, invoice=get_invoice)
-def reissue(invoice: Invoice) -> Response:
-    """Replace a cancelled invoice: assess the member again from what is declared now, and issue the right one."""
-    form = prefilled(IssueForm, issued_on=today_here())
-
-    def act() -> Invoice:
-        # With this key, a form that is sent twice issues one invoice.
-        key = form.key("reissue", actor().user_id, invoice.id)
-        return reissue_invoice(actor(), invoice, issued_on=date_value(form.issued_on), key=key)
-
-    if form.validate_on_submit() and (replacement := attempt(form, act)):
-        flash_message(_("Bill %(number)s has been issued.", number=replacement.number))
-        return _to(replacement.id)
-    # The forecast of no change is asked only for whether the member has an e-mail address.
-    is_reached = Forecast([invoice.member_id], today_here()).of_money(invoice.member_id, minor=0).is_reached
-    earned = find_earned_offer(invoice)
-    return page("dues/reissue.html", form=form, invoice=invoice, is_reached=is_reached, earned=earned)
-
-
 @bp.route("/invoices/<int:invoice_id>/plan", methods=["GET", "POST"])
 @allow(may_manage_dues, invoice=get_invoice)
 def plan(invoice: Invoice) -> Response:
@@ -198,23 +160,3 @@ def plan(invoice: Invoice) -> Response:
     ):
         return _to(invoice.id)
     return page("dues/plan.html", form=form, invoice=invoice)
-
-
-@bp.route("/joiners/<int:member_id>", methods=["GET", "POST"])
-@allow(may_manage_dues, member=get_card)
-def joiner(member: Card) -> Response:
-    """Invoice a new member for its first dues and its joining fee."""
-    form = prefilled(IssueForm, issued_on=today_here())
-
-    def act() -> list[Invoice]:
-        # With this key, a form that is sent twice issues the invoices once.
-        key = form.key("joiner", actor().user_id, member.member.id)
-        return charge_joiner(actor(), member.member, issued_on=date_value(form.issued_on), key=key)
-
-    invoices = attempt(form, act) if form.validate_on_submit() else None
-    if invoices is not None:
-        flash_message(
-            _("The first dues and the joining fee have been billed.") if invoices else _("There is nothing to pay.")
-        )
-        return redirect(url_for("members.show", member_id=member.member.id) + "#dues", code=303)
-    return page("dues/joiner.html", form=form, card=member)

@@ -89,6 +89,8 @@ def mine() -> Response:
     standing = standing_of(member_id, today)
     invoices = list_invoices(actor(), InvoiceFilter(member_id=member_id), on=today)
     invoice = find_live_invoice(member_id, today.year)
+    # A corrected tariff changes the assessment at once, but the member owes what its invoice says.
+    explained = invoice or (share.assessment if share else None)
     return page(
         "dues/mine.html",
         card=get_card(member_id),
@@ -101,7 +103,7 @@ def mine() -> Response:
         invoice=invoice,
         tax_name=tax_name_of(invoice) if invoice else "",
         merged=standing is MOVED,
-        lines=lines_of(share.assessment.computation) if share else [],
+        lines=lines_of(explained.computation) if explained else [],
         currency=get_cluster().currency,
         declares=may_declare_units(actor()),
         left=actor().left_id is not None,

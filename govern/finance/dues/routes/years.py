@@ -1,6 +1,6 @@
 """Opening a fiscal year with a preview, issuing its invoices; tariffs."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -12,18 +12,20 @@ from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 from wtforms import StringField
 
-from govern.finance.dues.actions import tariffs as tariffs_actions
+from govern.finance.dues.actions import assessing
+from govern.finance.dues.actions.assessing import renew_unbilled
 from govern.finance.dues.actions.declarations import record_missing
-from govern.finance.dues.actions.tariffs import renew_unbilled
 from govern.finance.dues.forms.invoices import FirstIssueForm, YearIssueForm
 from govern.finance.dues.handlers.runs import YEARS_BILLS, YEARS_MAIL, YEARS_RUN
 from govern.finance.dues.models import Assessment
 from govern.finance.dues.queries.declarations import list_drafts
+from govern.finance.dues.queries.differences import list_differences
 from govern.finance.dues.queries.invoices import list_unsent
+from govern.finance.dues.queries.tariff_corrections import list_corrected_years
 from govern.finance.dues.queries.tariff_wording import words_of
-from govern.finance.dues.queries.tariffs import list_tariffs
+from govern.finance.dues.queries.tariffs import find_tariff, list_tariffs
 from govern.finance.dues.queries.unbilled import first_unbilled, may_be_billed_earlier
-from govern.finance.dues.queries.years import FiscalYear, get_year, list_no_longer_billed
+from govern.finance.dues.queries.years import FiscalYear, Missing, get_year, list_no_longer_billed
 from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.rules.access import may_manage_dues, may_read_ledger, may_read_tariffs
 from govern.finance.invoices.actions.billing import set_billing
@@ -53,9 +55,13 @@ LAST_YEAR = 2200
 FAULTS_SHOWN = 20
 
 
+def possible_year(year: int) -> int:
+    """Return the year or, if the books cannot hold it, the nearest that they can."""
+    return min(max(year, FIRST_YEAR), LAST_YEAR)
+
+
 def get_fiscal_year(year: int) -> FiscalYear:
-    """What the year's page shows; years that the books cannot hold are shown as the next possible one."""
-    return get_year(min(max(year, FIRST_YEAR), LAST_YEAR))
+    return get_year(possible_year(year))
 
 
 @bp.get("/years")
@@ -91,9 +97,10 @@ def _year_page(fiscal_year: FiscalYear, form: FlaskForm, figures: FlaskForm | No
         asks_earlier=not is_answered and may_be_billed_earlier(fiscal_year.year),
         numbering_year=today_here().year if awaits_numbering(today_here().year) else None,
         form=form,
-        issue=form if isinstance(form, YearIssueForm) or fiscal_year.missing else _issue_form(formdata=None),
-        figures=figures or _figures_form(fiscal_year, formdata=None, data=proposed),
+        issue=form if isinstance(form, YearIssueForm) or fiscal_year.missing else issue_form(formdata=None),
+        figures=figures or figures_form(fiscal_year.missing, formdata=None, data=proposed),
         found=fiscal_year,
+        differences=list_differences(fiscal_year.year, [row.Assessment for row in fiscal_year.done]),
         no_longer_billed=list_no_longer_billed(fiscal_year.year) if fiscal_year.waiting else [],
         by_post=_list_by_post(fiscal_year),
         sender=sender,
@@ -120,7 +127,7 @@ def _list_by_post(year: FiscalYear) -> list[str]:
     return [name for key, name in names.items() if not contacts.get(key)]
 
 
-def _issue_form(**given: Any) -> YearIssueForm:
+def issue_form(**given: Any) -> YearIssueForm:
     """Return the form for the day of issue. While invoices could not say who bills and how to pay, it asks that too."""
     sender = sender_on(today_here())
     form = YearIssueForm(**given) if may_be_paid(sender) else FirstIssueForm(**given)
@@ -130,8 +137,8 @@ def _issue_form(**given: Any) -> YearIssueForm:
     return form
 
 
-def _figures_form(found: FiscalYear, **given: Any) -> FlaskForm:
-    fields = {one.field: StringField(one.gap.payer.name) for one in found.missing}
+def figures_form(missing: Sequence[Missing], **given: Any) -> FlaskForm:
+    fields = {one.field: StringField(one.gap.payer.name) for one in missing}
     return type("FiguresForm", (FlaskForm,), fields)(**given)
 
 
@@ -139,7 +146,7 @@ def _figures_form(found: FiscalYear, **given: Any) -> FlaskForm:
 @allow(may_manage_dues, year=get_fiscal_year)
 def record_figures(year: FiscalYear) -> Response:
     """Record the figures that were typed for members that had not declared theirs; empty fields stay missing."""
-    form = _figures_form(year)
+    form = figures_form(year.missing)
     filled = [(figure, value) for figure in year.missing if (value := text_value(form[figure.field]))]
     keep = partial(record_missing, actor(), filled, year=year.year, on=today_here())
     if form.validate_on_submit() and accepted(form, keep):
@@ -158,7 +165,7 @@ def _in_background(year: FiscalYear, form: FlaskForm, start: Callable[[], Export
 @allow(may_manage_dues, year=get_fiscal_year)
 def bill(year: FiscalYear) -> Response:
     """Assess everybody, issue every invoice and send it: the action of the year, in the background."""
-    form = _issue_form()
+    form = issue_form()
     return _in_background(year, form, lambda: _bill(year, form))
 
 
@@ -176,17 +183,22 @@ def _start(year: FiscalYear, form: YearIssueForm, kind: str, *, total: int, back
 
     What would make it fail is refused first. ``total`` is for its progress bar, ``back`` the page to return to.
     """
+    prepare_issue(form)
+    # Figures or reliefs may have changed since the dues were calculated.
+    renew_unbilled(actor(), year.year)
+    arguments = {"year": year.year, "issued_on": date_value(form.issued_on).isoformat()}
+    title = messages.gettext("Bills for %(year)s", year=str(year.year))
+    return start_export(actor(), kind, title, arguments=arguments, total=total, back=back, for_staff=True)
+
+
+def prepare_issue(form: YearIssueForm) -> None:
+    """Store what the form asked before the first invoice, and refuse whatever would make issuing fail."""
     if isinstance(form, FirstIssueForm):
         set_billing(actor(), form.read(sender_on(today_here())), from_day=today_here())
     check_payable(sender_on(date_value(form.issued_on)))
     _continue_numbers(form)
     check_numbering(date_value(form.issued_on).year)
     check_open(date_value(form.issued_on), closed_through())
-    # Figures or reliefs may have changed since the dues were calculated.
-    renew_unbilled(actor(), year.year)
-    arguments = {"year": year.year, "issued_on": date_value(form.issued_on).isoformat()}
-    title = messages.gettext("Bills for %(year)s", year=str(year.year))
-    return start_export(actor(), kind, title, arguments=arguments, total=total, back=back, for_staff=True)
 
 
 def _continue_numbers(form: YearIssueForm) -> None:
@@ -221,7 +233,7 @@ def open_year(year: FiscalYear) -> Response:
 
 def _open(year: FiscalYear) -> list[Assessment]:
     try:
-        return tariffs_actions.open_year(actor(), year.year)
+        return assessing.open_year(actor(), year.year)
     except InputError as refused:
         raise InputError(few(refused.faults)) from None
 
@@ -236,7 +248,7 @@ def few(faults: list[str]) -> list[str]:
 @allow(may_manage_dues, year=get_fiscal_year)
 def issue(year: FiscalYear) -> Response:
     """Issue an invoice for every assessment that has none, in the background, and send nothing."""
-    form = _issue_form()
+    form = issue_form()
     back = url_for("dues.year", year_id=year.year)
     start = partial(_start, year, form, YEARS_RUN, total=len(year.unbilled), back=back)
     return _in_background(year, form, start)
@@ -287,6 +299,8 @@ def tariffs() -> Response:
         "dues/tariffs.html",
         tariffs=every,
         shown=shown,
+        is_corrected=shown is not None and find_tariff(shown.from_year) is not shown,
+        billed_years=list_corrected_years(shown.from_year) if shown else [],
         words=words_of(shown) if shown else None,
         manages=may_manage_dues(actor()),
         drafts=list_drafts() if may_read_ledger(actor()) else [],

@@ -53,3 +53,8 @@ def may_read_dues_of(actor: Actor, card: object) -> bool:
     # After a merger the successor owes the debt, so it may see how that came about.
     successor_id, _name = getattr(card, "successor", None) or (None, "")
     return may_read_own_dues(actor) and actor.pays_for in (member_id, successor_id)
+
+
+def may_answer_correction(actor: Actor, *_objects: object) -> bool:
+    """The secretariat and the treasurer may agree to or refuse another person's correction of a billed tariff."""
+    return actor.is_staff or actor.has(Role.TREASURER)

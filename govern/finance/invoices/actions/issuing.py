@@ -3,15 +3,21 @@
 from collections.abc import Mapping, Sequence
 from datetime import date
 
-from sqlalchemy import func, insert, literal, select, update
+from sqlalchemy import func, insert, select, update
 
 from govern.extensions import db
-from govern.finance.invoices.models import AppliedCredit, EarlyOffer, Instalment, Invoice, InvoiceParty
-from govern.finance.invoices.queries.invoices import agreed_on, find_order, is_cancelled, remainder_of
+from govern.finance.invoices.models import AppliedCredit, EarlyOffer, Instalment, Invoice, InvoiceParty, Replacement
+from govern.finance.invoices.queries.invoices import (
+    agreed_on,
+    find_order,
+    is_cancelled,
+    list_current_instalments,
+    remainder_of,
+)
 from govern.finance.invoices.queries.numbering import check_numbering
 from govern.finance.invoices.queries.numbers import SERIES
 from govern.finance.invoices.queries.orders import ORDER_NAMED
-from govern.finance.invoices.queries.papers import issues_notices, list_billings, parties_of
+from govern.finance.invoices.queries.papers import issues_notices, list_billings
 from govern.finance.invoices.rules.claims import (
     CHARGE,
     CREDIT_NOTE,
@@ -44,7 +50,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.currency import Money
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.members.queries.addresses import member_address
+from govern.people.members.models import Member
 from govern.services.audit.actions import record
 from govern.services.cluster.actions import draw_number
 from govern.services.cluster.queries import in_cluster_language, today_here
@@ -60,8 +66,25 @@ def issue_invoice(actor: Actor, draft: InvoiceDraft, parts: Parts, *, issued_on:
     The caller sets the member's credit against it, and then calls ``fix_papers``.
     """
     check_instalments(parts, draft.amount_minor, draft.currency, issued_on)
+    return _issue(actor, draft, parts, issued_on)
+
+
+def issue_replacement(actor: Actor, replaced: Invoice, draft: InvoiceDraft, parts: Parts, *, on: date) -> Invoice:
+    """Issue the invoice that takes the place of a cancelled one. Its due days may have passed, being the old ones."""
+    check_instalments(parts, draft.amount_minor, draft.currency, date.min)
+    invoice = _issue(actor, draft, parts, on, purchase_order=find_order(replaced))
+    db.session.add(Replacement(invoice_id=invoice.id, replaced_id=replaced.id, credited_minor=draft.credited_minor))
+    originals = {part.due_on: part.original_id or part.id for part in list_current_instalments(replaced)}
+    for part in list_current_instalments(invoice):
+        part.original_id = originals.get(part.due_on)
+    db.session.flush()
+    record(actor, "invoice.replaced", "invoice", replaced.id, after={"number": invoice.number})
+    return invoice
+
+
+def _issue(actor: Actor, draft: InvoiceDraft, parts: Parts, issued_on: date, purchase_order: str = "") -> Invoice:
     invoice = _book_invoice(actor, draft, parts, issued_on=issued_on, booked_on=issued_on)
-    _keep_party(invoice, tax_exemption=draft.tax_exemption)
+    _keep_party(invoice, purchase_order, draft.tax_exemption)
     for until_on, minor in draft.offers:
         db.session.add(EarlyOffer(invoice_id=invoice.id, until_on=until_on, minor=minor))
     db.session.flush()
@@ -224,12 +247,35 @@ def _add_parts(invoice: Invoice, parts: Parts, *, plan: int, agreed: date) -> No
 
 def _keep_party(invoice: Invoice, purchase_order: str = "", tax_exemption: str = "") -> None:
     """Copy the member's name and address to the invoice, so that a later change leaves the invoice as it was."""
-    names = ["name", "address", "street", "postcode", "town", "country", "tax_number", "buyer_reference"]
-    columns = [member_address.c[name] for name in names]
-    party = select(literal(invoice.id), literal(purchase_order), literal(tax_exemption), *columns)
-    party = party.where(member_address.c.id == invoice.member_id)
-    kept = ["invoice_id", "purchase_order", "tax_exemption", *names]
-    db.session.execute(insert(InvoiceParty).from_select(kept, party))
+    member = db.session.get_one(Member, invoice.member_id)
+    postal = member.billed_postal
+    party = InvoiceParty(
+        invoice_id=invoice.id,
+        name=member.billed_name,
+        address=postal.typed,
+        street=postal.street,
+        postcode=postal.postcode,
+        town=postal.town,
+        country=postal.country,
+        tax_number=member.billing_tax_number or member.tax_number,
+        buyer_reference=member.buyer_reference,
+        purchase_order=purchase_order,
+        tax_exemption=tax_exemption,
+    )
+    db.session.add(party)
+    db.session.flush()
+
+
+def _copy_party(note: Invoice, answered: Invoice) -> None:
+    """Make a note out to whoever got the invoice, and so has it in their books, with the same reason for no tax."""
+    party = db.session.get(InvoiceParty, answered.id)
+    if party is None:  # an open item that an earlier version took over
+        _keep_party(note)
+        return
+    values = {column.name: getattr(party, column.name) for column in InvoiceParty.__table__.columns}
+    values["invoice_id"] = note.id
+    db.session.add(InvoiceParty(**values))
+    db.session.flush()
 
 
 def fix_papers(invoices: Sequence[Invoice], prepaid: Mapping[int, int] | None = None) -> None:
@@ -313,9 +359,7 @@ def issue_note(actor: Actor, invoice: Invoice, *, reason: str, on: date, amount_
     note.entry_id = _book_note(actor, note, invoice).id
     db.session.add(note)
     db.session.flush()
-    # A note takes back what the invoice said, whether or not the member is exempt today.
-    billed = parties_of([invoice])[invoice.id]
-    _keep_party(note, billed.order, billed.tax_exemption)
+    _copy_party(note, invoice)
     _add_parts(note, [(on, note.amount_minor)], plan=1, agreed=on)
     record(actor, action, "invoice", invoice.id, after={"credit_note": number} | after)
     fix_papers([note])
@@ -354,7 +398,9 @@ def check_plan(invoice: Invoice, parts: Parts, document: str) -> None:
         raise RuleBrokenError(_("There is nothing left to credit on bill %(number)s.", number=invoice.number))
     if not document.strip():
         raise RuleBrokenError(_("Name the document that contains the agreement."))
-    check_instalments(parts, invoice.amount_minor, invoice.currency, invoice.issued_on)
+    # A replacement keeps due days from before its issue.
+    first_day = min(invoice.issued_on, list_current_instalments(invoice)[0].due_on)
+    check_instalments(parts, invoice.amount_minor, invoice.currency, first_day)
 
 
 def agree_plan(actor: Actor, invoice: Invoice, parts: Parts, *, on: date, document: str) -> None:

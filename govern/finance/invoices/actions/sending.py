@@ -25,3 +25,11 @@ def note_sendings(actor: Actor, readers: Mapping[Invoice, Sequence[Contact]]) ->
         keys = [person.id for person in people if person.id is not None]
         record(actor, "invoice.sent", "invoice", sending.invoice_id, after={"sending": sending.id, "people": keys})
     return sendings
+
+
+def note_posted(actor: Actor, invoices: Sequence[Invoice]) -> None:
+    for invoice in invoices:
+        db.session.add(
+            InvoiceSending(invoice_id=invoice.id, sent_to="", by_post=True, sent_at=clock.now(), sent_by=actor.name)
+        )
+        record(actor, "invoice.posted", "invoice", invoice.id)

@@ -10,7 +10,7 @@ from sqlalchemy.orm import aliased
 
 from govern.database import fetch
 from govern.extensions import db
-from govern.finance.invoices.models import EarlyOffer, Instalment, Invoice, InvoiceParty, InvoiceSending
+from govern.finance.invoices.models import EarlyOffer, Instalment, Invoice, InvoiceParty, InvoiceSending, Replacement
 from govern.finance.invoices.rules.access import may_read_invoice
 from govern.finance.invoices.rules.claims import DUES, NOTES
 from govern.kernel.actor import Actor
@@ -136,3 +136,33 @@ def list_notes(invoice_ids: Sequence[int]) -> dict[int, list[Invoice]]:
 
 def count_issued(fiscal_year: int) -> int:
     return db.session.scalars(select(func.count()).where(Invoice.fiscal_year == fiscal_year)).one()
+
+
+def list_current_instalments(invoice: Invoice) -> Sequence[Instalment]:
+    statement = select(Instalment).filter_by(invoice_id=invoice.id, replaced_on=None)
+    return db.session.scalars(statement.order_by(Instalment.position)).all()
+
+
+def find_replacement(invoice: Invoice) -> Invoice | None:
+    """Return the invoice that has taken the place of this one."""
+    statement = select(Invoice).join(Replacement, Replacement.invoice_id == Invoice.id)
+    return db.session.scalar(statement.where(Replacement.replaced_id == invoice.id))
+
+
+class Replaced(NamedTuple):
+    """The invoice that another has replaced, and the credit note that cancelled it."""
+
+    invoice: Invoice
+    note: Invoice
+
+
+def list_replaced(invoice_ids: Collection[int]) -> dict[int, Replaced]:
+    """Return what each of these invoices has replaced, if anything."""
+    note = aliased(Invoice)
+    statement = (
+        select(Replacement.invoice_id, Invoice, note)
+        .join_from(Replacement, Invoice, Invoice.id == Replacement.replaced_id)
+        .join(note, note.cancels_id == Invoice.id)
+        .where(Replacement.invoice_id.in_(invoice_ids))
+    )
+    return {key: Replaced(invoice, its_note) for key, invoice, its_note in db.session.execute(statement)}

@@ -10,7 +10,7 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.finance.invoices import signals
 from govern.finance.invoices.models import AppliedCredit, Billing, Instalment, Invoice, InvoiceParty
-from govern.finance.invoices.queries.invoices import list_offers
+from govern.finance.invoices.queries.invoices import Replaced, list_offers, list_replaced
 from govern.finance.invoices.queries.orders import list_named_orders
 from govern.finance.invoices.rules.claims import NOTES, OPENING, Line, Parts, lines_of, parts_left
 from govern.finance.invoices.rules.einvoice import DirectDebit, EInvoice, Item, Party
@@ -78,6 +78,7 @@ class InvoiceDocument:
     debit: DirectDebit | None
     offers: Sequence[tuple[date, int]] = ()
     prepaid_minor: int = 0
+    replaced: Replaced | None = None
 
     @property
     def subject(self) -> Invoice:
@@ -89,7 +90,9 @@ class InvoiceDocument:
         """(last day, minor units that settle the whole invoice until then). None where a debit collects the whole."""
         if self.debit is not None:
             return []
-        return [(day, self.payable_minor - minor) for day, minor in self.offers if minor < self.payable_minor]
+        # A replacement also keeps offers that have ended, since a payment may have earned them.
+        running = [(day, minor) for day, minor in self.offers if day >= self.invoice.issued_on]
+        return [(day, self.payable_minor - minor) for day, minor in running if minor < self.payable_minor]
 
     @property
     def payable_minor(self) -> int:
@@ -160,6 +163,7 @@ def papers_of(invoices: Sequence[Invoice]) -> list[InvoiceDocument]:
     billings = list_billings()
     parties = parties_of(invoices)
     offers = list_offers(ids)
+    replaced = list_replaced(ids)
     find_debits = signals.debit_orders.find()
     debits = find_debits(invoices) if find_debits else {}
     named_orders = list_named_orders(ids)
@@ -198,6 +202,7 @@ def papers_of(invoices: Sequence[Invoice]) -> list[InvoiceDocument]:
             debit=debit,
             offers=offers.get(invoice.id, ()),
             prepaid_minor=prepaid_minor,
+            replaced=replaced.get(invoice.id),
         )
         papers.append(paper)
     return papers
@@ -285,4 +290,4 @@ def _addressed(code: str, name: str, postal: PostalAddress) -> Party:
 
 def party_of(member_id: int) -> Party:
     member = get_member(member_id)
-    return _addressed(member.code, member.name, member.postal)
+    return _addressed(member.code, member.billed_name, member.billed_postal)

@@ -54,6 +54,8 @@ class InvoiceDraft:
     tax_minor: int = 0
     tax_rate: int = 0
     tax_exemption: str = ""
+    credited_minor: int = 0
+    """Of a replacement: the earlier credit notes that its amount allows for, without tax."""
 
 
 IDLE = re.compile(

@@ -10,6 +10,7 @@ from wtforms import BooleanField, HiddenField, IntegerField, SelectField, String
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, Optional
 
+from govern.people.members.forms.billing import BillingFields
 from govern.people.members.forms.fields import LONG, SHORT, a_reason, category_choices, only_emails, texts_of
 from govern.people.members.forms.people_details import SharedMailboxForm
 from govern.people.members.queries.duplicates import find_likeness
@@ -106,7 +107,7 @@ class SiteForm(EditForm):
         return texts_of(self, "name", "address", "jurisdiction") | {"inside_territory": self.inside_territory.data}
 
 
-class EditMemberForm(SharedMailboxForm, MemberForm):
+class EditMemberForm(SharedMailboxForm, MemberForm, BillingFields):
     """``with_people``: a new address also goes to those of its people who had the old one."""
 
     with_people = BooleanField()

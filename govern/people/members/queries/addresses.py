@@ -30,13 +30,6 @@ member_address = select(
     Member.id.label("id"),
     Member.code.label("code"),
     Member.name.label("name"),
-    Member.address,
-    Member.street,
-    Member.postcode,
-    Member.town,
-    Member.country,
-    Member.tax_number,
-    Member.buyer_reference,
     Member.email,
     func.coalesce(
         _invited(Role.DUES_CONTACT).correlate(Member).scalar_subquery(),
@@ -48,6 +41,6 @@ member_address = select(
 ).subquery("member_address")
 """For documents of other areas, to be joined on ``member_address.c.id``.
 
-``buyer_reference``: what the member wants to find on its invoices, "" for its code. ``billing``: where its invoices
-go while none of its people has accepted: to those named for dues, else to the organisation, else to invited delegates.
+``billing``: where its invoices go while none of its people has accepted: to those named for dues,
+else to the organisation, else to invited delegates.
 """

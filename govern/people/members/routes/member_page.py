@@ -18,6 +18,7 @@ from govern.people.accounts.rules.deputies import may_name_deputy
 from govern.people.members import signals
 from govern.people.members.actions.people_details import change_address
 from govern.people.members.actions.register import add_member, change_member
+from govern.people.members.forms.billing import BillingFields
 from govern.people.members.forms.membership import STATUS_NAMES
 from govern.people.members.forms.register import EditMemberForm, MemberForm, NewMemberForm
 from govern.people.members.forms.representatives import ROLE_NAMES
@@ -161,7 +162,7 @@ def new() -> Response:
 @allow(may_manage_members, member=get_card)
 def edit(member: Card) -> Response:
     # Not ``obj=``: the member's relationship ``category`` would go before the code that the form needs.
-    stored = MemberForm(formdata=None, obj=member.member).data
+    stored = MemberForm(formdata=None, obj=member.member).data | BillingFields(obj=member.member).data
     form = editing(EditMemberForm, data=stored | {"category": member.category.code, "with_people": True})
     form.offer(list_categories(), member.member.country)
     old_email = member.member.email
@@ -176,7 +177,7 @@ def edit(member: Card) -> Response:
 
     def act() -> None:
         category = get_category(text_value(form.category))
-        change_member(actor(), member.member, category_id=category.id, **form.values())
+        change_member(actor(), member.member, category_id=category.id, **form.values(), **form.billing_values())
         if form.with_people.data and member.member.email:
             for person in correctable:
                 change_address(actor(), person, member.member.email)
@@ -200,8 +201,7 @@ def _warn_of_invoices(member: Member) -> None:
         if invoice.kind != "dues" or invoice.fiscal_year < this_year or not invoice.live:
             continue
         warning = _(
-            "Bill %(number)s was calculated for the old category and has not changed. "
-            "If it is wrong, cancel it with a correction and reissue it.",
+            "Bill %(number)s was calculated for the old category and has not changed. If it is wrong, correct it.",
             number=invoice.number,
         )
         href = url_for("dues.invoice", invoice_id=invoice.id)

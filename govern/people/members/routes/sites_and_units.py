@@ -3,6 +3,7 @@
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
+from govern.people.members import signals
 from govern.people.members.actions import register
 from govern.people.members.actions.register import add_site, report_units
 from govern.people.members.forms.register import SiteForm, UnitsForm
@@ -32,8 +33,10 @@ def new_units(member: Card) -> Response:
             evidence=text_value(form.evidence),
             reported_on=today,
         )
+        signals.units_reported.send(actor(), member.member.id, int_value(form.year), int_value(form.units))
 
     if submitted(form, act, _("Saved.")):
+        signals.dues_reader.get().warn_of_differences(int_value(form.year))
         return to_member(member.member.id, "units")
     return page("members/new_units.html", form=form, card=member)
 

@@ -1,6 +1,7 @@
 """Build the MIME message of a mail, with its plain text, its HTML and its enclosure."""
 
 import hashlib
+from collections.abc import Sequence
 from email.errors import MessageError
 from email.header import Header
 from email.headerregistry import Address
@@ -73,8 +74,8 @@ def read_sender(sender: str) -> Address:
         ) from None
 
 
-def compose(mail: DueMail, sender: str, head: Letterhead, file: Enclosure | None = None) -> EmailMessage:
-    """Build the whole message, with its plain text, its HTML, the logo and the enclosed ``file``.
+def compose(mail: DueMail, sender: str, head: Letterhead, files: Sequence[Enclosure] = ()) -> EmailMessage:
+    """Build the whole message, with its plain text, its HTML, the logo and the enclosed ``files``.
 
     ``sender``: the address of this installation. The cluster's name goes before it where it has no name of its own.
     """
@@ -99,7 +100,7 @@ def compose(mail: DueMail, sender: str, head: Letterhead, file: Enclosure | None
     if head.logo:
         _plain, html = cast("list[MIMEPart]", message.get_payload())
         html.add_related(head.logo, "image", "png", cid=f"<{LOGO}>", disposition="inline", filename="logo.png")
-    if file is not None:
+    for file in files:
         _attach(message, file)
     return message
 

@@ -50,7 +50,7 @@ def queue_mail(  # noqa: PLR0913 - the parts of a mail
     ``[_("This is your invoice."), Facts([Fact(_("Amount"), Money(4100, "EUR")), Fact(_("Pay by"), due_on)])]``.
 
     ``kind``: of a mail that somebody may do without; whoever does gets none. ``secret``: the text holds a way to sign
-    in and is wiped once sent. ``enclosure``: "kind:key" of a file that is made when the mail goes out, see
+    in and is wiped once sent. ``enclosure``: "kind:key" of each file, with spaces between them, see
     ``signals.enclosures``. ``urgent``: somebody waits for it, so it goes first. ``premise``: the mail is dropped
     if this has changed by the time it would leave, see ``signals.premises``.
     """

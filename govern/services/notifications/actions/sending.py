@@ -72,9 +72,14 @@ ABOUT_ONE_MAIL = (
 )
 
 
-def _enclosed(mail: DueMail) -> Enclosure | None:
-    """Make the file that goes with a mail, if any. Where it can no longer be made, the mail goes without it."""
-    kind, _, key = mail.enclosure.partition(":")
+def _enclosed(mail: DueMail) -> list[Enclosure]:
+    """Make the files that go with a mail. It goes without one that can no longer be made."""
+    files = [_make_file(mail, enclosure) for enclosure in mail.enclosure.split()]
+    return [file for file in files if file is not None]
+
+
+def _make_file(mail: DueMail, enclosure: str) -> Enclosure | None:
+    kind, _, key = enclosure.partition(":")
     make = signals.enclosures.find(kind)
     if make is None:
         return None
@@ -82,7 +87,7 @@ def _enclosed(mail: DueMail) -> Enclosure | None:
     try:
         return make(int(key), mail.to)
     except GovernError as error:
-        log.warning("mail goes without its file", error=describe_failure(error), enclosure=mail.enclosure)
+        log.warning("mail goes without its file", error=describe_failure(error), enclosure=enclosure)
         return None
     finally:
         db.session.rollback()

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 from functools import lru_cache
 
-from sqlalchemy import ColumnElement, Row, String, and_, cast, exists, or_, select, tuple_
+from sqlalchemy import ColumnElement, Row, String, and_, cast, exists, func, or_, select, tuple_
 from sqlalchemy.orm import aliased, joinedload
 
 from govern.database import fetch
@@ -169,6 +169,8 @@ def _tariff_replaced(day: date) -> ColumnElement[bool]:
         ~exists().where(other.motion_id == vote.motion_id, other.id != subject.id),
         # Another tariff begins in the same year, or in a later one that has come by ``day``.
         Tariff.adopted_by != Decision.number,
+        # The version that this one corrected stays beside it.
+        or_(Tariff.from_year > TariffDraft.from_year, Tariff.id > func.coalesce(TariffDraft.tariff_id, 0)),
         or_(Tariff.from_year == TariffDraft.from_year, Tariff.from_year.between(TariffDraft.from_year, day.year)),
     )
 

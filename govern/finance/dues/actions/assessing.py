@@ -1,0 +1,130 @@
+"""Apply the tariff to the members of a year, and follow a change of their figures."""
+
+from sqlalchemy import delete, insert, select
+
+from govern.extensions import db
+from govern.finance.dues.actions.accounts import lock_accounts
+from govern.finance.dues.models import Assessment, AssessmentVotes, Tariff, YearToCorrect
+from govern.finance.dues.queries.calculating import calculate, recalculate
+from govern.finance.dues.queries.differences import list_differences
+from govern.finance.dues.queries.tariffs import (
+    engine_of,
+    find_assessment,
+    list_assessable,
+    list_assessments,
+    tariff_of_year,
+    weights,
+)
+from govern.finance.dues.rules.assessment import Assessed
+from govern.finance.invoices.queries.invoices import list_billed
+from govern.finance.invoices.rules.claims import lines_text
+from govern.kernel import clock
+from govern.kernel.actor import Actor
+from govern.kernel.errors import InputError
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import today_here
+
+
+def open_year(actor: Actor, year: int) -> list[Assessment]:
+    """Assess every member that belongs to the cluster in ``year`` and has no assessment yet; return the new ones.
+
+    If the data of any member do not allow it, nothing is stored, and an InputError names all such members.
+    """
+    lock_accounts()
+    tariff = tariff_of_year(year)
+    assessed_ids = {assessment.member_id for assessment in list_assessments(year)}
+    members = [member for member in list_assessable(year) if member.member_id not in assessed_ids]
+    if not members:
+        return []
+    calculation = calculate(engine_of(tariff), members, year)
+    if calculation.faults:
+        raise InputError(calculation.faults)
+    assessments = [_add_assessment(actor, tariff, dues, year) for dues in calculation.dues.values()]
+    if assessments:
+        total_minor = sum(assessment.amount_minor for assessment in assessments)
+        after = {"assessments": len(assessments), "total_minor": total_minor}
+        record(actor, "year.opened", "fiscal_year", year, after=after)
+    return assessments
+
+
+def renew_unbilled(actor: Actor, year: int, member_id: int | None = None) -> None:
+    """Compute again, by today's figures and reliefs, the dues of ``year`` that no invoice asks for yet.
+
+    ``member_id`` is None for all members. An assessment that lacks a figure by now stays as it is.
+    """
+    lock_accounts()
+    billed = list_billed(year)
+    unbilled = [stored for stored in list_assessments(year) if stored.member_id not in billed]
+    if member_id is not None:
+        unbilled = [stored for stored in unbilled if stored.member_id == member_id]
+    if not unbilled:
+        return
+    tariff = tariff_of_year(year)
+    for dues in recalculate(engine_of(tariff), unbilled, year).dues.values():
+        store_assessment(actor, tariff, dues, year, reason="A figure or a relief has changed")
+
+
+def reassess_everybody(actor: Actor, tariff: Tariff, year: int) -> None:
+    """Calculate all dues of a year by a corrected tariff, so that everybody's votes change at the same moment."""
+    calculation = recalculate(engine_of(tariff), list_assessments(year), year)
+    for dues in calculation.dues.values():
+        store_assessment(actor, tariff, dues, year, reason="The tariff was corrected")
+    note_differences(year)
+
+
+def store_assessment(actor: Actor, tariff: Tariff, dues: Assessed, year: int, *, reason: str) -> Assessment:
+    """Store a member's dues and votes for ``year``. Where they replace others, the log keeps those and the reason."""
+    member_id = dues.payer.member_id
+    assessment = find_assessment(member_id, year)
+    if assessment is None:
+        return _add_assessment(actor, tariff, dues, year)
+    computation = lines_text(dues.computation.lines)
+    votes = weights(year, member_id).get(member_id, 0)
+    if (assessment.tariff_id, assessment.computation, votes) == (tariff.id, computation, dues.votes):
+        return assessment
+    before = {"amount_minor": assessment.amount_minor, "votes": votes}
+    assessment.amount_minor = dues.computation.amount_minor
+    assessment.relieved_minor = dues.computation.relieved_minor
+    assessment.computation = computation
+    assessment.tariff_id = tariff.id
+    assessment.assessed_at = clock.now()
+    db.session.merge(AssessmentVotes(assessment_id=assessment.id, votes=dues.votes))
+    db.session.flush()
+    after = {"amount_minor": assessment.amount_minor, "votes": dues.votes, "reason": reason}
+    record(actor, "dues.reassessed", "assessment", assessment.id, before=before, after=after)
+    return assessment
+
+
+def _add_assessment(actor: Actor, tariff: Tariff, dues: Assessed, year: int) -> Assessment:
+    """Store and log a member's computed dues for ``year``, with the lines that explain them and the votes they give."""
+    assessment = Assessment(
+        member_id=dues.payer.member_id,
+        year=year,
+        tariff_id=tariff.id,
+        amount_minor=dues.computation.amount_minor,
+        relieved_minor=dues.computation.relieved_minor,
+        computation=lines_text(dues.computation.lines),
+        assessed_at=clock.now(),
+    )
+    db.session.add(assessment)
+    db.session.flush()
+    db.session.add(AssessmentVotes(assessment_id=assessment.id, votes=dues.votes))
+    after = {"member": dues.payer.code, "year": year, "amount_minor": dues.computation.amount_minor}
+    record(actor, "dues.assessed", "assessment", assessment.id, after=after)
+    return assessment
+
+
+def note_differences(year: int) -> None:
+    """Put the year on Home for as long as any of its invoices differs from the tariff."""
+    lock_accounts()
+    db.session.execute(delete(YearToCorrect).filter_by(year=year))
+    if list_differences(year):
+        db.session.execute(insert(YearToCorrect).values(year=year))
+
+
+def look_for_differences(_arguments: object = None) -> None:
+    """Daily job: find what an import or a change in the register has done to the dues of this year and the next."""
+    this_year = today_here().year
+    noted = db.session.scalars(select(YearToCorrect.year)).all()
+    for year in sorted({this_year, this_year + 1, *noted}):
+        note_differences(year)

@@ -1,0 +1,67 @@
+"""What members that are assessed already would owe by a tariff and today's figures. Nothing is written."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+
+from govern import tariffs as engine
+from govern.finance.dues.models import Assessment, Tariff
+from govern.finance.dues.queries.tariffs import find_payer, list_assessable, reliefs_of_year, sharing_with
+from govern.finance.dues.rules.assessment import Assessed, Computation, assess_all, lines_of_steps
+from govern.finance.invoices.rules.claims import DUES
+from govern.finance.ledger.queries.periods import closed_through
+from govern.kernel.errors import InputError
+
+_FILLS_EVERY_INSTALMENT = 1_000_000
+
+
+@dataclass(frozen=True, slots=True)
+class Calculation:
+    """The ``dues`` of a year by member, and a fault for each member that has none. ``sharing``: who shares a total."""
+
+    document: engine.Tariff
+    year: int
+    dues: dict[int, Assessed]
+    faults: list[str]
+    sharing: Sequence[engine.Payer]
+
+    def of(self, member_id: int, kind: str) -> Computation:
+        """Return a member's dues or its joining fee; InputError if they cannot be calculated."""
+        if member_id not in self.dues:
+            raise InputError(self.faults)
+        dues = self.dues[member_id]
+        if kind == DUES:
+            return dues.computation
+        fee_minor, steps = engine.joining_fee(self.document, dues.payer, self.year, self.sharing)
+        return Computation(lines_of_steps(steps), fee_minor)
+
+
+def calculate(document: engine.Tariff, payers: Sequence[engine.Payer], year: int) -> Calculation:
+    sharing = sharing_with(document, payers, year)
+    assessed, faults = assess_all(document, payers, year, reliefs_of_year(year), among=sharing)
+    return Calculation(document, year, {dues.payer.member_id: dues for dues in assessed}, faults, sharing)
+
+
+def recalculate(document: engine.Tariff, assessments: Sequence[Assessment], year: int) -> Calculation:
+    """Calculate these assessments of one year again, also those of members that have gone since."""
+    belonging = {}
+    if len(assessments) > 1:
+        belonging = {payer.member_id: payer for payer in list_assessable(year)}
+    payers = []
+    for assessment in assessments:
+        payer = belonging.get(assessment.member_id) or find_payer(assessment.member_id, year)
+        if assessment.joined_on:
+            payer = replace(payer, joined_on=min(assessment.joined_on, payer.joined_on or date.max))
+        payers.append(payer)
+    return calculate(document, payers, year)
+
+
+def due_day_of(tariff: Tariff, document: engine.Tariff, year: int) -> date:
+    """Return the day on which the dues of ``year``, or their first instalment, are due."""
+    days = [day for day, _minor in engine.instalments_of(document, _FILLS_EVERY_INSTALMENT, year)]
+    return min(days, default=date(year, tariff.due_month, tariff.due_day))
+
+
+def is_closed_year(year: int) -> bool:
+    last_closed_day = closed_through()
+    return last_closed_day is not None and last_closed_day >= date(year, 12, 31)

@@ -1,0 +1,125 @@
+"""Which invoices ask for something else than the tariff and today's figures give."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from sqlalchemy import ColumnElement, func, select
+from sqlalchemy.orm import aliased
+
+from govern.extensions import db
+from govern.finance.dues.models import Assessment, KeptInvoice
+from govern.finance.dues.queries.calculating import Calculation, due_day_of, is_closed_year, recalculate
+from govern.finance.dues.queries.tariffs import engine_of, find_running, list_assessments
+from govern.finance.dues.rules.assessment import Computation
+from govern.finance.invoices.models import Instalment, Invoice, Replacement
+from govern.finance.invoices.queries.invoices import never_cancelled
+from govern.finance.invoices.rules.claims import DUES, JOINING
+from govern.kernel.errors import InputError
+from govern.people.members.models import Member
+
+
+@dataclass(frozen=True, slots=True)
+class Difference:
+    """An invoice beside what it would be now. All amounts are without tax.
+
+    ``billed_minor`` is after ``credited_minor``, the credit notes for a part of it or of the invoice that it replaced.
+    ``due_on``: the tariff's first due day. ``is_due_too_early``: the invoice fell due before that.
+    """
+
+    invoice: Invoice
+    name: str
+    billed_minor: int
+    credited_minor: int
+    computation: Computation
+    due_on: date
+    is_due_too_early: bool
+    is_cancelled: bool
+    is_kept: bool
+
+    @property
+    def has_other_amount(self) -> bool:
+        # A credit note either put the amount right already, or was granted on top of the right amount.
+        return self.computation.amount_minor not in (self.billed_minor, self.billed_minor + self.credited_minor)
+
+    @property
+    def is_open(self) -> bool:
+        """Whether the secretariat has yet to correct the invoice, or to say that it stays."""
+        if self.is_kept:
+            return False
+        if self.is_cancelled:
+            return self.has_other_amount and self.computation.amount_minor > 0
+        return self.has_other_amount or self.is_due_too_early
+
+    @property
+    def fingerprint(self) -> str:
+        return (
+            f"{self.invoice.id}:{self.billed_minor}:{self.computation.amount_minor}:{self.due_on}:{self.is_cancelled:d}"
+        )
+
+
+def list_differences(year: int, assessments: Sequence[Assessment] | None = None) -> list[Difference]:
+    """Return the open differences of a year whose books are not closed, by member code."""
+    if assessments is None:
+        assessments = list_assessments(year)
+    if not assessments or is_closed_year(year):
+        return []
+    tariff, text = find_running(year)
+    if tariff is None:
+        return []
+    calculation = recalculate(engine_of(tariff, text), assessments, year)
+    compared = compare_invoices(calculation, due_day_of(tariff, calculation.document, year), _is_newest())
+    return [difference for difference in compared if difference.is_open]
+
+
+def _is_newest() -> ColumnElement[bool]:
+    later = aliased(Invoice)
+    newest = select(func.max(later.id)).group_by(later.member_id, later.fiscal_year, later.kind)
+    return Invoice.id.in_(newest)
+
+
+def compare_invoices(calculation: Calculation, due_on: date, which: ColumnElement[bool]) -> list[Difference]:
+    """Put these invoices for dues and joining fees beside the calculation, leaving out those that it does not cover."""
+    note = aliased(Invoice)
+    credited = select(func.sum(note.tax_minor - note.amount_minor)).where(note.corrects_id == Invoice.id)
+    # A payment plan has days of its own, which two people agreed.
+    first_due = select(func.min(Instalment.due_on)).where(
+        Instalment.invoice_id == Invoice.id, Instalment.plan == 1, Instalment.replaced_on.is_(None)
+    )
+    statement = (
+        select(
+            Invoice,
+            KeptInvoice,
+            Member.name,
+            func.coalesce(credited.scalar_subquery(), 0).label("credited"),
+            func.coalesce(Replacement.credited_minor, 0).label("credited_earlier"),
+            first_due.scalar_subquery().label("first_due"),
+            never_cancelled().label("is_live"),
+        )
+        .join_from(Invoice, Member, Member.id == Invoice.member_id)
+        .outerjoin(KeptInvoice, KeptInvoice.invoice_id == Invoice.id)
+        .outerjoin(Replacement, Replacement.invoice_id == Invoice.id)
+        .where(Invoice.fiscal_year == calculation.year, Invoice.kind.in_((DUES, JOINING)), which)
+        .order_by(Member.code, Invoice.id)
+    )
+    compared = []
+    for row in db.session.execute(statement):
+        invoice = row.Invoice
+        try:
+            computation = calculation.of(invoice.member_id, invoice.kind)
+        except InputError:
+            continue
+        kept = row.KeptInvoice
+        difference = Difference(
+            invoice=invoice,
+            name=row.name,
+            billed_minor=invoice.amount_minor - invoice.tax_minor - int(row.credited),
+            credited_minor=int(row.credited) + row.credited_earlier,
+            computation=computation,
+            due_on=due_on,
+            is_due_too_early=invoice.kind == DUES and row.first_due is not None and row.first_due < due_on,
+            is_cancelled=not row.is_live,
+            is_kept=kept is not None and (kept.calculated_minor, kept.due_on) == (computation.amount_minor, due_on),
+        )
+        compared.append(difference)
+    return compared
