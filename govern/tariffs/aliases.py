@@ -300,11 +300,11 @@ def _word(value: Any, kind: str) -> Any:
     if kind == "percent":
         return value.rstrip().removesuffix("%")
     if kind == "day":
-        return _day(value)
+        return month_and_day(value)
     return value
 
 
-def _day(text: str) -> str:
+def month_and_day(text: str) -> str:
     """Return ``1 July``, ``1 de julio`` or ``end of February`` as "MM-DD". Any other text is left to the reader."""
     words = text.strip().lower().replace(".", " ").split()
     months = [MONTHS[word[:3]] for word in words if word[:3] in MONTHS]

@@ -15,7 +15,9 @@ from govern.tariffs.language import counts_of
 from govern.tariffs.model import Component, Formula, Step, Tariff
 from govern.tariffs.payers import Facts
 from govern.tariffs.places import slug
+from govern.tariffs.reading import is_money
 from govern.tariffs.rounding import figure
+from govern.tariffs.years import risen
 
 LONG_NUMBER = 30
 
@@ -67,13 +69,7 @@ class Worker:
 
     def indexed(self, amount: Fraction) -> Fraction:
         """Return an amount times the rise of the year, rounded as the indexation says."""
-        indexation = self.tariff.indexation
-        # Where the whole fee is indexed at the end, its parts must not be indexed too.
-        if self.rise == 1 or indexation.fee:
-            return amount
-        if indexation.rounding:
-            return indexation.rounding.apply(amount * self.rise)
-        return amount * self.rise
+        return risen(amount, self.tariff.indexation, self.rise)
 
     def counted(self, formula: Formula | None) -> Fraction:
         """Return a count by which a component charges. Refuse a negative one, and any impossible figure in it."""
@@ -185,6 +181,15 @@ def _bands(worker: Worker, part: Component, _so_far: Fraction) -> tuple[str, Fra
     if band is None:
         raise InputError(_("%(count)s lie in no band of the fee scale. Add one, or correct the count.", count=counted))
     flat = worker.price(band.amount, indexed=part.indexed)
+    if band.rate is None and part.by and part.by.tree.kind == "name" and is_money(part.by.text):
+        text = _(
+            "Fee for %(what)s of %(currency)s %(figure)s (band: %(band)s)",
+            what=worker.unit_words(part.by, count),
+            currency=tariff.currency,
+            figure=figure(count),
+            band=span(band),
+        )
+        return text, flat
     if band.rate is None:
         values = {"count": counted, "band": span(band), "amount": money(flat, tariff)}
         return _("%(count)s, band %(band)s: %(amount)s", **values), flat

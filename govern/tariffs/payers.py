@@ -15,7 +15,7 @@ from govern.kernel.texts import caseless
 from govern.tariffs.exact import TRUTHS, Known
 from govern.tariffs.model import Match, Tariff, Unit
 from govern.tariffs.places import slug
-from govern.tariffs.reading import unit_called
+from govern.tariffs.reading import is_money, unit_called
 from govern.tariffs.rounding import plain
 
 UNKNOWN = frozenset({"", "-", "\u2013", "?", "na", "n/a", "none", "null", "unknown", "-999", "-9999", "nan"})
@@ -25,7 +25,9 @@ _GROUPED = re.compile(r"\d{1,3}(?:[\s'\u2019]\d{3})+|\d{1,2}(?:,\d\d)+,\d{3}")
 POINTS = re.compile(r"[1-9]\d{0,2}(?:\.\d{3})+")
 """12.000 is twelve to some and twelve thousand to others."""
 COMMA = re.compile(r"-?\d[\d.]*,\d+")
-"""1.234,50 is a number to its writer, and none here."""
+"""1.234,50 is a number to its writer, and here only as an amount of money."""
+CONTINENTAL = re.compile(r"[1-9]\d{0,2}(?:\.\d{3}){2,}|(?:\d+|[1-9]\d{0,2}(?:[.\s]\d{3})+),\d\d?")
+"""10.000.000 and 1.234,50: as amounts of money they can be read in one way only."""
 LONGEST_NUMBER = 40
 FLAGS = frozenset({"start_up", "public_body"})
 FOUNDED = "founded"
@@ -62,6 +64,11 @@ class MissingFigureError(InputError):
 def ungrouped(text: str) -> str:
     """Return the digits of a whole number that is grouped as only thousands can be; any other text as it is."""
     return re.sub(r"\D", "", text) if _GROUPED.fullmatch(text) else text
+
+
+def with_decimal_point(text: str) -> str:
+    """Rewrite a number that has a decimal comma, or points between its thousands: "1234.50" for "1.234,50"."""
+    return re.sub(r"[.\s]", "", text).replace(",", ".")
 
 
 @dataclass(frozen=True, slots=True)
@@ -120,8 +127,11 @@ class Facts:
                 raise MissingFigureError(key, self.missing(key, text))
             text = default
         is_attribute = key in self.tariff.attributes
-        # "12.000" is twelve to some and twelve thousand to others. Of something counted whole, neither is guessed.
-        if POINTS.fullmatch(text) and not is_attribute and not self.unit(key).fractions:
+        is_amount = is_money(key) and not is_attribute
+        if is_amount and CONTINENTAL.fullmatch(text):
+            text = with_decimal_point(text)
+        # "12.000" is twelve to some and twelve thousand to others. Of money or whole things, neither is guessed.
+        if POINTS.fullmatch(text) and not is_attribute and (is_amount or not self.unit(key).fractions):
             values = {"text": repr(text), "units": self.unit(key).plural, "year": self.year, "remedy": WHERE_WRONG}
             raise InputError(
                 _("%(text)s could be read as two different numbers of %(units)s for %(year)s. %(remedy)s", **values)

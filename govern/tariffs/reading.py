@@ -11,13 +11,17 @@ from typing import Any
 
 from govern.kernel.currency import exponent
 from govern.kernel.messages import gettext as _
+from govern.kernel.texts import fold
 from govern.tariffs.aliases import KEYS, LEAP_YEAR, WORDS, kind_of, strict
 from govern.tariffs.model import FORMAT, Formula, Joining, Tariff, Unit, YearDay
 from govern.tariffs.parts import BUILD, Row, tariff_of
 from govern.tariffs.places import Faults, load, read_formula, short, slug
 from govern.tariffs.rounding import Rounding, plain
 
-MONEY_WORDS = ("turnover", "revenue", "budget", "income", "sales", "payroll", "fte", "assets", "contribution")
+MONEY_WORDS = re.compile(
+    "turnover|revenue|budget|income|sales|payroll|assets|contribution|umsatz"
+    "|facturacion|ingresos|ventas|de_negocio|faturacao|faturamento|receita|vendas|ciro|gelir|hasilat"
+)
 MONEY_MOST = Fraction(10**15)
 MANY = ("staff", "personnel")
 """Words that name many already."""
@@ -131,7 +135,7 @@ class _Reader:
             except (ValueError, OverflowError):
                 return None
         if kind == "day":
-            return _year_day(str(value))
+            return year_day(str(value))
         # Every other kind is a range of whole numbers, such as "1-100".
         least, _dash, most = kind.partition("-")
         if is_integer and int(least) <= value <= int(most):
@@ -171,7 +175,7 @@ WANTED = {
 }
 
 
-def _year_day(text: str) -> YearDay | None:
+def year_day(text: str) -> YearDay | None:
     """Return the day of every year that "MM-DD" names, or None. 29 February is one."""
     match = YEAR_DAY.fullmatch(text)
     if match is None:
@@ -184,11 +188,16 @@ def _year_day(text: str) -> YearDay | None:
     return YearDay(month, day)
 
 
+def is_money(name: str) -> bool:
+    """Return whether a unit is, by its name, an amount such as a turnover, and no count."""
+    return MONEY_WORDS.search(slug(fold(name))) is not None
+
+
 def unit_called(name: str) -> Unit:
     """Return a unit that the tariff does not describe, by its English name: counted whole, unless it is money."""
     key = slug(name)
     words = key.replace("_", " ")
-    if any(word in key for word in MONEY_WORDS):
+    if is_money(key) or "fte" in key:
         return Unit(name=key, label=words, plural=words, fractions=True, most=MONEY_MOST)
     singular = words
     if words.endswith("s") and not words.endswith("ss"):

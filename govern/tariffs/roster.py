@@ -1,6 +1,7 @@
 """A list of members as `govern dues preview` reads it: strict with what it does not understand. Pure."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from datetime import date
 
 from govern.kernel.errors import InputError
@@ -8,8 +9,9 @@ from govern.kernel.messages import gettext as _
 from govern.tables.days import order_in, read_day, rough_day
 from govern.tables.headings import columns_by, understood_by, words_of
 from govern.tables.sheet import Cell, Sheet, read_sheet
-from govern.tariffs.payers import UNKNOWN, Payer
+from govern.tariffs.payers import CONTINENTAL, POINTS, UNKNOWN, Payer, with_decimal_point
 from govern.tariffs.places import slug
+from govern.tariffs.reading import is_money
 
 COLUMNS = words_of("roster")
 DAYS = ("joined", "left", "founded")
@@ -48,7 +50,22 @@ def read_roster(content: bytes) -> tuple[list[Payer], tuple[str, ...]]:
             )
     if faults or not payers:
         raise InputError(faults or _("The file contains no members."))
+    for name in filter(is_money, names):
+        payers = _with_plain_amounts(payers, name)
     return payers, _left_out(sheet)
+
+
+def _with_plain_amounts(payers: list[Payer], name: str) -> list[Payer]:
+    """Read 760.000 as thousands if another amount of its column, such as 10.000.000, shows that it is."""
+    if not any(CONTINENTAL.fullmatch(payer.facts.get(name, "")) for payer in payers):
+        return payers
+    plain = []
+    for payer in payers:
+        facts = dict(payer.facts)
+        if POINTS.fullmatch(facts[name]):
+            facts[name] = with_decimal_point(facts[name])
+        plain.append(replace(payer, facts=facts))
+    return plain
 
 
 def _left_out(sheet: Sheet) -> tuple[str, ...]:

@@ -98,3 +98,13 @@ def factor(rules: Indexation, year: int) -> Fraction:
             times = year - rise.from_year + 1 if rise.every_year else 1
             product *= rise.factor**times
     return product
+
+
+def risen(amount: Fraction, indexation: Indexation, rise: Fraction) -> Fraction:
+    """Return one amount of a tariff times the ``factor`` of a year, rounded as the indexation says."""
+    # Where the whole fee is indexed at the end, its parts must not be indexed too.
+    if rise == 1 or indexation.fee:
+        return amount
+    if indexation.rounding:
+        return indexation.rounding.apply(amount * rise)
+    return amount * rise

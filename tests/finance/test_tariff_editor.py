@@ -5,15 +5,18 @@ import re
 
 import pytest
 from flask import current_app
+from flask_babel import force_locale
 from lxml import html
 
 from govern.extensions import db
 from govern.finance.dues.actions.tariffs import save_draft
 from govern.finance.dues.models import TariffDraft
 from govern.finance.dues.queries.tariffs import document_of, find_tariff, read_document
+from govern.finance.dues.rules.year_days import day_in_words, read_year_day
 from govern.tariffs import read_tariff
 from tests.support import factories
 from tests.support.dues import STAFF
+from tests.support.pages import flashed
 from tests.support.tariffs import BUDGET, BY_STAFF, NEW_MEMBERS
 
 
@@ -115,3 +118,23 @@ def test_an_unclear_amount_is_refused_at_its_field_however_often_it_is_sent(page
         assert sent["rules-1-cap"] == typed
     assert staff.post(url, data=sent | {"rules-1-cap": "91.250,00 EUR"}).status_code == 303
     assert read_document(db.session.get(TariffDraft, draft_id).document).rules[0].cap.number == 91_250
+
+
+@pytest.mark.parametrize(
+    ("typed", "meant", "is_told"),
+    [("01/03", "1 March", True), ("01-03", "3 January", True), ("31.03", "31 March", False)],
+)
+def test_a_due_date_that_could_be_two_days_is_told_in_words(page_of, typed, meant, is_told):
+    staff, url, _draft_id = page_of
+    saved = staff.post(url, data=fields_of(staff.get(url).text) | {"due": typed}, follow_redirects=True)
+    assert (meant in flashed(saved, "warn")) is is_told
+    assert fields_of(staff.get(url).text)["due"] == meant
+
+
+@pytest.mark.parametrize("language", ["en", "pt_PT", "es", "tr"])
+def test_a_due_date_is_read_back_as_it_is_shown(lite_app, language):
+    days = [f"{month:02}-05" for month in range(1, 13)]
+    with lite_app.test_request_context(), force_locale(language):
+        shown = [day_in_words(day) for day in days]
+    assert (shown[0] == "5 January") is (language == "en")
+    assert [read_year_day(text, "PT").stored for text in shown] == days

@@ -29,10 +29,11 @@ from govern.finance.dues.forms.shapes import (
     Shape,
     Spot,
 )
+from govern.finance.dues.rules.year_days import day_in_words, read_year_day
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import caseless
-from govern.services.cluster.queries import get_cluster
+from govern.services.cluster.queries import country_here, get_cluster
 from govern.tariffs import editing
 from govern.tariffs.places import load
 from govern.tariffs.reading import unit_called
@@ -45,7 +46,7 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
         "terms",
         _l("Fee scale"),
         Shape(
-            (Spot("name", _l("Name")), Spot("due", _l("Due"), hint=_l("Month and day, such as 02-28."))),
+            (Spot("name", _l("Name")), Spot("due", _l("Due"), "day", hint=_l("For example, 1 March."))),
             (Rows("rules", _l("Who pays what"), _l("Add a row"), RULE, _l("Row")),),
             (
                 Spot(
@@ -77,7 +78,12 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
                     "instalments-parts",
                     "",
                     _l("Add an instalment"),
-                    Shape((Spot("share", _l("Share"), hint=_l("For example, 1/2.")), Spot("due", _l("Due")))),
+                    Shape(
+                        (
+                            Spot("share", _l("Share"), hint=_l("For example, 1/2.")),
+                            Spot("due", _l("Due"), "day", hint=_l("For example, 1 March.")),
+                        )
+                    ),
                     _l("Instalment"),
                 ),
             ),
@@ -94,7 +100,7 @@ SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
                     _l("Add a discount"),
                     Shape(
                         (
-                            Spot("until", _l("All paid by"), hint=_l("Month and day, such as 01-31.")),
+                            Spot("until", _l("All paid by"), "day", hint=_l("For example, 1 March.")),
                             Spot("days", _l("Or days after the bill date")),
                             Spot("percent", _l("Percentage off")),
                             Spot("amount", _l("Or an amount off")),
@@ -203,9 +209,7 @@ YEARS = (1900, 2200)
 MOST_ROWS = 200
 FLAT = 5
 """So many fields fit in one line."""
-TEXTS = frozenset(
-    {"name", "label", "plural", "source", "reason", "approved_by", "value", "values", "due", "day", "until"}
-)
+TEXTS = frozenset({"name", "label", "plural", "source", "reason", "approved_by", "value", "values", "until"})
 """The keys whose values are kept as they are typed, even where they look like numbers."""
 SMALL_NUMBERS = frozenset({"percent", "discount", "surcharge", "share", "annual_fees", "times", "variable"})
 
@@ -245,6 +249,8 @@ class EditorForm(EditForm):
     sections: list[FieldGroup]
     unread: dict[str, list[str]]
     """By field, why what was typed there is not in ``node``."""
+    doubts: list[str]
+    """How each typed day was read that could also be another."""
 
     @property
     def rules(self) -> Listing:
@@ -284,6 +290,7 @@ def editor(node: editing.Node, categories: Sequence[Any], sent: MultiDict[str, s
     form: EditorForm = type("TariffEditor", (EditorForm,), walk.fields)(formdata=sent)
     form.node = node
     form.unread = walk.unread
+    form.doubts = walk.doubts
     form.sections = sections
     return form
 
@@ -308,6 +315,7 @@ class _Walk:
         self.categories = [(category.code, f"{category.code} {category.name}") for category in categories]
         self.fields: dict[str, Field] = {}
         self.unread: dict[str, list[str]] = {}
+        self.doubts: list[str] = []
 
     def group(self, path: str, title: Any, shape: Shape, name: str = "") -> FieldGroup:
         """Make the fields for the part of the tariff at ``path``, and return them as a group for the editor's template.
@@ -364,6 +372,8 @@ class _Walk:
             typed = self.sent.get(name, "").strip()
             if spot.kind == "categories":
                 holder[key] = self.sent.getlist(name)
+            elif spot.kind == "day":
+                holder[key] = self.read_day(typed)
             elif key in TEXTS:
                 holder[key] = typed
             elif holder.get(key) != typed:  # what nobody touched is a number already
@@ -371,6 +381,17 @@ class _Walk:
                     holder[key] = read_number(typed, get_cluster().currency, is_small=key in SMALL_NUMBERS)
                 except InputError as unclear:
                     self.unread[name] = list(unclear.faults)
+
+    def read_day(self, typed: str) -> str:
+        day = read_year_day(typed, country_here())
+        if day.is_ambiguous:
+            doubt = _(
+                "%(text)s was read as %(day)s. If you meant another day, write the month as a word.",
+                text=typed,
+                day=day_in_words(day.stored),
+            )
+            self.doubts.append(doubt)
+        return day.stored
 
     def made(self, name: str, spot: Spot) -> Field:
         """Return the editor's field for the tariff's value ``name``: tick boxes for categories, a list, or a text.
@@ -398,6 +419,8 @@ class _Walk:
             other = [(value, value)] if value and value not in known else []
             choices = [SelectChoice(*choice) for choice in [*spot.choices, *other]]
             return SelectField(spot.label, choices=choices, default=value or "", description=spot.hint)
+        if spot.kind == "day" and value:
+            value = day_in_words(str(value))
         # The browser suggests the known names of units and attributes from the page's list "names".
         offers = {"list": "names"} if spot.kind == "names" else {}
         return StringField(

@@ -29,7 +29,7 @@ EDGES = (("after", _l("joining after")), ("from", _l("joining on or after")))
 
 
 class Spot(NamedTuple):
-    """One field: its key, its words, and how it is filled in (text, choice, categories; ``names``: offers units).
+    """One field: its key, its words, and how it is filled in (text, day, choice, categories; ``names``: offers units).
 
     ``quiet``: what it says is read elsewhere on the page, so it alone shows no field.
     """
@@ -203,7 +203,7 @@ SHARES = Rows(
     Shape(
         (
             Spot("edge", _l("Who"), "choice", EDGES),
-            Spot("day", _l("Day"), hint=_l("For example, 07-01.")),
+            Spot("day", _l("Day"), "day", hint=_l("For example, 1 March.")),
             Spot("share", _l("Pays"), hint=_l("For example, half or 3/4.")),
         )
     ),

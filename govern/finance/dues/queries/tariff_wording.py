@@ -1,7 +1,7 @@
 """Put a tariff or a draft into words, for its page and for the motion that adopts it."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from govern import tariffs as engine
 from govern.finance.dues.models import Tariff, TariffDraft
@@ -9,9 +9,12 @@ from govern.finance.dues.queries.tariffs import engine_of, find_tariff, read_doc
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.people.members.queries.categories import list_categories
-from govern.services.cluster.queries import translated_for
+from govern.services.cluster.queries import today_here, translated_for
 from govern.tariffs import words
 from govern.tariffs.model import YearDay
+from govern.tariffs.prices import in_prices_of
+from govern.tariffs.rounding import figure
+from govern.tariffs.years import factor
 
 LAST_DUE_DAY = 28
 SUSPEND_AFTER = 90
@@ -26,6 +29,7 @@ class TariffWords:
     rules: list[words.RuleWords]
     votes: list[tuple[str, str]]
     terms: list[tuple[str, str]]
+    about_rises: str = ""
 
 
 def terms_in_force(document: engine.Tariff) -> Tariff:
@@ -73,8 +77,20 @@ def terms_of_draft(draft: TariffDraft) -> Sequence[tuple[str, str]]:
 
 
 def words_of(tariff: Tariff) -> TariffWords:
-    """Put a tariff into words, with the names that its categories have now."""
-    return _words(tariff, engine_of(tariff))
+    """Put a tariff into words, with this year's amounts if it is in force, and else with those of its first year."""
+    document = engine_of(tariff)
+    year = tariff.from_year
+    if document.indexation.rises and find_tariff(today_here().year) is tariff:
+        year = today_here().year
+    tariff_words = _words(tariff, in_prices_of(document, year))
+    rise = factor(document.indexation, year)
+    if rise == 1:
+        return tariff_words
+    if document.indexation.fee:
+        about_rises = _("For %(year)s, each fee is multiplied by %(rise)s.", year=str(year), rise=figure(rise))
+    else:
+        about_rises = _("These are the amounts for %(year)s, including increases.", year=str(year))
+    return replace(tariff_words, about_rises=about_rises)
 
 
 def _words(tariff: Tariff, made: engine.Tariff) -> TariffWords:

@@ -14,6 +14,7 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from govern.finance.dues.actions import declarations as actions
 from govern.finance.dues.actions import requests
 from govern.finance.dues.forms.declarations import QueryForm, RecordUnitsForm, UnitsForm
+from govern.finance.dues.forms.figures import read_declared
 from govern.finance.dues.forms.reliefs import RELIEF_KINDS, DeclineForm, PlanRequestForm, ReliefForm, ReliefRequestForm
 from govern.finance.dues.models import DuesRequest, Relief, UnitDeclaration
 from govern.finance.dues.queries import declarations as queries
@@ -134,7 +135,8 @@ def record_units() -> Response:
 
 
 def _declare(form: UnitsForm, member: Member) -> UnitDeclaration:
-    said = {"unit": text_value(form.unit), "value": text_value(form.value), "evidence": text_value(form.evidence)}
+    value = read_declared(text_value(form.value), text_value(form.unit), int_value(form.year))
+    said = {"unit": text_value(form.unit), "value": value, "evidence": text_value(form.evidence)}
     action = actions.record_figure if may_manage_dues(actor()) else actions.declare_units
     return action(actor(), member, year=int_value(form.year), on=today_here(), **said)
 

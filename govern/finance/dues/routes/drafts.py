@@ -125,6 +125,8 @@ def _handle_editor(draft: TariffDraft | None) -> Response:
     command = request.form.get("do", "")
     # The guard refuses to save over what somebody else has changed meanwhile.
     form = editor(node, list_categories(), request.form).guard(texts=_guarded_texts(draft))
+    for doubt in form.doubts:
+        flash_message(doubt, kind="warn")
     if command and not form.unread:
         # This changes the document in place, so the form is built anew from it. Only the year is no part of it.
         focus = changed(form.node, command)

@@ -15,6 +15,7 @@ from wtforms import StringField
 from govern.finance.dues.actions import assessing
 from govern.finance.dues.actions.assessing import renew_unbilled
 from govern.finance.dues.actions.declarations import record_missing
+from govern.finance.dues.forms.figures import read_missing
 from govern.finance.dues.forms.invoices import FirstIssueForm, YearIssueForm
 from govern.finance.dues.handlers.runs import YEARS_BILLS, YEARS_MAIL, YEARS_RUN
 from govern.finance.dues.models import Assessment
@@ -148,7 +149,10 @@ def record_figures(year: FiscalYear) -> Response:
     """Record the figures that were typed for members that had not declared theirs; empty fields stay missing."""
     form = figures_form(year.missing)
     filled = [(figure, value) for figure in year.missing if (value := text_value(form[figure.field]))]
-    keep = partial(record_missing, actor(), filled, year=year.year, on=today_here())
+
+    def keep() -> None:
+        record_missing(actor(), read_missing(filled, year.year), year=year.year, on=today_here())
+
     if form.validate_on_submit() and accepted(form, keep):
         return redirect(url_for("dues.year", year_id=year.year), code=303)
     return _year_page(year, form, figures=form)

@@ -38,6 +38,7 @@ from govern.people.members.rules.admission import (
     state_of,
 )
 from govern.people.members.rules.status import MemberStatus
+from govern.people.members.rules.units import check_units
 from govern.services.audit.actions import record
 from govern.services.cluster.actions import draw_number
 from govern.services.cluster.queries import in_cluster_language, today_here, translated_for
@@ -87,6 +88,8 @@ def submit_application(  # noqa: PLR0913 - the fields of an application
             return db.session.get_one(Application, existing_id)
 
     today = today_here()
+    if units is not None:
+        check_units(units, today.year, category.unit)
     application = Application(
         number=f"A-{today.year}-{draw_number(SERIES, today.year):03}",
         name=name.strip(),

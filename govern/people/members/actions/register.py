@@ -81,7 +81,7 @@ def report_units(  # noqa: PLR0913 - the fields of a declaration
     actor: Actor, member: Member, *, year: int, units: int, evidence: str = "", reported_on: date
 ) -> None:
     """Record the figure that the tariff reads for ``year``. A second one corrects it, and the log keeps both."""
-    check_units(units, year)
+    check_units(units, year, db.session.get_one(Category, member.category_id).unit)
     existing = db.session.scalar(select(UnitReport).where(UnitReport.member_id == member.id, UnitReport.year == year))
     values = {"units": units, "evidence": evidence, "reported_on": reported_on}
     if existing is not None:

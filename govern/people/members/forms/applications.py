@@ -6,10 +6,11 @@ from typing import Any
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
-from wtforms import BooleanField, IntegerField, RadioField, SelectField, StringField, TextAreaField
+from wtforms import BooleanField, RadioField, SelectField, StringField, TextAreaField
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
 from govern.people.members.forms.fields import LONG, SHORT, an_email, category_choices, texts_of
+from govern.people.members.forms.figures import FigureField
 from govern.people.members.rules.admission import ApplicationState, Finding
 from govern.web.forms import EditForm, Required, countries, text_value
 
@@ -45,7 +46,7 @@ class ApplicationForm(ApplicantForm):
     tax_number = StringField(_l("Tax number"), [Length(max=SHORT)])
     website = StringField(_l("Website"), [Length(max=LONG)])
     licence = StringField(_l("Licence number"), [Length(max=SHORT)])
-    units = IntegerField(_l("Quantity"), [Optional(), NumberRange(0, 1_000_000)])
+    units = FigureField(_l("Quantity"), [Optional(), NumberRange(0)])
     inside_territory = BooleanField(_l("We operate within the cluster's territory"), default=True)
     statement = TextAreaField(_l("Why you want to join"), [Length(max=MOST_TEXT)])
 

@@ -12,6 +12,7 @@ from wtforms.validators import InputRequired, Length, Optional
 
 from govern.people.members.forms.billing import BillingFields
 from govern.people.members.forms.fields import LONG, SHORT, a_reason, category_choices, only_emails, texts_of
+from govern.people.members.forms.figures import FigureField
 from govern.people.members.forms.people_details import SharedMailboxForm
 from govern.people.members.queries.duplicates import find_likeness
 from govern.web.dates import DateField
@@ -73,7 +74,7 @@ class NewMemberForm(MemberForm):
 
 class UnitsForm(FlaskForm):
     year = IntegerField(_l("Year"), [Required()])
-    units = IntegerField(_l("Quantity"), [Required()])
+    units = FigureField(_l("Quantity"), [Required()])
     evidence = StringField(_l("Evidence"), [Length(max=LONG)])
 
 

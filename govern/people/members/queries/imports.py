@@ -18,6 +18,7 @@ from govern.people.members.rules.import_cells import LEFT
 from govern.people.members.rules.import_columns import HEADINGS, understood
 from govern.people.members.rules.import_plan import MEMBER_FIELDS, KnownMember, Plan, plan_import
 from govern.people.members.rules.status import MemberStatus
+from govern.services.cluster.models import Cluster
 from govern.services.cluster.queries import written_here
 from govern.tables.doubts import check_not_garbled
 from govern.tables.sheet import Sheet, read_sheet
@@ -53,8 +54,17 @@ def plan_for(sheet: Sheet, given: Mapping[str, str], *, today: date, leave_out: 
             is_mistaken=member.status is MemberStatus.MISTAKEN,
         )
         members.append(known)
-    categories = {category.code: category.name for category in db.session.scalars(select(Category))}
-    return plan_import(sheet, given, members=members, categories=categories, today=today, leave_out=leave_out)
+    categories = db.session.scalars(select(Category)).all()
+    return plan_import(
+        sheet,
+        given,
+        members=members,
+        categories={category.code: category.name for category in categories},
+        today=today,
+        leave_out=leave_out,
+        units={category.code: category.unit for category in categories},
+        currency=db.session.scalar(select(Cluster.currency)) or "",
+    )
 
 
 def get_run(run_id: int) -> ImportRun:

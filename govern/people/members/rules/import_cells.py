@@ -14,6 +14,7 @@ from govern.kernel.messages import gettext as _
 from govern.kernel.texts import fold
 from govern.people.members.rules.exemptions import is_reason
 from govern.people.members.rules.import_columns import COUNTED
+from govern.people.members.rules.import_turnover import Amounts
 from govern.people.members.rules.units import FIRST_YEAR, LAST_YEAR, MOST_UNITS
 from govern.tables.days import read_day, rough_day
 from govern.tables.headings import key_of
@@ -37,12 +38,12 @@ DAYS = (JOINED, LEFT)
 
 
 def understand(
-    cells: Mapping[str, Cell], order: str = "", decimal: str = ""
+    cells: Mapping[str, Cell], order: str = "", decimal: str = "", amounts: Amounts | None = None
 ) -> tuple[dict[str, Any], list[tuple[str, str]]]:
     """Return the typed values of one row by field, and (field, reason) for each cell that could not be read.
 
     ``order``: whether day or month comes first in the file's dates, see ``read_day``. ``decimal``: the file's decimal
-    mark, if somebody has stated it.
+    mark, if somebody has stated it. With ``amounts``, the declared figure is read as money.
     """
     values: dict[str, Any] = {}
     faults = []
@@ -56,7 +57,10 @@ def understand(
             if unit != "units":
                 values[COUNTS] = unit
         try:
-            values[name] = _read(name, content, order, decimal)
+            if name == "units" and amounts:
+                values[name] = amounts.read(str(content))
+            else:
+                values[name] = _read(name, content, order, decimal)
         except InputError as fault:
             faults.append((name, str(fault)))
     return values, faults

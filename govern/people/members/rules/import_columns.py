@@ -5,8 +5,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
+from govern.bankfiles.cells import figure_of
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+from govern.people.members.rules.import_turnover import turnover_in
 from govern.people.members.rules.persons import PERSON_FIELDS
 from govern.tables.headings import key_of, said_columns, understood_by, words_of
 from govern.tables.sheet import Sheet
@@ -86,6 +88,21 @@ def _assign(headers: Sequence[str], given: Mapping[str, str]) -> dict[int, str]:
     return assigned
 
 
+def with_turnover(columns: Columns, sheet: Sheet, given: Mapping[str, str]) -> Columns:
+    """Take a column of turnover for the declared figure, unless the file counts something else or it was left out."""
+    if "units" in columns.index:
+        return columns
+    taken = {*columns.index.values(), *_assign(sheet.headers, given)}
+    for place, heading in enumerate(sheet.headers):
+        if place in taken or not turnover_in(heading):
+            continue
+        # The same heading can stand above bands, or above the addresses for billing.
+        if any(figure_of(str(cells[place])) for _row, cells in sheet.rows):
+            ignored = tuple(other for other in columns.ignored if other != heading)
+            return replace(columns, index={**columns.index, "units": place}, ignored=ignored)
+    return columns
+
+
 def without_running_numbers(columns: Columns, sheet: Sheet) -> Columns:
     """Ignore a column of codes that only numbers the rows: next year the same numbers would belong to other members."""
     place = columns.index.get("code")
@@ -112,7 +129,7 @@ def _counts_up(codes: Sequence[str]) -> bool:
 def counted_in(heading: str) -> str:
     """Return what a column of figures counts, such as "bed"; "" when its heading does not say."""
     key = key_of(heading)
-    unit = key
+    unit = turnover_in(heading) or key
     for name, headings in COUNTED.items():
         if key in headings:
             unit = name
@@ -129,9 +146,12 @@ def columns_of(sheet: Sheet, given: Mapping[str, str]) -> dict[int, str]:
         name = _field_for(heading, taken=taken)
         if name is not None and place not in fields:
             fields[place] = name
+    columns = Columns({name: place for place, name in fields.items()}, ignored=())
+    columns = with_turnover(columns, sheet, given)
+    if "units" in columns.index:
+        fields[columns.index["units"]] = "units"
     if names_code_column(given):
         return fields
-    columns = Columns({name: place for place, name in fields.items()}, ignored=())
     remaining = without_running_numbers(columns, sheet).index
     return {place: name for place, name in fields.items() if name in remaining}
 

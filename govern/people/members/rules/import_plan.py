@@ -12,12 +12,15 @@ from govern.people.members.rules.addresses import PostalAddress
 from govern.people.members.rules.duplicates import Likeness, Lookalikes
 from govern.people.members.rules.import_cells import COUNTS, DAYS, FLAGS, JOINED, LEFT, is_unknown, understand
 from govern.people.members.rules.import_columns import (
+    COUNTED,
     Columns,
     counted_in,
     names_code_column,
     recognise,
+    with_turnover,
     without_running_numbers,
 )
+from govern.people.members.rules.import_turnover import Amounts, decimal_in
 from govern.people.members.rules.persons import (
     EMAIL,
     PERSON_FIELDS,
@@ -30,9 +33,11 @@ from govern.people.members.rules.persons import (
     people_in,
     people_in_rows,
 )
+from govern.people.members.rules.units import most_of
 from govern.tables.days import order_in, rough_day
 from govern.tables.headings import key_of, words_of
 from govern.tables.sheet import Cell, Sheet
+from govern.tariffs.reading import is_money
 
 FORMER = words_of("members_cells")["former"]
 """What a column of statuses says of an organisation that is no longer a member."""
@@ -159,22 +164,27 @@ def plan_import(  # noqa: PLR0913 - the file, the register, and what was said ab
     categories: Mapping[str, str],
     today: date,
     leave_out: Collection[int] = (),
+    units: Mapping[str, str] | None = None,
+    currency: str = "",
 ) -> Plan:
     """Work out what importing ``sheet`` would do to the register. Units without a year are for that of ``today``.
 
     ``given``: what a person has said about the columns and formats. ``categories``: their names by code.
-    ``leave_out``: the rows that are duplicates, and so create no member.
+    ``leave_out``: the rows that are duplicates, and so create no member. ``units``: what each category counts.
     """
-    columns = recognise(sheet.headers, given)
-    if not names_code_column(given):
-        columns = without_running_numbers(columns, sheet)
+    columns = _find_columns(sheet, given)
     plan = Plan(ignored_columns=columns.ignored)
     planner = _Planner(plan, members, categories, today)
     planner.leave_out = frozenset(leave_out)
     if "category" not in columns.index:
         planner.default_category = NO_CATEGORY
-    if "units" in columns.index:
-        planner.default_unit = counted_in(sheet.headers[columns.index["units"]])
+    planner.category_units = units or {}
+    amounts = None
+    if (place := columns.index.get("units")) is not None:
+        planner.default_unit = counted_in(sheet.headers[place])
+        if planner.may_be_money():
+            decimal = given.get("decimal") or decimal_in(cells[place] for _row, cells in sheet.rows)
+            amounts = Amounts(decimal, currency)
     order = given.get("date_order") or _guess_date_order(sheet, columns)
     for line in sheet.left_out:
         why = _("'%(text)s' is left out: %(why)s", text=line.text, why=line.why)
@@ -184,7 +194,7 @@ def plan_import(  # noqa: PLR0913 - the file, the register, and what was said ab
     blank_units = {}
     for row, cells, people_cells in _rows_by_member(sheet, columns):
         member_cells = {name: cells[place] for name, place in columns.index.items() if name not in PERSON_FIELDS}
-        values, faults = understand(member_cells, order, given.get("decimal", ""))
+        values, faults = understand(member_cells, order, given.get("decimal", ""), amounts)
         if faults:
             plan.refused.extend(RowFault(row, name, why) for name, why in faults)
             continue
@@ -210,6 +220,11 @@ def plan_import(  # noqa: PLR0913 - the file, the register, and what was said ab
     plan.warned[:] = [fault for fault in plan.warned if blank_units.get(fault) not in uncounted]
     planner.refuse_mass_renaming()
     return plan
+
+
+def _find_columns(sheet: Sheet, given: Mapping[str, Any]) -> Columns:
+    columns = with_turnover(recognise(sheet.headers, given), sheet, given)
+    return columns if names_code_column(given) else without_running_numbers(columns, sheet)
 
 
 def _join_street(values: dict[str, Any], columns: Columns) -> None:
@@ -314,6 +329,7 @@ class _Planner:
         self.first_row_by_name: dict[str, int] = {}
         self.default_category = ""
         self.default_unit = ""
+        self.category_units: Mapping[str, str] = {}
         self.has_code_of_other_member = False
         self.old_names: dict[int, str] = {}
         """Row -> the name that the member with this row's code would lose."""
@@ -529,7 +545,7 @@ class _Planner:
             code=code,
             category=category,
             values={name: values[name] for name in (*MEMBER_FIELDS, LEFT) if name in values},
-            units=self._units(values),
+            units=self._units(row, values, category),
             people=people,
         )
         self.plan.created.append(creation)
@@ -573,7 +589,7 @@ class _Planner:
             category = self._category_code(values["category"])
             if category != known.category:
                 new_category = category
-        units = self._units(values)
+        units = self._units(row, values, new_category or known.category)
         if units is not None:
             year, figure = units
             if known.units.get(year) == figure:
@@ -596,11 +612,31 @@ class _Planner:
         )
         self.plan.changed.append(change)
 
-    def _units(self, values: Mapping[str, Any]) -> tuple[int, int] | None:
-        """Return (year, figure) of the units that the row declares, if it does."""
+    def may_be_money(self) -> bool:
+        """Tell whether the file's figures can be amounts: its heading says so, or a category counts money."""
+        return any(map(is_money, [self.default_unit, *self.category_units.values()]))
+
+    def _units(self, row: int, values: Mapping[str, Any], category: str) -> tuple[int, int] | None:
+        """Return (year, figure) of the units that the row declares, if it does and its category can keep them."""
         if "units" not in values:
             return None
-        return values.get("year", self.today.year), values["units"]
+        figure = round(values["units"])
+        stated = values.get(COUNTS) or self.default_unit
+        counted = self.category_units.get(category, stated)
+        is_money_for_count = is_money(stated) and not is_money(counted)
+        is_count_for_money = stated in COUNTED and is_money(counted)
+        if is_money_for_count or is_count_for_money or figure > most_of(counted):
+            why = _(
+                "%(figure)s is left out, because it does not fit what category %(code)s counts. "
+                "To import it, change the category first",
+                figure=figure,
+                code=category,
+            )
+            self.plan.warned.append(RowFault(row, "units", why))
+            return None
+        if figure != values["units"]:
+            self.plan.warned.append(RowFault(row, "units", _("rounded to %(figure)s", figure=figure)))
+        return values.get("year", self.today.year), figure
 
     def _category_code(self, word: str) -> str:
         """Return the code of the category with this name or code; plan a new category if there is none."""

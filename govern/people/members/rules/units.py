@@ -2,6 +2,7 @@
 
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.tariffs.reading import MONEY_MOST, is_money
 
 MOST_UNITS = 1_000_000
 """A count above this is a typing mistake: no member has a million beds, rooms or employees."""
@@ -9,11 +10,15 @@ FIRST_YEAR = 1900
 LAST_YEAR = 2200
 
 
-def check_units(units: int, year: int) -> None:
+def most_of(unit: str) -> int:
+    return int(MONEY_MOST) if is_money(unit) else MOST_UNITS
+
+
+def check_units(units: int, year: int, unit: str = "") -> None:
     """Refuse a declared count or a year that can only be a typing mistake."""
-    if not 0 <= units <= MOST_UNITS:
+    if not 0 <= units <= most_of(unit):
         raise RuleBrokenError(
-            _("%(count)s is not valid. Enter a whole number from 0 to %(most)s.", count=units, most=MOST_UNITS)
+            _("%(count)s is not valid. Enter a whole number from 0 to %(most)s.", count=units, most=most_of(unit))
         )
     if not FIRST_YEAR <= year <= LAST_YEAR:
         raise RuleBrokenError(_("%(year)s is not valid. Enter a year such as 2027.", year=year))

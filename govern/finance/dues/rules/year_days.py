@@ -1,0 +1,36 @@
+"""A day of every year, such as a due date, as a person types it. A fee scale stores it as "MM-DD". Pure."""
+
+import re
+from typing import NamedTuple
+
+from govern.tariffs.aliases import month_and_day
+from govern.tariffs.reading import year_day
+
+IN_DIGITS = re.compile(r"([0-9]{1,2}) ?([-/.]) ?([0-9]{1,2})\.?")
+MONTH_FIRST = frozenset({"US", "CA", "PH", "JP", "KR", "CN", "TW", "HU"})
+
+
+class TypedDay(NamedTuple):
+    stored: str
+    is_ambiguous: bool = False
+
+
+def read_year_day(text: str, country: str) -> TypedDay:
+    """Read "1 March", "28-02" or "01/03". What is no day stays as it is, for the fee scale to refuse."""
+    found = IN_DIGITS.fullmatch(text)
+    if found is None:
+        return TypedDay(month_and_day(text))
+    first, mark, second = found.groups()
+    readings = [f"{second:0>2}-{first:0>2}", f"{first:0>2}-{second:0>2}"]
+    # With a hyphen the month comes first, as in the file of a fee scale.
+    if mark == "-" or country in MONTH_FIRST:
+        readings.reverse()
+    possible = [reading for reading in readings if year_day(reading)]
+    if not possible:
+        return TypedDay(text)
+    return TypedDay(possible[0], is_ambiguous=len(set(possible)) > 1)
+
+
+def day_in_words(stored: str) -> str:
+    day = year_day(stored)
+    return str(day.words) if day else stored

@@ -1,0 +1,56 @@
+"""A column of turnover in a member file. Its cells are read like the amounts of a bank's table."""
+
+import re
+from collections.abc import Iterable
+from contextlib import suppress
+from decimal import Decimal
+from typing import NamedTuple
+
+from govern.bankfiles.cells import decimal_of, digits_of, figure_of
+from govern.bankfiles.currencies import CURRENCIES, same_currency
+from govern.kernel.errors import InputError
+from govern.kernel.messages import gettext as _
+from govern.tables.headings import key_of
+from govern.tariffs.reading import MONEY_MOST
+
+HEADING = re.compile(
+    r"(?:annual |yillik )?"
+    r"(turnover|revenue|sales|umsatz|facturacion|ingresos|ventas|faturacao|faturamento|ciro|hasilat"
+    r"|(?:volumen?|cifra) de negocios?)"
+    r"(?: anual| anuales)?"
+)
+
+
+def turnover_in(heading: str) -> str:
+    """Return what a heading such as "Annual turnover 2026 (EUR)" calls a turnover, or "" for any other."""
+    words = key_of(heading).split()
+    telling = [word for word in words if word.upper() not in CURRENCIES and not re.fullmatch(r"20\d\d|tl", word)]
+    found = HEADING.fullmatch(" ".join(telling))
+    return found[1] if found else ""
+
+
+def decimal_in(cells: Iterable[object]) -> str:
+    """Return the decimal mark that the amounts of a column show, or "" where they leave it open or differ."""
+    bodies = [figure.body for cell in cells if (figure := figure_of(str(cell)))]
+    with suppress(InputError):
+        return decimal_of(bodies, "")
+    return ""
+
+
+class Amounts(NamedTuple):
+    """How the amounts of one file are written."""
+
+    decimal: str
+    currency: str
+
+    def read(self, text: str) -> Decimal:
+        """Return the amount in a cell; InputError for what is none, or could be two."""
+        no_amount = InputError(_("%(text)s is not an amount in %(currency)s.", text=text[:40], currency=self.currency))
+        figure = figure_of(text)
+        if figure is None or figure.sign < 0 or not same_currency(figure.currency, self.currency):
+            raise no_amount
+        whole, decimals = digits_of(figure, decimal_of([figure.body], self.decimal, self.currency), "")
+        amount = Decimal(f"{whole}.{decimals}")
+        if amount > MONEY_MOST:
+            raise no_amount
+        return amount
