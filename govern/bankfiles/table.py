@@ -53,7 +53,7 @@ def read_table(content: bytes, given: Mapping[str, Any]) -> Table:
         # A heading of the map counts double. Known headings count only in a row that has a date and an amount.
         score = 2 * len(mapped_headings & {key_of(cell) for cell in cells if cell})
         fields = meanings(cells)
-        if enough(fields.values()):
+        if enough(fields.values()) or {"date", "mark"} <= set(fields.values()):
             score += len(fields)
         return score
 
@@ -129,7 +129,7 @@ def _guess_by_cells(
     headings: Sequence[str], found: Mapping[int, str], below: Sequence[list[str]], before: Sequence[Row]
 ) -> dict[int, str]:
     """Return the fields of columns whose headings mean several things, or nothing to us, by their cells."""
-    more: dict[int, str] = {}
+    more = _find_signed_amounts(found, below)
     if _is_of_the_other_side(found, below, before):
         more |= {place: "counter_account" for place, name in found.items() if name == "account"}
     if "currency" not in found.values():
@@ -143,6 +143,18 @@ def _guess_by_cells(
         words = {place for cells in below for place, cell in enumerate(cells) if re.search(r"[^\W\d_]{3}", cell)}
         more |= dict.fromkeys(sorted(words - found.keys() - more.keys()), "reference")
     return more
+
+
+def _find_signed_amounts(found: Mapping[int, str], below: Sequence[list[str]]) -> dict[int, str]:
+    """Take a column such as "Debit/Credit" for the amount, if no other is and it holds amounts, not marks."""
+    if enough(found.values()):
+        return {}
+    for place, name in found.items():
+        cells = {row[place] for row in below} - {""}
+        # Some banks write 1 and -1, or 1 and 2, for the direction.
+        if name == "mark" and all(map(figure_of, cells)) and any(len(cell.strip("+-")) > 1 for cell in cells):
+            return {place: "amount"}
+    return {}
 
 
 def _is_of_the_other_side(found: Mapping[int, str], below: Sequence[list[str]], before: Sequence[Row]) -> bool:

@@ -56,5 +56,9 @@ class InputError(GovernError):
         return "\n".join(map(str, self.faults))
 
 
+class QuestionError(InputError):
+    """Nothing is wrong with the input, but it is taken only once a person has answered this."""
+
+
 class WrongKeyError(InputError):
     """A key of the audit log is missing, or is not the one that the database knows."""

@@ -17,7 +17,7 @@ from wtforms.widgets import CheckboxInput, ListWidget
 
 from govern.kernel.canonical import digest
 from govern.kernel.countries import country_names
-from govern.kernel.errors import InputError, RuleBrokenError, StepMissingError
+from govern.kernel.errors import InputError, QuestionError, RuleBrokenError, StepMissingError
 from govern.web.shell import is_own_mail_waiting
 from govern.web.transaction import release
 
@@ -204,6 +204,17 @@ class LinkedRefusal(str):
         return self
 
 
+class Question(str):
+    """What a form asks before it goes on. A page with nothing else to say does not call it a problem."""
+
+    __slots__ = ()
+    is_question = True
+
+    def __str__(self) -> str:
+        """Stay a question where messages are turned into text."""
+        return self
+
+
 def _with_link(refused: StepMissingError) -> LinkedRefusal:
     message = LinkedRefusal(refused)
     values: dict[str, Any] = dict(refused.link.values)
@@ -220,6 +231,8 @@ def attempt(form: FlaskForm, act: Callable[[], T]) -> T | None:
     """
     try:
         return act()
+    except QuestionError as asked:
+        messages: list[str] = [Question(fault) for fault in asked.faults]
     except InputError as refused:
         messages = refused.faults
     except StepMissingError as refused:

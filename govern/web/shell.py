@@ -56,6 +56,11 @@ class Shell:
     demo: bool = False
     mail_warning: MailWarning | None = None
 
+    @property
+    def only_asks(self) -> bool:
+        """Whether all that held the form back are questions (``forms.Question``)."""
+        return all(getattr(message, "is_question", False) for _field, message in self.errors)
+
 
 def wants_fragment() -> bool:
     """Return whether htmx will swap a part of the page. Boosted and history-restore requests need all of it."""

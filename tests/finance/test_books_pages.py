@@ -9,6 +9,7 @@ import pytest
 from sqlalchemy import select
 
 from govern.extensions import db
+from govern.finance.dues.actions.payments import record_payment
 from govern.finance.ledger.actions.chart import add_fund
 from govern.finance.ledger.actions.manual_entries import book_by_hand, book_opening
 from govern.finance.ledger.actions.periods import close_period
@@ -18,9 +19,9 @@ from govern.finance.ledger.rules.entries import LegDraft
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.clock import at_local, frozen_at
 from govern.people.accounts.models import User
-from tests.support import factories
+from tests.support import factories, payers
 from tests.support.factories import ZONE
-from tests.support.pages import flashed, is_empty
+from tests.support.pages import flashed, is_empty, text_in
 
 DAY = date(2025, 5, 2)
 HEAD = {"booked_on": "2026-11-19", "text": "Paper", "document": "Receipt 12"}
@@ -45,6 +46,7 @@ def close(client, last_on):
     asked = client.post("/ledger/closings", data={"last_on": last_on})
     assert asked.status_code == 422
     assert "Close anyway" in asked.text
+    assert text_in(asked, "error-summary-h") == "Check before you continue"
     seen = re.search(r'name="seen" type="hidden" value="(\w+)"', asked.text)[1]
     assert client.post("/ledger/closings", data={"last_on": last_on, "seen": seen}).status_code == 303
 
@@ -269,3 +271,11 @@ def test_auditors_read_and_write_nothing(app, keys):
 def test_a_portuguese_cluster_has_portuguese_accounts(app, at_d):
     factories.cluster(locale="pt_PT")
     assert db.session.scalar(select(Account.name).where(Account.code == BANK)) == "Banco"
+
+
+@pytest.mark.parametrize(("real", "status"), [("100.00", 303), ("150.00", 422), ("", 422)])
+def test_books_that_agree_with_the_real_balance_close_without_a_question(app, at_d, real, status):
+    aurora, _borealis = payers.two_hotels()
+    record_payment(SYSTEM, aurora.member, received_on=date(2026, 3, 2), amount_minor=100_00, reference="")
+    typed = {"last_on": "2026-03-31", "balance_1000": real}
+    assert payers.secretariat().post("/ledger/closings", data=typed).status_code == status

@@ -1,9 +1,11 @@
 """The list proposes what a payee had last time, and booked lines say what they are."""
 
+import re
 from datetime import date
 
 import pytest
 
+from govern.extensions import db
 from govern.finance.banking.actions.accounts import add_account
 from govern.finance.banking.actions.booking import book_line, set_aside
 from govern.finance.banking.actions.corrections import correct_line
@@ -14,6 +16,7 @@ from govern.finance.banking.queries.proposals import propose_bookings
 from govern.finance.banking.rules.parts import AccountPart, EntryPart, MemberPart
 from govern.finance.dues.actions.accounts import store_open_items
 from govern.finance.dues.actions.payments import record_payment
+from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.invoices.actions.issuing import agree_plan
 from govern.finance.ledger.actions import chart
 from govern.finance.ledger.actions.manual_entries import book_by_hand
@@ -21,8 +24,9 @@ from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.rules.chart import BANK, AccountKind, FundKind
 from govern.finance.ledger.rules.entries import LegDraft, Use
 from govern.kernel.actor import SYSTEM
+from govern.services.cluster.queries import get_cluster
 from tests.support import factories, spending
-from tests.support.banking import IBAN, SENDER, billed, bring_in, camt, transaction
+from tests.support.banking import IBAN, SAVINGS, SENDER, add_savings, billed, bring_in, camt, transaction
 from tests.support.edits import forms_of, save
 from tests.support.pages import leads_to, text_in
 from tests.support.reviews import on_day
@@ -252,3 +256,52 @@ def test_booked_lines_name_their_members_and_accounts_and_are_found_by_them(auro
     for text, expected in (searches | {"6300": [], "%": [], "9" * 40: []}).items():
         page = staff.get("/bank/booked", query_string={"q": text})
         assert [key for key in ids if leads_to(page, f"/bank/lines/{key}/correct")] == expected
+
+
+def book_ticked():
+    proposals = propose_bookings(list_open())
+    return book_chosen(SYSTEM, {line_id: one.key for line_id, one in proposals.items() if one.likely})
+
+
+def test_a_payee_whose_text_ends_in_a_changing_code_is_learnt(aurora):
+    unnamed = {"name": "", "account": ""}
+    booked(text="CARD HOSTING*KXQWE", day="2026-02-01", **unnamed)
+    booked(text="CARD HOSTING*AB-7C-PLM", **unnamed)
+    proposal = proposal_of(arrives(text="CARD HOSTING*ZUTRE", **unnamed))
+    assert (proposal.account.account, proposal.likely) == ("6200", True)
+    assert proposal_of(arrives("-35.00", "CARD HOSTING FAIR", **unnamed)) is None
+
+
+def test_money_to_a_member_with_credit_is_proposed_as_its_refund_once(aurora):
+    record_payment(SYSTEM, aurora, received_on=date(2026, 3, 1), amount_minor=1600_00, reference="")
+    arrives("-40.00", "Paid too much", name=aurora.name)
+    arrives("-40.00", "Coffee", name=aurora.name, day="2026-04-02")
+    assert book_ticked() == 1
+    assert standing_of(aurora.id, TODAY).balance_minor == 0
+
+
+@pytest.mark.parametrize("books_between", [False, True])
+def test_a_transfer_between_own_accounts_is_proposed_and_posted_once(aurora, books_between):
+    savings = add_savings()
+    bring_in(camt(transaction("500.00", "Reserve", name="", account=IBAN, day="2026-04-02"), iban=SAVINGS))
+    if books_between:
+        assert book_ticked() == 1
+    arrives("-500.00", "Reserve", name="", account=SAVINGS)
+    book_ticked()
+    book_ticked()
+    assert not list_open()
+    assert (balance_of(BANK), balance_of(savings.ledger_account)) == (-500_00, 500_00)
+
+
+def test_with_the_books_off_no_page_of_dues_or_bank_numbers_an_account(staff):
+    get_cluster().extras = ""
+    line_id = arrives().line.id
+    db.session.commit()
+    for address in ("/dues/payments/new", "/dues/invoices/1", "/bank/", "/bank/queue", f"/bank/lines/{line_id}"):
+        page = staff.get(address)
+        assert page.status_code == 200
+        assert not re.search(r"1000 |6200 |entry \d", text_in(page, "main"))
+    assert staff.get("/bank/queue").text.count("<option") == 3
+    staff.post("/bank/queue", data={"line": f"{line_id}:", f"account-{line_id}": "aside"})
+    assert not list_open()
+    assert balance_of(BANK) == 0

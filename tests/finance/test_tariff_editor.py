@@ -13,6 +13,7 @@ from govern.finance.dues.actions.tariffs import save_draft
 from govern.finance.dues.models import TariffDraft
 from govern.finance.dues.queries.tariffs import document_of, find_tariff, read_document
 from govern.finance.dues.rules.year_days import day_in_words, read_year_day
+from govern.services.cluster.queries import get_cluster
 from govern.tariffs import read_tariff
 from tests.support import factories
 from tests.support.dues import STAFF
@@ -126,6 +127,8 @@ def test_an_unclear_amount_is_refused_at_its_field_however_often_it_is_sent(page
 )
 def test_a_due_date_that_could_be_two_days_is_told_in_words(page_of, typed, meant, is_told):
     staff, url, _draft_id = page_of
+    get_cluster().zone = "America/Mexico_City"
+    db.session.commit()
     saved = staff.post(url, data=fields_of(staff.get(url).text) | {"due": typed}, follow_redirects=True)
     assert (meant in flashed(saved, "warn")) is is_told
     assert fields_of(staff.get(url).text)["due"] == meant

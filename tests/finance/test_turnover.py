@@ -7,6 +7,8 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.finance.dues.actions.assessing import open_year
+from govern.finance.dues.actions.declarations import record_figure
+from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.tariffs import adopt_document
 from govern.finance.dues.models import UnitDeclaration
 from govern.finance.dues.queries.years import get_year
@@ -15,6 +17,7 @@ from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError
 from govern.people.members.actions.importing import apply_import, upload_import
 from govern.people.members.models import UnitReport
+from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.tariffs import read_tariff
 from govern.tariffs.payers import Facts
@@ -97,3 +100,15 @@ def test_a_turnover_never_takes_the_place_of_beds():
     plan = bring_in(table("900000", heading="Ciro 2026 (TL)"))
     assert reported() == [80]
     assert [fault.field for fault in plan.warned] == ["units"]
+
+
+def test_a_year_that_was_billed_by_an_unclear_figure_still_opens():
+    bring_in(table("760"))
+    today = today_here()
+    stored = record_figure(SYSTEM, get_member(1), year=2026, unit="turnover", value="760", evidence="Letter", on=today)
+    open_year(SYSTEM, 2026)
+    issue_invoices(SYSTEM, 2026, issued_on=today)
+    stored.value = "760.000"  # as an earlier version kept it
+    staff = secretariat()
+    for address in ("/", "/members/1", "/dues/invoices/1", "/dues/units", "/dues/years/2027", "/dues/years/2026"):
+        assert staff.get(address).status_code == 200

@@ -5,7 +5,7 @@ STEPS = {
         session_end switch_capacity""",
     "attachments": "edit take_away",
     "banking": """aside close_account columns confirm delete_account directions discard discard_past
-        edit_account past_columns record_past return_payment split_account take_back undo undo_past""",
+        edit_account move past_columns record_past return_payment split_account take_back undo undo_past""",
     "bodies": """abolish_seat agree_to_correction confirm_seat correct_seat delete delete_seat edit edit_seat limit
         notice refuse_correction""",
     "budgets": "assign_cost check_income draft_sums end_order held remove_limit",

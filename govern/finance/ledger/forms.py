@@ -1,6 +1,6 @@
 """Shapes of what is typed on the pages of the books. Amounts are typed in major units with a dot."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import date
 from secrets import token_hex
 from typing import Any
@@ -14,15 +14,15 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from wtforms.validators import InputRequired, Length
 
 from govern.finance.ledger import signals
-from govern.finance.ledger.queries.chart import list_money_accounts, usual_money_account
+from govern.finance.ledger.queries.chart import account_label, list_money_accounts, usual_money_account
 from govern.finance.ledger.rules.booking_texts import read_text
 from govern.finance.ledger.rules.chart import AccountKind, FundKind
 from govern.finance.ledger.rules.entries import LegDraft, Use
-from govern.finance.ledger.rules.periods import ClosingPoint
+from govern.finance.ledger.rules.periods import ClosingPoint, list_doubts
 from govern.kernel import messages
 from govern.kernel.canonical import digest
 from govern.kernel.currency import Money
-from govern.kernel.errors import InputError
+from govern.kernel.errors import InputError, QuestionError
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.jobs.actions.submissions import find_made
 from govern.services.jobs.rules import submission_key
@@ -69,7 +69,9 @@ class MoneyAccountField(SelectField):
 
     def __init__(self, label: str, **options: Any) -> None:
         usual = usual_money_account(today_here())
-        choices = [SelectChoice(account.code, f"{account.code} {account.name}") for account in list_money_accounts()]
+        choices = [
+            SelectChoice(account.code, account_label(account.code, account.name)) for account in list_money_accounts()
+        ]
         super().__init__(label, choices=choices, default=usual, **options)
 
 
@@ -108,7 +110,7 @@ class MoneyForm(OnceForm):
         if found is None or find_made(key) is not None:
             return
         self.asks_if_another = True
-        raise InputError(
+        raise QuestionError(
             messages.gettext(
                 "The books already have %(amount)s on %(day)s (%(text)s). If this is other money, tick "
                 "Record it anyway.",
@@ -275,18 +277,18 @@ class CloseForm(FlaskForm):
     last_on = DateField(_l("Last day"), [Required()])
     remarks = TextAreaField(_l("Remarks"), [Length(max=LONG)])
 
-    def ask_once(self, points: Iterable[ClosingPoint]) -> None:
-        """Warn once, by InputError, if points of the checklist for closing fail; a second sending goes through.
+    def ask_once(self, points: Sequence[ClosingPoint]) -> None:
+        """Warn once, by QuestionError, if points of the checklist for closing fail; a second sending goes through.
 
         The hidden field ``seen`` holds a hash of the day and the failed points, so the warning comes again if they
         change.
         """
         day = text_value(self.last_on)
-        mark = digest([day, *(point.text for point in points if not point.holds)])
+        mark = digest([day, *(point.text for point in list_doubts(points))])
         # The hash of the day alone means that nothing fails.
         if mark != digest([day]) and mark != self.seen.data:
             self.seen.data = mark
-            raise InputError(_("Some checks failed. Review them, or close anyway."))
+            raise QuestionError(_("Some checks failed. Review them, or close anyway."))
 
 
 class ScanForm(FlaskForm):

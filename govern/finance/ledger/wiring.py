@@ -6,6 +6,7 @@ from sqlalchemy import ColumnElement, exists, select
 from govern.finance.ledger.actions.chart import seed_chart
 from govern.finance.ledger.actions.manual_entries import BY_HAND
 from govern.finance.ledger.models import Account, Closing, Entry, Leg, Promise
+from govern.finance.ledger.queries.chart import account_label
 from govern.finance.ledger.queries.invariants import CHECKS
 from govern.finance.ledger.routes.blueprint import bp
 from govern.finance.ledger.routes.questions import ask_about_reopening
@@ -24,6 +25,7 @@ def register(app: Flask) -> None:
     founded.connect(app, seed_chart)
     add_request_kinds(app, REOPENING)
     allow_stand_ins(app, REOPENING, ask_about_reopening)
+    app.add_template_global(account_label)
     extra_data.fill(app, {Extra.BOOKS: _holds_more_than_dues()})
 
 

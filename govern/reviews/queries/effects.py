@@ -16,6 +16,8 @@ from govern.voting.votes.queries.subjects import count_subjects
 
 def states_of(decision_ids: Collection[int]) -> Mapping[int, Effect]:
     """Return, by id, what each of these decisions may be used for now. One without reviews is effective."""
+    if not decision_ids:
+        return {}
     now = clock.now()
     # Several departments may review one subject, so each subject's code has a list of effects.
     effects: dict[int, dict[str, list[SubjectEffect]]] = {decision_id: {} for decision_id in decision_ids}

@@ -8,6 +8,7 @@ KEPT = (
     "confirm",
     "directions",
     "discard",
+    "move",
     "undo",
     "new_account",
     "close_account",

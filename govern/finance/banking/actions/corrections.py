@@ -24,14 +24,14 @@ from govern.finance.ledger.queries.periods import closed_through
 from govern.finance.ledger.rules.periods import check_open
 from govern.kernel.actor import Actor
 from govern.kernel.currency import Money
-from govern.kernel.errors import RuleBrokenError
+from govern.kernel.errors import QuestionError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.services.jobs.actions.submissions import find_made, note_made
 
 
-class NeedlessFeesError(RuleBrokenError):
+class NeedlessFeesError(QuestionError):
     """The slip has caused fees, and nobody has said yet whether to cancel them. ``fees``: a name by invoice."""
 
     def __init__(self, fees: Mapping[int, str]) -> None:

@@ -253,7 +253,7 @@ def undo_import(actor: Actor, run: BankImport) -> None:
         raise RuleBrokenError(
             _("Booked transactions in this import: %(count)s. Reverse their entries first.", count=count)
         )
-    later = _find_relying_import(run)
+    later = find_relying_import(run)
     if later is not None:
         raise RuleBrokenError(
             _("Import %(later)s has some of the same transactions. Undo that import first.", later=later)
@@ -270,7 +270,7 @@ def undo_import(actor: Actor, run: BankImport) -> None:
     record(actor, "bank_file.undone", "bank_import", run.id, after={"file": run.file_name})
 
 
-def _find_relying_import(run: BankImport) -> int | None:
+def find_relying_import(run: BankImport) -> int | None:
     """Return the newest later import of the same account that skipped movements as known, or None.
 
     They may be movements of ``run``, and would be missing altogether once that is undone.

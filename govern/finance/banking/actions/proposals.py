@@ -6,10 +6,10 @@ from typing import Any
 from sqlalchemy import func, select
 
 from govern.extensions import db
-from govern.finance.banking.actions.booking import book_line
+from govern.finance.banking.actions.booking import book_line, set_aside
 from govern.finance.banking.models import BankLine
 from govern.finance.banking.queries.lines import LineRow, is_open, list_open, open_among
-from govern.finance.banking.queries.payees import list_plain_accounts, may_choose_account
+from govern.finance.banking.queries.payees import NOT_DUES, list_plain_accounts, may_choose_account
 from govern.finance.banking.queries.proposals import parts_of, propose_bookings
 from govern.finance.banking.rules.matching import ProposedBooking
 from govern.finance.banking.rules.parts import AccountPart
@@ -42,7 +42,7 @@ def book_chosen(actor: Actor, shown: Mapping[int, str], accounts: Mapping[int, s
 
     By line, ``shown`` has the key of the proposal, and ``accounts`` the account that was chosen in its place.
     """
-    offered = list_plain_accounts() if accounts else {}
+    offered = {NOT_DUES, *list_plain_accounts()} if accounts else set()
 
     def choose(row: LineRow, proposal: ProposedBooking | None) -> ProposedBooking | None:
         line = row.line
@@ -111,5 +111,8 @@ def book_in_worker(arguments: dict[str, Any]) -> None:
 
 
 def book_proposal(actor: Actor, line: BankLine, proposal: ProposedBooking) -> None:
+    if proposal.account and proposal.account.account == NOT_DUES:
+        set_aside(actor, line)
+        return
     reason = "; ".join(map(in_cluster_language, proposal.reasons))
     book_line(actor, line, parts_of(proposal), reason=reason)

@@ -29,7 +29,7 @@ from govern.finance.banking.rules.parts import (
 from govern.finance.dues.forms.fields import until_today
 from govern.finance.invoices.queries.payers import get_payer
 from govern.finance.ledger.forms import MoneyAccountField, offer_use, with_chosen_use
-from govern.finance.ledger.queries.chart import list_choices
+from govern.finance.ledger.queries.chart import account_label, list_choices
 from govern.finance.ledger.queries.costs import offer_uses
 from govern.finance.ledger.rules.chart import BANK_CHARGES, DUES_FUND, DUES_INCOME
 from govern.finance.ledger.rules.entries import Use
@@ -145,7 +145,9 @@ class BookingForm(FlaskForm):
             self.add_row()
         accounts, funds = list_choices()
         account_choices = [SelectChoice("", "")]
-        account_choices += [SelectChoice(account.code, f"{account.code} {account.name}") for account in accounts]
+        account_choices += [
+            SelectChoice(account.code, account_label(account.code, account.name)) for account in accounts
+        ]
         use_choices = offer_use(offer_uses())
         for entry in self.rows:
             row: Any = entry.form

@@ -12,7 +12,9 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from wtforms.validators import InputRequired, Length
 
 from govern.bankfiles.model import Question
+from govern.finance.banking.models import BankAccount
 from govern.finance.ledger.forms import MoneyAccountField
+from govern.finance.ledger.queries.chart import account_label
 from govern.web.dates import DateField
 from govern.web.forms import EditForm, Required
 
@@ -101,7 +103,7 @@ class AccountForm(FlaskForm):
     ledger_account = SelectField(_l("Account in the books"), default="")
 
     def offer(self, free_accounts: Iterable[Any]) -> "AccountForm":
-        choices = [SelectChoice(account.code, f"{account.code} {account.name}") for account in free_accounts]
+        choices = [SelectChoice(account.code, account_label(account.code, account.name)) for account in free_accounts]
         self.ledger_account.choices = [SelectChoice("", _("The next free account")), *choices]
         return self
 
@@ -113,3 +115,11 @@ class SplitForm(FlaskForm):
 
 class AsideForm(FlaskForm):
     reason = StringField(_l("What it is"), [Length(max=LONG)])
+
+
+class MoveForm(FlaskForm):
+    account = SelectField(_l("Account"), coerce=int)
+
+    def offer(self, accounts: Iterable[BankAccount]) -> "MoveForm":
+        self.account.choices = [SelectChoice(str(account.id), account.name) for account in accounts]
+        return self

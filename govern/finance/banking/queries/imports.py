@@ -11,7 +11,7 @@ from govern.bankfiles.reading import is_table, read_each
 from govern.bankfiles.table import OWN_ACCOUNTS, Table, read_table
 from govern.database import fetch
 from govern.extensions import db
-from govern.finance.banking.models import BankAccount, BankImport
+from govern.finance.banking.models import BankAccount, BankImport, BankStatement
 from govern.finance.banking.queries.accounts import list_accounts
 from govern.finance.banking.queries.directions import recall_answers
 from govern.kernel.errors import InputError
@@ -28,6 +28,20 @@ def get_import(import_id: int) -> BankImport:
 
 def list_imports() -> Sequence[BankImport]:
     return db.session.scalars(select(BankImport).order_by(BankImport.id.desc()).limit(IMPORTS_LISTED)).all()
+
+
+def list_accounts_of(run: BankImport) -> Sequence[BankAccount]:
+    of_run = select(BankStatement.account_id).where(BankStatement.import_id == run.id)
+    return db.session.scalars(select(BankAccount).where(BankAccount.id.in_(of_run)).order_by(BankAccount.id)).all()
+
+
+def list_move_targets(run: BankImport) -> list[BankAccount]:
+    """Return the accounts that an imported table can move to. Files of other formats name their account."""
+    present = list_accounts_of(run)
+    if run.format != "csv" or run.undone_at is not None or len(present) != 1:
+        return []
+    [source] = present
+    return [account for account in list_accounts() if account is not source and account.currency == source.currency]
 
 
 MAPS = "bank"

@@ -8,18 +8,25 @@ from sqlalchemy import ColumnElement, and_, select
 from govern.extensions import db
 from govern.finance.banking.models import BankAccount, BankLine, LineBooking
 from govern.finance.banking.queries.lines import LineRow
+from govern.finance.banking.queries.refunds import propose_refunds
 from govern.finance.banking.queries.returns import find_possible_returns
+from govern.finance.banking.queries.transfers import propose_transfers
 from govern.finance.banking.rules.bookings import BookingKind
 from govern.finance.banking.rules.confirming import Unconfirmed, is_expected
 from govern.finance.banking.rules.matching import LIKELY, ProposedBooking, Received, with_unconfirmed
 from govern.finance.banking.rules.parts import AccountPart
 from govern.finance.banking.rules.payees import Payees, Precedent, Purpose
 from govern.finance.ledger.models import Account, Fund, Leg
+from govern.finance.ledger.queries.chart import account_label
 from govern.finance.ledger.queries.costs import repeat_uses
-from govern.finance.ledger.rules.chart import DUES_FUND, DUES_INCOME, KEPT_BY_DUES, AccountKind
+from govern.finance.ledger.rules.chart import BANK_CHARGES, DUES_FUND, DUES_INCOME, KEPT_BY_DUES, AccountKind
 from govern.finance.ledger.signals import NamedUse
 from govern.kernel.messages import gettext as _
+from govern.services.cluster import queries as cluster_queries
+from govern.services.cluster.rules.settings import Extra
 
+NOT_DUES = "aside"
+"""Chosen in the place of an account, it sets the line aside."""
 REMEMBERED = 3000
 """So many of the newest bookings are looked at."""
 
@@ -41,6 +48,15 @@ def list_plain_accounts() -> dict[str, str]:
     """Return the names of the accounts that can be chosen in the list, by code."""
     accounts = db.session.scalars(select(Account).where(_is_plain_account()).order_by(Account.code))
     return {account.code: account.name for account in accounts}
+
+
+def list_line_choices() -> dict[str, str]:
+    """Return what the list offers for a line. Who keeps no books here only has to get other money out of the way."""
+    accounts = list_plain_accounts()
+    if cluster_queries.uses(Extra.BOOKS):
+        return {code: account_label(code, name) for code, name in accounts.items()}
+    charges = {code: name for code, name in accounts.items() if code == BANK_CHARGES}
+    return {NOT_DUES: _("Not dues: set it aside"), **charges}
 
 
 def may_choose_account(row: LineRow, proposal: ProposedBooking | None) -> bool:
@@ -77,6 +93,11 @@ def propose_accounts(
             proposals[line_id] = ProposedBooking(
                 line_id, parts=(), invoices=(), score=0, reasons=reasons, may_be_entered=True
             )
+    for line_id, proposal in (propose_refunds(rows, returns) | propose_transfers(rows)).items():
+        known = proposals.get(line_id)
+        # A mere guess does not go before what the payee had last time.
+        if proposal.likely or known is None or known.account is None:
+            proposals[line_id] = proposal
     return proposals
 
 
@@ -120,7 +141,7 @@ def _propose(
     row: LineRow, precedent: Precedent, purpose: Purpose, named_use: NamedUse | None, doubts: Sequence[str]
 ) -> ProposedBooking:
     part = AccountPart(purpose.account, row.line.amount_minor, purpose.fund)
-    names = [f"{purpose.account} {precedent.account_name}"]
+    names = [account_label(purpose.account, precedent.account_name)]
     if purpose.fund != DUES_FUND:
         names.append(precedent.fund_name)
     if named_use is not None:

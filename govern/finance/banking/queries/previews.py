@@ -147,13 +147,14 @@ def preview_for(parts: Sequence[Part], given: Mapping[str, Any]) -> Preview:
     for _part, pairs in accepted:
         for _account, statement in pairs:
             entries += statement.entries
-    known = _load_known(entries)
+    known = load_known(entries)
     ends = {StatementEnd(account.id, day, closing) for account, day, closing in stored}
     misread = list_misread()
     previews = []
     for part, pairs in accepted:
         for previewed in _compare_with_known(part, pairs, known, ends):
-            previews.append(_mark_misread(previewed, misread))
+            warned = _warn_of_other_accounts(previewed, list(accounts.values()), known)
+            previews.append(_mark_misread(warned, misread))
     files = [part.file for part, _pairs in accepted if part.file]
     formats = dict.fromkeys(file.format for file in files)
     left_out = dict.fromkeys(heading for file in files for heading in file.left_out)
@@ -265,6 +266,26 @@ def _compare_with_known(
     return previews
 
 
+def _warn_of_other_accounts(
+    previewed: PreviewStatement, accounts: Sequence[BankAccount], known: Mapping[int, Sequence[Fingerprint]]
+) -> PreviewStatement:
+    """Warn if another account has most of what would be added. Two accounts can well have the same monthly fee."""
+    new = [row.entry for row in previewed.entries if row.state is Found.NEW]
+    warnings = list(previewed.statement.warnings)
+    for other in accounts:
+        if other is previewed.account or not known.get(other.id):
+            continue
+        states = sort_out([fingerprint_of(other.number, entry, "") for entry in new], known[other.id])
+        if 2 * states.count(Found.KNOWN) > len(new):
+            warning = _(
+                "These transactions have already been imported into %(name)s. If that was the wrong account, "
+                "cancel this import, open the earlier one and move it.",
+                name=other.name,
+            )
+            warnings.append(warning)
+    return replace(previewed, statement=replace(previewed.statement, warnings=tuple(warnings)))
+
+
 def _warning_of_turned(account: BankAccount, entry: Entry) -> str:
     """Name an entry that an earlier table brought in with the opposite sign."""
     payment = entry.details[0]
@@ -350,7 +371,7 @@ def _is_covered(
     return came_in == statement.credits_minor and went_out == statement.debits_minor
 
 
-def _load_known(entries: Sequence[Entry]) -> dict[int, list[Fingerprint]]:
+def load_known(entries: Sequence[Entry]) -> dict[int, list[Fingerprint]]:
     """Return by account the stored movements from the first to the last day of these entries."""
     known: dict[int, list[Fingerprint]] = defaultdict(list)
     if not entries:

@@ -30,10 +30,11 @@ from govern.finance.banking.routes.blueprint import bp
 from govern.finance.banking.routes.imports import redirect_to_import
 from govern.finance.banking.rules.access import may_manage_bank, may_read_bank
 from govern.finance.invoices.queries.papers import sender_on
+from govern.finance.invoices.rules.check_digits import check_account_digits
 from govern.finance.ledger.routes.spans import day_of
 from govern.finance.ledger.rules.access import may_manage_books
 from govern.kernel.currency import major_text
-from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.cluster.queries import country_here, get_cluster, today_here
 from govern.services.deletions.queries import Deletion
 from govern.services.deletions.routes import deletion_page
 from govern.web.access import actor, allow
@@ -114,6 +115,7 @@ def new_account() -> Response:
     form = AccountForm().offer(list_free_ledger_accounts())
 
     def act() -> None:
+        check_account_digits(text_value(form.number), sender_on(today_here()).country or country_here())
         add_account(
             actor(),
             name=text_value(form.name),

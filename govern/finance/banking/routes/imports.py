@@ -18,13 +18,15 @@ from govern.finance.banking.actions.imports import (
     choose_encoding,
     confirm_import,
     discard_import,
+    find_relying_import,
     map_statement,
     undo_import,
 )
-from govern.finance.banking.forms.statements import BANK_FIELDS, ImportForm, account_names, directions_form
+from govern.finance.banking.actions.moving import move_import
+from govern.finance.banking.forms.statements import BANK_FIELDS, ImportForm, MoveForm, account_names, directions_form
 from govern.finance.banking.models import BankImport
 from govern.finance.banking.queries.accounts import list_accounts
-from govern.finance.banking.queries.imports import get_import, table_of
+from govern.finance.banking.queries.imports import get_import, list_accounts_of, list_move_targets, table_of
 from govern.finance.banking.queries.previews import Preview, preview_of
 from govern.finance.banking.routes.blueprint import bp
 from govern.finance.banking.rules.access import may_manage_bank, may_read_bank
@@ -75,6 +77,8 @@ def _import_page(run: BankImport, form: ImportForm, answered: FlaskForm | None =
         preview=preview,
         warnings=warnings,
         manages=manages,
+        accounts=list_accounts_of(run) if run.imported_at else (),
+        may_move=manages and run.imported_at and bool(list_move_targets(run)),
         most=ENTRIES_SHOWN,
     )
 
@@ -193,3 +197,17 @@ def undo(run: BankImport) -> Response:
     if submitted(form, lambda: undo_import(actor(), run), _("The import has been undone.")):
         return redirect_to_import(run)
     return page("banking/undo.html", form=form, run=run)
+
+
+@bp.route("/imports/<int:run_id>/move", methods=["GET", "POST"])
+@allow(may_manage_bank, run=get_import)
+def move(run: BankImport) -> Response:
+    """Move a table that was imported into the wrong bank account."""
+    targets = {account.id: account for account in list_move_targets(run)}
+    if not targets:
+        return redirect_to_import(run)
+    form = MoveForm().offer(targets.values())
+    if submitted(form, lambda: move_import(actor(), run, targets[form.account.data]), _("The import has been moved.")):
+        return redirect_to_import(run)
+    overlaps = bool(run.known_movements or find_relying_import(run))
+    return page("banking/move.html", form=form, run=run, overlaps=overlaps)

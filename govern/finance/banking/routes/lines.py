@@ -12,16 +12,10 @@ from govern.finance.banking.actions.booking import book_line, set_aside
 from govern.finance.banking.actions.posting import Posted
 from govern.finance.banking.forms.booking import BookingForm
 from govern.finance.banking.forms.statements import AsideForm
+from govern.finance.banking.models import LineBooking
 from govern.finance.banking.queries.bookings import entry_of
 from govern.finance.banking.queries.candidates import list_unconfirmed_for
-from govern.finance.banking.queries.lines import (
-    LineRow,
-    get_collector,
-    list_bookings,
-    load_row,
-    open_among,
-    received_of,
-)
+from govern.finance.banking.queries.lines import LineRow, get_collector, list_bookings, load_row, received_of
 from govern.finance.banking.queries.offers import list_offers
 from govern.finance.banking.queries.proposals import parts_of, propose_bookings
 from govern.finance.banking.queries.unconfirmed import list_unconfirmed
@@ -55,7 +49,7 @@ def line(line: LineRow) -> Response:
         form.add_row()
     elif submitted(form, lambda: book_parts(line, form.read_line(line.line)), _("Bank transaction booked")):
         return after_booking(line)
-    return _show(load_row(line.line.id), form, proposal)
+    return _show(load_row(line.line.id), form, proposal, list_bookings(line.line))
 
 
 def _offer(row: LineRow, form: BookingForm) -> ProposedBooking | None:
@@ -71,16 +65,19 @@ def line_page(row: LineRow, errors: Sequence[str] = ()) -> Response:
     form = BookingForm(formdata=None)
     form.form_errors = list(errors)
     proposal = None
-    if open_among([row.line.id]):
+    bookings = list_bookings(row.line)
+    if not bookings:
         proposal = _offer(row, form)
         # Where the money may be in the books already, one press must not book it again.
         is_new = proposal is not None and not proposal.may_be_entered
         form.fill(parts_of(proposal) if proposal and is_new else [], row.line.amount_minor)
-    return _show(row, form, proposal)
+    return _show(row, form, proposal, bookings)
 
 
-def _show(row: LineRow, form: BookingForm, proposal: ProposedBooking | None) -> Response:
-    if bookings := list_bookings(row.line):
+def _show(
+    row: LineRow, form: BookingForm, proposal: ProposedBooking | None, bookings: Sequence[LineBooking]
+) -> Response:
+    if bookings:
         entry_ids = {booking.id: entry_of(booking) for booking in bookings}
         unconfirmed = list_unconfirmed(Entry.id.in_(entry_ids.values()))
         return page(

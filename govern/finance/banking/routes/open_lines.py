@@ -10,7 +10,7 @@ from werkzeug.wrappers import Response
 from govern.finance.banking.actions.proposals import book_chosen, start_booking
 from govern.finance.banking.queries.booked import name_bookings
 from govern.finance.banking.queries.lines import PER_PAGE, list_open, load_row, next_open
-from govern.finance.banking.queries.payees import list_plain_accounts, may_choose_account
+from govern.finance.banking.queries.payees import list_line_choices, may_choose_account
 from govern.finance.banking.queries.proposals import propose_bookings
 from govern.finance.banking.routes.blueprint import bp
 from govern.finance.banking.rules.access import may_manage_bank
@@ -43,7 +43,7 @@ def queue() -> Response:
         sure=any(proposal.certain for proposal in proposals.values()),
         likely=sum(1 for proposal in proposals.values() if proposal.likely),
         names=members_by_id(),
-        accounts=list_plain_accounts(),
+        accounts=list_line_choices(),
         may_choose_account=may_choose_account,
         older=next_page,
         after=after,
@@ -101,7 +101,7 @@ def _show_row(line_id: int, *, is_booked: bool) -> Response:
         row=row,
         found={} if bookings else propose_bookings([row]),
         names=members_by_id(),
-        accounts=list_plain_accounts(),
+        accounts=list_line_choices(),
         may_choose_account=may_choose_account,
         is_booked=bool(bookings),
         booked_for=bookings.get(line_id, []),

@@ -56,12 +56,21 @@ def _keys_of(line: Received) -> list[tuple[bool, str]]:
     return [(line.amount_minor > 0, key) for key in keys if key]
 
 
+def _stem_of(line: Received) -> tuple[bool, str]:
+    """Return whether money came in, and the name or else the text without its last word, which may be a code."""
+    text = (line.name or line.text).replace("*", " ").strip()
+    stem, _blank, _last = text.rpartition(" ")
+    return line.amount_minor > 0, lasting_words(stem)
+
+
 class Payees:
     """The booked lines of each payee. They are given with the newest booking first, so a correction leads."""
 
     def __init__(self, precedents: Iterable[Precedent]) -> None:
         self.by_key: dict[tuple[bool, str], list[Precedent]] = defaultdict(list)
+        self.by_stem: dict[tuple[bool, str], list[Precedent]] = defaultdict(list)
         for precedent in precedents:
+            self.by_stem[_stem_of(precedent.line)].append(precedent)
             for key in _keys_of(precedent.line):
                 self.by_key[key].append(precedent)
 
@@ -71,7 +80,19 @@ class Payees:
             if earlier := self.by_key.get(key):
                 recalled = _choose(line, earlier)
                 return recalled._replace(is_steady=recalled.is_steady and rank == 0)
-        return None
+        return self._recall_by_stem(line)
+
+    def _recall_by_stem(self, line: Received) -> Recalled | None:
+        """Recall a payee whose text ends in a changing code. That word may also be a shop, so the amounts must fit."""
+        came_in, stem = _stem_of(line)
+        earlier = self.by_stem.get((came_in, stem), [])[:RECENT]
+        if not stem or not earlier or line.account:
+            return None
+        last = earlier[0]
+        if not all(precedent.purpose == last.purpose and _is_near(line, precedent) for precedent in earlier):
+            return None
+        has_changed = len({(precedent.line.name or precedent.line.text).split()[-1] for precedent in earlier}) > 1
+        return Recalled(last, is_steady=has_changed)
 
 
 def _choose(line: Received, earlier: list[Precedent]) -> Recalled:
@@ -86,5 +107,9 @@ def _choose(line: Received, earlier: list[Precedent]) -> Recalled:
     if before:
         return Recalled(last, is_steady=all(precedent.purpose == last.purpose for precedent in before))
     # One purchase in a shop says little about the next, unless the amounts are within a tenth of each other.
-    difference = abs(last.line.amount_minor - line.amount_minor)
-    return Recalled(last, is_steady=10 * difference <= abs(last.line.amount_minor))
+    return Recalled(last, is_steady=_is_near(line, last))
+
+
+def _is_near(line: Received, precedent: Precedent) -> bool:
+    difference = abs(precedent.line.amount_minor - line.amount_minor)
+    return 10 * difference <= abs(precedent.line.amount_minor)

@@ -55,9 +55,8 @@ def check_account_digits(text: str, country: str) -> None:
         # The pattern also takes the words that follow, so every length is tried.
         if not any(iban.is_valid(plain[:end], check_country=False) for end in IBAN_LENGTHS):
             raise _refusal(found[0])
-        text = text.replace(found[0], ",")
     if country in SCHEMES:
-        _check_national(text, SCHEMES[country])
+        _check_national(LIKE_IBAN.sub(",", text), SCHEMES[country])
 
 
 def _is_iban(found: re.Match[str], country: str) -> bool:

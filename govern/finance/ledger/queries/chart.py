@@ -11,6 +11,8 @@ from govern.extensions import db
 from govern.finance.ledger import signals
 from govern.finance.ledger.models import Account, Fund, Leg
 from govern.finance.ledger.rules.chart import BANK, DUES_FUND, KEPT_BY_DUES
+from govern.services.cluster.queries import uses
+from govern.services.cluster.rules.settings import Extra
 
 
 def get_account(code: str) -> Account:
@@ -59,3 +61,8 @@ def get_fund(code: str) -> Fund:
 
 def used_accounts() -> set[str]:
     return set(db.session.scalars(select(Leg.account_code).distinct()))
+
+
+def account_label(code: str, name: str) -> str:
+    """Return what pages call an account. Its number means something only to a cluster that keeps the books here."""
+    return f"{code} {name}" if uses(Extra.BOOKS) else name

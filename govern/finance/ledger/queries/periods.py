@@ -85,7 +85,7 @@ def points_of_books(last_on: date) -> list[ClosingPoint]:
         text = _("Opening balances have been booked.")
     else:
         text = _("No opening balances have been booked. This is correct only if every account started at zero.")
-    return [*points, ClosingPoint(text, holds=opening_legs > 0)]
+    return [*points, ClosingPoint(text, holds=opening_legs > 0, is_about_opening=True)]
 
 
 def closing_points(last_on: date) -> list[ClosingPoint]:
@@ -124,5 +124,5 @@ def compare_balances(real: Mapping[Account, int], last_on: date, currency: str) 
             books=Money(books_minor, currency),
             amount=Money(abs(books_minor - real_minor), currency),
         )
-        points.append(ClosingPoint(text, holds=real_minor == books_minor))
+        points.append(ClosingPoint(text, holds=real_minor == books_minor, compared_account=account.code))
     return points

@@ -22,6 +22,7 @@ class ClosingPoint:
 
     ``compared_account``: the account whose balance on the last day it compares with the real one.
     ``lacking_account``: the account whose real balance is all that it lacks.
+    ``is_about_opening``: it says whether opening balances were booked.
     """
 
     text: str
@@ -30,6 +31,16 @@ class ClosingPoint:
     compared_account: str = ""
     lacking_account: str = ""
     workings: Workings | None = None
+    is_about_opening: bool = False
+
+
+def list_doubts(points: Sequence[ClosingPoint]) -> list[ClosingPoint]:
+    """Return the points to ask about. Books that agree with the real balances lack no opening balance of money."""
+    failed = [point for point in points if not point.holds]
+    is_compared = any(point.compared_account for point in points)
+    if is_compared and all(point.is_about_opening for point in failed):
+        return []
+    return failed
 
 
 def check_open(booked_on: date, closed_through: date | None) -> None:

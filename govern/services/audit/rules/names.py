@@ -87,6 +87,7 @@ ACTIONS = {
     "bank_file.discarded": _("Bank file deleted"),
     "bank_file.imported": _("Bank file imported"),
     "bank_file.mapped": _("Bank file columns assigned"),
+    "bank_file.moved": _("Bank file moved to another account"),
     "bank_file.undone": _("Import of a bank file undone"),
     "bank_file.uploaded": _("Bank file uploaded"),
     "bank_line.booked": _("Bank transaction booked"),

@@ -30,6 +30,9 @@ def test_a_wrong_or_missing_digit_is_refused(country, text):
             check_account_digits(slip, country)
 
 
-@pytest.mark.parametrize(("country", "text"), [("IN", "SBI 032180000118359718"), ("MX", "BBVA, cuenta 0118359722")])
+@pytest.mark.parametrize(
+    ("country", "text"),
+    [("PT", "DE89370400440532013000"), ("IN", "SBI 032180000118359718"), ("MX", "BBVA, cuenta 0118359722")],
+)
 def test_an_account_of_another_kind_passes(country, text):
     check_account_digits(text, country)
