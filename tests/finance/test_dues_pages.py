@@ -103,7 +103,7 @@ def test_a_year_is_previewed_opened_and_invoiced(app, keys):
     assert "2 bills, EUR\u00a03,120.00" in preview
     assert db.session.scalar(select(func.count()).select_from(Assessment)) == 2
     assert client.post("/dues/years/2027/open").status_code == 303
-    assert "Issue without sending" in client.get("/dues/years/2027").text
+    assert "Issue and send" in client.get("/dues/years/2027").text
     assert client.post("/dues/years/2027/invoices", data={"issued_on": ""}).status_code == 422
     started = client.post("/dues/years/2027/invoices", data={"issued_on": "2026-11-20"})
     assert run_chains() == 1

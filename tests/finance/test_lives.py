@@ -1,10 +1,12 @@
 """Random lives of members, played through the actions beside a small model: all places name the same sum."""
 
+import json
 import re
 from collections import Counter
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 from datetime import date, timedelta
+from operator import attrgetter
 from random import Random
 
 import pytest
@@ -25,15 +27,20 @@ from govern.finance.direct_debits.queries.batches import list_changed, list_debi
 from govern.finance.direct_debits.rules.mandates import Scheme
 from govern.finance.dues.actions import movements
 from govern.finance.dues.actions.accounts import book_mergers
+from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.declarations import approve_relief, propose_relief
-from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs
+from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs, issue_invoices
 from govern.finance.dues.actions.movements import record_withheld
 from govern.finance.dues.actions.payments import record_payment
+from govern.finance.dues.actions.replacing import correct_invoice, correct_together
 from govern.finance.dues.actions.sending import send_invoice
+from govern.finance.dues.actions.tariffs import adopt_document
 from govern.finance.dues.models import AccountMovement, Payment
 from govern.finance.dues.queries.accounts import list_standing, standing_of
+from govern.finance.dues.queries.differences import list_differences
 from govern.finance.dues.queries.forecast import Forecast
 from govern.finance.dues.queries.invoices import asks_refund_back, list_invoices
+from govern.finance.dues.queries.replacements import Basis
 from govern.finance.dues.queries.statements import get_statement
 from govern.finance.dues.queries.totals import list_year_totals, open_figures, year_figures
 from govern.finance.dues.rules.account import MovementKind
@@ -44,6 +51,7 @@ from govern.finance.invoices.handlers.papers import list_copies
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.invoices import never_cancelled
 from govern.finance.invoices.rules.claims import NOTES
+from govern.finance.invoices.rules.references import reference_of
 from govern.finance.ledger.actions.periods import close_period
 from govern.finance.ledger.models import Entry
 from govern.finance.ledger.queries.balances import balance_of
@@ -51,8 +59,10 @@ from govern.finance.ledger.queries.periods import first_bookable_day
 from govern.finance.ledger.rules.chart import BANK, PREPAYMENTS, RECEIVABLES, WRITTEN_OFF
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import RuleBrokenError
+from govern.kernel.texts import in_fours
 from govern.people.accounts.models import Appointment, User
 from govern.people.members.actions.mergers import merge_member
+from govern.people.members.actions.register import report_units
 from govern.people.members.actions.status import move_member
 from govern.people.members.models import Member
 from govern.people.members.queries.register import on_the_roll
@@ -68,7 +78,7 @@ from tests.support.dues import OTHER, SENDER, STAFF, on_day
 from tests.support.mailbox import Mailbox
 from tests.support.payers import without_printing
 
-STEPS = 60
+STEPS = 75
 
 
 class Model:
@@ -91,6 +101,8 @@ class Life:
     def __init__(self, seed):
         self.chance, self.day = Random(seed), date(2026, 11, 20)  # noqa: S311 - the same life in every run
         billed(4)
+        for member in self.members:
+            report_units(SYSTEM, member, year=2027, units=6, reported_on=self.day)
         self.model = Model(self.members)
         self.mailbox = Mailbox()
         self.told = []
@@ -99,6 +111,10 @@ class Life:
         """The day of which those notices speak: that of a merger to come, or else today."""
         self.mistakes = set()
         """The members whose last correction left them owing more."""
+        self.fees = {2026: 1560_00}
+        """What the tariff asks of each member, by first year."""
+        self.paid_by_name = set()
+        """The numbers of the invoices that nobody may ask for."""
         self.papers = {}
         """What each invoice said when it was first seen."""
         set_billing(SYSTEM, SENDER, from_day=date(2026, 1, 1))
@@ -166,6 +182,63 @@ class Life:
         self.note_payment(member.id)
         assert loss - balance_of(WRITTEN_OFF) == min(lost, too_much)
         return {member.id: -minor}
+
+    def pay_by_name(self, _member, short=0):
+        """Somebody pays the newest open invoice, whatever else they owe."""
+        rows = [row for row in list_invoices(STAFF) if row.open_minor > short and not row.written_off_minor]
+        untouched = [row for row in rows if not row.paid_minor]
+        if not untouched:
+            raise RuleBrokenError("There is none.")
+        row = max(untouched, key=lambda row: row.id)
+        minor = row.open_minor - short
+        payer = db.session.get(Member, row.member_id)
+        record_payment(SYSTEM, payer, received_on=self.day, amount_minor=minor, reference=row.number)
+        self.note_payment(payer.id)
+        assert self.open_amounts()[row.number] == short
+        if not short:
+            self.paid_by_name.add(row.number)
+        return {payer.id: -minor}
+
+    def pay_short(self, member):
+        return self.pay_by_name(member, short=15_00)
+
+    def open_amounts(self):
+        return {row.number: row.open_minor for row in list_invoices(STAFF) if row.live}
+
+    def readdress(self, _member):
+        """Nothing changes but the number."""
+        old = self.any(Invoice, never_cancelled(), Invoice.kind.not_in(NOTES))
+        expected = self.open_amounts()
+        before = list_standing(self.day)
+        new = correct_invoice(SYSTEM, old, Basis.SAME, reason="Address", on=self.day)
+        expected[new.number] = expected.pop(old.number)
+        assert self.open_amounts() == expected
+        figures = attrgetter("good", "overdue_minor", "deferred_minor", "next_minor", "next_on")
+        for key, after in list_standing(self.day).items():
+            assert figures(after) == figures(before[key])
+        if old.number in self.paid_by_name:
+            self.paid_by_name.add(new.number)
+
+    def fee_of(self, year):
+        return self.fees[max(first for first in self.fees if first <= year)]
+
+    def bill_next_year(self, _member):
+        open_year(SYSTEM, 2027)
+        return {invoice.member_id: self.fee_of(2027) for invoice in issue_invoices(SYSTEM, 2027, issued_on=self.day)}
+
+    def correct_scale(self, _member):
+        year = self.chance.choice([2026, 2027])
+        fee = self.chance.choice([156, 1400, 1800])
+        document = {"format": "govern-tariff/1", "name": "Dues", "currency": "EUR", "rules": [{"components": [fee]}]}
+        adopt_document(SYSTEM, json.dumps(document), from_year=year, adopted_by="A vote")
+        self.fees[year] = fee * 100
+
+    def correct_bills(self, _member):
+        year = self.chance.choice([2026, 2027])
+        chosen = list_differences(year)[:2]
+        billed_before = {row.id: row.amount_minor - row.credited_minor for row in list_invoices(STAFF) if row.live}
+        correct_together(SYSTEM, year, {one.fingerprint for one in chosen}, reason="Mistyped")
+        return {one.invoice.member_id: self.fee_of(year) - billed_before.get(one.invoice.id, 0) for one in chosen}
 
     def pay_after_all(self, _member):
         """Somebody pays what is open of a written-off invoice, and a part of what was given up."""
@@ -436,6 +509,9 @@ DEEDS = [
     "leave",
     "close_year",
 ]
+ABOUT_BILLS = ["pay_by_name", "pay_short", "readdress", "bill_next_year", "correct_scale", "correct_bills"]
+REOPENING = {"take_payment_back", "take_credit_back", "come_back"}
+"""These can undo a payment by name, or raise the invoice that it paid."""
 
 
 def compare(life):
@@ -450,6 +526,7 @@ def compare(life):
         assert sum(row.open_minor for row in rows if row.member_id == member.id) == owed
         assert [balance_of(code, member_id=member.id) for code in (RECEIVABLES, PREPAYMENTS)] == [owed, -credit]
         assert not found.overdue_minor or reminded[member.id] == found.overdue_minor
+    assert not [row.number for row in rows if row.open_minor and row.number in life.paid_by_name]
     figures, all_of_them = open_figures(day), standings.values()
     assert figures.open_minor == balance_of(RECEIVABLES)
     assert figures.overdue_minor == sum(one.overdue_minor for one in all_of_them)
@@ -468,9 +545,9 @@ def cancels_reclaim(note):
 def compare_past(life):
     """On an earlier day that is still open, too, the books show each member's debt or credit of that day."""
     day = first_bookable_day(life.day - timedelta(days=life.chance.randint(1, 40)))
-    # A note on last year's dues goes into last year's books, although the member only gets it later.
+    # A correction of last year's dues goes into last year's books, although the member only gets it later.
     later = select(Invoice).join(Entry, Entry.id == Invoice.entry_id).where(Invoice.issued_on > day)
-    notes = db.session.scalars(later.where(Invoice.kind.in_(NOTES), Entry.booked_on <= day)).all()
+    notes = db.session.scalars(later.where(Entry.booked_on <= day)).all()
     notes = [note for note in notes if not cancels_reclaim(note)]
     for member in life.members:
         balance = get_statement(member, date(2026, 1, 1), day).closing_minor
@@ -504,7 +581,9 @@ def compare_mails(life, addresses):
     notices = life.mailbox.take("account-notice")
     assert sorted(mail.to for mail in notices) == sorted(addresses[key] for key in life.told)
     members = {address: key for key, address in addresses.items()}
+    paid_references = {in_fours(reference_of(number)) for number in life.paid_by_name}
     for mail in notices:
+        assert mail.facts.get("Reference") not in paid_references
         balance = life.model.balance(members[mail.to], life.told_of)
         if balance > 0:
             mail.says(f"You owe {euros(balance)} in total.")
@@ -521,7 +600,8 @@ def compare_mails(life, addresses):
         assert row.to_pay_minor <= max(0, life.model.balance(members[mail.to], life.day))
         assert (euros(row.to_pay_minor) if row.to_pay_minor else "nothing to pay") in mail.subject
         assert ("Amount" in mail.facts) == bool(row.to_pay_minor)
-        (enclosed,) = mail.files.values()
+        assert mail.facts.get("Reference") not in paid_references
+        enclosed, *_credit_note = mail.files.values()
         is_its_note = (Invoice.corrects_id == row.id) | (Invoice.cancels_id == row.id)
         notes = db.session.scalars(select(Invoice.number).where(is_its_note)).all()
         if notes:
@@ -572,9 +652,9 @@ def test_everything_names_the_same_sum_after_every_step(app, at_d, seed, monkeyp
     contacts = {one.id: factories.delegate(one, role=Role.DUES_CONTACT).id for one in life.members}
     addresses = {key: db.session.get(User, person).email for key, person in contacts.items()}
     note_new_papers(life)
-    for _step in range(STEPS):
+    for step in range(STEPS):
         life.day += timedelta(days=life.chance.choice([0, 0, 1, 3, 12]))
-        deed = life.chance.choice(DEEDS)
+        deed = life.chance.choice(ABOUT_BILLS if step % 3 == 0 else DEEDS)
         life.told = []
         life.told_of = life.day
         with on_day(life.day):
@@ -585,6 +665,8 @@ def test_everything_names_the_same_sum_after_every_step(app, at_d, seed, monkeyp
                 life.model.own.update(life.recovered())
                 life.model.own.subtract(recovered)
                 done[deed] += 1
+                if deed in REOPENING:
+                    life.paid_by_name.clear()
             db.session.commit()
             compare(life)
             compare_past(life)
@@ -600,3 +682,5 @@ def test_everything_names_the_same_sum_after_every_step(app, at_d, seed, monkeyp
             fault for check in checks.receivers() if "finance" in check.__module__ for fault in check().faults
         ] == []
     assert len(done) >= 10
+    assert len(done.keys() & set(ABOUT_BILLS)) >= 5
+    assert life.day.year == 2027

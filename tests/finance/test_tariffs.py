@@ -119,7 +119,7 @@ def test_a_wrong_tariff_is_replaced_until_dues_rest_on_it(at_d, cluster):
     put_in_force(STAFF, right, adopted_by="2026-014")
     assert (find_tariff(2027).name, wrong.tariff_id) == ("Tariff 2027", None)
     open_year(STAFF, 2027)
-    with pytest.raises(RuleBrokenError, match=r"Dues have already been calculated .* later first year"):
+    with pytest.raises(RuleBrokenError, match=r"already been calculated. A second person"):
         put_in_force(STAFF, wrong, adopted_by="2026-015")
 
 

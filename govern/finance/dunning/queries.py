@@ -43,7 +43,7 @@ from govern.finance.dunning.rules.schedule import (
     why_bank_is_behind,
 )
 from govern.finance.dunning.rules.texts import default_text, find_language
-from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.models import Instalment, Invoice
 from govern.finance.invoices.queries.invoices import never_cancelled
 from govern.finance.ledger.rules.booking_texts import read_text
 from govern.kernel.findings import Finding, of_certified_rows
@@ -78,14 +78,17 @@ def get_terms(on: date) -> Terms:
 
 @build_once
 def _late(on: date) -> Any:
+    # Correcting an invoice does not start its reminders, or their fees, all over again.
+    debt_id = func.coalesce(Instalment.original_id, Instalment.id)
     sent = (
         select(
-            DunningItem.instalment_id,
+            debt_id.label("debt_id"),
             func.max(DunningItem.level).label("level"),
             func.max(DunningNotice.sent_on).label("sent_on"),
         )
-        .join(DunningNotice, DunningNotice.id == DunningItem.notice_id)
-        .group_by(DunningItem.instalment_id)
+        .join_from(DunningItem, DunningNotice, DunningNotice.id == DunningItem.notice_id)
+        .join(Instalment, Instalment.id == DunningItem.instalment_id)
+        .group_by(debt_id)
         .subquery("sent")
     )
     hold = (
@@ -116,7 +119,8 @@ def _late(on: date) -> Any:
         )
         .join_from(OpenItem, Invoice, Invoice.id == OpenItem.invoice_id)
         .join(member_card, member_card.c.id == OpenItem.member_id)
-        .outerjoin(sent, sent.c.instalment_id == OpenItem.instalment_id)
+        .join(Instalment, Instalment.id == OpenItem.instalment_id)
+        .outerjoin(sent, sent.c.debt_id == debt_id)
         .outerjoin(hold, hold.c.member_id == OpenItem.member_id)
         .outerjoin(DunningOverride, DunningOverride.member_id == OpenItem.member_id)
         .where(open_on(on), OpenItem.asked_minor > 0, OpenItem.due_on < on)

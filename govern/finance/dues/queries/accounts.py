@@ -265,19 +265,14 @@ def _add_invoices(facts: dict[int, Facts]) -> None:
             span = Span(row.amount_minor, first=max(row.issued_on, row.agreed_on), until=until)
             part = LiveInstalment(row.due_on, id=row.id, invoice_id=row.invoice_id, issued_on=row.issued_on, span=span)
             if row.replaced_id in parts_of:
-                part = _in_place_of(parts_of[row.replaced_id], part)
+                # It has the age and the rank that it had in the replaced invoice.
+                first = parts_of[row.replaced_id][0]
+                part = part._replace(replaces_id=first.origin_id, issued_on=first.issued_on, rank=row.original_id or 0)
             parts_of[row.invoice_id].append(part)
             member_facts.parts.append(part)
         elif row.kind == CREDIT_NOTE and row.corrects_id:
             span = Span(-row.amount_minor, first=row.issued_on, until=until)
             member_facts.forgiven.setdefault(row.corrects_id, []).append(span)
-
-
-def _in_place_of(replaced: Sequence[LiveInstalment], part: LiveInstalment) -> LiveInstalment:
-    """Give an instalment of a replacement the age and the rank that it had in the replaced invoice."""
-    ranks = {old.due_on: old.rank or old.id for old in replaced}
-    first = replaced[0]
-    return part._replace(replaces_id=first.origin_id, issued_on=first.issued_on, rank=ranks.get(part.due_on, 0))
 
 
 def _add_movements(facts: dict[int, Facts]) -> None:

@@ -65,8 +65,6 @@ def correct(invoice: Invoice) -> Response:
 def reissue(invoice: Invoice) -> Response:
     """Released address: correct an invoice that is cancelled already."""
     form = IssueForm()
-    if not form.is_submitted():
-        return redirect(url_for("dues.correct", invoice_id=invoice.id))
 
     def act() -> Invoice:
         if not is_cancelled(invoice):
