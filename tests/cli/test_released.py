@@ -32,7 +32,7 @@ from govern.extensions import db
 from govern.finance.banking.models import LineBooking
 from govern.finance.dues.actions.payments import account_into
 from govern.finance.dues.models import OpenItem, Payment
-from govern.finance.dues.queries.accounts import standing_of
+from govern.finance.dues.queries.accounts import list_open_items, list_outdated, list_standing, load_facts, standing_of
 from govern.finance.dues.queries.invoices import list_unsent
 from govern.finance.invoices.rules.claims import DOCUMENT
 from govern.finance.ledger.queries.balances import balance_of
@@ -119,6 +119,26 @@ def test_its_ordinary_rule_stays_and_only_a_doubtful_one_is_asked_about(folder, 
         rule = find_assembly_profile("ordinary", date.max)
         assert (rule.code, rule.is_default) == (ordinary, ordinary == "ordinary-ga")
         assert [doubt.rule.code for doubt in list_doubts(date.max)] == doubted
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("version", sorted(sample.name for sample in SAMPLES.iterdir()))
+def test_its_balances_open_bills_and_voting_rights_stay(folder, version):
+    """Each dues.txt was written by the last code in which all money went oldest first. Never write one anew."""
+    shutil.copytree(SAMPLES / version / "instance", folder)
+    for key in folder.glob("*.key"):
+        key.chmod(0o600)
+    run("upgrade")
+    lines = []
+    with running_app(folder, f"sqlite:///{folder / 'govern.db'}"):
+        assert not list_outdated(load_facts(None))
+        for day in (date(2026, 6, 30), date(2026, 12, 31), date(2027, 12, 31)):
+            for member_id, standing in sorted(list_standing(day).items()):
+                line = f"{day} {member_id} {standing.balance_minor} {'votes' if standing.good else 'suspended'}"
+                for item in list_open_items(day, member_id):
+                    line += f" {item.invoice.number}:{item.due_on}:{item.open_minor}:{item.to_pay_minor}"
+                lines.append(line)
+    assert lines == (SAMPLES / version / "dues.txt").read_text(encoding="utf-8").splitlines()
 
 
 @pytest.mark.slow

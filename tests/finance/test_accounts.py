@@ -242,7 +242,7 @@ def test_a_merger_does_not_revive_a_deferral_that_was_paid(four):
         merge_member(SYSTEM, heir, gone, on=TODAY, reason="One owner", document="Deed 8")
 
 
-@pytest.mark.parametrize("minor", [600_00, DUES])
+@pytest.mark.parametrize("minor", [400_00, DUES])
 def test_a_payment_typed_by_hand_is_recognised_when_the_bank_brings_it(four, minor):
     member, invoice = four[0][0], four[1][0]
     pay(member, minor, date(2026, 2, 3))

@@ -30,7 +30,7 @@ from govern.finance.ledger.rules.chart import BANK, RECEIVABLES
 from govern.finance.ledger.rules.entries import LegDraft
 from govern.full_export.queries.finances import list_vouchers
 from govern.kernel.actor import SYSTEM, Role
-from govern.people.members.queries.register import get_member
+from govern.people.members.queries.register import get_member, list_roll
 from govern.people.members.rules.status import MemberStatus
 from govern.services.cluster.queries import today_here
 from tests.support import factories
@@ -249,12 +249,18 @@ def test_typed_money_that_a_line_lets_go_of_is_pointed_out(office):
     assert office.send(correction_of(typed)).status_code == 422, "nothing is changed"
 
 
-@pytest.mark.parametrize(("row", "is_warned"), [(AURORA, True), ({"amount": "60"}, False)])
-def test_a_new_member_that_the_slip_made_active_is_pointed_out(office, row, is_warned):
+@pytest.mark.parametrize(("row", "status"), [(AURORA, "admitted"), ({"amount": "60"}, "active")])
+def test_a_new_member_that_the_slip_made_active_waits_for_its_first_dues_again(office, row, status):
     joiner = factories.member(get_member(1).category, "M009", "Clinic Nova", status=MemberStatus.ADMITTED)
+    key = joiner.id
     charge_costs(SYSTEM, joiner, amount_minor=50_00, text="Joining", issued_on=today_here())
     office.save(correction_of(office.pay("M009", "50", str(today_here()))), row)
-    assert ("Clinic Nova" in flashed(office.get("/bank/"), "warn")) is is_warned
+    assert get_member(key).status == status
+    assert bool(list_roll(today_here(), [key])) is (status == "active")
+    assert ("Clinic Nova" in flashed(office.get("/bank/"), "info")) is (status == "admitted")
+    office.pay("M009", "50", str(today_here()))
+    assert get_member(key).status == "active"
+    assert office.faults() == []
 
 
 def test_a_second_correction_from_an_old_page_replaces_the_first_only_when_saved_again(office):

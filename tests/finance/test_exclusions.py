@@ -92,7 +92,7 @@ def test_many_are_one_task_that_names_only_those_who_still_owe(app, at_d):
     up_to_date()
     propose_exclusions()
     assert tasks() == [("Put before the board: 3 members in arrears", "open")]
-    assert "Clinic Aurora (265 days)" in db.session.scalars(db.select(Task.detail)).one()
+    assert "Clinic Aurora (EUR\xa01,560.00, 265 days)" in db.session.scalars(db.select(Task.detail)).one()
     for number, member in enumerate(members, 1):
         record_payment(SYSTEM, member, received_on=TODAY, amount_minor=1560_00)
         end_exclusions()

@@ -60,11 +60,11 @@ def test_a_payment_goes_to_the_member_whose_old_number_it_quotes(clinics):
     assert (proposal.first_member_id, proposal.invoices, proposal.certain) == (clinics[0].id, ("2026-0006",), True)
 
 
-@pytest.mark.parametrize(("quoted", "warns"), [("2026-0001", False), ("R-17", True)])
+@pytest.mark.parametrize(("quoted", "warns"), [("2026-0001", False), ("R-17", False), ("of last year", True)])
 def test_the_proposal_says_when_an_older_debt_is_paid_first(clinics, quoted, warns):
     take_over(clinics, ("A", "R-17"))
     reasons = proposal_for(f"Invoice {quoted}", "Clinic Aurora").reasons
-    assert any("oldest debt first, so it will go to 2026-0001" in str(reason) for reason in reasons) is warns
+    assert any("so it will go to 2026-0001" in str(reason) for reason in reasons) is warns
 
 
 def test_a_number_of_an_undone_import_means_only_the_corrected_invoice(clinics):
@@ -152,7 +152,7 @@ def test_a_payment_from_before_the_opening_balance_is_not_deducted_again(clinics
     take_over(clinics, ("A", "2026-0006"))
     proposal = proposal_for("Invoice 2026-0006", "Clinic Aurora", day="2026-11-19")
     assert not proposal.likely
-    assert "counted twice" in str(proposal.reasons[-1])
+    assert "counted twice" in " ".join(map(str, proposal.reasons))
     plan = plan_of(b"invoice,date,amount\n2026-0006,2026-11-19,5.00\n2026-0006,2026-11-20,6.00", {}, today=TODAY)
     assert [past.amount_minor for past in plan.created] == [6_00]
     assert [refusal["row"] for refusal in plan.refused] == [2]
@@ -162,6 +162,6 @@ def test_a_member_that_had_paid_everything_before_moving_in_is_not_credited_agai
     take_over(clinics, ("B", "2026-0005"))
     proposal = proposal_for("Dues", clinics[0].name, day="2026-11-19")
     assert proposal.first_member_id == clinics[0].id
-    assert "counted twice" in str(proposal.reasons[-1])
+    assert "counted twice" in " ".join(map(str, proposal.reasons))
     plan = plan_of(b"invoice,date,amount\n2026-0001,2026-11-19,5.00\n2026-0001,2026-11-20,6.00", {}, today=TODAY)
     assert [past.amount_minor for past in plan.created] == [6_00]

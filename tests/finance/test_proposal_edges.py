@@ -5,9 +5,9 @@ import pytest
 from govern.finance.banking.actions.booking import book_line
 from govern.finance.banking.actions.proposals import book_certain, book_chosen
 from govern.finance.banking.queries.booked import matches_search, name_bookings
-from govern.finance.banking.queries.lines import list_booked, list_open, list_open_received
+from govern.finance.banking.queries.lines import list_booked, list_open
 from govern.finance.banking.queries.payees import list_plain_accounts, may_choose_account
-from govern.finance.banking.queries.proposals import list_waiting_payers, propose_bookings
+from govern.finance.banking.queries.proposals import propose_bookings
 from govern.finance.banking.rules.parts import AccountPart, MemberPart
 from govern.finance.ledger.actions import chart
 from govern.finance.ledger.rules.chart import BANK, CASH_IN_HAND, KEPT_BY_DUES, FundKind
@@ -104,17 +104,6 @@ def test_a_paid_invoice_points_to_its_member_only_while_the_payment_awaits_its_l
     paid_at_bank(2, 1560_00)
     assert proposal_of(arrives(1560_00, "2026-0001")).known.entry_id == entry_id
     assert proposal_of(arrives(70_00, "2026-0002")) is None
-
-
-def test_only_open_money_in_that_was_not_typed_is_waiting():
-    paid_at_bank(4, 20_00, text="2026-0004")
-    cent = arrives(1, "2026-0001")
-    assert list_waiting_payers() == {1}
-    paid(2, 50_00)
-    typed = arrives(50_00, "2026-0002")
-    arrives(-70_00, "2026-0003")
-    assert list_open_received() == [cent, typed]
-    assert list_waiting_payers() == {1}
 
 
 def test_a_refused_line_stops_the_others_unless_a_person_ticked_them(go_to):

@@ -11,7 +11,9 @@ from govern.finance.dues.actions.assessing import open_year
 from govern.finance.dues.actions.declarations import approve_relief, propose_relief
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.payments import record_payment
+from govern.finance.dues.actions.small_amount import agree_small_amount, ask_small_amount
 from govern.finance.dues.actions.tariffs import adopt_tariff
+from govern.finance.dues.queries.small_amount import find_requested_amount
 from govern.finance.dues.rules.account import Facts, LiveInstalment, Span, reckon
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dues.rules.standing import Due, Policy, standing
@@ -175,3 +177,8 @@ def standing_after(dues, paid_minor, on):
     items, credit = reckon(Facts(parts, money=[Span(paid_minor, date.min)]), on)
     found = [Due(dues[item.invoice_id][0], dues[item.invoice_id][2], item) for item in items]
     return standing(found, credit, Policy("EUR"), on)
+
+
+def set_small_amount(minor):
+    ask_small_amount(STAFF, minor)
+    agree_small_amount(OTHER, find_requested_amount().id)

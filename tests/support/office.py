@@ -1,5 +1,6 @@
 """A secretariat that types, imports, books and corrects money through the pages."""
 
+from collections import Counter
 from datetime import date
 
 from sqlalchemy import func, select
@@ -9,7 +10,7 @@ from govern.finance.banking.actions.booking import set_aside
 from govern.finance.banking.queries.lines import list_open
 from govern.finance.banking.queries.unconfirmed import list_unconfirmed
 from govern.finance.dues.models import AccountNotice, Payment
-from govern.finance.dues.queries.accounts import standing_of
+from govern.finance.dues.queries.accounts import list_open_items, standing_of
 from govern.finance.ledger.actions.manual_entries import book_by_hand
 from govern.finance.ledger.rules.chart import BANK
 from govern.finance.ledger.rules.entries import LegDraft
@@ -76,6 +77,13 @@ class Office:
     def owed(self):
         """What each clinic owes, in euros."""
         return [standing_of(key, today_here()).balance_minor // 100 for key in (1, 2, 3, 4)]
+
+    def unpaid(self, member_id=1):
+        """What is open of each of a clinic's bills, in euros."""
+        unpaid = Counter()
+        for item in list_open_items(today_here(), member_id):
+            unpaid[item.invoice.number] += item.open_minor // 100
+        return dict(unpaid)
 
     def unconfirmed(self):
         return [entry.minor // 100 for entry in list_unconfirmed()]

@@ -11,6 +11,7 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.finance.dues.models import Relief
+from govern.finance.dues.queries.small_amount import find_small_amount
 from govern.finance.ledger.actions.periods import close_period
 from govern.finance.ledger.queries.periods import closed_through
 from govern.kernel import clock
@@ -65,6 +66,11 @@ def ask_reopening(office):
 def ask_relief(office):
     office.send("/dues/reliefs", member="M01", kind="hold", valid_from="2026-11-20", valid_to="2026-12-31")
     return MadeRequest("/dues/reliefs", "Approve", lambda: db.session.scalar(select(Relief.approved_at)))
+
+
+def ask_small_amount(office):
+    office.send("/dues/small-amount", amount="20")
+    return MadeRequest("/dues/small-amount", "Approve", lambda: find_small_amount(today_here()))
 
 
 def ask_paper_vote(office):

@@ -10,10 +10,8 @@ from govern.finance.banking.queries.agreement import closing_points
 from govern.finance.banking.queries.candidates import find_same_money
 from govern.finance.banking.queries.invariants import CHECKS
 from govern.finance.banking.queries.misread import check_misread
-from govern.finance.banking.queries.proposals import list_waiting_payers
 from govern.finance.banking.routes import corrections
 from govern.finance.banking.routes.blueprint import bp
-from govern.finance.dues.signals import waiting_payers
 from govern.finance.ledger.signals import bank_accounts, before_closing, entries_reversed, same_money
 from govern.pending import pending_items
 from govern.services.audit.signals import checks
@@ -29,5 +27,4 @@ def register(app: Flask) -> None:
     same_money.fill(app, find_same_money)
     checks.connect(app, *CHECKS, check_misread)
     entries_reversed.connect(app, follow_reversals)
-    waiting_payers.fill(app, list_waiting_payers)
     pending_items.connect(app, list_pending_items)

@@ -48,7 +48,7 @@ def invoice_words(
     text += payment_parts(asked)
     if asked.others_minor:
         others = _money(asked.others_minor)
-        text.append(_("You owe %(amount)s on other bills. Payments go towards the oldest bill first.", amount=others))
+        text.append(_("You owe %(amount)s on other bills.", amount=others))
     role = capacity_key(Capacity.MEMBER, asked.member_id)
     return {
         "subject": _invoice_subject(invoice, asked.to_pay_minor),

@@ -1,4 +1,4 @@
-"""Giving up money takes two people: reliefs, payment plans and write-offs."""
+"""Giving up money takes two people: reliefs, payment plans, write-offs, and the small amount."""
 
 from collections.abc import Iterable, Mapping
 
@@ -6,15 +6,18 @@ from sqlalchemy import exists, select
 from sqlalchemy.orm import joinedload
 
 from govern.extensions import db
-from govern.finance.dues.models import Relief, TariffCorrection, TariffDraft
+from govern.finance.dues.models import Relief, SmallAmount, TariffCorrection, TariffDraft
+from govern.finance.dues.queries.small_amount import IS_REQUESTED, find_requested_amount
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.kernel.actor import STAFF_ROLES, Role
+from govern.kernel.currency import Money
 from govern.kernel.links import link_to
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.pending import PendingKind
 from govern.people.accounts.queries.answerers import Answerers, list_members_of_answerers
 from govern.second_person import SECRETARIAT_OR_TREASURER, OpenRequest, RequestKind
+from govern.services.cluster.queries import get_cluster
 
 _WAITS = Relief.approved_at.is_(None) & Relief.refused_at.is_(None)
 
@@ -112,4 +115,29 @@ TARIFF_CORRECTION = RequestKind(
     whom_to_appoint=SECRETARIAT_OR_TREASURER,
     any_waits=exists().where(_CORRECTION_WAITS),
     list_waiting=_list_corrections,
+)
+
+
+def describe_small_amount(small: SmallAmount) -> OpenRequest:
+    return OpenRequest(
+        SMALL_AMOUNT,
+        headline=_("Set the small amount to %(amount)s", amount=Money(small.amount_minor, get_cluster().currency)),
+        link=link_to("dues.small_amount"),
+        asked_by_id=small.asked_by_id,
+        asked_by=small.asked_by,
+        key=small.id,
+    )
+
+
+def _list_small_amounts() -> list[OpenRequest]:
+    small = find_requested_amount()
+    return [describe_small_amount(small)] if small else []
+
+
+SMALL_AMOUNT = RequestKind(
+    PendingKind(name="small_amount", menu_entry="dues", icon="banknote", action=_("Answer"), personal=True),
+    roles=RELIEF.roles,
+    whom_to_appoint=SECRETARIAT_OR_TREASURER,
+    any_waits=exists().where(IS_REQUESTED),
+    list_waiting=_list_small_amounts,
 )

@@ -13,5 +13,8 @@ running_debits: Slot[Callable[[Collection[int]], Iterable[tuple[int, Span]]]] = 
 """Says for these members what was under way by direct debit, and when."""
 collecting_mandates: Slot[Callable[[Collection[int], date], Mapping[int, DirectDebit]]] = Slot()
 """Says by open invoice of these members with which mandate it is going to be collected, as things stand on a day."""
-waiting_payers: Slot[Callable[[], Collection[int]]] = Slot()
-"""Lists the members whose money has reached the bank, and waits to be booked."""
+held_back: Slot[Callable[[date], Collection[int]]] = Slot()
+"""Lists the late members that cannot be reminded on a day, for example because they may have paid."""
+
+vote_ahead: Slot[Callable[[], bool]] = Slot()
+"""Says whether a vote is announced or open."""

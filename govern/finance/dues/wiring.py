@@ -8,7 +8,7 @@ from govern.finance.dues.actions.declarations import follow_register
 from govern.finance.dues.actions.notices import INVITED, NOTICE, rewrite_invited, rewrite_notice
 from govern.finance.dues.actions.resending import resend_invoices
 from govern.finance.dues.actions.sending import SENDING, rewrite_invoice_mail
-from govern.finance.dues.actions.votes import tell_changed_votes
+from govern.finance.dues.actions.votes import TELL_HELD_JOB, tell_changed_votes, tell_held_suspensions
 from govern.finance.dues.handlers.runs import MAKERS
 from govern.finance.dues.pending import DIFFERING_BILLS, MEMBERS_REQUESTS, UNSENT_BILLS, list_pending_items
 from govern.finance.dues.queries.accounts import list_standing, standing_of
@@ -19,8 +19,9 @@ from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.routes.payments import proof_href
 from govern.finance.dues.routes.questions import ask_about_relief
 from govern.finance.dues.routes.replacements import warn_of_differences
+from govern.finance.dues.routes.small_amount import ask_about_small_amount
 from govern.finance.dues.routes.tariff_corrections import ask_about_correction
-from govern.finance.dues.second_person import RELIEF, TARIFF_CORRECTION
+from govern.finance.dues.second_person import RELIEF, SMALL_AMOUNT, TARIFF_CORRECTION
 from govern.finance.ledger.signals import entry_proof, income_years
 from govern.pending import pending_items, rare_items
 from govern.people.accounts.routes.stand_in import allow_stand_ins
@@ -29,7 +30,7 @@ from govern.people.members.signals import DuesReader, dues_reader, merger_change
 from govern.second_person import add_request_kinds
 from govern.services.audit.signals import checks
 from govern.services.files.signals import makers
-from govern.services.jobs.signals import daily_jobs
+from govern.services.jobs.signals import daily_jobs, jobs
 from govern.services.notifications.signals import rewriters
 
 
@@ -43,6 +44,7 @@ def register(app: Flask) -> None:
     address_corrected.connect(app, resend_invoices)
     merger_changed.connect(app, follow_merger)
     daily_jobs.fill(app, {"dues.book_mergers": book_mergers, "dues.tell_changed_votes": tell_changed_votes})
+    jobs.fill(app, {TELL_HELD_JOB: tell_held_suspensions})
     rewriters.fill(app, {SENDING: rewrite_invoice_mail, NOTICE: rewrite_notice, INVITED: rewrite_invited})
     entry_proof.fill(app, proof_href)
     income_years.fill(app, years_of_entries)
@@ -54,3 +56,5 @@ def register(app: Flask) -> None:
     rare_items.fill(app, {"dues_request": MEMBERS_REQUESTS})
     add_request_kinds(app, RELIEF)
     allow_stand_ins(app, RELIEF, ask_about_relief)
+    add_request_kinds(app, SMALL_AMOUNT)
+    allow_stand_ins(app, SMALL_AMOUNT, ask_about_small_amount)

@@ -18,6 +18,8 @@ from govern.kernel.messages import gettext as _
 from govern.kernel.messages import shown
 from govern.kernel.texts import in_fours
 from govern.people.accounts.rules.appointments import capacity_key
+from govern.people.members.queries.register import list_roll
+from govern.people.members.rules.voting_rights import why_no_vote
 from govern.services.cluster.queries import get_cluster
 from govern.services.notifications.actions.formats import link
 from govern.services.notifications.rules.shape import Item, Listing, Part, Words
@@ -32,9 +34,13 @@ class ReminderText:
         self.values = _values(case, fee.amount_minor if fee else 0, on)
         subject, body = find_text(level, language)
         self.is_ours = (subject, body) == default_text(level)
-        is_suspended = not standing_of(case.member_id, on).good
+        may_vote = any(not why_no_vote(member) for member in list_roll(on, [case.member_id]))
+        if not may_vote and "{suspended_on}" in f"{subject} {body}":
+            # The cluster's own words warn of losing a vote that this member does not have.
+            self.is_ours = True
+        is_suspended = may_vote and not standing_of(case.member_id, on).good
         if self.is_ours:
-            subject, body = default_text(level, is_suspended=is_suspended)
+            subject, body = default_text(level, is_suspended=is_suspended, may_vote=may_vote)
         self.subject = text_of(str(subject), self.values)
         self.paragraphs = str(body).split("\n\n")
         if is_suspended and self.is_ours:  # after greeting, request and items

@@ -8,7 +8,7 @@ from itertools import groupby
 from operator import attrgetter
 from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import func, select, true
 from sqlalchemy.orm import joinedload
 
 from govern.database import fetch
@@ -17,7 +17,7 @@ from govern.extensions import db
 from govern.finance.banking.queries.accounts import list_bank_days
 from govern.finance.banking.queries.lines import count_received
 from govern.finance.dues.models import OpenItem
-from govern.finance.dues.queries.accounts import open_on
+from govern.finance.dues.queries.accounts import exceeds_small_amount, open_on, small_amount_on
 from govern.finance.dues.queries.invoices import is_overdue
 from govern.finance.dues.queries.tariffs import find_tariff
 from govern.finance.dues.rules.standing import DAYS_TO_PAY
@@ -32,6 +32,7 @@ from govern.finance.dunning.models import (
     DunningText,
 )
 from govern.finance.dunning.rules.schedule import (
+    BankDays,
     Case,
     DunningStep,
     LateInstalment,
@@ -40,6 +41,7 @@ from govern.finance.dunning.rules.schedule import (
     decide_step,
     known_until,
     levels_of,
+    list_behind,
     why_bank_is_behind,
 )
 from govern.finance.dunning.rules.texts import default_text, find_language
@@ -64,16 +66,24 @@ class Preview:
     bank_day: date | None
     due: tuple[DunningStep, ...]
     others: tuple[DunningStep, ...]
+    behind: BankDays = ()
+    """The bank accounts whose statements are too old."""
 
 
 def get_terms(on: date) -> Terms:
-    """Return the terms in force; where none were set, the levels of the year's tariff without fees."""
-    row = db.session.scalars(select(DunningTerms).order_by(DunningTerms.id.desc()).limit(1)).first()
-    if row is not None:
-        return Terms(levels_of(row.levels), row.tolerance_minor, row.bank_days, row.gap_days)
+    """Return the terms in force; where none were set, the levels of the year's tariff without fees.
+
+    The small amount, once there is one, takes the place of the tolerance that earlier versions had for reminders alone.
+    """
+    small = select(small_amount_on(on).label("minor")).subquery()
+    newest = select(small.c.minor, DunningTerms).select_from(small).outerjoin(DunningTerms, true())
+    small_minor, row = db.session.execute(newest.order_by(DunningTerms.id.desc()).limit(1)).one()
+    if row:
+        tolerance_minor = row.tolerance_minor if small_minor is None else small_minor
+        return Terms(levels_of(row.levels), tolerance_minor, row.bank_days, row.gap_days)
     tariff = find_tariff(on.year)
     days = tariff.reminder_days if tariff is not None else "15,45,75"
-    return Terms(tuple(Level(int(one)) for one in days.split(",") if one.strip()))
+    return Terms(tuple(Level(int(one)) for one in days.split(",") if one.strip()), small_minor or 0)
 
 
 @build_once
@@ -192,6 +202,7 @@ def preview(on: date, currency: str, cases: Sequence[Case] | None = None) -> Pre
         on=on,
         stopped=why_bank_is_behind(accounts, count_received(), terms, on),
         bank_day=known_until(accounts),
+        behind=list_behind(accounts, terms, on),
         due=tuple(step for step in steps if step.level),
         others=tuple(step for step in steps if not step.level),
     )
@@ -205,6 +216,12 @@ def bank_known_until() -> date | None:
 def why_stopped(on: date) -> str:
     """Say why nobody is reminded or proposed for exclusion on a day; "" when the bank is up to date."""
     return why_bank_is_behind(list_bank_days(), count_received(), get_terms(on), on)
+
+
+def list_held_back(on: date) -> set[int]:
+    """Return the late members that cannot be reminded now: all while the bank is behind, or else the paused ones."""
+    is_stopped = bool(why_stopped(on))
+    return {case.member_id for case in list_cases(on) if is_stopped or case.held}
 
 
 def find_text(level: int, language: str) -> tuple[str, str]:
@@ -267,6 +284,7 @@ def oldest_late(on: date, days: int) -> list[OpenItem]:
     late = (
         select(OpenItem).join(OpenItem.member).where(open_on(on), is_overdue(on - timedelta(days=days)), ~OpenItem.held)
     )
+    late = late.where(exceeds_small_amount(OpenItem.member_id, on))
     items = db.session.scalars(late.order_by(Member.code, OpenItem.due_on, OpenItem.instalment_id))
     return [next(own) for _member_id, own in groupby(items, key=attrgetter("member_id"))]
 

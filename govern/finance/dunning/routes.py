@@ -7,6 +7,8 @@ from flask_babel import gettext as _
 from flask_login import current_user
 from werkzeug.wrappers import Response
 
+from govern.finance.banking.actions.quiet import confirm_quiet
+from govern.finance.dues.queries.small_amount import find_small_amount
 from govern.finance.dunning import queries
 from govern.finance.dunning.actions import terms as terms_actions
 from govern.finance.dunning.actions.sending import ask_sending, note_posted
@@ -52,6 +54,13 @@ def send() -> Response:
     if submitted(form, lambda: ask_sending(actor()), _("The reminders are being sent.")):
         return redirect(url_for("dunning.sent"), code=303)
     flash_message(str(form.form_errors[0]) if form.form_errors else _("Nothing was sent."), kind="warn")
+    return redirect(url_for("dunning.index"), code=303)
+
+
+@bp.post("/quiet")
+@allow(may_remind)
+def quiet() -> Response:
+    run_and_flash(lambda: confirm_quiet(actor(), request.form.get("account", "")), _("Saved."))
     return redirect(url_for("dunning.index"), code=303)
 
 
@@ -112,6 +121,8 @@ def _terms(terms: TermsForm, text: TextForm, shown: TermsForm | TextForm) -> Res
         texts=queries.list_texts(),
         defaults=defaults,
         places=PLACEHOLDERS,
+        small_minor=find_small_amount(today_here()),
+        tolerance_minor=queries.get_terms(today_here()).tolerance_minor,
         currency=get_cluster().currency,
     )
 

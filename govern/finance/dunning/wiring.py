@@ -3,10 +3,11 @@
 from flask import Flask
 
 from govern.finance.banking.signals import needless_fees
+from govern.finance.dues.signals import held_back
 from govern.finance.dunning.actions.exclusions import propose_exclusions
 from govern.finance.dunning.actions.sending import SEND_JOB, rewrite_reminder, send_in_worker
 from govern.finance.dunning.pending import list_pending_items
-from govern.finance.dunning.queries import check_reminders, list_needless_fees
+from govern.finance.dunning.queries import check_reminders, list_held_back, list_needless_fees
 from govern.finance.dunning.routes import bp
 from govern.pending import pending_items
 from govern.services.audit.signals import checks
@@ -19,6 +20,7 @@ def register(app: Flask) -> None:
     jobs.fill(app, {SEND_JOB: send_in_worker})
     daily_jobs.fill(app, {"dunning.propose_exclusions": propose_exclusions})
     rewriters.fill(app, {"dunning": rewrite_reminder})
+    held_back.fill(app, list_held_back)
     needless_fees.connect(app, list_needless_fees)
     pending_items.connect(app, list_pending_items)
     checks.connect(app, check_reminders)

@@ -5,11 +5,12 @@ from collections.abc import Sequence
 from govern.finance.dunning.actions.exclusions import withdraw_exclusions
 from govern.finance.dunning.rules.exclusions import Exclusion
 from govern.kernel.actor import SYSTEM, Actor
+from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
 from govern.overview.handlers.deadline import WEEKS_TO_ACT
 from govern.people.members.queries.register import get_member
 from govern.people.members.rules.status import GONE
-from govern.services.cluster.queries import in_cluster_language, today_here
+from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.tasks.actions.tasks import assign_task, drop_task
 from govern.tasks.queries.tasks import tasks_of
 from govern.tasks.rules import TO_DO
@@ -76,7 +77,12 @@ def propose_exclusions(actor: Actor, late: Sequence[Exclusion]) -> None:
 
 
 def _names(late: Sequence[Exclusion]) -> list[str]:
-    return [_("%(name)s (%(days)s days)", name=payer.name, days=payer.days_late) for payer in late]
+    currency = get_cluster().currency
+    names: list[str] = []
+    for payer in late:
+        amount = Money(payer.overdue_minor, currency)
+        names.append(_("%(name)s (%(amount)s, %(days)s days)", name=payer.name, amount=amount, days=payer.days_late))
+    return names
 
 
 def end_exclusions() -> None:

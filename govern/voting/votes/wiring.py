@@ -3,6 +3,8 @@
 from flask import Flask
 
 from govern.database.titles import describe_title_correction
+from govern.finance.dues.actions.votes import release_suspensions
+from govern.finance.dues.signals import vote_ahead
 from govern.holdings import member_holdings
 from govern.pending import pending_items, rare_items
 from govern.people.accounts.signals import readable_votes, vote_links, waiting_ballots
@@ -25,12 +27,12 @@ from govern.voting.votes.holdings import list_holdings
 from govern.voting.votes.pending import VOTES_AT_RISK, list_pending_items
 from govern.voting.votes.queries import checks as checks_queries
 from govern.voting.votes.queries.checks import check_present
-from govern.voting.votes.queries.lists import closed_votes
+from govern.voting.votes.queries.lists import closed_votes, is_vote_ahead
 from govern.voting.votes.queries.premises import premise_of_being_open, premise_of_elector, premise_of_vote
 from govern.voting.votes.queries.text_checks import TEXT_CHECKS
 from govern.voting.votes.routes.blueprint import bp
 from govern.voting.votes.routes.wording import add_filters
-from govern.voting.votes.signals import opened
+from govern.voting.votes.signals import announced, opened
 
 
 def register(app: Flask) -> None:
@@ -41,7 +43,9 @@ def register(app: Flask) -> None:
     jobs.fill(
         app, {CAST_FOR: tell_delegate, REPLACED_BY_LINK: tell_of_replacement, TELL_WITHDRAWAL: tell_withdrawal_late}
     )
-    opened.connect(app, begin_call)
+    opened.connect(app, begin_call, release_suspensions)
+    announced.connect(app, release_suspensions)
+    vote_ahead.fill(app, is_vote_ahead)
     premises.fill(app, {"vote": premise_of_vote, "vote-state": premise_of_being_open, "elector": premise_of_elector})
     rewriters.fill(app, {"turnout-low": rewrite_warning})
     rare_items.fill(app, VOTES_AT_RISK)

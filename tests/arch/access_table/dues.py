@@ -15,6 +15,8 @@ KEPT = (
     "plan",
     "joiner",
     "new_payment",
+    "mark_paid",
+    "named_invoice",
     "refund",
     "withheld",
     "write_off",
@@ -73,6 +75,9 @@ TABLE = {
     "dues.refuse_relief": ("may_approve_relief", {"secretariat", "treasurer"}),
     "dues.agree_correction": ("may_answer_correction", {"secretariat", "treasurer"}),
     "dues.refuse_correction": ("may_answer_correction", {"secretariat", "treasurer"}),
+    "dues.small_amount": ("may_approve_relief", {"secretariat", "treasurer"}),
+    "dues.agree_small_amount": ("may_approve_relief", {"secretariat", "treasurer"}),
+    "dues.refuse_small_amount": ("may_approve_relief", {"secretariat", "treasurer"}),
     "dues.draft": ("may_read_ledger", READERS),
     **{f"dues.{name}": ("may_manage_dues", STAFF) for name in KEPT},
 }

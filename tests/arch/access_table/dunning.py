@@ -11,6 +11,7 @@ TABLE = {
     "dunning.post_letter": ("may_remind", STAFF),
     "dunning.member": ("may_read_reminders", READERS),
     "dunning.send": ("may_remind", STAFF),
+    "dunning.quiet": ("may_remind", STAFF),
     "dunning.terms": ("may_remind", STAFF),
     "dunning.set_text": ("may_remind", STAFF),
     "dunning.set_override": ("may_remind", STAFF),

@@ -6,10 +6,7 @@ import pytest
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.banking.actions.accounts import add_account
-from govern.finance.banking.actions.booking import set_aside
 from govern.finance.banking.actions.corrections import take_back_payment
-from govern.finance.banking.queries.lines import list_open
 from govern.finance.dues.actions.opening import book_open_items
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.actions.votes import tell_changed_votes
@@ -26,7 +23,6 @@ from govern.people.members.actions.mergers import merge_member
 from govern.people.members.actions.status import move_member
 from govern.people.members.rules.status import MemberStatus
 from tests.support import factories
-from tests.support.banking import IBAN, bring_in, camt, transaction
 from tests.support.mailbox import Mailbox
 from tests.support.pages import leads_to, text_in
 from tests.support.payers import ISSUED, bill, secretariat, two_hotels, without_printing
@@ -88,18 +84,6 @@ def test_a_payment_that_is_recorded_late_is_not_called_late(go_to):
     record_payment(SYSTEM, aurora.member, received_on=ISSUED, amount_minor=1000_00, reference="")
     (back,) = daily()
     back.says("If you paid on time, we had not yet recorded your payment.")
-
-
-def test_a_suspension_is_not_announced_while_the_members_payment_waits_to_be_booked(go_to):
-    aurora, borealis = two_hotels()
-    bill()
-    assert daily() == []
-    go_to(TOO_LATE)
-    add_account(SYSTEM, name="Main", number=IBAN, currency="EUR")
-    bring_in(camt(transaction("1000.00", "Dues", name="Hotel Aurora")))
-    assert [mail.to for mail in daily()] == [borealis.email]
-    set_aside(SYSTEM, list_open()[0].line)
-    assert [mail.to for mail in daily()] == [aurora.email]
 
 
 def test_old_suspensions_are_no_news(go_to):

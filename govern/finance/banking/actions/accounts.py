@@ -129,7 +129,7 @@ def _find_unused_ledger_account(account: BankAccount) -> Account | None:
 
 
 def delete_account(actor: Actor, account: BankAccount) -> None:
-    delete_unused(Deletion(account, account.name))
+    delete_unused(Deletion(account, account.name, parts=["quiet_account"]))
     if unused := _find_unused_ledger_account(account):
         chart.close_account(actor, unused, on=today_here())
     record(

@@ -9,14 +9,20 @@ from govern.finance.banking.actions.booking import add_parts
 from govern.finance.banking.actions.posting import Origin, Posted, post_parts, return_payment, unpost
 from govern.finance.banking.actions.reopening import follow_reversals, remove_parts
 from govern.finance.banking.models import BankLine
-from govern.finance.banking.queries.bookings import find_line_of, find_typed, list_booked_parts
+from govern.finance.banking.queries.bookings import find_line_of, find_payment_of, find_typed, list_booked_parts
 from govern.finance.banking.queries.lines import list_bookings, load_row
-from govern.finance.banking.rules.parts import Part, check_parts, sum_parts
+from govern.finance.banking.rules.bookings import BookingKind
+from govern.finance.banking.rules.parts import MemberPart, Part, check_parts, sum_parts
 from govern.finance.dues.actions.accounts import lock_accounts
 from govern.finance.dues.actions.corrections import as_one_change
+from govern.finance.dues.actions.deductions import drop_deductions, hand_over_deduction
 from govern.finance.dues.actions.invoicing import cancel_invoice
-from govern.finance.dues.actions.payments import check_reversal
+from govern.finance.dues.actions.naming import change_named_invoice, set_named_invoice
+from govern.finance.dues.actions.notices import explain_fee
+from govern.finance.dues.actions.payments import check_reversal, deactivate_unpaid_members
 from govern.finance.dues.models import Payment
+from govern.finance.dues.queries.invoices import get_payment
+from govern.finance.dues.queries.naming import list_nameable, list_named
 from govern.finance.invoices.models import Invoice
 from govern.finance.ledger.actions.corrections import note_replacement
 from govern.finance.ledger.queries.corrections import last_entry_id
@@ -63,6 +69,8 @@ def correct_line(
         mistakes = remove_parts(actor, line, wrong, reason) if wrong else []
         posted = add_parts(actor, row, new)
         _note_replacements(actor, mistakes, posted)
+        _follow_payments(actor, mistakes, posted)
+        _name_typed_invoices(actor, parts, [booking.payment_id for booking in list_bookings(line)])
     return posted
 
 
@@ -90,10 +98,14 @@ def correct_typed(  # noqa: PLR0913 - the fields of a correction
         new = list(parts)
         if origin == as_typed and typed.part in new:
             new.remove(typed.part)
+            if kept := find_payment_of(entry_id):
+                _name_typed_invoices(actor, parts, [kept.id])
             return post_parts(actor, origin, new)
         unpost(actor, entry_id, reason or in_cluster_language(_("Correction")))
         posted = post_parts(actor, origin, new)
         _note_replacements(actor, [entry_id], posted)
+        _follow_payments(actor, [entry_id], posted)
+        _name_typed_invoices(actor, parts, [one.payment_id for one in posted])
     return posted
 
 
@@ -135,6 +147,8 @@ def _correcting(actor: Actor, cancel_fees: Collection[int] | None) -> Iterator[N
     with as_one_change(actor) as members:
         yield
         follow_reversals(actor, after_id)
+        drop_deductions(actor)
+        deactivate_unpaid_members(actor, after_id)
         _cancel_fees(actor, list(members), cancel_fees)
 
 
@@ -145,6 +159,39 @@ def _note_replacements(actor: Actor, mistakes: Sequence[int], posted: Sequence[P
     for position, entry_id in enumerate(mistakes):
         replacement = posted[min(position, len(posted) - 1)]
         note_replacement(actor, entry_id, replacement.entry_id)
+
+
+def _follow_payments(actor: Actor, mistakes: Sequence[int], posted: Sequence[Posted]) -> None:
+    """Let a corrected payment that stays with its member keep its invoice and, at the same amount, its fee or tax."""
+    replaced = {old.member_id: old for old in map(find_payment_of, mistakes) if old}
+    charges_minor = -sum(one.minor for one in posted if one.kind is BookingKind.CHARGE)
+    for one in posted:
+        if one.kind is not BookingKind.PAYMENT or one.payment_id is None:
+            continue
+        new = get_payment(one.payment_id)
+        old = replaced.get(new.member_id)
+        if old is None:
+            continue
+        if new.amount_minor == old.amount_minor:
+            hand_over_deduction(old, new)
+        elif 0 < new.amount_minor - old.amount_minor == charges_minor:
+            explain_fee(old, new)
+        named = list_named([old.entry_id, new.entry_id])
+        invoice = named.get(old.entry_id)
+        if new.reference != old.reference:
+            invoice = named.get(new.entry_id, invoice)
+        set_named_invoice(actor, new, invoice)
+
+
+def _name_typed_invoices(actor: Actor, parts: Sequence[Part], payment_ids: Sequence[int | None]) -> None:
+    """Where the number of an invoice was typed in place of the member, let the member's payment pay that."""
+    typed = {part.member_id: part.named for part in parts if isinstance(part, MemberPart) and part.minor > 0}
+    for payment in map(get_payment, filter(None, payment_ids)):
+        if payment.member_id not in typed:
+            continue
+        for invoice in list_nameable(payment.member_id):
+            if invoice.number == typed[payment.member_id]:
+                change_named_invoice(actor, payment, invoice)
 
 
 def _cancel_fees(actor: Actor, members: Collection[int], chosen: Collection[int] | None) -> None:

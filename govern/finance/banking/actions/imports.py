@@ -21,6 +21,7 @@ from govern.finance.banking.models import (
     Clearing,
     LineBooking,
     PastImport,
+    QuietAccount,
 )
 from govern.finance.banking.queries.directions import answers_in
 from govern.finance.banking.queries.imports import MAPS, find_saved_map, read_parts
@@ -263,6 +264,9 @@ def undo_import(actor: Actor, run: BankImport) -> None:
     db.session.execute(delete(LineBooking).where(LineBooking.line_id.in_(lines)))
     db.session.execute(delete(BankLine).where(BankLine.movement_id.in_(movements)))
     db.session.execute(delete(BankMovement).where(BankMovement.import_id == run.id))
+    # "Nothing since" spoke of the days after these statements.
+    accounts = select(BankStatement.account_id).where(BankStatement.import_id == run.id)
+    db.session.execute(delete(QuietAccount).where(QuietAccount.account_id.in_(accounts)))
     run.undone_at = clock.now()
     db.session.flush()
     # The rows were deleted past the session, which may still hold them.

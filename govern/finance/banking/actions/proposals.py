@@ -1,6 +1,7 @@
 """Booking lines as they are proposed: one, those that a person ticked, or all certain ones in the worker."""
 
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from sqlalchemy import func, select
@@ -14,6 +15,9 @@ from govern.finance.banking.queries.proposals import parts_of, propose_bookings
 from govern.finance.banking.rules.matching import ProposedBooking
 from govern.finance.banking.rules.parts import AccountPart
 from govern.finance.dues.actions.accounts import lock_accounts
+from govern.finance.dues.actions.deductions import settle_difference
+from govern.finance.dues.queries.invoices import get_payment
+from govern.finance.dues.rules.differences import Difference
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
@@ -37,10 +41,16 @@ def book_certain(actor: Actor, line_ids: Sequence[int], *, skip_refused: bool = 
     return _book_proposals(actor, line_ids, choose, skip_refused=skip_refused)
 
 
-def book_chosen(actor: Actor, shown: Mapping[int, str], accounts: Mapping[int, str] | None = None) -> int:
+def book_chosen(
+    actor: Actor,
+    shown: Mapping[int, str],
+    accounts: Mapping[int, str] | None = None,
+    differences: Mapping[int, Difference] | None = None,
+) -> int:
     """Book lines as a person saw them proposed, and return how many.
 
     By line, ``shown`` has the key of the proposal, and ``accounts`` the account that was chosen in its place.
+    ``differences`` says why a payment is short; without an answer its line stays open.
     """
     offered = {NOT_DUES, *list_plain_accounts()} if accounts else set()
 
@@ -51,6 +61,10 @@ def book_chosen(actor: Actor, shown: Mapping[int, str], accounts: Mapping[int, s
                 return None
             part = AccountPart(accounts[line.id], line.amount_minor)
             return ProposedBooking(line.id, parts=(), invoices=(), score=0, reasons=(), account=part)
+        if proposal and proposal.short_minor:
+            if not differences or line.id not in differences:
+                return None
+            proposal = replace(proposal, difference=differences[line.id])
         # Somebody may have booked other lines since the page was drawn. Nobody has approved what is proposed now.
         return proposal if proposal and proposal.key == shown[line.id] else None
 
@@ -115,4 +129,6 @@ def book_proposal(actor: Actor, line: BankLine, proposal: ProposedBooking) -> No
         set_aside(actor, line)
         return
     reason = "; ".join(map(in_cluster_language, proposal.reasons))
-    book_line(actor, line, parts_of(proposal), reason=reason)
+    first, *_others = book_line(actor, line, parts_of(proposal), reason=reason)
+    if proposal.short_minor and first.payment_id:
+        settle_difference(actor, get_payment(first.payment_id), proposal.short_minor, proposal.difference)

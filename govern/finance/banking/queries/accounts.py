@@ -9,7 +9,15 @@ from sqlalchemy import CompoundSelect, and_, func, select, union_all
 
 from govern.database import fetch
 from govern.extensions import db
-from govern.finance.banking.models import BankAccount, BankImport, BankLine, BankMovement, BankStatement, LineBooking
+from govern.finance.banking.models import (
+    BankAccount,
+    BankImport,
+    BankLine,
+    BankMovement,
+    BankStatement,
+    LineBooking,
+    QuietAccount,
+)
 from govern.finance.banking.rules.account_numbers import is_same_account
 from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.ledger.models import Account
@@ -114,9 +122,18 @@ def rows_up_to(statements: Iterable[Any], until: date | None) -> list[AccountRow
 def list_bank_days() -> list[tuple[str, date | None]]:
     """Return the name of each account in use with the last day of its statements, or None if it has none.
 
-    Whoever reminds of what is unpaid asks this first: a payment of a later day may be on its way.
+    Whoever reminds of what is unpaid asks this first: a payment of a later day may be on its way. A day up to which
+    somebody has confirmed that the account was quiet counts like a statement.
     """
-    return [(row.account.name, row.last_day) for row in list_account_rows()]
+    stated = select(func.max(BankStatement.last_day)).join(BankImport)
+    stated = stated.where(BankStatement.account_id == BankAccount.id, BankImport.undone_at.is_(None))
+    statement = (
+        select(BankAccount.name, stated.scalar_subquery(), QuietAccount.until_on)
+        .outerjoin_from(BankAccount, QuietAccount)
+        .where(BankAccount.closed_on.is_(None))
+        .order_by(BankAccount.id)
+    )
+    return [(name, max(filter(None, days), default=None)) for name, *days in db.session.execute(statement)]
 
 
 def select_known_days() -> CompoundSelect[*tuple[Any, ...]]:

@@ -75,11 +75,6 @@ def list_open(after: int = 0, limit: int = PER_PAGE + 1) -> list[LineRow]:
     return [LineRow(*row) for row in db.session.execute(statement)]
 
 
-def list_open_received() -> list[LineRow]:
-    statement = _select_rows().where(is_open(), BankLine.amount_minor > 0).order_by(BankLine.id)
-    return [LineRow(*row) for row in db.session.execute(statement)]
-
-
 def list_booked(*where: ColumnElement[bool], before: int | None) -> list[LineRow]:
     """Return one more than a page of the booked lines, the last imported first."""
     statement = _select_rows().where(~is_open(), *where).order_by(BankLine.id.desc()).limit(PER_PAGE + 1)

@@ -119,7 +119,7 @@ def _offer_returns(row: LineRow, unconfirmed: Sequence[Unconfirmed], *, may_tick
         if payment.reversed_on:
             notes.append(_("The return is already in the books on %(day)s.", day=payment.reversed_on))
         else:
-            notes += forecast.of_money(payment.member_id, -payment.amount_minor).sentences
+            notes += forecast.of_return(payment, payment.amount_minor).sentences
         offer = _offer_return(payment, found.name, parts_of_return(row, payment, unconfirmed), notes)
         offer = replace(offer, is_likely=not pointed_to or payment.id in pointed_to)
         # Without any of these signs, money that goes back to its sender may as well be a refund.

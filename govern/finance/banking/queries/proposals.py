@@ -1,6 +1,6 @@
 """Whose money the open lines are: loads what the matching rules need, and refines their proposals."""
 
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import timedelta
@@ -10,12 +10,11 @@ from sqlalchemy import case, func, select
 from govern.extensions import db
 from govern.finance.banking.models import AccountMemory
 from govern.finance.banking.queries.candidates import list_unconfirmed_for
-from govern.finance.banking.queries.lines import LineRow, get_collector, list_open_received, received_of
+from govern.finance.banking.queries.lines import LineRow, get_collector, received_of
 from govern.finance.banking.queries.payees import propose_accounts
 from govern.finance.banking.rules.confirming import Matcher, Unconfirmed, is_sure
 from govern.finance.banking.rules.matching import (
     CERTAIN,
-    Debt,
     Known,
     OpenInvoice,
     ProposedBooking,
@@ -26,14 +25,18 @@ from govern.finance.banking.rules.matching import (
     with_opening_days,
     with_paid_invoices,
     with_purpose_in_doubt,
+    with_shortfall,
     with_unconfirmed,
 )
 from govern.finance.banking.rules.parts import DebitPart, EntryPart, MemberPart, Part
 from govern.finance.dues.models import OpenItem, Payment
 from govern.finance.dues.queries.accounts import open_on
 from govern.finance.dues.queries.invoices import has_open
+from govern.finance.dues.queries.naming import list_open_parts
 from govern.finance.dues.queries.opening import list_opening_days
 from govern.finance.dues.queries.recoveries import list_debtors
+from govern.finance.dues.rules.differences import find_shortfall
+from govern.finance.dues.rules.naming import OpenPart
 from govern.finance.dues.rules.recoveries import Debtor, recovered_by
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.numbers import NOT_UNDONE, list_old_numbers
@@ -55,12 +58,6 @@ def propose_bookings(
     return proposals | propose_accounts(rows, proposals, unconfirmed)
 
 
-def list_waiting_payers() -> set[int]:
-    """Return the members whose money seems to be among the open lines, and not in the books yet."""
-    proposals = propose_bookings(list_open_received()).values()
-    return {member_id for proposal in proposals if not proposal.known for member_id in proposal.named_members}
-
-
 def _propose_members(rows: Sequence[LineRow], unconfirmed: Sequence[Unconfirmed]) -> dict[int, ProposedBooking]:
     """Return proposals for the lines that are the money of members, or that the books have already."""
     if not any(row.line.amount_minor > 0 for row in rows):
@@ -72,7 +69,7 @@ def _propose_members(rows: Sequence[LineRow], unconfirmed: Sequence[Unconfirmed]
     invoices += written_off
     payable = still_open | {invoice.number for invoice in written_off}
     old_numbers = list_old_numbers()
-    debts = _list_debts()
+    debts = list_open_parts(old_numbers=old_numbers)
     invoices = [_complete(invoice, old_numbers, debts) for invoice in invoices]
     members = [Known(*member) for member in list_names()]
     accounts = select(AccountMemory.account, AccountMemory.member_id).union(get_collector().accounts())
@@ -86,34 +83,32 @@ def _propose_members(rows: Sequence[LineRow], unconfirmed: Sequence[Unconfirmed]
     proposals |= _match_unconfirmed(rows, proposals, unconfirmed, owed)
     for row in rows:
         if row.line.id in proposals and proposals[row.line.id].parts:
-            proposal = with_older_debts(proposals[row.line.id], debts)
-            proposal = with_opening_days(proposal, row.movement.booked_on, opening_days)
+            text = received_of(row).text
+            day = row.movement.booked_on
+            proposal = with_older_debts(proposals[row.line.id], debts, text, day)
+            proposal = with_opening_days(proposal, day, opening_days)
             proposal = with_purpose_in_doubt(proposal, sum(owed[member_id] for member_id, _minor in proposal.parts))
             proposal = with_paid_invoices(proposal, payable)
+            short_minor = find_shortfall(debts[proposal.first_member_id], text, row.line.amount_minor, day)
+            debtor = debtors.get(proposal.first_member_id)
+            if not (debtor and recovered_by(debtor, row.line.amount_minor, text)):
+                proposal = with_shortfall(proposal, short_minor, row.movement.currency)
             proposals[row.line.id] = _with_recoveries(proposal, row, debtors)
     return proposals
 
 
-def _complete(invoice: OpenInvoice, old_numbers: Mapping[str, str], debts: Mapping[int, Sequence[Debt]]) -> OpenInvoice:
-    instalments = tuple(debt.open_minor for debt in debts.get(invoice.member_id, ()) if debt.number == invoice.number)
-    return replace(invoice, old_number=old_numbers.get(invoice.number, ""), instalments=instalments)
+def _complete(
+    invoice: OpenInvoice, old_numbers: Mapping[str, str], debts: Mapping[int, Sequence[OpenPart]]
+) -> OpenInvoice:
+    invoice = replace(invoice, old_number=old_numbers.get(invoice.number, ""))
+    parts = [part for part in debts.get(invoice.member_id, ()) if part.number == invoice.number]
+    if not parts:
+        return invoice
+    instalments = tuple(part.open_minor for part in parts)
+    return replace(invoice, instalments=instalments, keys=parts[0].keys, order=parts[0].order)
 
 
-def _list_debts() -> dict[int, list[Debt]]:
-    """Return by member its open instalments, in the order in which money pays them."""
-    statement = (
-        select(OpenItem.member_id, Invoice.number, OpenItem.open_minor)
-        .join(OpenItem.invoice)
-        .where(open_on(today_here()))
-        .order_by(OpenItem.due_on, OpenItem.instalment_id)
-    )
-    debts = defaultdict(list)
-    for member_id, number, open_minor in db.session.execute(statement):
-        debts[member_id].append(Debt(number, open_minor))
-    return debts
-
-
-def _sum_owed(debts: Mapping[int, Sequence[Debt]], debtors: Mapping[int, Debtor]) -> Counter[int]:
+def _sum_owed(debts: Mapping[int, Sequence[OpenPart]], debtors: Mapping[int, Debtor]) -> Counter[int]:
     """Return by member all that a payment could settle, including what was written off."""
     owed: Counter[int] = Counter()
     for member_id, open_debts in debts.items():

@@ -186,7 +186,7 @@ def edit_account(account: BankAccount) -> Response:
 @allow(may_manage_bank, account=get_account)
 def delete_account(account: BankAccount) -> Response:
     return deletion_page(
-        Deletion(account, account.name),
+        Deletion(account, account.name, parts=["quiet_account"]),
         lambda: accounts.delete_account(actor(), account),
         back=url_for(".index"),
         ways_on=[(_("Close the account"), url_for(".close_account", account_id=account.id))],

@@ -24,7 +24,7 @@ from govern.finance.banking.rules.access import may_manage_bank
 from govern.finance.banking.rules.parts import EntryPart, MemberPart, Part, ReturnPart
 from govern.finance.dues.forms.payments import ReversalForm, UndoForm
 from govern.finance.dues.models import Payment
-from govern.finance.dues.queries.accounts import list_active_by_mistake, was_refunded
+from govern.finance.dues.queries.accounts import list_activations, owes_first_dues, was_refunded
 from govern.finance.dues.queries.forecast import Forecast
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.dues.queries.recoveries import list_recoveries_of
@@ -36,7 +36,8 @@ from govern.finance.ledger.queries.periods import first_bookable_day
 from govern.finance.ledger.rules.access import may_manage_books
 from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
-from govern.people.members.queries.register import get_card
+from govern.people.members.queries.register import get_card, get_member
+from govern.people.members.rules.status import MemberStatus
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.web.access import actor, allow
 from govern.web.forms import date_value, flash_message, prefilled, submitted, text_value
@@ -81,16 +82,26 @@ def _saved(form: BookingForm, read: Callable[[], list[Part]], save: Callable[...
             form.ask_about(question.fees)
             raise
         flash_recoveries(posted, parts, text)
-        for name in list_active_by_mistake(after_id):
-            warning = _(
-                "%(name)s became an active member through this payment, and still is. Check its status.", name=name
-            )
-            flash_message(warning, kind="warn")
+        _point_out_new_members(after_id)
         if count_open() > waiting:
             reopened = _("A bank transaction is waiting to be booked again.")
             flash_message(reopened, kind="info", href=url_for("banking.queue"), href_text=_("Payments to match"))
 
     return submitted(form, act, _("The correction has been saved."))
+
+
+def _point_out_new_members(after_id: int) -> None:
+    """Say what became of members that a payment had made active, which is now reversed."""
+    for member_id in {change.member_id for change in list_activations(after_id) if owes_first_dues(change)}:
+        member = get_member(member_id)
+        if member.status is MemberStatus.ADMITTED:
+            flash_message(_("%(name)s is not active until it pays its first dues.", name=member.name), kind="info")
+        elif member.status is MemberStatus.ACTIVE:
+            warning = _(
+                "%(name)s became an active member through this payment, and still is. Check its status.",
+                name=member.name,
+            )
+            flash_message(warning, kind="warn")
 
 
 def _correction_page(form: BookingForm, parts: Sequence[Part], day: date, **values: Any) -> Response:
@@ -208,7 +219,7 @@ def return_payment(payment: Payment) -> Response:
         card=get_card(payment.member_id),
         refunded=was_refunded(payment.member_id),
         recovered=recovered,
-        effect=forecast.of_return(payment, recovered),
+        effect=forecast.of_return(payment, payment.amount_minor - recovered),
     )
 
 

@@ -14,6 +14,8 @@ from govern.finance.banking.queries.payees import list_line_choices, may_choose_
 from govern.finance.banking.queries.proposals import propose_bookings
 from govern.finance.banking.routes.blueprint import bp
 from govern.finance.banking.rules.access import may_manage_bank
+from govern.finance.dues.routes.marking import pointing_out_fees
+from govern.finance.dues.rules.differences import DIFFERENCES, Difference
 from govern.people.members.queries.register import list_names
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, flash_message
@@ -45,6 +47,7 @@ def queue() -> Response:
         names=members_by_id(),
         accounts=list_line_choices(),
         may_choose_account=may_choose_account,
+        differences=DIFFERENCES,
         older=next_page,
         after=after,
     )
@@ -63,13 +66,19 @@ def book_certain() -> Response:
     # A tick carries the proposal that the person saw, so that nothing else is booked if it has changed since.
     ticked = {}
     accounts = {}
+    differences = {}
     for value in request.form.getlist("only") or request.form.getlist("line"):
         line_id, _colon, proposal_key = value.partition(":")
         if line_id.isdecimal():
             ticked[int(line_id)] = proposal_key
             if account := request.form.get(f"account-{line_id}"):
                 accounts[int(line_id)] = account
-    count = book_chosen(actor(), ticked, accounts)
+            # A form of an earlier version does not ask.
+            answer = request.form.get(f"difference-{line_id}", Difference.OWED)
+            if answer in DIFFERENCES:
+                differences[int(line_id)] = Difference(answer)
+    with pointing_out_fees():
+        count = book_chosen(actor(), ticked, accounts, differences)
     if wants_fragment() and len(ticked) == 1:
         return _show_row(next(iter(ticked)), is_booked=count == 1)
     flash_message(ngettext("%(num)s transaction booked.", "%(num)s transactions booked.", count))
@@ -93,6 +102,8 @@ def _show_row(line_id: int, *, is_booked: bool) -> Response:
         said = _("Somebody else has booked it in the meantime.")
     elif request.form.get("only") == f"{line_id}:" and not request.form.get(f"account-{line_id}"):
         said = _("Choose an account, or open the transaction.")
+    elif request.form.get(f"difference-{line_id}") == "":
+        said = _("Choose why it is short")
     else:
         said = _("It was not booked. Open it to see why.")
     return page(
@@ -103,6 +114,7 @@ def _show_row(line_id: int, *, is_booked: bool) -> Response:
         names=members_by_id(),
         accounts=list_line_choices(),
         may_choose_account=may_choose_account,
+        differences=DIFFERENCES,
         is_booked=bool(bookings),
         booked_for=bookings.get(line_id, []),
         said=said,

@@ -13,11 +13,12 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from itertools import accumulate, combinations
-from typing import NamedTuple
 
 from govern.finance.banking.rules.confirming import Unconfirmed
 from govern.finance.banking.rules.names import Names
 from govern.finance.banking.rules.parts import AccountPart
+from govern.finance.dues.rules.differences import Difference, ask_about_difference
+from govern.finance.dues.rules.naming import OpenPart, find_named
 from govern.finance.dues.rules.references import keys_in
 from govern.finance.invoices.rules.references import key_of_number, place_in_series
 from govern.kernel.messages import gettext as _
@@ -38,6 +39,7 @@ LIKELY = BY_NAME + EQUAL_AMOUNT
 HINTS = (
     ("account", BY_ACCOUNT, _("the member has paid from this account before")),
     ("code", BY_CODE, _("the text contains the member's code")),
+    ("order", BY_CODE, _("the text contains the purchase order")),
     ("name", BY_NAME, _("the sender's name matches the member's")),
     ("text", BY_NAME, _("the text contains the member's name")),
 )
@@ -58,6 +60,10 @@ class OpenInvoice:
     """What it was called in earlier books, where it could not keep that number."""
     instalments: tuple[int, ...] = ()
     """What is open of each of them, the oldest first."""
+    keys: frozenset[str] = frozenset()
+    """Of all the numbers that mean it, such as those of the invoices that it replaces."""
+    order: str = ""
+    """The key of its purchase order."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,13 +81,6 @@ class Sender:
 
     account: str
     member_id: int
-
-
-class Debt(NamedTuple):
-    """What is open of one instalment of an invoice."""
-
-    number: str
-    open_minor: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -116,6 +115,9 @@ class ProposedBooking:
     account: AccountPart | None = None
     """In the place of ``parts``, where the line is no member's money."""
     account_label: str = ""
+    short_minor: int = 0
+    """What is missing of the amount that was asked for. A person says whether that is a fee, tax or still owed."""
+    difference: Difference = Difference.OWED
 
     @property
     def certain(self) -> bool:
@@ -135,6 +137,8 @@ class ProposedBooking:
         key = ",".join(f"{member_id}={minor}" for member_id, minor in self.parts)
         if self.known:
             key += f",entry={self.known.entry_id}"
+        if self.short_minor:
+            key += f",short={self.short_minor}"
         return key
 
     @property
@@ -163,6 +167,7 @@ class _Index:
     by_key: dict[str, list[OpenInvoice]] = field(default_factory=dict)
     by_member: dict[int, list[OpenInvoice]] = field(default_factory=lambda: defaultdict(list))
     by_amount: dict[int, list[OpenInvoice]] = field(default_factory=lambda: defaultdict(list))
+    by_order: dict[str, list[OpenInvoice]] = field(default_factory=dict)
     by_account: dict[str, set[int]] = field(default_factory=lambda: defaultdict(set))
     by_code: dict[str, int] = field(default_factory=dict)
     names: Names = field(default_factory=Names)
@@ -196,16 +201,28 @@ def as_confirming(proposal: ProposedBooking | None, line_id: int, entry: Unconfi
     return replace(proposal, score=score, reasons=(reason, *proposal.reasons), known=entry)
 
 
-def with_older_debts(proposal: ProposedBooking, debts: Mapping[int, Sequence[Debt]]) -> ProposedBooking:
+def with_shortfall(proposal: ProposedBooking, short_minor: int, currency: str) -> ProposedBooking:
+    """Leave a payment that is short to a person, with the question why."""
+    if not short_minor or proposal.known or proposal.debits or proposal.may_be_entered or len(proposal.parts) > 1:
+        return proposal
+    question = ask_about_difference(short_minor, currency)
+    return _doubt(replace(proposal, short_minor=short_minor), question, most=LIKELY - 1)
+
+
+def with_older_debts(
+    proposal: ProposedBooking, debts: Mapping[int, Sequence[OpenPart]], text: str, day: date
+) -> ProposedBooking:
     """Say so where the money will pay older invoices before those that the proposal names.
 
-    ``debts``: by member, in the order in which money pays them.
+    ``debts``: by member, the oldest first. ``text`` and ``day`` are the line's.
     """
     if proposal.known or proposal.debits:
         return proposal
     older: list[str] = []
     for member_id, minor in proposal.parts:
         ahead = list(debts.get(member_id, ()))
+        if find_named(ahead, text, minor, day):
+            continue
         while ahead and ahead[-1].number not in proposal.invoices:
             ahead.pop()
         left_minor = minor
@@ -215,7 +232,7 @@ def with_older_debts(proposal: ProposedBooking, debts: Mapping[int, Sequence[Deb
             left_minor -= debt.open_minor
     if not older:
         return proposal
-    reason = _("but payments settle the oldest debt first, so it will go to %(invoices)s before that", invoices=older)
+    reason = _("but it does not quote exactly one unpaid bill, so it will go to %(invoices)s first", invoices=older)
     return replace(proposal, reasons=(*proposal.reasons, reason))
 
 
@@ -272,8 +289,15 @@ def _build_index(invoices: Sequence[OpenInvoice], members: Sequence[Known], send
     index = _Index()
     # An invoice can be listed twice, as paid and as written off. It is still one.
     by_number = {invoice.number: invoice for invoice in invoices}
+    # The number of a replaced invoice means its replacement alone.
+    taken_over = {(invoice.member_id, key) for invoice in invoices for key in invoice.keys}
     for invoice in sorted(by_number.values(), key=lambda invoice: (invoice.due_on, invoice.number)):
-        for key in {key_of_number(invoice.number), key_of_number(invoice.old_number)} - {""}:
+        keys = {key_of_number(invoice.number), key_of_number(invoice.old_number), *invoice.keys} - {""}
+        if not invoice.open_minor and (invoice.member_id, key_of_number(invoice.number)) in taken_over:
+            continue
+        if invoice.order:
+            index.by_order.setdefault(invoice.order, []).append(invoice)
+        for key in keys:
             index.by_key.setdefault(key, []).append(invoice)
         # A settled invoice can be named by a line, but it explains no amount.
         if invoice.open_minor:
@@ -373,8 +397,12 @@ def _find_hints(index: _Index, line: Received) -> dict[str, set[int]]:
     by_account: set[int] = set()
     if line.account:
         by_account = index.by_account.get(line.account, set())
+    ordered = []
+    if index.by_order:
+        ordered = [invoice for key in keys_in(line.text, index.by_order) for invoice in index.by_order[key]]
     return {
         "account": by_account,
+        "order": {invoice.member_id for invoice in ordered if invoice.open_minor == line.amount_minor},
         "code": _find_codes(index, line.text),
         "name": in_sender,
         # A name is one fact, even if the bank writes it in both places.

@@ -10,6 +10,7 @@ from govern.finance.direct_debits.models import Debit
 from govern.finance.direct_debits.queries.batches import get_debit
 from govern.finance.direct_debits.routes.blueprint import bp
 from govern.finance.dues.queries.forecast import Forecast
+from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.dues.rules.access import may_manage_dues
 from govern.finance.ledger.queries.periods import closed_through
 from govern.finance.ledger.rules.periods import check_open
@@ -41,7 +42,11 @@ def return_debit(debit: Debit) -> Response:
         return redirect(url_for("direct_debits.batch", batch_id=debit.batch_id), code=303)
     invoice = debit.invoice
     card = get_card(debit.mandate.member_id)
-    effect = Forecast([card.member.id], today_here()).of_money(card.member.id, -debit.amount_minor)
+    forecast = Forecast([card.member.id], today_here())
+    if debit.payment_id is None:
+        effect = forecast.of_refused_debit(card.member.id, debit.amount_minor)
+    else:
+        effect = forecast.of_return(get_payment(debit.payment_id), debit.amount_minor)
     return page("direct_debits/return_debit.html", form=form, debit=debit, invoice=invoice, card=card, effect=effect)
 
 

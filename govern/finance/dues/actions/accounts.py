@@ -41,6 +41,7 @@ TEXT_KINDS = {
     MovementKind.WRITE_OFF: "write_off",
     MovementKind.REFUND: "refund",
     MovementKind.WITHHELD: "withheld",
+    MovementKind.BANK_FEE: "bank_charges_for",
     MovementKind.MOVE: "merger",
     MovementKind.RECLAIMED: "reclaimed",
     MovementKind.RECOVERY: "recovery",

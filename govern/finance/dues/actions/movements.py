@@ -5,25 +5,37 @@ from datetime import date, timedelta
 
 from govern.extensions import db
 from govern.finance.dues.actions.accounts import add_movement, defer, lock_accounts, name_invoice, recompute_accounts
-from govern.finance.dues.actions.notices import credit_refunded, has_vote, movement_taken_back, tell_member
+from govern.finance.dues.actions.notices import (
+    Change,
+    credit_refunded,
+    explain_correction,
+    has_vote,
+    movement_taken_back,
+    tell_member,
+    withheld_words,
+    write_off_words,
+)
 from govern.finance.dues.actions.payments import activate_paid_members, review_discounts
 from govern.finance.dues.actions.recoveries import undo_recoveries
-from govern.finance.dues.models import AccountMovement, Recovery, Relief
-from govern.finance.dues.queries.accounts import list_open_items, load_facts, standing_of
-from govern.finance.dues.queries.naming import find_paid_short
+from govern.finance.dues.models import AccountMovement, Deduction, Payment, Recovery, Relief
+from govern.finance.dues.queries.accounts import find_fee_of, list_open_items, load_facts, standing_of
+from govern.finance.dues.queries.naming import find_paid_short, list_named, list_open_parts
+from govern.finance.dues.queries.small_amount import most_to_write_off_alone
 from govern.finance.dues.rules.account import MovementKind, history, reckon, unrefunded_credit
 from govern.finance.dues.rules.declarations import sum_to_defer
 from govern.finance.invoices.models import Invoice
 from govern.finance.ledger.actions.corrections import note_mistake
 from govern.finance.ledger.queries.corrections import last_entry_id
 from govern.finance.ledger.queries.entries import get_entry, legs_of
-from govern.finance.ledger.rules.chart import BANK, RECEIVABLES, TAX_WITHHELD, WRITTEN_OFF
+from govern.finance.ledger.queries.periods import first_bookable_day
+from govern.finance.ledger.rules.chart import BANK, BANK_CHARGES, RECEIVABLES, TAX_WITHHELD, WRITTEN_OFF
 from govern.finance.ledger.signals import entries_reversed
 from govern.kernel.actor import Actor
 from govern.kernel.currency import Money
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member
+from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.jobs.actions.submissions import find_made, note_made
 
@@ -117,6 +129,7 @@ def record_withheld(  # noqa: PLR0913 - the fields of a movement
     _record_movement(actor, movement, TAX_WITHHELD, key, named_id=find_paid_short(member.id, amount_minor, reason))
     # A new member that has thereby paid its first dues becomes active.
     activate_paid_members(actor, {member.id: on})
+    explain_correction(Change("", member.id, on, *withheld_words(amount_minor)))
     return movement
 
 
@@ -148,13 +161,65 @@ def check_write_off(member: Member, amount_minor: int) -> None:
 
 
 def write_off(actor: Actor, relief: Relief) -> None:
-    """Give up the sum of an approved write-off today, the oldest debt first, with one movement for each invoice."""
-    # The member may have paid since the write-off was proposed.
-    check_write_off(relief.member, relief.amount_minor)
+    """Give up the sum of an approved write-off."""
+    if fee := find_fee_of(relief):
+        book_deduction(actor, fee, MovementKind.BANK_FEE, relief.amount_minor)
+    else:
+        _write_off_oldest(actor, relief.member, relief.amount_minor, relief.id)
+
+
+def write_off_alone(actor: Actor, member: Member, *, amount_minor: int, reason: str, key: str = "") -> bool:
+    """Write off small change at once and tell the member. Return False if that needs a second person."""
+    lock_accounts()
+    if find_made(key) is not None:  # the form was sent twice
+        return True
     today = today_here()
-    left_minor = relief.amount_minor
+    if not 0 < amount_minor <= most_to_write_off_alone(actor, member.id, today.year):
+        return False
+    had_vote = has_vote(member.id, today)
+    _write_off_oldest(actor, member, amount_minor, relief_id=None)
+    note_made(key, member.id)
+    after = {"amount_minor": amount_minor, "reason": reason}
+    record(actor, "small_amount.written_off", "member", member.id, after=after)
+    tell_member(Change("", member.id, today, *write_off_words(amount_minor)), had_vote=had_vote)
+    return True
+
+
+def book_deduction(actor: Actor, deduction: Deduction, kind: MovementKind, minor: int) -> None:
+    """Count a bank's fee or withheld tax as paid, on the day of its payment and for the same invoice."""
+    payment = db.session.get_one(Payment, deduction.payment_id)
+    invoice = list_named([payment.entry_id]).get(payment.entry_id)
+    owed = list_open_parts([payment.member_id])[payment.member_id]
+    if deduction.relief_id and invoice and payment.amount_minor < invoice.amount_minor:
+        # The member may have paid the rest while the fee waited. It must not come off another invoice then.
+        owed = [part for part in owed if part.invoice_id == invoice.id]
+    if minor > sum(part.open_minor for part in owed):
+        raise RuleBrokenError(_("This difference is no longer owed."))
+    day = first_bookable_day(payment.received_on)
+    movement = AccountMovement(
+        member_id=payment.member_id,
+        kind=kind,
+        on=day,
+        amount_minor=-minor,
+        relief_id=deduction.relief_id,
+        text=invoice.number if invoice else payment.member.name,
+    )
+    against = BANK_CHARGES if kind is MovementKind.BANK_FEE else TAX_WITHHELD
+    _record_movement(actor, movement, against, named_id=invoice.id if invoice else None)
+    deduction.movement_id = movement.id
+    db.session.add(deduction)
+    db.session.flush()
+    activate_paid_members(actor, {payment.member_id: day})
+
+
+def _write_off_oldest(actor: Actor, member: Member, amount_minor: int, relief_id: int | None) -> None:
+    """Give up a sum today, the oldest debt first, with one movement for each invoice."""
+    # The member may have paid since the write-off was proposed.
+    check_write_off(member, amount_minor)
+    today = today_here()
+    left_minor = amount_minor
     by_invoice = Counter[Invoice]()
-    for item in list_open_items(today, relief.member_id):
+    for item in list_open_items(today, member.id):
         minor = min(left_minor, item.open_minor)
         if minor > 0:
             by_invoice[item.invoice] += minor
@@ -166,12 +231,12 @@ def write_off(actor: Actor, relief: Relief) -> None:
             on=today,
             amount_minor=-minor,
             invoice_id=invoice.id,
-            relief_id=relief.id,
+            relief_id=relief_id,
             text=invoice.number,
         )
         _record_movement(actor, movement, WRITTEN_OFF)
     # A new member that owes nothing more now becomes active.
-    activate_paid_members(actor, {relief.member_id: today})
+    activate_paid_members(actor, {member.id: today})
 
 
 def start_deferral(actor: Actor, relief: Relief) -> None:
@@ -194,7 +259,16 @@ def reverse_movement(actor: Actor, movement: AccountMovement, *, on: date, reaso
 
 
 def cancel_movement(actor: Actor, movement: AccountMovement, *, on: date, reason: str) -> None:
-    """Undo a movement from ``on`` by recording its opposite, and tell the member."""
+    """Undo a movement from ``on``, and tell the member."""
+    lock_accounts()
+    day = max(on, movement.on)
+    had_vote = has_vote(movement.member_id, day)
+    undo_movement(actor, movement, on=on, reason=reason)
+    tell_member(movement_taken_back(movement, day, reason), had_vote=had_vote)
+
+
+def undo_movement(actor: Actor, movement: AccountMovement, *, on: date, reason: str) -> None:
+    """Undo a movement from ``on`` by recording its opposite. The caller tells the member."""
     lock_accounts()
     db.session.refresh(movement)  # somebody may have taken it back before the lock was ours
     if not movement.can_be_reversed:
@@ -203,7 +277,6 @@ def cancel_movement(actor: Actor, movement: AccountMovement, *, on: date, reason
     if on < movement.on and movement.kind is not MovementKind.DEFERRAL:
         raise RuleBrokenError(_("Choose the date of the entry or a later date."))
     day = max(on, movement.on)
-    had_vote = has_vote(movement.member_id, day)
     counter = AccountMovement(
         member_id=movement.member_id,
         kind=movement.kind,
@@ -225,7 +298,6 @@ def cancel_movement(actor: Actor, movement: AccountMovement, *, on: date, reason
     db.session.expire(movement)
     if movement.entry_id and counter.entry_id:
         note_mistake(movement.entry_id, counter.entry_id)
-    tell_member(movement_taken_back(movement, day, reason), had_vote=had_vote)
 
 
 def _account_booked_against(movement: AccountMovement) -> str:

@@ -128,6 +128,20 @@ def tell_member(change: Change, *, had_vote: bool, also: Sequence[Contact] = ())
     return list(people.values())
 
 
+def explain_correction(change: Change, *, instead_of: Collection[str] = ()) -> None:
+    """Add to the notice of a correction that is under way, in place of the changes with these causes."""
+    if held := held_notices.get():
+        payer_id = payer_of(change.member_id, today_here())
+        others = [other for other in held.changes[payer_id] if other.cause not in instead_of]
+        held.changes[payer_id] = [*others, change]
+
+
+def explain_fee(short: Payment, whole: Payment) -> None:
+    """Tell of a bank's fee, and not of the two steps by which a correction has added it to a payment."""
+    change = Change("", whole.member_id, whole.received_on, *fee_words(whole.amount_minor - short.amount_minor))
+    explain_correction(change, instead_of={*causes_of(short.id), payment_corrected(whole).cause})
+
+
 def _remember_notified_vote(member_id: int, day: date, *, can_vote: bool) -> bool | None:
     """Store what a notice says about the member's vote on ``day``; return what it was last told, if that is known.
 
@@ -257,6 +271,26 @@ def payment_recovered(payment: Payment, minor: int, on: date) -> Change:
     )
     # Without a cause it is told each time: this can happen to one payment more than once.
     return Change(cause="", member_id=payment.member_id, on=on, subject=subject, text=text)
+
+
+def fee_words(minor: int) -> tuple[str, str]:
+    amount = Money(minor, get_cluster().currency)
+    subject = _("You do not need to pay the bank fee of %(amount)s", amount=amount)
+    return subject, _("A bank kept %(amount)s of your payment as its fee. We count that as paid.", amount=amount)
+
+
+def withheld_words(minor: int) -> tuple[str, str]:
+    amount = Money(minor, get_cluster().currency)
+    subject = _("We have recorded %(amount)s of tax that you withheld", amount=amount)
+    return subject, _("You withheld %(amount)s of your payment as tax. We count that as paid.", amount=amount)
+
+
+def write_off_words(minor: int) -> tuple[str, str]:
+    amount = Money(minor, get_cluster().currency)
+    subject = _("%(amount)s of your debt has been written off", amount=amount)
+    return subject, _(
+        "We have written off %(amount)s of what you owed, and are no longer asking you to pay it.", amount=amount
+    )
 
 
 def credit_refunded(refund: AccountMovement) -> Change:

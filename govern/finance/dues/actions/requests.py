@@ -6,9 +6,9 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.finance.dues.actions.accounts import lock_accounts
-from govern.finance.dues.actions.notices import Change, tell_member
+from govern.finance.dues.actions.notices import Change, fee_words, tell_member, write_off_words
 from govern.finance.dues.models import AccountMovement, DuesRequest, Relief
-from govern.finance.dues.queries.accounts import list_open_items, standing_of
+from govern.finance.dues.queries.accounts import find_fee_of, list_open_items, standing_of
 from govern.finance.dues.queries.declarations import find_waiting, first_day_of
 from govern.finance.dues.queries.invoices import list_instalments
 from govern.finance.dues.rules.declarations import (
@@ -144,11 +144,8 @@ def _granted_words(relief: Relief) -> tuple[str, str]:
     """Return subject and first sentence of the mail that tells a member of an approved relief."""
     currency = get_cluster().currency
     if relief.kind is ReliefKind.WRITE_OFF:
-        amount = Money(relief.amount_minor, currency)
-        subject = _("%(amount)s of your debt has been written off", amount=amount)
-        return subject, _(
-            "We have written off %(amount)s of what you owed, and are no longer asking you to pay it.", amount=amount
-        )
+        words = fee_words if find_fee_of(relief) else write_off_words
+        return words(relief.amount_minor)
     # A waiver is a deferral. Its sum was fixed at the approval, in a movement.
     if relief.kind is ReliefKind.WAIVER:
         deferral = db.session.scalars(select(AccountMovement).filter_by(relief_id=relief.id)).one()

@@ -10,8 +10,10 @@ from govern import tariffs as engine
 from govern.extensions import db
 from govern.finance.dues.actions.accounts import lock_accounts
 from govern.finance.dues.actions.assessing import reassess_everybody
+from govern.finance.dues.actions.small_amount import start_small_amount
 from govern.finance.dues.models import Assessment, Tariff, TariffDocument, TariffDraft, TariffRule, WeightBand
 from govern.finance.dues.queries.declarations import find_voted_tariff
+from govern.finance.dues.queries.small_amount import find_drafted_amount
 from govern.finance.dues.queries.tariff_corrections import (
     find_waiting_correction,
     list_corrected_years,
@@ -203,6 +205,8 @@ def put_in_force(actor: Actor, draft: TariffDraft, *, adopted_by: str, is_agreed
         raise RuleBrokenError(_("This draft has been put to a vote. It can only be adopted by a vote."))
     # Members may have joined or left since it was drafted, and given one category too many votes.
     check_independence(read_document(draft.document), today_here().year)
+    if small := find_drafted_amount(draft):
+        start_small_amount(actor, small)
     tariff = adopt_document(
         actor, draft.document, from_year=draft.from_year, adopted_by=adopted_by, is_agreed=is_agreed
     )

@@ -1,6 +1,8 @@
 """Tell members whose vote has changed without an action that says so: through time, or through a payment."""
 
+from collections.abc import Collection
 from datetime import date
+from secrets import token_hex
 
 from sqlalchemy import insert, select
 
@@ -9,26 +11,47 @@ from govern.finance.dues import signals
 from govern.finance.dues.actions.accounts import lock_accounts
 from govern.finance.dues.actions.notices import VOTE, Change, tell_member
 from govern.finance.dues.models import ToldVote
-from govern.finance.dues.queries.accounts import list_standing
+from govern.finance.dues.queries.accounts import exceeds_small_amount, list_standing
 from govern.kernel.messages import gettext as _
 from govern.people.members.queries.register import list_roll
 from govern.people.members.rules.voting_rights import RollMember, why_no_vote
 from govern.services.cluster.queries import find_cluster, today_here
+from govern.services.jobs.actions.queue import enqueue
+
+TELL_HELD_JOB = "dues.tell_held_suspensions"
 
 
 def tell_changed_votes(_arguments: object = None) -> None:
     """Tell members whose vote late dues have suspended, or who have it back, and have not heard of it. A daily job.
 
     Each member's standing is compared with what it was last told. That of a member seen for the first time is only
-    noted. A suspension is not announced while a payment of that member waits to be booked.
+    noted. What holds back a member's reminders holds back the news of its suspension, unless a vote is ahead.
     """
     if find_cluster() is None:  # not founded yet
         return
     lock_accounts()
+    held_back: Collection[int] = ()
+    if not signals.vote_ahead.get()():
+        held_back = signals.held_back.get()(today_here())
+    _tell_votes(held_back)
+
+
+def release_suspensions(*_vote: object) -> None:
+    """Have the worker tell the members that do not know of their suspension yet: a vote is announced or opened."""
+    untold = select(ToldVote.member_id).where(ToldVote.has_vote, exceeds_small_amount(ToldVote.member_id, today_here()))
+    if db.session.scalar(untold.limit(1)) is not None:
+        enqueue(f"{TELL_HELD_JOB}:{token_hex(8)}", TELL_HELD_JOB, {})
+
+
+def tell_held_suspensions(_arguments: object) -> None:
+    lock_accounts()
+    _tell_votes(held_back=())
+
+
+def _tell_votes(held_back: Collection[int]) -> None:
     today = today_here()
     told = {row.member_id: row for row in db.session.scalars(select(ToldVote))}
     voters = {member.id: member for member in list_roll(today) if not why_no_vote(member)}
-    have_paid = signals.waiting_payers.get()()
     first_seen = []
     for member_id, standing in list_standing(today).items():
         row = told.get(member_id)
@@ -37,7 +60,7 @@ def tell_changed_votes(_arguments: object = None) -> None:
         elif row.known_on(today) == standing.good:
             continue
         elif member_id in voters:
-            if standing.good or member_id not in have_paid:
+            if standing.good or member_id not in held_back:
                 tell_member(_change(voters[member_id], today, can_vote=standing.good), had_vote=not standing.good)
         else:  # it has left, or has no vote whatever it pays
             row.has_vote = standing.good

@@ -6,12 +6,14 @@ from wtforms import IntegerField, StringField, TextAreaField
 from wtforms.validators import InputRequired, Length, NumberRange
 
 from govern.finance.dues.forms.fields import LONG
+from govern.finance.dues.forms.small_amount import small_amount_field
 from govern.web.forms import EditForm, Required
 
 
 class DraftForm(EditForm):
     from_year = IntegerField(_l("From year"), [Required(), NumberRange(1900, 2200)])
     document = TextAreaField(_l("Fee scale"), [Required()])
+    small_amount = small_amount_field()
 
 
 class DecisionForm(FlaskForm):

@@ -29,6 +29,7 @@ from govern.finance.dues.forms.shapes import (
     Shape,
     Spot,
 )
+from govern.finance.dues.forms.small_amount import small_amount_field
 from govern.finance.dues.rules.year_days import day_in_words, read_year_day
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
@@ -245,6 +246,7 @@ class EditorForm(EditForm):
     """``from_year`` and, beside it, a field for each value of ``node``; ``sections`` says where they stand."""
 
     from_year = IntegerField(_l("From year"), [Required(), NumberRange(*YEARS)])
+    small_amount = small_amount_field()
     node: editing.Node
     sections: list[FieldGroup]
     unread: dict[str, list[str]]

@@ -1,12 +1,17 @@
 """The forms that record or take back a payment or another movement of an account."""
 
+from typing import Any
+
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
-from wtforms import BooleanField, StringField, TextAreaField
-from wtforms.validators import InputRequired, Length
+from wtforms import BooleanField, HiddenField, RadioField, SelectField, StringField, TextAreaField
+from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
+from wtforms.validators import InputRequired, Length, Optional
 
 from govern.finance.dues.forms.fields import LONG, until_today
+from govern.finance.dues.rules.differences import DIFFERENCES, Difference, ask_about_difference
 from govern.finance.ledger.forms import MoneyAccountField, MoneyForm, OnceForm
+from govern.kernel.errors import QuestionError
 from govern.web.dates import DateField
 from govern.web.forms import Required
 
@@ -17,6 +22,32 @@ class PaymentForm(MoneyForm):
     received_on = DateField(_l("Received on"), [Required(), until_today])
     account = MoneyAccountField(_l("Paid into"))
     reference = StringField(_l("Reference"), [Length(max=LONG)])
+    difference = RadioField(_l("Difference"), [Optional()])
+    short = HiddenField(default="0")
+    """The missing sum that the page has asked about. Scripts do not send it, and are not asked."""
+
+    def __init__(self, **options: Any) -> None:
+        super().__init__(**options)
+        self.difference.choices = [SelectChoice(key.value, str(name)) for key, name in DIFFERENCES.items()]
+
+    def read_difference(self, short_minor: int, currency: str) -> Difference:
+        """Return why so much is missing. Refuse the form with that question until it is answered."""
+        asked = self.short.data if self.short.raw_data else None
+        self.short.data = str(short_minor)
+        if not short_minor:
+            return Difference.OWED
+        if asked is None or (asked == self.short.data and self.difference.data):
+            return Difference(self.difference.data or Difference.OWED)
+        raise QuestionError(ask_about_difference(short_minor, currency))
+
+
+class MarkForm(FlaskForm):
+    received_on = DateField(_l("Received on"), [Required(), until_today])
+    account = MoneyAccountField(_l("Paid into"))
+
+
+class NamedInvoiceForm(FlaskForm):
+    invoice = SelectField(_l("Bill"))
 
 
 class UndoForm(OnceForm):
@@ -48,6 +79,6 @@ class RecoveryForm(OnceForm):
     amount = StringField(_l("Amount"), [Required(), Length(max=LONG)])
 
 
-class WriteOffForm(FlaskForm):
+class WriteOffForm(OnceForm):
     amount = StringField(_l("Amount"), [Required(), Length(max=LONG)])
     reason = TextAreaField(_l("Reason"), [Required(), Length(max=LONG)])

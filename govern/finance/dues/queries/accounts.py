@@ -1,7 +1,7 @@
 """What members owe. ``load_facts`` feeds ``rules.account.reckon``; every page, mail and check reads what that gave."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date, timedelta
 from typing import Any, NamedTuple
 
@@ -16,19 +16,32 @@ from govern.finance.dues.models import (
     NEWEST_TARIFF_FIRST,
     AccountMovement,
     Credit,
+    Deduction,
     InvoicePlan,
     NamedInvoice,
     OpenItem,
     Payment,
     Recovery,
     Relief,
+    SmallAmount,
     Tariff,
 )
-from govern.finance.dues.rules.account import NEVER, Facts, Item, LiveInstalment, MovementKind, Named, Span, history
+from govern.finance.dues.rules.account import (
+    NEVER,
+    Facts,
+    Item,
+    LiveInstalment,
+    MovementKind,
+    Named,
+    Span,
+    history,
+    reckon,
+)
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dues.rules.standing import MOVED, Due, Policy, Standing, after_deferral, label_of, standing
 from govern.finance.invoices.models import Instalment, Invoice, Replacement
 from govern.finance.invoices.rules.claims import CREDIT_NOTE, NOTES
+from govern.finance.ledger.models import EntryCorrection
 from govern.kernel.errors import NotFoundError
 from govern.people.members.models import Member, StatusChange, Succession
 from govern.people.members.rules.status import MemberStatus
@@ -60,21 +73,22 @@ def list_standing(on: date, member_id: int | None = None) -> dict[int, Standing]
     dues = _list_dues(on, member_id)
     currency = get_cluster().currency
     standings = {}
-    for key, credit_minor, has_merged, suspend_after_days in db.session.execute(_select_members(on, member_id)):
+    for key, credit_minor, has_merged, days, small_minor in db.session.execute(_select_members(on, member_id)):
         if has_merged:
             # Its debts and its credit have gone over to its successor.
             standings[key] = MOVED
         else:
-            standings[key] = standing(dues[key], credit_minor or 0, Policy(currency, suspend_after_days), on)
+            standings[key] = standing(dues[key], credit_minor or 0, Policy(currency, days, small_minor or 0), on)
     return standings
 
 
 @build_once
 def _select_members(on: date, member_id: int | None) -> Select[*tuple[Any, ...]]:
-    """Select each member's id, its credit, whether it has merged, and how many days late suspend its vote."""
+    """Select each member's id, its credit, whether it has merged, and the figures of the day's ``Policy``."""
     credit = select(Credit.minor).where(Credit.member_id == Member.id, Credit.first_on <= on, Credit.until_on > on)
     merged = exists().where(Succession.from_id == Member.id, Succession.on <= on)
-    return select(Member.id, credit.scalar_subquery(), merged, suspension_on(on)).where(_of(Member.id, member_id))
+    policy = (suspension_on(on), small_amount_on(on))
+    return select(Member.id, credit.scalar_subquery(), merged, *policy).where(_of(Member.id, member_id))
 
 
 def list_late(on: date) -> dict[int, Standing]:
@@ -89,11 +103,31 @@ def suspension_on(day: date) -> ColumnElement[int]:
     return func.coalesce(tariffs.limit(1).scalar_subquery(), default_days)
 
 
+def small_amount_on(day: date) -> ColumnElement[int]:
+    """Select the small amount of a day; NULL before the first one."""
+    amounts = select(SmallAmount.amount_minor).where(SmallAmount.valid_from <= day)
+    return amounts.order_by(SmallAmount.valid_from.desc(), SmallAmount.id.desc()).limit(1).scalar_subquery()
+
+
+def get_policy(day: date) -> Policy:
+    days, small_minor = db.session.execute(select(suspension_on(day), small_amount_on(day))).one()
+    return Policy(get_cluster().currency, days, small_minor or 0)
+
+
+def exceeds_small_amount(member_id: Any, day: date) -> ColumnElement[bool]:
+    """Condition: the member's whole overdue sum is more than the small amount, as ``standing`` compares them."""
+    item = aliased(OpenItem)
+    overdue = select(func.coalesce(func.sum(item.to_pay_minor), 0))
+    overdue = overdue.where(item.member_id == member_id, open_on(day, item), item.due_on < day)
+    return overdue.correlate_except(item).scalar_subquery() > func.coalesce(small_amount_on(day), 0)
+
+
 def last_voting_day(found: Standing, on: date) -> date | None:
-    """Return the day after which what is to pay suspends the vote of whoever owes it; None when nothing is to pay."""
-    if found.next_on is None:
+    """Return the day after which what is to pay suspends the vote of whoever owes it; None if it never does."""
+    policy = get_policy(on)
+    if found.next_on is None or found.owed_minor <= policy.small_minor:
         return None
-    return found.next_on + timedelta(days=db.session.scalars(select(suspension_on(on))).one())
+    return found.next_on + timedelta(days=policy.suspend_after_days)
 
 
 def warn_of_deferral(found: Standing, on: date) -> str:
@@ -105,9 +139,9 @@ def _list_dues(on: date, member_id: int | None) -> dict[int, list[Due]]:
     """Return by member its open instalments, oldest first, each with the name by which a sentence calls it."""
     dues: dict[int, list[Due]] = defaultdict(list)
     rows: Sequence[Any] = db.session.execute(_select_dues(on, member_id)).all()
-    for key, kind, year, position, amount_minor, part_count, *item_values in rows:
+    for key, kind, year, position, amount_minor, part_count, number, *item_values in rows:
         label = label_of(kind, year, position, part_count)
-        dues[key].append(Due(label, amount_minor, Item(*item_values)))
+        dues[key].append(Due(label, amount_minor, Item(*item_values), number))
     return dues
 
 
@@ -124,7 +158,7 @@ def _select_dues(on: date, member_id: int | None) -> Select[*tuple[Any, ...]]:
     item_columns = [getattr(OpenItem, name) for name in Item._fields]
     return (
         select(OpenItem.member_id, Invoice.kind, Invoice.fiscal_year, Instalment.position, Instalment.amount_minor)
-        .add_columns(parts_in_plan.scalar_subquery(), *item_columns)
+        .add_columns(parts_in_plan.scalar_subquery(), Invoice.number, *item_columns)
         .join(OpenItem.instalment)
         .join(OpenItem.invoice)
         .where(open_on(on), _of(OpenItem.member_id, member_id))
@@ -138,6 +172,17 @@ def _of(column: Any, member_id: int | None) -> ColumnElement[bool]:
 
 def get_movement(movement_id: int) -> AccountMovement:
     return fetch(AccountMovement, movement_id)
+
+
+def find_fee_of(relief: Relief) -> Deduction | None:
+    """Return the bank's fee that a write-off is for, if it is for one."""
+    return db.session.scalar(select(Deduction).filter_by(relief_id=relief.id))
+
+
+def count_unbooked_fees() -> int:
+    """Count the banks' fees that were put to a second person, and are not approved."""
+    unbooked = select(func.count()).select_from(Deduction).where(Deduction.movement_id.is_(None))
+    return db.session.scalars(unbooked).one()
 
 
 def was_refunded(member_id: int) -> bool:
@@ -185,9 +230,9 @@ def load_facts(members: Collection[int] | None) -> dict[int, Facts]:
             absorbed.merged_on = merger.on
             successor.absorbed.append(absorbed)
     _add_invoices(facts)
-    _add_movements(facts)
-    _add_payments(facts)
-    _add_names(facts)
+    origins = {part.invoice_id: part.origin_id for own in facts.values() for part in own.parts}
+    _add_movements(facts, origins)
+    _add_payments(facts, origins)
     _add_holds(facts)
     list_debits = signals.running_debits.find()  # None where the cluster does without direct debits
     if list_debits:
@@ -196,37 +241,31 @@ def load_facts(members: Collection[int] | None) -> dict[int, Facts]:
     return facts
 
 
-def _add_payments(facts: dict[int, Facts]) -> None:
+def _add_payments(facts: dict[int, Facts], origins: Mapping[int, int]) -> None:
     """Add each member's payments to the facts of its account. One counts until the day on which it is taken back."""
     payments = select(
         Payment.member_id, Payment.amount_minor, Payment.received_on, Payment.reversed_on, Payment.entry_id
     ).where(Payment.member_id.in_(facts))
-    for member_id, minor, received_on, reversed_on, entry_id in db.session.execute(payments):
-        facts[member_id].money.append(Span(minor, first=received_on, until=reversed_on or NEVER, entry=entry_id))
+    statement = _with_names(payments.select_from(Payment), Payment.entry_id)
+    for member_id, minor, received_on, reversed_on, entry_id, *name in db.session.execute(statement):
+        named = _read_name(origins, *name)
+        facts[member_id].money.append(Span(minor, received_on, reversed_on or NEVER, entry=entry_id, named=named))
 
 
-def _add_names(facts: dict[int, Facts]) -> None:
-    """Mark the money that names an invoice. What a payment recovers of a written-off debt comes out of that money."""
-    recoveries = (
-        select(Payment.entry_id.label("paid_by"), AccountMovement.entry_id)
-        .join_from(Recovery, Payment, Payment.id == Recovery.payment_id)
-        .join(AccountMovement, AccountMovement.id == Recovery.movement_id)
-        .subquery()
+def _with_names(statement: Select[*tuple[Any, ...]], entry_id: Any) -> Select[*tuple[Any, ...]]:
+    """Add the key and the amount of the invoice that an entry's money names."""
+    return (
+        statement.add_columns(Invoice.id, Invoice.amount_minor)
+        .outerjoin(NamedInvoice, NamedInvoice.entry_id == entry_id)
+        .outerjoin(Invoice, Invoice.id == NamedInvoice.invoice_id)
     )
-    statement = (
-        select(NamedInvoice.entry_id, recoveries.c.entry_id, Invoice.id, Invoice.amount_minor)
-        .join_from(NamedInvoice, Invoice, Invoice.id == NamedInvoice.invoice_id)
-        .outerjoin(recoveries, recoveries.c.paid_by == NamedInvoice.entry_id)
-        .where(Invoice.member_id.in_(facts))
-    )
-    origins = {part.invoice_id: part.origin_id for own in facts.values() for part in own.parts}
-    names = {}
-    for entry_id, recovery_entry_id, invoice_id, amount_minor in db.session.execute(statement):
-        names[entry_id] = Named(origins[invoice_id], amount_minor)
-        if recovery_entry_id:
-            names[recovery_entry_id] = names[entry_id]
-    for own in facts.values():
-        own.money = [span._replace(named=names.get(span.entry)) for span in own.money]
+
+
+def _read_name(origins: Mapping[int, int], invoice_id: int | None, amount_minor: int) -> Named | None:
+    """Return None also for another member's invoice, which was named before a merger was undone."""
+    if invoice_id is None or invoice_id not in origins:
+        return None
+    return Named(origins[invoice_id], amount_minor)
 
 
 def _add_holds(facts: dict[int, Facts]) -> None:
@@ -275,15 +314,19 @@ def _add_invoices(facts: dict[int, Facts]) -> None:
             member_facts.forgiven.setdefault(row.corrects_id, []).append(span)
 
 
-def _add_movements(facts: dict[int, Facts]) -> None:
+def _add_movements(facts: dict[int, Facts], origins: Mapping[int, int]) -> None:
     """Add deferrals, write-offs and the movements that count like money, each until the day it was taken back."""
     counter = aliased(AccountMovement)
     statement = (
         select(AccountMovement, counter.on)
-        .outerjoin(counter, counter.reverses_id == AccountMovement.id)
+        .outerjoin_from(AccountMovement, counter, counter.reverses_id == AccountMovement.id)
+        .outerjoin(Recovery, Recovery.movement_id == AccountMovement.id)
+        .outerjoin(Payment, Payment.id == Recovery.payment_id)
         .where(AccountMovement.member_id.in_(facts), AccountMovement.reverses_id.is_(None))
     )
-    for movement, undone_on in db.session.execute(statement):
+    # A recovery comes out of its payment, and so off the invoice that the payment names.
+    entry_id = func.coalesce(Payment.entry_id, AccountMovement.entry_id)
+    for movement, undone_on, *name in db.session.execute(_with_names(statement, entry_id)):
         member_facts = facts[movement.member_id]
         # A movement says how much more is owed, a span how much less.
         span = Span(-movement.amount_minor, first=movement.on, until=undone_on or NEVER, entry=movement.entry_id or 0)
@@ -293,7 +336,7 @@ def _add_movements(facts: dict[int, Facts]) -> None:
         elif movement.kind is MovementKind.WRITE_OFF and movement.invoice_id is not None:
             member_facts.forgiven.setdefault(movement.invoice_id, []).append(span)
         elif movement.kind is not MovementKind.MOVE:
-            member_facts.money.append(span)
+            member_facts.money.append(span._replace(named=_read_name(origins, *name)))
         elif movement.on == member_facts.merged_on:
             # A move only shows the merger in statement and books. The first one tells which payments of that day
             # came before the merger.
@@ -355,18 +398,26 @@ def has_waiting_plan(invoice: Invoice) -> bool:
     return db.session.scalar(select(Relief.id).join(InvoicePlan).where(*waits).limit(1)) is not None
 
 
-def list_active_by_mistake(after_entry_id: int) -> list[str]:
-    """Name the members that became active when a payment came, which a later entry than this has reversed."""
+def list_activations(after_entry_id: int) -> Sequence[StatusChange]:
+    """Return how members became active after a payment which a later entry than this has reversed as a mistake."""
     statement = (
-        select(Member)
-        .join(Payment, Payment.member_id == Member.id)
-        .join(StatusChange, StatusChange.member_id == Member.id)
+        select(StatusChange)
+        .join(Payment, Payment.member_id == StatusChange.member_id)
         .where(
             Payment.reversal_entry_id > after_entry_id,
+            Payment.entry_id.in_(select(EntryCorrection.entry_id)),
             StatusChange.before == MemberStatus.ADMITTED,
+            StatusChange.status == MemberStatus.ACTIVE,
             StatusChange.valid_from >= Payment.received_on,
-            Member.status == MemberStatus.ACTIVE,
         )
     )
-    members = db.session.scalars(statement).unique().all()
-    return [member.name for member in members if standing_of(member.id, today_here()).owed_minor]
+    return db.session.scalars(statement).unique().all()
+
+
+def owes_first_dues(activation: StatusChange) -> bool:
+    """Return whether more than the small amount is still asked of what a member was billed before it became active."""
+    today = today_here()
+    facts = load_facts([activation.member_id])[activation.member_id]
+    first = {part.id for part in facts.parts if part.issued_on <= activation.valid_from}
+    asked_minor = sum(item.asked_minor for item in reckon(facts, today).items if item.instalment_id in first)
+    return asked_minor > get_policy(today).small_minor

@@ -7,16 +7,17 @@ from collections.abc import Callable, Collection
 from copy import deepcopy
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
+from functools import cached_property
 
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.dues.models import AccountMovement, InvoicePlan, Payment, Relief
-from govern.finance.dues.queries.accounts import load_facts, suspension_on
+from govern.finance.dues.models import AccountMovement, Deduction, InvoicePlan, Payment, Relief
+from govern.finance.dues.queries.accounts import get_policy, load_facts
 from govern.finance.dues.queries.declarations import first_day_of
 from govern.finance.dues.rules.account import Facts, MovementKind, Span, reckon
 from govern.finance.dues.rules.declarations import ReliefKind, sum_to_defer
-from govern.finance.dues.rules.standing import Due, Policy, Standing, standing
+from govern.finance.dues.rules.standing import Due, Standing, standing
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.payers import contacts_of
 from govern.kernel.currency import Money
@@ -24,7 +25,6 @@ from govern.kernel.messages import gettext as _
 from govern.people.members.queries.mergers import list_heirs
 from govern.people.members.queries.register import list_roll
 from govern.people.members.rules.voting_rights import why_no_vote
-from govern.services.cluster.queries import get_cluster
 
 Edit = Callable[[Facts], object]
 """Changes the facts of the member whose invoice or payment it is, which after a merger is not the one that pays."""
@@ -93,21 +93,26 @@ class Forecast:
         self.facts = load_facts(members)
         self.contacts = contacts_of(payers, today)
         self.voters = {member.id for member in list_roll(today, payers) if not why_no_vote(member)}
-        self.policy = Policy(get_cluster().currency, db.session.scalars(select(suspension_on(today))).one())
+        self.policy = get_policy(today)
+
+    @cached_property
+    def short_payments(self) -> dict[int | None, int]:
+        """By the relief that waits to write off a bank's fee, the entry of the payment that came short."""
+        statement = select(Deduction.relief_id, Payment.entry_id).join_from(Deduction, Payment)
+        return dict(db.session.execute(statement.where(Deduction.movement_id.is_(None))).all())
 
     def of_money(self, member_id: int, minor: int) -> Effect:
         """Forecast that so much is paid or written off; below 0, that it is owed again."""
         return self._effect(member_id, lambda own: own.money.append(Span(minor, self.today)))
 
-    def of_return(self, payment: Payment, recovered_minor: int) -> Effect:
-        """Forecast that a payment comes back, of which so much went to a written-off debt."""
-        minor = payment.amount_minor - recovered_minor
-        return self._effect(payment.member_id, lambda own: self._take_back(own, payment.entry_id, minor))
+    def of_return(self, payment: Payment, minor: int) -> Effect:
+        """Forecast that so much of a payment no longer pays any invoice."""
+        return self._effect(payment.member_id, lambda own: self._add_money(own, payment.entry_id, -minor))
 
-    def _take_back(self, own: Facts, entry_id: int | None, minor: int) -> None:
-        """Take money off the invoice that its entry names, if it names one."""
+    def _add_money(self, own: Facts, entry_id: int | None, minor: int) -> None:
+        """Add money, or below 0 take it off, for the invoice that an entry names, if it names one."""
         named = next((span.named for span in own.money if span.entry == entry_id), None)
-        own.money.append(Span(-minor, self.today, named=named))
+        own.money.append(Span(minor, self.today, named=named))
 
     def of_write_off(self, member_id: int) -> Effect:
         """Forecast a write-off whose amount is yet to be typed."""
@@ -150,7 +155,7 @@ class Forecast:
                 own.forgiven[movement.invoice_id].append(Span(movement.amount_minor, self.today))
                 own.money.append(Span(recovered_minor, self.today))
             else:
-                self._take_back(own, movement.entry_id, -movement.amount_minor)
+                self._add_money(own, movement.entry_id, movement.amount_minor)
 
         return self._effect(movement.member_id, undo, max(self.today, movement.on))
 
@@ -163,7 +168,8 @@ class Forecast:
         first = first_day_of(relief, self.today)
         until = relief.valid_to + timedelta(days=1)
         if relief.kind is ReliefKind.WRITE_OFF:
-            return self.of_money(member_id, relief.amount_minor)
+            entry_id = self.short_payments.get(relief.id)
+            return self._effect(member_id, lambda own: self._add_money(own, entry_id, relief.amount_minor))
         # A hold is a period in which late dues do not cost the vote. A waiver defers a sum.
         if relief.kind is ReliefKind.HOLD:
             return self._effect(member_id, lambda own: own.holds.append(Span(minor=0, first=first, until=until)), first)

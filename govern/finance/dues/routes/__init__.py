@@ -7,11 +7,13 @@ from govern.finance.dues.routes import (
     invoices,
     joiners,
     ledger,
+    marking,
     new_account,
     payments,
     recoveries,
     replacements,
     sending,
+    small_amount,
     tariff_corrections,
     years,
 )

@@ -9,11 +9,13 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.finance.dues.actions import tariffs as actions
+from govern.finance.dues.actions.small_amount import draft_small_amount
 from govern.finance.dues.forms.drafts import DecisionForm, DraftForm
 from govern.finance.dues.forms.editor import EditorForm, editor, node_of, sent_node
 from govern.finance.dues.models import TariffDraft
 from govern.finance.dues.queries import declarations as queries
 from govern.finance.dues.queries.declarations import list_drafts
+from govern.finance.dues.queries.small_amount import comes_with_tariff, find_drafted_amount
 from govern.finance.dues.queries.tariff_corrections import list_corrected_years
 from govern.finance.dues.queries.tariff_wording import terms_of_draft
 from govern.finance.dues.queries.tariffs import (
@@ -34,6 +36,8 @@ from govern.finance.dues.routes.years import possible_year
 from govern.finance.dues.rules.access import may_manage_dues, may_read_ledger
 from govern.finance.dues.rules.assessment import Assessed, assess_all
 from govern.finance.dues.rules.scenarios import Shock, apply_shock, named_in, unknown_in
+from govern.finance.dues.rules.small_amount import usual_small_amount
+from govern.kernel.currency import major_text
 from govern.people.members.queries.categories import list_categories
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.services.cluster.routes.setting_up import to_next_step
@@ -41,6 +45,7 @@ from govern.tariffs import FORMAT, over_the_cap, slug
 from govern.tariffs.aliases import SAME
 from govern.tariffs.editing import changed
 from govern.web.access import actor, allow
+from govern.web.amounts import read_amount
 from govern.web.forms import attempt, editing, flash_message, int_value, text_value
 from govern.web.pages import page
 from govern.web.paging import PAGE_SIZE
@@ -128,10 +133,11 @@ def _handle_editor(draft: TariffDraft | None) -> Response:
     for doubt in form.doubts:
         flash_message(doubt, kind="warn")
     if command and not form.unread:
-        # This changes the document in place, so the form is built anew from it. Only the year is no part of it.
+        # This changes the document in place, so the form is built anew from it. These two are no part of it.
         focus = changed(form.node, command)
         form = editor(form.node, list_categories()).guard(texts=_guarded_texts(draft))
         form.from_year.process(request.form)
+        form.small_amount.process(request.form)
         return _editor_page(form, draft, focus)
     if form.validate_on_submit() and not form.unread:
         saved = attempt(form, lambda: _save(form, form.document(), draft))
@@ -156,6 +162,7 @@ def _editor_page(form: EditorForm, draft: TariffDraft | None, focus: str = "") -
         form=form,
         draft=draft,
         focus=first,
+        asks_small=_offer_small_amount(form, draft),
         names=queries.list_names(),
         currency=get_cluster().currency,
     )
@@ -178,12 +185,32 @@ def _save_text(form: DraftForm, draft: TariffDraft | None) -> Response:
         saved = attempt(form, lambda: _save(form, text_value(form.document), draft))
         if saved is not None:
             return redirect(url_for("dues.draft", draft_id=saved.id), code=303)
-    return page("dues/draft_text.html", form=form, draft=draft)
+    return page(
+        "dues/draft_text.html",
+        form=form,
+        draft=draft,
+        asks_small=_offer_small_amount(form, draft),
+        currency=get_cluster().currency,
+    )
+
+
+def _offer_small_amount(form: DraftForm | EditorForm, draft: TariffDraft | None) -> bool:
+    """Fill in the small amount if this is the first tariff, and return whether it is."""
+    if not comes_with_tariff():
+        return False
+    if not form.small_amount.raw_data:
+        currency = get_cluster().currency
+        drafted = find_drafted_amount(draft) if draft else None
+        form.small_amount.data = major_text(drafted.amount_minor if drafted else usual_small_amount(currency), currency)
+    return True
 
 
 def _save(form: DraftForm | EditorForm, text: str, draft: TariffDraft | None) -> TariffDraft:
     """Save the tariff's text as a draft, and say so if that made a new one because the old was put to a vote."""
     saved = actions.save_draft(actor(), text, from_year=int_value(form.from_year), draft=draft)
+    if form.small_amount.raw_data:
+        small_minor = read_amount(text_value(form.small_amount), get_cluster().currency)
+        draft_small_amount(actor(), saved, small_minor or 0)
     named_years = YEAR.findall(saved.name)
     if named_years and str(saved.from_year) not in named_years:
         flash_message(
@@ -223,6 +250,7 @@ def _draft_page(tariff_draft: TariffDraft, form: DecisionForm) -> Response:
         first=first,
         page_size=PAGE_SIZE,
         terms=terms_of_draft(tariff_draft),
+        small=find_drafted_amount(tariff_draft),
         manages=manages,
         # That form does not do for a draft that was put to a vote, or that replaces a tariff which a vote adopted.
         needs_vote=tariff_draft.proposed_at is not None

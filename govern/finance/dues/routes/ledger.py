@@ -9,6 +9,7 @@ from flask_login import current_user
 from werkzeug.wrappers import Response
 
 from govern.finance.dues import signals
+from govern.finance.dues.forms.payments import MarkForm
 from govern.finance.dues.queries.accounts import list_open_items, standing_of
 from govern.finance.dues.queries.asking import ask_account
 from govern.finance.dues.queries.invoices import InvoiceFilter, InvoiceRow, list_invoices, list_payments
@@ -17,6 +18,7 @@ from govern.finance.dues.queries.tariffs import find_share
 from govern.finance.dues.queries.totals import as_read_by, list_year_totals, open_figures, year_figures
 from govern.finance.dues.queries.years import list_fiscal_years
 from govern.finance.dues.routes.blueprint import bp
+from govern.finance.dues.routes.marking import list_arguments
 from govern.finance.dues.rules.access import may_manage_dues, may_read_ledger, may_read_own_dues, may_read_totals
 from govern.finance.dues.rules.declarations import may_declare_units
 from govern.finance.dues.rules.standing import MOVED, days_late
@@ -67,6 +69,8 @@ def index() -> Response:
         fragment="list",
         found=cut(rows, backwards=backwards, key="cursor"),
         chosen=chosen,
+        marking=MarkForm() if rows and may_manage_dues(actor()) else None,
+        kept=list_arguments(),
         today=today,
         figures=open_figures(today),
         of_year=year_figures(chosen.year, today) if chosen.year else None,

@@ -10,6 +10,7 @@ from werkzeug.wrappers import Response
 from govern.finance.dues.actions import movements
 from govern.finance.dues.actions.accounts import lock_accounts
 from govern.finance.dues.actions.declarations import propose_relief
+from govern.finance.dues.actions.deductions import settle_difference
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.forms.payments import MovementForm, PaymentForm, RefundForm, UndoForm, WriteOffForm
 from govern.finance.dues.models import AccountMovement, Payment
@@ -18,13 +19,17 @@ from govern.finance.dues.queries.discounts import is_discount
 from govern.finance.dues.queries.entries import find_proof
 from govern.finance.dues.queries.forecast import Effect, Forecast
 from govern.finance.dues.queries.invoices import InvoiceFilter, InvoiceRow, get_payment, list_invoices, sum_movements
+from govern.finance.dues.queries.naming import list_named, list_open_parts
 from govern.finance.dues.queries.recoveries import find_debtor, list_recoverable, list_recoveries_of
+from govern.finance.dues.queries.small_amount import most_to_write_off_alone
 from govern.finance.dues.queries.statements import NAMES, Statement, get_statement
 from govern.finance.dues.routes.blueprint import bp
+from govern.finance.dues.routes.marking import back_to_list, list_arguments, pointing_out_fees
 from govern.finance.dues.routes.recoveries import flash_recovery
 from govern.finance.dues.rules.access import may_manage_dues, may_read_dues_of, may_read_ledger
 from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.declarations import ReliefKind
+from govern.finance.dues.rules.differences import find_shortfall
 from govern.finance.invoices.queries.invoices import get_invoice
 from govern.finance.invoices.queries.papers import is_billed_by_notice, party_of, sender_on
 from govern.finance.invoices.queries.payers import get_payer
@@ -37,6 +42,7 @@ from govern.people.members.queries.mergers import list_heirs
 from govern.people.members.queries.register import Card, get_card, get_member, list_names
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.routes import send_pdf, why_no_pdf
+from govern.services.jobs.actions.submissions import find_made
 from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.amounts import minor_typed
@@ -51,7 +57,7 @@ RECEIPT = "dues/documents/receipt.html"
 @bp.route("/payments/new", methods=["GET", "POST"])
 @allow(may_manage_dues)
 def new_payment() -> Response:
-    """Record money that came in; it settles the oldest first. ``?invoice=`` fills in what is open of it."""
+    """Record money that came in, and ask about any that is missing. ``?invoice=`` fills in what is open of it."""
     form = prefilled(PaymentForm, received_on=today_here())
     if not form.is_submitted() and (row := _row_of(request.args.get("invoice", ""))):
         # The field for the payer also takes the number of an invoice.
@@ -66,8 +72,13 @@ def new_payment() -> Response:
         key = form.key("payment", actor().user_id)
         # Two people who type the same payment at once must see each other's.
         lock_accounts()
+        if earlier_id := find_made(key):
+            return get_payment(earlier_id)
         form.ask_if_known(key, account, minor, day, member.id)
-        return record_payment(
+        text = f"{text_value(form.reference)}; {text_value(form.member)}"
+        short_minor = find_shortfall(list_open_parts([member.id])[member.id], text, minor, day)
+        difference = form.read_difference(short_minor, get_cluster().currency)
+        payment = record_payment(
             actor(),
             member,
             received_on=day,
@@ -77,12 +88,19 @@ def new_payment() -> Response:
             key=key,
             named=text_value(form.member),
         )
+        with pointing_out_fees():
+            settle_difference(actor(), payment, short_minor, difference)
+        return payment
 
     if form.validate_on_submit() and (payment := attempt(form, act)):
         flash_message(_("Payment recorded"))
         flash_recovery(payment, f"{payment.reference}; {form.member.data}")
+        if "list" in request.args:
+            return back_to_list()
         return redirect(url_for("members.show", member_id=payment.member_id) + "#dues", code=303)
-    return page("dues/new_payment.html", form=form, members=list_names(), currency=get_cluster().currency)
+    return page(
+        "dues/new_payment.html", form=form, kept=list_arguments(), members=list_names(), currency=get_cluster().currency
+    )
 
 
 def _row_of(number: str) -> InvoiceRow | None:
@@ -157,23 +175,34 @@ def withheld(member: Member) -> Response:
 @bp.route("/statements/<int:member_id>/write-off", methods=["GET", "POST"])
 @allow(may_manage_dues, member=get_member)
 def write_off(member: Member) -> Response:
-    """Propose to give up a debt; a second person approves it."""
+    """Give up small change at once, or ask a second person to approve giving up a debt."""
     today = today_here()
     currency = get_cluster().currency
     found = standing_of(member.id, today)
     form = prefilled(WriteOffForm, amount=major_text(found.overdue_minor or found.owed_minor, currency))
 
-    def act() -> None:
+    def act() -> Response:
         minor = minor_typed(text_value(form.amount), currency)
         reason = text_value(form.reason)
+        key = form.key("write_off", actor().user_id, member.id)
+        if movements.write_off_alone(actor(), member, amount_minor=minor, reason=reason, key=key):
+            flash_message(_("The amount has been written off."))
+            return _to_statement(member.id)
         kind = ReliefKind.WRITE_OFF
         propose_relief(actor(), member, kind=kind, valid_from=today, valid_to=today, reason=reason, amount_minor=minor)
-
-    if submitted(form, act, _("A second person has to approve the write-off.")):
+        flash_message(_("A second person has to approve the write-off."))
         return redirect(url_for("dues.reliefs"), code=303)
+
+    if form.validate_on_submit() and (answer := attempt(form, act)):
+        return answer
     lead = _("For a debt that will never be paid. The oldest part is written off first, and is booked as a loss.")
+    submit = _("Propose it")
+    if alone_minor := most_to_write_off_alone(actor(), member.id, today.year):
+        alone = formats.current().money(alone_minor, currency)
+        lead += " " + _("You can write off up to %(amount)s yourself. More needs a second person.", amount=alone)
+        submit = _("Write off")
     effect = Forecast([member.id], today).of_write_off(member.id)
-    return _movement_page(form, member, title=_("Write off a debt"), lead=lead, submit=_("Propose it"), effect=effect)
+    return _movement_page(form, member, title=_("Write off a debt"), lead=lead, submit=submit, effect=effect)
 
 
 @bp.route("/movements/<int:movement_id>/reverse", methods=["GET", "POST"])
@@ -181,7 +210,7 @@ def write_off(member: Member) -> Response:
 def reverse_movement(movement: AccountMovement) -> Response:
     """Take back a movement of a member's account, such as a refund or a write-off, by adding its opposite."""
     day = today_here()
-    is_money = movement.kind in (MovementKind.REFUND, MovementKind.WITHHELD)
+    is_money = movement.kind in (MovementKind.REFUND, MovementKind.WITHHELD, MovementKind.BANK_FEE)
     if is_money:
         # Money is recorded again on the day it moved. With a later reversal it would count twice in between.
         day = first_bookable_day(movement.on)
@@ -232,10 +261,13 @@ def statement(member: Card) -> Response:
     own = not may_read_ledger(actor())
     # If it has a written-off debt, the secretariat is offered to count payments towards that.
     debtor = find_debtor(member.member.id) if may_manage_dues(actor()) else None
+    found = _statement(member)
+    paid = [line.entry_id for line, _balance in found.movements if line.payment_id and line.entry_id]
     return page(
         "dues/statement.html",
         card=member,
-        found=_statement(member),
+        found=found,
+        named=list_named(paid),
         own=own,
         absorbed=list_heirs(today_here()),
         recoverable=list_recoverable(member.member.id, debtor),

@@ -37,7 +37,7 @@ def recovery(payment: Payment) -> Response:
     if submitted(form, act, _("The recovery has been booked against the loss.")):
         return redirect(url_for("dues.statement", member_id=payment.member_id), code=303)
     # What that money had paid is then owed again, which may cost the member its vote.
-    effect = Forecast([payment.member_id], today_here()).of_money(payment.member_id, -most)
+    effect = Forecast([payment.member_id], today_here()).of_return(payment, most)
     return page("dues/recovery.html", form=form, payment=payment, debtor=debtor, effect=effect)
 
 

@@ -22,6 +22,7 @@ from govern.finance.dues.models import Assessment
 from govern.finance.dues.queries.declarations import list_drafts
 from govern.finance.dues.queries.differences import list_differences
 from govern.finance.dues.queries.invoices import list_unsent
+from govern.finance.dues.queries.small_amount import find_small_amount
 from govern.finance.dues.queries.tariff_corrections import list_corrected_years
 from govern.finance.dues.queries.tariff_wording import words_of
 from govern.finance.dues.queries.tariffs import find_tariff, list_tariffs
@@ -302,6 +303,7 @@ def tariffs() -> Response:
     return page(
         "dues/tariffs.html",
         tariffs=every,
+        small_minor=find_small_amount(today_here()),
         shown=shown,
         is_corrected=shown is not None and find_tariff(shown.from_year) is not shown,
         billed_years=list_corrected_years(shown.from_year) if shown else [],

@@ -22,7 +22,7 @@ class MovementKind(StrEnum):
     refund: credit is paid back. withheld: the payer paid a part to the tax office. move: the balance goes to a
     successor. reclaimed: a refund whose payment was taken back, and that an invoice asks for instead. recovery: a part
     of a payment that is for a written-off debt; it lowers the loss, so it pays no invoice and is no credit.
-    opening: the credit that a member had in earlier books.
+    opening: the credit that a member had in earlier books. bank_fee: what a bank kept of a payment; it counts as paid.
     """
 
     DEFERRAL = "deferral"
@@ -33,6 +33,7 @@ class MovementKind(StrEnum):
     RECLAIMED = "reclaimed"
     RECOVERY = "recovery"
     OPENING = "opening"
+    BANK_FEE = "bank_fee"
 
 
 class Named(NamedTuple):

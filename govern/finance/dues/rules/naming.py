@@ -1,4 +1,4 @@
-"""Which open invoice a new payment is for, and by how much it falls short. Pure; minor units."""
+"""Which open invoice a new payment is for. Pure; minor units."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -19,6 +19,10 @@ class OpenPart(NamedTuple):
     to_pay_minor: int
     keys: frozenset[str]
     order: str
+    age: tuple[date, int]
+    """The day of issue and the key of its invoice, or of the first one whose place that has taken."""
+    offers: Sequence[tuple[date, int]] = ()
+    """The last day and the amount of each discount for paying its invoice early, the earliest first."""
 
 
 def find_named(parts: Sequence[OpenPart], text: str, minor: int, on: date) -> int | None:

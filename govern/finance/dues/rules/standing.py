@@ -51,10 +51,11 @@ class InvoiceState(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Policy:
-    """After more than so many days overdue the vote is suspended."""
+    """More than so many days overdue suspend the vote, unless the overdue sum is ``small_minor`` or less."""
 
     currency: str
     suspend_after_days: int = 90
+    small_minor: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,6 +65,7 @@ class Due:
     what: str
     amount_minor: int
     item: Item
+    number: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -196,6 +198,12 @@ def standing(dues: Sequence[Due], credit_minor: int, policy: Policy, on: date) -
 
     due_on = oldest.item.due_on
     days_overdue = max(0, (on - due_on).days)
+    if 0 < sums.overdue_minor <= policy.small_minor:
+        small = _(
+            "%(amount)s is overdue. So small an amount does not affect the vote, unless more becomes overdue.",
+            amount=Money(sums.overdue_minor, policy.currency),
+        )
+        return replace(sums, days_overdue=days_overdue, reason=small)
     # The vote is lost after MORE than the days of the tariff, so what fell due on this day is still harmless.
     last_harmless_due_day = on - timedelta(days=policy.suspend_after_days)
     is_too_late = due_on < last_harmless_due_day
@@ -208,13 +216,18 @@ def standing(dues: Sequence[Due], credit_minor: int, policy: Policy, on: date) -
     else:
         reason = _reason(oldest, policy, on)
     suspending_minor = sum(item.to_pay_minor for item in items if item.due_on < last_harmless_due_day)
+    way_out = _way_out(due_on, sums.overdue_minor, suspending_minor, policy, on)
+    has_several = len({item.invoice_id for item in items}) > 1
+    if way_out and oldest.number and (is_too_late or has_several):
+        # Money that names a later invoice would leave this one unpaid.
+        way_out = _("%(advice)s When you pay, quote bill %(number)s.", advice=way_out, number=oldest.number)
     return replace(
         sums,
         good=not is_too_late,
         days_overdue=days_overdue,
         suspending_minor=suspending_minor,
         reason=reason,
-        way_out=_way_out(due_on, sums.overdue_minor, suspending_minor, policy, on),
+        way_out=way_out,
     )
 
 
@@ -290,7 +303,7 @@ def _way_out(due_on: date, overdue_minor: int, suspending_minor: int, policy: Po
     overdue = Money(overdue_minor, policy.currency)
     last_voting_day = due_on + timedelta(days=policy.suspend_after_days)
     if 0 < suspending_minor < overdue_minor:
-        # Payments go to the oldest debt first, so less than all that is late brings the vote back.
+        # Only the oldest debts suspend it, so less than all that is late brings the vote back.
         return _(
             "%(amount)s is overdue in total. To have the vote restored today, pay at least %(least)s."
             " You can also ask for instalments or relief. The vote will be restored on the day the "

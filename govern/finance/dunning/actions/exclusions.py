@@ -10,8 +10,9 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.finance.dues.models import OpenItem
-from govern.finance.dues.queries.accounts import list_open_items
+from govern.finance.dues.queries.accounts import get_policy, list_open_items, list_standing
 from govern.finance.dues.queries.tariffs import find_tariff
+from govern.finance.dues.rules.standing import Standing
 from govern.finance.dunning import signals
 from govern.finance.dunning.models import ExclusionProposal
 from govern.finance.dunning.queries import list_lately_deferred, oldest_late, why_stopped
@@ -35,7 +36,8 @@ def propose_exclusions(_arguments: Mapping[str, Any] | None = None) -> None:
     # When a deferral ends its sum is very late at once, and the member has had no time to answer.
     spared = proposed_already | list_lately_deferred(today)
     very_late = oldest_late(today, tariff.exclude_after_days)
-    exclusions = [_exclusion(item, today) for item in very_late if item.instalment_id not in spared]
+    standings = list_standing(today)
+    exclusions = [_exclusion(item, standings, today) for item in very_late if item.instalment_id not in spared]
     now = clock.now()  # one instant for all, by which the proposals of a round are found again
     for exclusion in exclusions:
         values = {
@@ -50,8 +52,9 @@ def propose_exclusions(_arguments: Mapping[str, Any] | None = None) -> None:
         signals.exclusions_proposed.send(SYSTEM, exclusions)
 
 
-def _exclusion(item: OpenItem, today: date) -> Exclusion:
-    return Exclusion(item.member_id, item.member.name, item.instalment_id, (today - item.due_on).days)
+def _exclusion(item: OpenItem, standings: Mapping[int, Standing], today: date) -> Exclusion:
+    overdue_minor = standings[item.member_id].overdue_minor
+    return Exclusion(item.member_id, item.member.name, item.instalment_id, (today - item.due_on).days, overdue_minor)
 
 
 def withdraw_exclusions() -> list[tuple[list[int], list[Exclusion]]]:
@@ -63,7 +66,13 @@ def withdraw_exclusions() -> list[tuple[list[int], list[Exclusion]]]:
     if not proposals:
         return []
     today = today_here()
-    still_to_pay = {item.instalment_id: item for item in list_open_items(today) if item.to_pay_minor and not item.held}
+    standings = list_standing(today)
+    small_minor = get_policy(today).small_minor
+    still_to_pay = {
+        item.instalment_id: item
+        for item in list_open_items(today)
+        if item.to_pay_minor and not item.held and standings[item.member_id].overdue_minor > small_minor
+    }
     changed_rounds = []
     for _proposed_at, of_round in groupby(proposals, key=attrgetter("proposed_at")):
         instalment_ids = []
@@ -73,7 +82,7 @@ def withdraw_exclusions() -> list[tuple[list[int], list[Exclusion]]]:
             item = still_to_pay.get(proposal.instalment_id)
             # After a merger the successor owes the instalment, and the proposal was not about the successor.
             if item is not None and item.member_id == proposal.member_id:
-                remaining.append(_exclusion(item, today))
+                remaining.append(_exclusion(item, standings, today))
                 continue
             after = {"instalment_id": proposal.instalment_id}
             record(SYSTEM, "exclusion.withdrawn", "member", proposal.member_id, after=after)

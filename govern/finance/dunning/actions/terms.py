@@ -5,6 +5,7 @@ from datetime import date
 from sqlalchemy import select
 
 from govern.extensions import db
+from govern.finance.dues.queries.small_amount import find_small_amount
 from govern.finance.dunning.models import DunningHold, DunningOverride, DunningTerms, DunningText
 from govern.finance.dunning.rules.schedule import Terms, check_terms, levels_text
 from govern.finance.dunning.rules.texts import check_language, check_text, find_language
@@ -14,6 +15,7 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member
 from govern.services.audit.actions import record
+from govern.services.cluster.queries import today_here
 
 LONGEST = 200
 
@@ -21,6 +23,9 @@ LONGEST = 200
 def set_terms(actor: Actor, terms: Terms) -> None:
     """Set new terms of reminders from now on. Earlier ones stay on record."""
     check_terms(terms)
+    small_minor = find_small_amount(today_here())
+    if small_minor is not None and terms.tolerance_minor not in (0, small_minor):
+        raise RuleBrokenError(_("The small amount now decides who is reminded. Change that instead."))
     levels = levels_text(terms.levels)
     values = {"tolerance_minor": terms.tolerance_minor, "bank_days": terms.bank_days, "gap_days": terms.gap_days}
     row = DunningTerms(levels=levels, **values, user_id=actor.user_id or 0, recorded_at=clock.now())

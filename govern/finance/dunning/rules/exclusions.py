@@ -11,3 +11,4 @@ class Exclusion:
     name: str
     instalment_id: int
     days_late: int
+    overdue_minor: int

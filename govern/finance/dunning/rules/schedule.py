@@ -90,13 +90,21 @@ def known_until(accounts: BankDays) -> date | None:
     return min(days)
 
 
+def list_behind(accounts: BankDays, terms: Terms, on: date) -> BankDays:
+    """Return the accounts of which too little is known to remind anybody."""
+    if terms.bank_days is None:
+        return []
+    needed_until = on - timedelta(days=terms.bank_days)
+    return [(name, last_day) for name, last_day in accounts if last_day is None or last_day < needed_until]
+
+
 def why_bank_is_behind(accounts: BankDays, waiting: int, terms: Terms, on: date) -> str:
     """Say why nobody can be reminded and what to do about it, or return "" if the bank is up to date.
 
     A member may have paid while statements are missing, or while ``waiting`` payments are not matched to anybody.
     """
-    if terms.bank_days is not None:
-        needed_until = on - timedelta(days=terms.bank_days)
+    if behind := list_behind(accounts, terms, on):
+        needed_until = on - timedelta(days=terms.bank_days or 0)
         without_statement = [name for name, last_day in accounts if last_day is None]
         if without_statement:
             return _(
@@ -104,17 +112,14 @@ def why_bank_is_behind(accounts: BankDays, waiting: int, terms: Terms, on: date)
                 accounts=without_statement,
                 day=needed_until,
             )
-        if not accounts:
-            return _("Import the bank statements up to %(day)s before you send reminders.", day=needed_until)
-        for name, last_day in accounts:
-            if last_day and last_day < needed_until:
-                return _(
-                    "The bank statements for %(account)s end on %(last)s. Import those up to %(day)s before "
-                    "you send reminders.",
-                    account=name,
-                    last=last_day,
-                    day=needed_until,
-                )
+        name, last_day = behind[0]
+        return _(
+            "The bank statements for %(account)s end on %(last)s. Import those up to %(day)s before "
+            "you send reminders.",
+            account=name,
+            last=last_day,
+            day=needed_until,
+        )
     if waiting:
         return ngettext(
             "%(num)s payment has not been matched yet. Match it before you send reminders.",

@@ -95,10 +95,14 @@ def check_text(subject: str, body: str) -> None:
         raise InputError(_("{%(value)s} is not a placeholder. Use %(known)s.", value=min(unknown), known=known))
 
 
-def default_text(level: int, *, is_suspended: bool = False) -> tuple[str, str]:
+def default_text(level: int, *, is_suspended: bool = False, may_vote: bool = True) -> tuple[str, str]:
     """Return Govern's own subject and text of a level, counted from 1. Levels beyond the third repeat the third."""
     texts = list(TEXTS)
-    if is_suspended:
+    if not may_vote:
+        # It has left, or has no vote whatever it pays.
+        second, (_subject, last) = TEXTS_WHEN_SUSPENDED
+        texts[1:] = [second, (_("Last reminder: {amount} of your dues is {days} days late"), last)]
+    elif is_suspended:
         # The later levels warn of the day on which the vote is lost, and that has passed.
         texts[1:] = TEXTS_WHEN_SUSPENDED
     return texts[min(level, len(texts)) - 1]

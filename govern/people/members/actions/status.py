@@ -97,14 +97,41 @@ def move_member(  # noqa: PLR0913 - the facts of a change of status
         tell_staying(actor, change.id, member.name, lost_appointments)
     elif is_returning:
         end_before_return(actor, lost_appointments, on)
+    _follow_change(actor, member, on)
+    if to in {MemberStatus.SUSPENDED, MemberStatus.EXCLUDED}:
+        signals.sanctioned.send(change)
+
+
+def undo_activation(actor: Actor, activation: StatusChange, *, reason: str) -> None:
+    """Make a member admitted again from today, because its newest change was a mistake. Frozen rolls stay."""
+    member = db.session.get_one(Member, activation.member_id)
+    on = max(today_here(), activation.valid_from)
+    change = StatusChange(
+        member_id=member.id,
+        before=activation.status,
+        status=MemberStatus.ADMITTED,
+        valid_from=on,
+        reason=reason,
+        recorded_at=clock.now(),
+        recorded_by=actor.user_id,
+    )
+    db.session.add(change)
+    if member.joined_on == activation.valid_from:
+        member.joined_on = None
+    db.session.flush()
+    after = {"status": change.status, "on": on, "reason": reason}
+    record(actor, "member.admitted", "member", member.id, before={"status": change.before}, after=after)
+    _update_member_row(member, change.status, on)
+    _follow_change(actor, member, on)
+
+
+def _follow_change(actor: Actor, member: Member, on: date) -> None:
     review_composition(
         actor, cause=_("%(name)s has a different status from %(day)s onwards.", name=member.name, day=on)
     )
     signals.standing_changed.send(member.id)
     # Its people join or leave the lists of coming meetings.
     register_changed.send()
-    if to in {MemberStatus.SUSPENDED, MemberStatus.EXCLUDED}:
-        signals.sanctioned.send(change)
 
 
 def _update_member_row(member: Member, to: MemberStatus, on: date) -> None:

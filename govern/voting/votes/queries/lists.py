@@ -10,6 +10,7 @@ from sqlalchemy import ColumnElement, Select, and_, case, exists, false, func, o
 from govern.database import at_this_instant, holds_text
 from govern.database.roles import in_any_role
 from govern.extensions import db
+from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
@@ -201,3 +202,12 @@ def count_prepared(actor: Actor) -> int:
         return 0
     votes = select(func.count(Vote.id)).join(Body, Body.id == Vote.body_id)
     return db.session.scalar(votes.where(visible_to(actor), in_state(VoteState.PREPARED))) or 0
+
+
+def is_vote_ahead() -> bool:
+    """Return whether any vote is open, or announced and still to open."""
+    now = clock.now()
+    has_not_lapsed = Vote.expires_at.is_(None) | (Vote.expires_at > now)
+    is_announced = Vote.announced_at.is_not(None) & Vote.opens_at.is_(None) & has_not_lapsed
+    ahead = select(Vote.id).where(Vote.withdrawn_at.is_(None), is_announced | (Vote.closes_at > now))
+    return db.session.scalar(ahead.limit(1)) is not None

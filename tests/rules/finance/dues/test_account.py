@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from govern.finance.dues.rules.account import Account, Facts, Item, LiveInstalment, Span, history, reckon
+from govern.finance.dues.rules.account import Account, Facts, Item, LiveInstalment, Named, Span, history, reckon
 from govern.finance.dues.rules.disclosure import Part, sums_to_disclose
 from govern.finance.dues.rules.discounts import Claim, Offer, find_earned_discounts
 from govern.finance.dues.rules.recoveries import Debtor, Loss, recovered_by
@@ -222,3 +222,34 @@ def test_which_invoices_a_payer_names(text, numbers):
 )
 def test_no_sum_and_no_difference_is_of_fewer_than_three_members(members, disclosed):
     assert sums_to_disclose(members) == set(disclosed.split())
+
+
+SECOND = Named(origin_id=2, most_minor=50)
+RAISED = [part(1, 100), part(3, 80, due=20)._replace(replaces_id=2)]
+
+
+@pytest.mark.parametrize(
+    ("facts", "still_open"),
+    [
+        pytest.param(Facts(TWO, money=[on(2, 60, named=SECOND)]), {1: 90}, id="an excess goes oldest first"),
+        pytest.param(Facts(TWO, money=[on(2, 50, named=SECOND), on(3, -20)]), {1: 100, 2: 20}, id="paid back"),
+        pytest.param(Facts(RAISED, money=[on(2, 150, named=SECOND)]), {3: 30}, id="an increase claims no excess"),
+        pytest.param(
+            Facts(TWO, {2: [on(3, 20, until=jan(9))]}, [on(2, 100), on(2, 50, named=SECOND), on(4, -20)]),
+            {2: 20},
+            id="nor what was refunded",
+        ),
+        pytest.param(
+            Facts([part(2, 50), part(3, 50)._replace(replaces_id=1, rank=1)], money=[on(2, 50)]),
+            {2: 50},
+            id="a replacement keeps its rank",
+        ),
+        pytest.param(
+            Facts([part(1, 100)], money=[on(13, 50, named=SECOND)], absorbed=merged(12, parts=[part(2, 50, due=20)])),
+            {1: 100},
+            id="a successor names what it took over",
+        ),
+    ],
+)
+def test_money_that_names_an_invoice(facts, still_open):
+    assert {item.instalment_id: item.open_minor for item in reckon(facts, jan(15)).items} == still_open

@@ -56,7 +56,7 @@ def test_the_next_step(parts, exceptions, level, fee, why_not):
         ([("Main", ago(5))], 0, 5, ""),
         ([("Main", ago(6))], 0, 5, f"for Main end on {shown(ago(6))}. Import those up to {shown(ago(5))}"),
         ([("Main", ago(6)), ("Second", None)], 0, 5, f"statements for Second. Import those up to {shown(ago(5))}"),
-        ([], 0, 5, f"statements up to {shown(ago(5))}"),
+        ([], 0, 5, ""),
         ([], 0, None, ""),
         ([], 1, None, "1 payment has not been matched"),
         ([("Main", TODAY)], 2, 5, "2 payments have not been matched"),

@@ -1,0 +1,23 @@
+"""The field for the small amount, on its own page and on the forms of the first tariff."""
+
+from typing import Any
+
+from flask_babel import lazy_gettext as _l
+from flask_wtf import FlaskForm
+from wtforms import StringField
+from wtforms.validators import Length
+
+from govern.web.forms import Required
+
+MEANING = _l(
+    "A member with no more than this overdue in total gets no reminder, keeps its vote and is not proposed for "
+    "exclusion. One person can write off this much per member each year."
+)
+
+
+def small_amount_field(*validators: Any) -> StringField:
+    return StringField(_l("Small amount"), [*validators, Length(max=40)], description=MEANING)
+
+
+class SmallAmountForm(FlaskForm):
+    amount = small_amount_field(Required())

@@ -1,0 +1,118 @@
+"""Which invoice is paid: marking invoices in the list, and changing the one that a payment names."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Any
+
+from flask import redirect, request, url_for
+from flask_babel import gettext as _
+from flask_babel import ngettext
+from werkzeug.wrappers import Response
+from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
+
+from govern.finance.dues.actions.marking import Marked, mark_as_paid
+from govern.finance.dues.actions.naming import change_named_invoice
+from govern.finance.dues.forms.payments import MarkForm, NamedInvoiceForm
+from govern.finance.dues.models import Payment
+from govern.finance.dues.queries.accounts import count_unbooked_fees
+from govern.finance.dues.queries.invoices import get_payment
+from govern.finance.dues.queries.naming import list_nameable, list_named
+from govern.finance.dues.routes.blueprint import bp
+from govern.finance.dues.rules.access import may_manage_dues
+from govern.kernel.errors import InputError
+from govern.services.cluster.queries import get_cluster
+from govern.web import formats
+from govern.web.access import actor, allow
+from govern.web.forms import attempt, date_value, flash_message, prefilled, submitted, text_value
+from govern.web.pages import page
+
+LIST_ARGUMENTS = ("show", "year", "q", "category", "after", "before")
+
+
+def list_arguments() -> dict[str, Any]:
+    """Return the filter and the page of the list, which the addresses of its buttons carry along."""
+    return {name: request.args[name] for name in LIST_ARGUMENTS if name in request.args}
+
+
+def back_to_list() -> Response:
+    return redirect(url_for("dues.index", **list_arguments()), code=303)
+
+
+@bp.post("/invoices/paid")
+@allow(may_manage_dues)
+def mark_paid() -> Response:
+    """Mark the ticked invoices as paid, or the one whose own button was pressed."""
+    form = MarkForm()
+    chosen = set(request.form.getlist("only", type=int) or request.form.getlist("invoice", type=int))
+
+    def act() -> Marked:
+        if not chosen:
+            raise InputError(_("Select the bills first."))
+        return mark_as_paid(actor(), chosen, received_on=date_value(form.received_on), into=text_value(form.account))
+
+    if form.validate_on_submit() and (marked := attempt(form, act)):
+        _flash_marked(marked)
+    for errors in form.errors.values():
+        flash_message(_("Nothing was marked as paid. %(why)s", why=errors[0]), kind="warn")
+    return back_to_list()
+
+
+def _flash_marked(marked: Marked) -> None:
+    if marked.payments:
+        total_minor = sum(payment.amount_minor for payment in marked.payments)
+        done = ngettext(
+            "%(num)s bill marked as paid: %(amount)s received.",
+            "%(num)s bills marked as paid: %(amount)s received.",
+            len(marked.payments),
+            amount=formats.current().money(total_minor, get_cluster().currency),
+        )
+        first, *others = marked.payments
+        if others:
+            flash_message(done)
+        else:
+            href = url_for("corrections.correct", entry_id=first.entry_id)
+            flash_message(f"{first.member.name}: {done}", href=href, href_text=_("Correct"))
+    elif not marked.doubted:
+        flash_message(_("These bills have already been settled."), kind="info")
+    if marked.doubted:
+        doubt = _(
+            "Not marked: %(numbers)s. The money may already be recorded, or is being collected by direct debit.",
+            numbers=", ".join(marked.doubted),
+        )
+        href = url_for("dues.new_payment", invoice=marked.doubted[0], list=1)
+        flash_message(doubt, kind="warn", href=href, href_text=_("Record a payment"))
+
+
+@contextmanager
+def pointing_out_fees() -> Iterator[None]:
+    """Say so if a bank's fee that is entered inside has to wait for a second person."""
+    before = count_unbooked_fees()
+    yield
+    if count_unbooked_fees() > before:
+        waits = _("The bank fee is still owed until a second person approves writing it off.")
+        flash_message(waits, kind="warn", href=url_for("dues.reliefs"), href_text=_("Show"))
+
+
+@bp.route("/payments/<int:payment_id>/bill", methods=["GET", "POST"])
+@allow(may_manage_dues, payment=get_payment)
+def named_invoice(payment: Payment) -> Response:
+    invoices = {str(invoice.id): invoice for invoice in list_nameable(payment.member_id)}
+    named = list_named([payment.entry_id]).get(payment.entry_id)
+    form = prefilled(NamedInvoiceForm, invoice=str(named.id) if named else "")
+    form.invoice.choices = [
+        SelectChoice("", _("The oldest first")),
+        *(SelectChoice(key, f"{invoice.number} {invoice.title}") for key, invoice in invoices.items()),
+    ]
+    back = url_for("dues.statement", member_id=payment.member_id)
+    if submitted(form, lambda: change_named_invoice(actor(), payment, invoices.get(form.invoice.data)), _("Saved.")):
+        return redirect(back, code=303)
+    amount = formats.current().money(payment.amount_minor, payment.currency)
+    return page(
+        "layouts/form.html",
+        form=form,
+        title=_("Which bill does %(amount)s pay?", amount=amount),
+        lead=_("The member will be told by email. It can lose its vote if an older bill becomes unpaid."),
+        crumbs=[(_("Dues ledger"), url_for("dues.index")), (payment.member.name, back)],
+        submit=_("Save"),
+        back=back,
+    )

@@ -1,0 +1,69 @@
+"""One small amount holds for reminders, votes, exclusion, and what one person may write off."""
+
+from datetime import date, timedelta
+
+import pytest
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.finance.dues.actions.invoicing import charge_costs
+from govern.finance.dues.actions.payments import record_payment
+from govern.finance.dues.models import Relief
+from govern.finance.dues.queries.accounts import standing_of
+from govern.finance.dues.queries.small_amount import find_small_amount, most_to_write_off_alone
+from govern.finance.dues.queries.totals import open_figures
+from govern.finance.dunning.actions.exclusions import propose_exclusions
+from govern.finance.dunning.models import ExclusionProposal
+from govern.finance.dunning.queries import preview
+from govern.kernel.actor import SYSTEM, Capacity, Role
+from govern.people.accounts.models import User
+from govern.people.members.queries.register import get_member
+from govern.services.cluster.queries import today_here
+from tests.support import factories
+from tests.support.bookings import save, shown_values
+from tests.support.dues import STAFF, set_small_amount
+from tests.support.pages import text_in
+from tests.support.payers import secretariat
+
+
+@pytest.mark.parametrize("other_minor", [5_00, 5_01])
+def test_the_whole_overdue_sum_decides_everywhere_and_only_from_its_day(office, other_minor):
+    today = today_here()
+    counts = other_minor > 5_00
+    record_payment(SYSTEM, get_member(1), received_on=date(2026, 2, 1), amount_minor=1545_00)
+    charge_costs(SYSTEM, get_member(1), amount_minor=other_minor, text="Fair", issued_on=date(2026, 3, 1))
+    set_small_amount(20_00)
+    office.save("/reminders/")  # nothing since
+    propose_exclusions()
+    assert standing_of(1, today).good is not counts
+    assert not standing_of(1, today - timedelta(days=1)).good
+    assert ("vote suspended" in text_in(office.get("/dues/?q=M001"), "list")) is counts
+    assert open_figures(today).suspended_members == 3 + counts
+    assert len(preview(today, "EUR").due) == 3 + counts
+    assert len(db.session.scalars(select(ExclusionProposal)).all()) == 3 + counts
+
+
+def test_one_person_writes_off_that_much_a_year_and_never_for_her_own_member(office):
+    set_small_amount(20_00)
+    secretary = db.session.scalars(select(User).filter_by(name="Petra Lund")).one()
+    factories.appointment(secretary, Capacity.MEMBER, Role.DELEGATE, member_id=2)
+    for member_id, amount in [(1, "15"), (1, "6"), (1, "5"), (2, "1")]:
+        office.save(f"/dues/statements/{member_id}/write-off", amount=amount, reason="Small change")
+    assert office.owed()[:2] == [1540, 1560]
+    assert db.session.scalars(select(Relief.amount_minor).order_by(Relief.id)).all() == [6_00, 1_00]
+    assert [most_to_write_off_alone(STAFF, 1, year) for year in (2026, 2027)] == [0, 20_00]
+    assert office.faults() == []
+
+
+@pytest.mark.parametrize("address", ["/dues/tariffs/drafts/new", "/dues/tariffs/drafts/new/text"])
+def test_only_the_first_fee_scale_brings_it(app, at_d, address):
+    factories.cluster()
+    client = secretariat()
+    draft = save(client, client.get(address)).location
+    assert find_small_amount(today_here()) is None
+    client.post(f"{draft}/adopt", data={"adopted_by": "Assembly"})
+    page = client.get(address)
+    assert "small_amount" not in shown_values(page)
+    draft = save(client, page, small_amount="9000", from_year="2029").location
+    assert client.post(f"{draft}/adopt", data={"adopted_by": "Assembly"}).status_code == 303
+    assert "20.00" in text_in(client.get("/dues/tariffs"), "terms")
