@@ -110,19 +110,19 @@ def test_ticked_bills_are_paid_once_and_the_list_stays(office):
     for _twice in range(2):
         assert mark(office.client, invoice=[5, 2]).request.full_path == "/dues/?show=open"
     assert (office.unpaid(), balance_of(BANK)) == ({OLD: 1560}, 2060_00)
-    mark(office.client, invoice=[3], only=4)
+    mark(office.client, invoice=4)
     assert office.owed() == [1560, 0, 1560, 0]
     assert office.faults() == []
 
 
 def test_known_money_and_a_future_day_mark_nothing(office):
     office.pay("M001", "500", DAY)
-    assert NEW in flashed(mark(office.client, only=5), "warn")
-    assert flashed(mark(office.client, only=2, received_on="2026-12-01"), "warn")
+    assert NEW in flashed(mark(office.client, invoice=5), "warn")
+    assert flashed(mark(office.client, invoice=2, received_on="2026-12-01"), "warn")
     assert balance_of(BANK) == 500_00
 
 
 def test_marking_takes_off_the_discount_that_the_day_earns(office):
     factories.add(EarlyOffer(invoice_id=2, until_on=date.fromisoformat(DAY), minor=60_00))
-    mark(office.client, only=2)
+    mark(office.client, invoice=2)
     assert (office.owed()[1], balance_of(BANK)) == (0, 1500_00)

@@ -41,9 +41,9 @@ def back_to_list() -> Response:
 @bp.post("/invoices/paid")
 @allow(may_manage_dues)
 def mark_paid() -> Response:
-    """Mark the ticked invoices as paid, or the one whose own button was pressed."""
+    """Mark the ticked invoices as paid, and show the same list again."""
     form = MarkForm()
-    chosen = set(request.form.getlist("only", type=int) or request.form.getlist("invoice", type=int))
+    chosen = set(request.form.getlist("invoice", type=int))
 
     def act() -> Marked:
         if not chosen:
