@@ -235,7 +235,7 @@ class Life:
 
     def correct_bills(self, _member):
         year = self.chance.choice([2026, 2027])
-        chosen = list_differences(year)[:2]
+        chosen = [one for one in list_differences(year) if not one.has_left][:2]
         billed_before = {row.id: row.amount_minor - row.credited_minor for row in list_invoices(STAFF) if row.live}
         correct_together(SYSTEM, year, {one.fingerprint for one in chosen}, reason="Mistyped")
         return {one.invoice.member_id: self.fee_of(year) - billed_before.get(one.invoice.id, 0) for one in chosen}

@@ -4,16 +4,21 @@ from datetime import date
 
 import pytest
 from lxml import html
+from sqlalchemy import select, update
 
 from govern.extensions import db
 from govern.finance.dues.actions.tariffs import adopt_decided
 from govern.finance.dues.queries.tariffs import list_tariffs, weights
 from govern.finance.ledger.actions.periods import close_period
 from govern.kernel.actor import SYSTEM
+from govern.people.members.queries.register import get_member
+from govern.voting.bylaws.models import RuleProfile
+from govern.voting.bylaws.rules.roll import BY_WEIGHT
+from govern.voting.votes.models import Elector
 from tests.support.bills import APRIL, DUE, MAY, bill_year, open_parts, scale, submit
 from tests.support.dues import on_day
 from tests.support.mailbox import Mailbox
-from tests.support.online import press
+from tests.support.online import adopt_rule, draft_vote, press
 from tests.support.pages import has, refusal, text_in, to_do
 from tests.support.payers import without_printing
 
@@ -106,3 +111,29 @@ def test_bills_follow_a_later_due_date_and_a_lower_fee_but_no_earlier_date(clust
     submit(cluster.secretary.client(), DIFFERENCES, "differences", reason="A slip")
     assert open_parts(1) == owed
     assert not has(cluster.secretary.client().get("/dues/years/2027"), "differ")
+
+
+def test_a_member_that_left_before_the_year_is_listed_but_not_ticked(cluster):
+    get_member(1).left_on = date(2026, 12, 15)
+    db.session.commit()
+    draft(cluster, high=45000)
+    adopt_decided(1, number="2027-001")
+    db.session.commit()
+    submit(cluster.secretary.client(), DIFFERENCES, "differences", reason="A slip")
+    assert open_parts(1) == [(DUE, 4500_00)]
+    assert "Hospital Álamo" in text_in(cluster.secretary.client().get(DIFFERENCES), "bills")
+
+
+def test_an_open_vote_keeps_its_weights_and_the_next_has_the_new_ones(cluster):
+    rule = adopt_rule(cluster)
+    db.session.execute(update(RuleProfile).filter_by(code=rule).values(counting=BY_WEIGHT))
+    db.session.commit()
+
+    def open_vote():
+        press(cluster.secretary, f"/votes/{draft_vote(cluster, rule)}/open", competition="y", closes_on="2027-04-20")
+
+    open_vote()
+    press(cluster.secretary, f"{draft(cluster, high=45000)}/correction", **ASKED)
+    agree_as_chair(cluster)
+    open_vote()
+    assert db.session.scalars(select(Elector.weight).filter_by(member_id=1).order_by(Elector.vote_id)).all() == [1, 3]

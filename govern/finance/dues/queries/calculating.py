@@ -8,10 +8,14 @@ from govern import tariffs as engine
 from govern.finance.dues.models import Assessment, Tariff
 from govern.finance.dues.queries.tariffs import find_payer, list_assessable, reliefs_of_year, sharing_with
 from govern.finance.dues.rules.assessment import Assessed, Computation, assess_all, lines_of_steps
-from govern.finance.invoices.rules.claims import DUES
+from govern.finance.invoices.rules.claims import DUES, Line
 from govern.finance.ledger.queries.periods import closed_through
 from govern.kernel.errors import InputError
+from govern.kernel.messages import gettext as _
+from govern.tariffs.cases import belongs
 
+_NO_MEMBER_THEN = _("It is not a member during this year.")
+NO_MEMBER = Computation((Line(_NO_MEMBER_THEN, None),), 0)
 _FILLS_EVERY_INSTALMENT = 1_000_000
 
 
@@ -28,7 +32,7 @@ class Calculation:
     def of(self, member_id: int, kind: str) -> Computation:
         """Return a member's dues or its joining fee; InputError if they cannot be calculated."""
         if member_id not in self.dues:
-            raise InputError(self.faults)
+            raise InputError(self.faults or [_NO_MEMBER_THEN])
         dues = self.dues[member_id]
         if kind == DUES:
             return dues.computation
@@ -53,7 +57,12 @@ def recalculate(document: engine.Tariff, assessments: Sequence[Assessment], year
         if assessment.joined_on:
             payer = replace(payer, joined_on=min(assessment.joined_on, payer.joined_on or date.max))
         payers.append(payer)
-    return calculate(document, payers, year)
+    calculation = calculate(document, payers, year)
+    for payer in payers:
+        # It was billed in advance, and has left before the year began.
+        if not belongs(document, payer, year):
+            calculation.dues[payer.member_id] = Assessed(payer, NO_MEMBER, votes=0)
+    return calculation
 
 
 def due_day_of(tariff: Tariff, document: engine.Tariff, year: int) -> date:

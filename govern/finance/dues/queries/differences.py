@@ -9,7 +9,7 @@ from sqlalchemy.orm import aliased
 
 from govern.extensions import db
 from govern.finance.dues.models import Assessment, KeptInvoice
-from govern.finance.dues.queries.calculating import Calculation, due_day_of, is_closed_year, recalculate
+from govern.finance.dues.queries.calculating import NO_MEMBER, Calculation, due_day_of, is_closed_year, recalculate
 from govern.finance.dues.queries.tariffs import engine_of, find_running, list_assessments
 from govern.finance.dues.rules.assessment import Computation
 from govern.finance.invoices.models import Instalment, Invoice, Replacement
@@ -50,6 +50,15 @@ class Difference:
         if self.is_cancelled:
             return self.has_other_amount and self.computation.amount_minor > 0
         return self.has_other_amount or self.is_due_too_early
+
+    @property
+    def has_left(self) -> bool:
+        return self.computation is NO_MEMBER
+
+    @property
+    def is_plain(self) -> bool:
+        """Whether to propose correcting it. A credit note may have been a favour, and a leaver may still be liable."""
+        return not (self.is_cancelled or self.credited_minor or self.has_left)
 
     @property
     def fingerprint(self) -> str:

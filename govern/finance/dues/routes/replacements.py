@@ -134,8 +134,7 @@ def differences(year: int) -> Response:
     # Most clusters that share out a total do not bill everybody again when somebody joins.
     shares_total = bool(found) and engine.shares_totals(engine_of(tariff_of_year(year)))
     if not form.is_submitted() and not shares_total:
-        # A credit note may have been a favour, which recalculating would take back.
-        ticked = {one.fingerprint for one in found if not one.is_cancelled and not one.credited_minor}
+        ticked = {one.fingerprint for one in found if one.is_plain}
     return page(
         "dues/differences.html",
         form=form,
