@@ -211,10 +211,11 @@ def test_a_figure_with_a_decimal_comma_is_not_a_hundred_times_as_much(at_d, clus
     text = changed(units={}, rules=[{"components": [{"percent": 1, "of": "turnover"}]}])
     adopt_document(STAFF, text, from_year=2028, adopted_by="2027-001")
     told = {"year": 2028, "unit": "turnover", "evidence": "Accounts", "on": ON}
-    for wrong in ("1234567,50", "1.234,5", "-3"):
+    for wrong in ("760.000", "12.34,5", "-3"):
         with pytest.raises(InputError, match=r"turnover for 2028"):
             declare_units(STAFF, cluster[0]["M02"], value=wrong, **told)
-    assert declare_units(STAFF, cluster[0]["M02"], value="1,234,567.50", **told).value == "1234567.50"
+    for right in ("1,234,567.50", "1234567,50"):
+        assert declare_units(STAFF, cluster[0]["M02"], value=right, **told).value == "1234567.50"
 
 
 def test_a_relief_needs_a_second_person_and_lowers_the_assessment(at_d, cluster):

@@ -102,7 +102,7 @@ def test_a_turnover_never_takes_the_place_of_beds():
     assert [fault.field for fault in plan.warned] == ["units"]
 
 
-def test_a_year_that_was_billed_by_an_unclear_figure_still_opens():
+def test_a_year_that_was_billed_by_an_unclear_figure_opens_and_names_it():
     bring_in(table("760"))
     today = today_here()
     stored = record_figure(SYSTEM, get_member(1), year=2026, unit="turnover", value="760", evidence="Letter", on=today)
@@ -112,3 +112,4 @@ def test_a_year_that_was_billed_by_an_unclear_figure_still_opens():
     staff = secretariat()
     for address in ("/", "/members/1", "/dues/invoices/1", "/dues/units", "/dues/years/2027", "/dues/years/2026"):
         assert staff.get(address).status_code == 200
+    assert "Alder: 760.000" in text_in(staff.get("/dues/years/2026"), "unclear")

@@ -112,7 +112,7 @@ def test_from_an_empty_folder_to_a_decided_vote_and_a_sent_invoice(tmp_path, inb
         delegate.page.get_by_role("radio", name=re.compile("^For")).check()
         delegate.press(re.compile("^Cast"))
         delegate.close()
-    assert "Amount: CHF\xa0900.00" in inbox.wait_for("swift", "Invoice")[2]
+    assert "Amount: CHF\xa0900.00" in inbox.wait_for("swift", "Payment notice")[2]
 
     services.stop()
     services.start(days=15)

@@ -101,7 +101,7 @@ def download_backup(ada, folder):
 
 def invoice_numbers(mails):
     """Those of the three invoices that go out next."""
-    subjects = [mails.wait_for(name, "Invoice")[1] for name in ("lark", "merlin", "swift")]
+    subjects = [mails.wait_for(name, "Payment notice")[1] for name in ("lark", "merlin", "swift")]
     mails.got.clear()
     return sorted(INVOICE_NUMBER.search(subject)[0] for subject in subjects)
 

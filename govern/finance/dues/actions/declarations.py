@@ -37,7 +37,8 @@ from govern.people.members.rules.units import LAST_YEAR
 from govern.second_person import check_second_person
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here
-from govern.tariffs.payers import FOUNDED, NUMBER, Facts, ungrouped
+from govern.tariffs.payers import CONTINENTAL, FOUNDED, NUMBER, Facts, ungrouped, with_decimal_point
+from govern.tariffs.reading import is_money
 
 LONGEST = 200
 
@@ -58,7 +59,9 @@ def declare_units(  # noqa: PLR0913 - the fields of a declaration
     if tariff is not None:
         lasts = _check_declared_value(engine_of(tariff), member, year, name, value)
     # A number is stored without its separators of thousands.
-    if NUMBER.fullmatch(value):
+    if not lasts and is_money(name) and CONTINENTAL.fullmatch(value):
+        value = with_decimal_point(value)
+    elif NUMBER.fullmatch(value):
         value = value.replace(",", "")
     declaration = UnitDeclaration(
         member_id=member.id,

@@ -27,9 +27,12 @@ from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.invoices import find_live_invoice
 from govern.finance.invoices.rules.claims import DUES
 from govern.kernel.actor import SYSTEM, Actor
+from govern.people.members.models import Member
 from govern.people.members.queries.categories import list_categories
 from govern.people.members.queries.register import get_card
 from govern.services.audit.queries.entries import find_acting_user
+from govern.tariffs.payers import POINTS
+from govern.tariffs.reading import is_money
 
 SHOWN = 200
 
@@ -190,3 +193,16 @@ def list_requests() -> Sequence[DuesRequest]:
     """Return the requests that nobody of the secretariat has taken up, oldest first."""
     statement = select(DuesRequest).where(DuesRequest.closed_at.is_(None), DuesRequest.relief_id.is_(None))
     return db.session.scalars(statement.options(joinedload(DuesRequest.member)).order_by(DuesRequest.id)).all()
+
+
+def list_unclear_amounts(year: int) -> list[tuple[str, str]]:
+    """Return (member's name, figure) of each approved amount such as 760.000, which earlier versions read as 760."""
+    statement = (
+        select(Member.name, UnitDeclaration.unit, UnitDeclaration.value)
+        .join_from(UnitDeclaration, Member, Member.id == UnitDeclaration.member_id)
+        .where(UnitDeclaration.year == year, UnitDeclaration.state == DeclarationState.APPROVED)
+        .where(~UnitDeclaration.lasts, UnitDeclaration.value.like("%.___"))
+        .order_by(Member.code)
+    )
+    rows = db.session.execute(statement)
+    return [(name, value) for name, unit, value in rows if is_money(unit) and POINTS.fullmatch(value)]

@@ -122,7 +122,7 @@ def _terms(tariff: Tariff, document: engine.Tariff) -> Iterator[tuple[str, str]]
 def list_changed_terms(draft: TariffDraft) -> list[tuple[str, str, str]]:
     """Return (name, before, after) of each line that a draft changes in the tariff of its first year."""
     tariff = find_tariff(draft.from_year)
-    before = _by_name(words_of(tariff)) if tariff else {}
+    before = _by_name(_words(tariff, engine_of(tariff))) if tariff else {}
     document = read_document(draft.document)
     after = _by_name(_words(terms_in_force(document), document))
     lines = [(name, before.get(name, ""), after.get(name, "")) for name in before | after]

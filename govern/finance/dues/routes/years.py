@@ -19,7 +19,7 @@ from govern.finance.dues.forms.figures import read_missing
 from govern.finance.dues.forms.invoices import FirstIssueForm, YearIssueForm
 from govern.finance.dues.handlers.runs import YEARS_BILLS, YEARS_MAIL, YEARS_RUN
 from govern.finance.dues.models import Assessment
-from govern.finance.dues.queries.declarations import list_drafts
+from govern.finance.dues.queries.declarations import list_drafts, list_unclear_amounts
 from govern.finance.dues.queries.differences import list_differences
 from govern.finance.dues.queries.invoices import list_unsent
 from govern.finance.dues.queries.small_amount import find_small_amount
@@ -103,6 +103,7 @@ def _year_page(fiscal_year: FiscalYear, form: FlaskForm, figures: FlaskForm | No
         figures=figures or figures_form(fiscal_year.missing, formdata=None, data=proposed),
         found=fiscal_year,
         differences=list_differences(fiscal_year.year, [row.Assessment for row in fiscal_year.done]),
+        unclear=list_unclear_amounts(fiscal_year.year) if fiscal_year.done and not fiscal_year.waiting else [],
         no_longer_billed=list_no_longer_billed(fiscal_year.year) if fiscal_year.waiting else [],
         by_post=_list_by_post(fiscal_year),
         sender=sender,
