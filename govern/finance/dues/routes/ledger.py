@@ -20,7 +20,7 @@ from govern.finance.dues.queries.years import list_fiscal_years
 from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.routes.marking import list_arguments
 from govern.finance.dues.rules.access import may_manage_dues, may_read_ledger, may_read_own_dues, may_read_totals
-from govern.finance.dues.rules.declarations import may_declare_units
+from govern.finance.dues.rules.declarations import may_approve_relief, may_declare_units
 from govern.finance.dues.rules.standing import MOVED, days_late
 from govern.finance.invoices.queries.accountant import ACCOUNTANT_HEAD, list_accountant_cells
 from govern.finance.invoices.queries.invoices import find_live_invoice
@@ -71,6 +71,7 @@ def index() -> Response:
         chosen=chosen,
         marking=MarkForm() if rows and may_manage_dues(actor()) else None,
         kept=list_arguments(),
+        approves=may_approve_relief(actor()),
         today=today,
         figures=open_figures(today),
         of_year=year_figures(chosen.year, today) if chosen.year else None,
