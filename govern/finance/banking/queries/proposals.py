@@ -39,7 +39,7 @@ from govern.finance.dues.rules.differences import find_shortfall
 from govern.finance.dues.rules.naming import OpenPart
 from govern.finance.dues.rules.recoveries import Debtor, recovered_by
 from govern.finance.invoices.models import Invoice
-from govern.finance.invoices.queries.numbers import NOT_UNDONE, list_old_numbers
+from govern.finance.invoices.queries.numbers import NOT_UNDONE, list_other_numbers
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
 from govern.people.members.queries.register import list_names
@@ -68,7 +68,7 @@ def _propose_members(rows: Sequence[LineRow], unconfirmed: Sequence[Unconfirmed]
     written_off = _list_written_off(debtors, still_open)
     invoices += written_off
     payable = still_open | {invoice.number for invoice in written_off}
-    old_numbers = list_old_numbers()
+    old_numbers = list_other_numbers()
     debts = list_open_parts(old_numbers=old_numbers)
     invoices = [_complete(invoice, old_numbers, debts) for invoice in invoices]
     members = [Known(*member) for member in list_names()]

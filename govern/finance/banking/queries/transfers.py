@@ -15,6 +15,8 @@ from govern.finance.banking.rules.matching import LIKELY, ProposedBooking
 from govern.finance.banking.rules.parts import AccountPart
 from govern.finance.ledger.queries.chart import account_label
 from govern.kernel.messages import gettext as _
+from govern.services.cluster.queries import uses
+from govern.services.cluster.rules.settings import Extra
 
 UNDER_WAY = timedelta(days=5)
 """So far apart the two banks may book one transfer."""
@@ -31,7 +33,8 @@ class Half(NamedTuple):
 
 def propose_transfers(rows: Sequence[LineRow]) -> dict[int, ProposedBooking]:
     """Return a proposal for each line that names another account of ours, or whose money seems to arrive in one."""
-    accounts = list_accounts() if rows else ()
+    # Posting a transfer would switch the books on.
+    accounts = list_accounts() if rows and uses(Extra.BOOKS) else ()
     if len(accounts) <= 1:
         return {}
     opposites = (

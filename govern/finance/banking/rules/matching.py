@@ -57,7 +57,7 @@ class OpenInvoice:
     open_minor: int
     due_on: date
     old_number: str = ""
-    """What it was called in earlier books, where it could not keep that number."""
+    """The accountant's number, or what it was called in earlier books where it could not keep that."""
     instalments: tuple[int, ...] = ()
     """What is open of each of them, the oldest first."""
     keys: frozenset[str] = frozenset()

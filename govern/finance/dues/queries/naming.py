@@ -12,7 +12,7 @@ from govern.finance.dues.queries.accounts import open_on
 from govern.finance.dues.rules.naming import OpenPart, find_named
 from govern.finance.invoices.models import EarlyOffer, Invoice, InvoiceParty, Replacement
 from govern.finance.invoices.queries.invoices import never_cancelled
-from govern.finance.invoices.queries.numbers import list_old_numbers
+from govern.finance.invoices.queries.numbers import list_other_numbers
 from govern.finance.invoices.rules.claims import NOTES
 from govern.finance.invoices.rules.references import key_of_number
 from govern.people.members.queries.mergers import list_heirs
@@ -45,7 +45,7 @@ def list_open_parts(
     rows = db.session.execute(statement).all()
     replaced = _list_replaced() if any(row.replaced_id for row in rows) else {}
     if old_numbers is None:
-        old_numbers = list_old_numbers()
+        old_numbers = list_other_numbers()
     offers = _list_offers({row.invoice_id for row in rows if row.has_offers})
     parts: dict[int, list[OpenPart]] = defaultdict(list)
     for row in rows:

@@ -13,7 +13,7 @@ from govern.finance.dues.queries.accounts import open_on
 from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.recoveries import Debtor, Loss
 from govern.finance.invoices.models import Invoice
-from govern.finance.invoices.queries.numbers import NOT_UNDONE, list_old_numbers
+from govern.finance.invoices.queries.numbers import NOT_UNDONE, list_other_numbers
 from govern.people.members.queries.mergers import list_heirs
 from govern.services.cluster.queries import today_here
 
@@ -78,7 +78,7 @@ def _add_invoices(debtors: dict[int, Debtor]) -> None:
     unpaid = items.where(OpenItem.invoice_id == Invoice.id, open_on(today_here())).scalar_subquery()
     statement = select(Invoice.member_id, Invoice.number, Invoice.amount_minor, unpaid)
     statement = statement.where(Invoice.member_id.in_(debtors), Invoice.amount_minor > 0, NOT_UNDONE)
-    old_numbers = list_old_numbers()
+    old_numbers = list_other_numbers()
     for member_id, number, amount_minor, unpaid_minor in db.session.execute(statement):
         if number in old_numbers:
             debtors[member_id].old_numbers[number] = old_numbers[number]

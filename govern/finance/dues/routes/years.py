@@ -103,7 +103,7 @@ def _year_page(fiscal_year: FiscalYear, form: FlaskForm, figures: FlaskForm | No
         figures=figures or figures_form(fiscal_year.missing, formdata=None, data=proposed),
         found=fiscal_year,
         differences=list_differences(fiscal_year.year, [row.Assessment for row in fiscal_year.done]),
-        unclear=list_unclear_amounts(fiscal_year.year) if fiscal_year.done and not fiscal_year.waiting else [],
+        unclear=list_unclear_amounts(fiscal_year.year) if fiscal_year.done else [],
         no_longer_billed=list_no_longer_billed(fiscal_year.year) if fiscal_year.waiting else [],
         by_post=_list_by_post(fiscal_year),
         sender=sender,

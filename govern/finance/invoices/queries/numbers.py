@@ -63,7 +63,7 @@ def find_highest_in_use(year: int) -> int:
     return highest
 
 
-def list_old_numbers() -> dict[str, str]:
+def list_other_numbers() -> dict[str, str]:
     """Return, by its number here, the other number that a payer may quote for a bill.
 
     That is the accountant's, or the one in earlier books of an imported bill that could not keep it.
@@ -89,7 +89,7 @@ def list_old_numbers() -> dict[str, str]:
 
 def list_members_by_number() -> dict[str, set[int]]:
     """Return the members that each number can mean: a bill's own, or its other one."""
-    old_numbers = list_old_numbers()
+    old_numbers = list_other_numbers()
     members: dict[str, set[int]] = defaultdict(set)
     for number, member_id in db.session.execute(select(Invoice.number, Invoice.member_id).where(NOT_UNDONE)):
         members[number].add(member_id)
