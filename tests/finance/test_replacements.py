@@ -12,6 +12,7 @@ from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.differences import list_differences
 from govern.finance.dues.rules.billing import corrected_parts
+from govern.finance.dunning.queries import list_cases
 from govern.finance.invoices.actions.billing import set_billing
 from govern.finance.invoices.actions.issuing import name_order
 from govern.finance.invoices.queries.invoices import get_invoice
@@ -21,7 +22,7 @@ from govern.people.members.queries.register import get_member
 from tests.support.bills import APRIL, DUE, JANUARY, MAY, bill_year, fill, open_parts, submit
 from tests.support.dues import SENDER, on_day, write_off
 from tests.support.mailbox import Mailbox
-from tests.support.online import key_in
+from tests.support.online import key_in, press, work
 from tests.support.pages import has, leads_to, refusal, text_in, to_do
 from tests.support.payers import without_printing
 
@@ -144,6 +145,16 @@ def test_a_bill_with_a_write_off_is_refused(clerk):
     db.session.commit()
     answer = clerk.post(f"/dues/invoices/{SMALL}/correct", data={"reason": "A slip", "basis": "same"})
     assert "write-off" in refusal(answer)
+    set_turnover(clerk, SMALL, "9000000")
+    assert "bill" not in fill(clerk.get(DIFFERENCES), "differences")[1]
+
+
+def test_reminders_go_on_from_the_level_that_the_old_bill_had_reached(cluster, clerk):
+    press(cluster.secretary, "/reminders/send")
+    work()
+    correct(clerk, SMALL)
+    (case,) = list_cases(APRIL, SMALL)
+    assert [part.sent for part in case.parts] == [1]
 
 
 def test_a_cancelled_bill_is_reissued_with_its_order_and_time_to_pay(clerk):

@@ -4,16 +4,13 @@ The list is as lists are (titles, groups, sums, a first sheet that says nothing)
 formats, and three members do not pay.
 """
 
-import re
-from datetime import date, timedelta
+from datetime import date
 from io import BytesIO
 
 import pytest
 from openpyxl import Workbook
 
-from govern.kernel import clock
-from tests.journeys.conftest import Visitor
-from tests.support.factories import ZONE
+from tests.journeys.treasurer import Treasurer, at
 
 ACCOUNT = "PT50000201231234567890154"
 DUES = {"Clinics": 900, "Hospitals": 2400, "Recovery hotels": 1200}
@@ -70,62 +67,12 @@ def statements():
     return "\r\n".join(rows).encode("cp1252"), "\r\n".join([*lines, "-"]).encode()
 
 
-class Treasurer(Visitor):
-    """Counts what is pressed, and types no figure a second time."""
-
-    presses = 0
-    choices = 0
-    typed = frozenset()
-
-    def press(self, name, **how):
-        self.presses += 1
-        super().press(name, **how)
-
-    def tick(self, selector):
-        self.choices += 1
-        self.page.locator(selector).check()
-
-    def type_in(self, **fields):
-        for name, text in fields.items():
-            self.page.locator(f"main [name={name}]").first.fill(text)
-
-    def come_back(self):
-        """Months later: sign in again."""
-        self.presses += 1
-        self.sign_in("Ada Reis")
-
-    def fill(self, label, text):
-        """Type into the field with this label."""
-        if re.search(r"\d", text):
-            assert text not in self.typed, f"{text} is typed twice"
-            self.typed |= {text}
-        self.page.get_by_label(label, exact=True).first.fill(text)
-
-    def upload(self, *files):
-        """Choose files in the page's form."""
-        self.choices += 1
-        self.page.set_input_files(
-            "input[type=file]", [{"name": name, "mimeType": "", "buffer": data} for name, data in files]
-        )
-
-    def wait_for(self, address):
-        """Until the browser stands at ``address`` by itself."""
-        self.page.wait_for_url(re.compile(re.escape(address)))
-        self.check()
-
-
 @pytest.fixture
 def ada(founded, browser):
     """The treasurer; its window closes before the server does, which would wait for it."""
     made = Treasurer(browser, founded[0].address)
     yield made
     made.close()
-
-
-def at(house, day):
-    """Put the clock forward to the morning of a day."""
-    house.ahead = timedelta()
-    house.ahead = timedelta(days=(day - clock.today(ZONE)).days)
 
 
 def bring_members(ada, house):

@@ -22,6 +22,7 @@ DOCS = Path(__file__).parents[2] / "docs"
 """The pages of the documentation, which are part of the program."""
 MONEY = (
     "bill-and-collect",
+    "correct-a-bill",
     "bank-statements",
     "book-and-correct",
     "remind",

@@ -8,9 +8,10 @@ from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import aliased
 
 from govern.extensions import db
-from govern.finance.dues.models import Assessment, KeptInvoice
+from govern.finance.dues.models import AccountMovement, Assessment, KeptInvoice
 from govern.finance.dues.queries.calculating import NO_MEMBER, Calculation, due_day_of, is_closed_year, recalculate
 from govern.finance.dues.queries.tariffs import engine_of, find_running, list_assessments
+from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.assessment import Computation
 from govern.finance.invoices.models import Instalment, Invoice, Replacement
 from govern.finance.invoices.queries.invoices import never_cancelled
@@ -36,6 +37,7 @@ class Difference:
     is_due_too_early: bool
     is_cancelled: bool
     is_kept: bool
+    has_write_off: bool
 
     @property
     def has_other_amount(self) -> bool:
@@ -58,7 +60,7 @@ class Difference:
     @property
     def is_plain(self) -> bool:
         """Whether to propose correcting it. A credit note may have been a favour, and a leaver may still be liable."""
-        return not (self.is_cancelled or self.credited_minor or self.has_left)
+        return not (self.is_cancelled or self.credited_minor or self.has_left or self.has_write_off)
 
     @property
     def fingerprint(self) -> str:
@@ -95,6 +97,9 @@ def compare_invoices(calculation: Calculation, due_on: date, which: ColumnElemen
     first_due = select(func.min(Instalment.due_on)).where(
         Instalment.invoice_id == Invoice.id, Instalment.plan == 1, Instalment.replaced_on.is_(None)
     )
+    written_off = select(func.sum(AccountMovement.amount_minor)).where(
+        AccountMovement.invoice_id == Invoice.id, AccountMovement.kind == MovementKind.WRITE_OFF
+    )
     statement = (
         select(
             Invoice,
@@ -103,6 +108,7 @@ def compare_invoices(calculation: Calculation, due_on: date, which: ColumnElemen
             func.coalesce(credited.scalar_subquery(), 0).label("credited"),
             func.coalesce(Replacement.credited_minor, 0).label("credited_earlier"),
             first_due.scalar_subquery().label("first_due"),
+            written_off.scalar_subquery().label("written_off"),
             never_cancelled().label("is_live"),
         )
         .join_from(Invoice, Member, Member.id == Invoice.member_id)
@@ -127,6 +133,7 @@ def compare_invoices(calculation: Calculation, due_on: date, which: ColumnElemen
             computation=computation,
             due_on=due_on,
             is_due_too_early=invoice.kind == DUES and row.first_due is not None and row.first_due < due_on,
+            has_write_off=bool(row.written_off),
             is_cancelled=not row.is_live,
             is_kept=kept is not None and (kept.calculated_minor, kept.due_on) == (computation.amount_minor, due_on),
         )
