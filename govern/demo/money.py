@@ -20,7 +20,7 @@ from govern.finance.dues.actions.tariffs import adopt_tariff, save_draft
 from govern.finance.dues.queries.replacements import Basis
 from govern.finance.dues.queries.tariffs import document_of, find_tariff, list_assessments
 from govern.finance.dues.rules.declarations import ReliefKind
-from govern.finance.dunning.actions.sending import ask_sending, send_in_worker
+from govern.finance.dunning.actions.sending import ask_sending, note_posted, send_in_worker
 from govern.finance.dunning.actions.terms import pause_reminders, set_terms
 from govern.finance.dunning.rules.schedule import Level, Terms
 from govern.finance.invoices.actions.billing import set_billing
@@ -145,7 +145,7 @@ def _open(world: World) -> None:
 def _invoice(world: World) -> None:
     line = world.timeline
     ids = {code: world.members[code].id for code in SLOW}
-    issue_invoices(
+    invoices = issue_invoices(
         world.staff(FINANCE),
         line.dues_year,
         issued_on=line.on(-300),
@@ -155,6 +155,7 @@ def _invoice(world: World) -> None:
             ids["M19"]: [(line.on(-235), 225 * MINOR), (line.on(-150), 225 * MINOR)],
         },
     )
+    note_posted(world.staff(FINANCE), invoices)
 
 
 def _correct_rooms(world: World) -> None:

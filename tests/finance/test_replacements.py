@@ -175,3 +175,11 @@ def test_no_correction_asks_for_more_within_30_days_than_the_old_bill_did():
         new = corrected_parts(old, amount, APRIL)
         assert sum(minor for _day, minor in new) == amount
         assert all(0 < minor <= dict(old)[day] for day, minor in new if day < MAY)
+
+
+def test_a_member_that_has_paid_the_higher_amount_hears_of_its_credit(clerk):
+    pay(LARGE, 4500_00)
+    set_turnover(clerk, LARGE, "900")
+    assert "is due" not in text_in(clerk.get(f"/dues/invoices/{LARGE}/correct"), "basis")
+    correct(clerk, LARGE, basis="tariff")
+    Mailbox().one("invoice-sending").says("MXN 3,500.00 too much")

@@ -10,9 +10,8 @@ from govern.finance.dues.actions.invoicing import cancel_invoice
 from govern.finance.dues.actions.payments import activate_paid_members, review_discounts
 from govern.finance.dues.actions.sending import send_invoices
 from govern.finance.dues.models import KeptInvoice
-from govern.finance.dues.queries.asking import ask_invoice
 from govern.finance.dues.queries.differences import Difference, list_differences
-from govern.finance.dues.queries.replacements import Basis, check_correctable, plan_replacements
+from govern.finance.dues.queries.replacements import Basis, check_correctable, plan_replacements, sum_open
 from govern.finance.dues.queries.tariffs import tariff_of_year
 from govern.finance.dues.rules.billing import AMOUNTS_CHANGED
 from govern.finance.invoices.actions.issuing import fix_papers, issue_note, issue_replacement
@@ -116,7 +115,7 @@ def _replace(actor: Actor, invoice: Invoice, basis: Basis, reason: str, on: date
     # What a new member has paid may cover its lowered invoice.
     activate_paid_members(actor, {invoice.member_id: on})
     today = today_here()
-    open_minor = ask_invoice(replacement, today).figures.owed_minor
+    open_minor = sum_open(replacement, today)
     fix_papers([replacement], {replacement.id: replacement.amount_minor - open_minor})
     send_invoices(actor, [replacement], on=today)
     return replacement

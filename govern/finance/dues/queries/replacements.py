@@ -9,7 +9,8 @@ from sqlalchemy import select
 
 from govern import tariffs as engine
 from govern.extensions import db
-from govern.finance.dues.queries.accounts import has_waiting_plan
+from govern.finance.dues.models import OpenItem
+from govern.finance.dues.queries.accounts import has_waiting_plan, open_on
 from govern.finance.dues.queries.calculating import due_day_of, recalculate
 from govern.finance.dues.queries.differences import Difference, compare_invoices
 from govern.finance.dues.queries.discounts import find_earned_offer
@@ -165,3 +166,8 @@ def _with_amount(invoice: Invoice, old: Bill, draft: InvoiceDraft, document: eng
         offers = [(until_on, dict(offers)[earned.until_on])]
     parts = corrected_parts(old.parts, draft.amount_minor, on, earned_minor=earned_minor)
     return Bill(replace(draft, offers=offers), parts)
+
+
+def sum_open(invoice: Invoice, on: date) -> int:
+    statement = select(OpenItem.open_minor).where(OpenItem.invoice_id == invoice.id, open_on(on))
+    return sum(db.session.scalars(statement))

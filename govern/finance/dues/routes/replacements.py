@@ -12,7 +12,7 @@ from govern.finance.dues.forms.invoices import IssueForm, ReasonForm, Replacemen
 from govern.finance.dues.models import YearToCorrect
 from govern.finance.dues.queries.differences import list_differences
 from govern.finance.dues.queries.discounts import find_earned_offer
-from govern.finance.dues.queries.replacements import Basis, Replacements, check_correctable, plan_replacements
+from govern.finance.dues.queries.replacements import Basis, Replacements, check_correctable, plan_replacements, sum_open
 from govern.finance.dues.queries.tariffs import engine_of, tariff_of_year
 from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.routes.sending import say_sent
@@ -86,6 +86,9 @@ def _preview(invoice: Invoice, correction: ReplacementForm, sent: FlaskForm) -> 
         return page("dues/correct.html", form=sent, invoice=invoice, refusal=str(refused))
     today = today_here()
     planned = plan_replacements(invoice, today)
+    paid_minor = 0
+    if unchanged := planned.bills.get(Basis.SAME):
+        paid_minor = unchanged.draft.amount_minor - sum_open(invoice, today)
     correction.basis.choices = _name_choices(planned)
     if correction.basis.data not in planned.bills:
         # Where there is a choice, only she knows whether the address was wrong or the amount.
@@ -97,6 +100,7 @@ def _preview(invoice: Invoice, correction: ReplacementForm, sent: FlaskForm) -> 
         invoice=invoice,
         refusal="",
         planned=planned,
+        paid_minor=paid_minor,
         party=party_of(invoice.member_id),
         earned=None if Basis.SAME in planned.bills else find_earned_offer(invoice),
     )

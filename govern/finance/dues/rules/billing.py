@@ -8,7 +8,7 @@ from fractions import Fraction
 from govern import tariffs as engine
 from govern.finance.dues.rules.assessment import Computation
 from govern.finance.dues.rules.standing import DAYS_TO_PAY
-from govern.finance.invoices.rules.claims import DUES, InvoiceDraft, Parts
+from govern.finance.invoices.rules.claims import DUES, InvoiceDraft, Parts, parts_left
 from govern.finance.invoices.rules.tax import MemberTax, tax_on
 from govern.finance.ledger.rules.booking_texts import compose_text
 from govern.kernel.canonical import digest
@@ -24,6 +24,9 @@ class Bill:
 
     draft: InvoiceDraft
     parts: Parts
+
+    def left_after(self, paid_minor: int) -> Parts:
+        return [(day, minor) for day, minor in parts_left(self.parts, paid_minor) if minor]
 
     @property
     def fingerprint(self) -> str:
