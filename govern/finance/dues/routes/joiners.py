@@ -6,6 +6,7 @@ from werkzeug import Response
 
 from govern.finance.dues.actions.declarations import record_missing
 from govern.finance.dues.actions.invoicing import charge_joiner
+from govern.finance.dues.forms.figures import read_missing
 from govern.finance.dues.forms.invoices import YearIssueForm
 from govern.finance.dues.queries.joiners import list_missing_of, plan_first_bills
 from govern.finance.dues.routes.blueprint import bp
@@ -53,7 +54,11 @@ def joiner_figures(member: Member) -> Response:
     missing = list_missing_of(member.id, today.year)
     form = figures_form(missing)
     filled = [(figure, text_value(form[figure.field])) for figure in missing]
-    if form.validate_on_submit() and accepted(form, lambda: record_missing(actor(), filled, year=today.year, on=today)):
+
+    def keep() -> None:
+        record_missing(actor(), read_missing(filled, today.year), year=today.year, on=today)
+
+    if form.validate_on_submit() and accepted(form, keep):
         return redirect(url_for("dues.joiner", member_id=member.id), code=303)
     return page("dues/joiner.html", form=form, member=member, missing=missing, figures=form)
 

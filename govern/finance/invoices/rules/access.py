@@ -9,7 +9,7 @@ def may_read_invoice(actor: Actor, invoice: object) -> bool:
     return _is_own(actor, invoice) or may_read_books(actor)
 
 
-def may_name_order(actor: Actor, invoice: object) -> bool:
+def may_name_order(actor: Actor, invoice: object = None) -> bool:
     """Representatives of a member and the secretariat may put its purchase order on its bill."""
     return actor.is_staff or _is_own(actor, invoice)
 
