@@ -20,10 +20,11 @@ from govern.finance.dues.actions.tariffs import adopt_tariff, save_draft
 from govern.finance.dues.queries.replacements import Basis
 from govern.finance.dues.queries.tariffs import document_of, find_tariff, list_assessments
 from govern.finance.dues.rules.declarations import ReliefKind
-from govern.finance.dunning.actions.sending import ask_sending, note_posted, send_in_worker
+from govern.finance.dunning.actions.sending import ask_sending, send_in_worker
 from govern.finance.dunning.actions.terms import pause_reminders, set_terms
 from govern.finance.dunning.rules.schedule import Level, Terms
 from govern.finance.invoices.actions.billing import set_billing
+from govern.finance.invoices.actions.sending import note_posted
 from govern.finance.invoices.queries.invoices import find_live_invoice
 from govern.finance.invoices.rules.sender import INVOICES, Sender
 from govern.kernel import clock

@@ -105,7 +105,7 @@ LEFT_OUT = {
         audit_key calendar_feed provider provider_account rate_window recovery_code rescue sign_in_link
         sign_in_session""",
     _("The emails that Govern sent, and people's email preferences."): """
-        mail mail_opt_out summary_reader account_notice told_vote year_to_correct untold_result vote_reminder
+        mail mail_opt_out summary_reader account_notice told_vote untold_result vote_reminder
         notice_party notice_mail""",
     _("Sealed ballots, their keys, and receipts. The count for each decision is included instead."): """
         sealed_ballot opened_ballot ballot_box key_holder ballot_receipt""",
@@ -120,7 +120,8 @@ LEFT_OUT = {
         minutes_upload table_import import_run import_change import_progress saved_mapping past_import past_payment""",
     _("Data that Govern keeps only for internal use, such as the search index."): """
         job submission stuck_work making making_part search_document server_event setup_skip seal_failure roll_block
-        standard_waiting standard_gap account_memory system_task last_check deleted_key minutes_notes minutes_page""",
+        standard_waiting standard_gap account_memory system_task last_check deleted_key minutes_notes minutes_page
+        year_to_correct""",
 }
 """What the index says was left out, with the tables that it means."""
 AS_FILES = ("stored_file", "file_content", "issued_document", "signed_file", "certificate", "cluster_logo")

@@ -42,7 +42,8 @@ from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.numbers import NOT_UNDONE, list_other_numbers
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
-from govern.people.members.queries.register import list_names
+from govern.people.members.models import Member
+from govern.people.members.queries.membership import is_real
 from govern.services.cluster.queries import today_here
 
 
@@ -71,7 +72,8 @@ def _propose_members(rows: Sequence[LineRow], unconfirmed: Sequence[Unconfirmed]
     old_numbers = list_other_numbers()
     debts = list_open_parts(old_numbers=old_numbers)
     invoices = [_complete(invoice, old_numbers, debts) for invoice in invoices]
-    members = [Known(*member) for member in list_names()]
+    names = select(Member.id, Member.code, Member.name, Member.billing_name).where(is_real)
+    members = [Known(*member) for member in db.session.execute(names)]
     accounts = select(AccountMemory.account, AccountMemory.member_id).union(get_collector().accounts())
     senders = [Sender(account, member_id) for account, member_id in db.session.execute(accounts)]
     lines = [(received_of(row), row.movement.booked_on) for row in rows]

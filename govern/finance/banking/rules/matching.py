@@ -73,6 +73,7 @@ class Known:
     member_id: int
     code: str
     name: str
+    billing_name: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -306,6 +307,7 @@ def _build_index(invoices: Sequence[OpenInvoice], members: Sequence[Known], send
     for member in members:
         index.by_code[member.code.upper()] = member.member_id
         index.names.add(member.member_id, member.name)
+        index.names.add_other(member.member_id, member.billing_name)
     for sender in senders:
         index.by_account[sender.account].add(sender.member_id)
     return index

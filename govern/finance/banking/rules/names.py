@@ -42,6 +42,12 @@ class Names:
         for word in set(words):
             self._by_word[word].append(member_id)
 
+    def add_other(self, member_id: int, name: str) -> None:
+        """Add a further name, such as that of the group that pays for the member. It counts only in full."""
+        if plain := plain_name(name):
+            self._by_name[plain].add(member_id)
+            self._longest = max(self._longest, len(plain.split()))
+
     def find(self, sender: str, text: str) -> tuple[set[int], set[int]]:
         """Return the members named by the sender, and those named by the text.
 

@@ -255,3 +255,10 @@ def test_a_very_short_name_is_not_found_in_an_ordinary_word():
     members = [Known(1, "M001", "Spa")]
     invoices = [OpenInvoice(SPA, 1, 250_00, DAY)]
     assert propose([Received(7, 99_00, "spa weekend")], invoices, members, []) == {}
+
+
+def test_a_sender_is_known_by_the_name_that_was_billed():
+    members = [Known(2, "H-2", "Harbour Hotel", billing_name="Meridian Holdings"), MEMBERS[2]]
+    proposal = propose([Received(7, 250_00, "", name="MERIDIAN HOLDINGS")], INVOICES, members, [])[7]
+    assert proposal.likely
+    assert proposal.parts == ((2, 250_00),)
