@@ -6,6 +6,7 @@ from tests.support.access import TABLE, arguments_of
 from tests.support.edits import forms_of, guarded, mark_of, meanwhile, opened, save, texts_of
 
 WHY_UNGUARDED = {
+    "only asks a second person, and one request waits at a time": {"dues.small_amount"},
     "it adds something new; what is filled in is a proposal": {
         *(
             "banking.line",
