@@ -106,6 +106,7 @@ WHY_OBJECTLESS = {
     "no minutes of the story are a PDF; tests/meetings opens it": {"meetings.document_page"},
     "the story restricts nobody; test_membership opens these": {"members.lift"},
     "the story pays nothing back and writes nothing off; test_accounts opens it": {"dues.reverse_movement"},
+    "the story corrects no tariff; test_second_person opens these": {"dues.agree_correction", "dues.refuse_correction"},
     "the story collects no debits; test_debits opens these": {
         f"direct_debits.{name}"
         for name in (

@@ -1,5 +1,6 @@
 """Make each kind of request for a second person through its pages. An ``office`` has the clients of both."""
 
+import json
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import date
@@ -10,8 +11,11 @@ from flask import current_app
 from sqlalchemy import select
 
 from govern.extensions import db
+from govern.finance.dues.actions.assessing import open_year
+from govern.finance.dues.actions.tariffs import adopt_document, save_draft
 from govern.finance.dues.models import Relief
 from govern.finance.dues.queries.small_amount import find_small_amount
+from govern.finance.dues.queries.tariffs import find_tariff
 from govern.finance.ledger.actions.periods import close_period
 from govern.finance.ledger.queries.periods import closed_through
 from govern.kernel import clock
@@ -22,12 +26,13 @@ from govern.people.accounts.models import Appointment, Erasure, Rescue
 from govern.people.accounts.signals import any_elected
 from govern.people.bodies.models import Seat
 from govern.people.bodies.rules import BodyKind
-from govern.services.cluster.queries import today_here
+from govern.services.cluster.queries import get_cluster, today_here
 from govern.system.actions.findings import store_check
 from govern.system.models import LastCheck
 from govern.system.queries.findings import list_proposals
 from govern.voting.bylaws.models import PaperVote
 from tests.support import factories, paper
+from tests.support.dues import STAFF
 from tests.support.pages import to_do
 from tests.support.seats import correct_seat
 
@@ -71,6 +76,21 @@ def ask_relief(office):
 def ask_small_amount(office):
     office.send("/dues/small-amount", amount="20")
     return MadeRequest("/dues/small-amount", "Approve", lambda: find_small_amount(today_here()))
+
+
+def ask_tariff_correction(office):
+    currency = get_cluster().currency
+
+    def scale(fee):
+        return json.dumps(
+            {"format": "govern-tariff/1", "name": "Dues", "currency": currency, "rules": [{"components": [fee]}]}
+        )
+
+    adopt_document(STAFF, scale(45), from_year=2030, adopted_by="Assembly")
+    open_year(STAFF, 2030)
+    page = f"/dues/tariffs/drafts/{save_draft(STAFF, scale(450), from_year=2030).id}"
+    office.send(f"{page}/correction", adopted_by="Assembly")
+    return MadeRequest(page, "Correct the fee scale", lambda: find_tariff(2030).version == 2)
 
 
 def ask_paper_vote(office):

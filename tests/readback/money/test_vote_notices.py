@@ -167,7 +167,7 @@ def test_an_invoice_that_is_issued_again_is_sent_and_the_forms_name_the_lost_dis
     staff.post("/dues/invoices/1/cancel", data={"on": "2026-03-02", "reason": "Wrong address"})
     Mailbox().one("account-notice")
     form = staff.get("/dues/invoices/1/reissue")
-    assert "a discount of EUR 20.00" in text_in(form, "discount")
+    assert "its discount of EUR 20.00" in text_in(form, "discount")
     assert "will be sent" in text_in(form, "effect")
     staff.post("/dues/invoices/1/reissue", data={"issued_on": "2026-03-02"})
     assert Mailbox().one("invoice-sending", to=aurora.email).facts["Amount"] == "EUR 20.00"

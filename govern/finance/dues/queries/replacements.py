@@ -114,7 +114,10 @@ def plan_replacements(invoice: Invoice, on: date) -> Replacements:
     if found.difference.is_due_too_early:
         unchanged = replace(unchanged, parts=not_before(unchanged.parts, due_on))
     tax_then = MemberTax(rate=invoice.tax_rate, exemption=unchanged.draft.tax_exemption)
-    for basis, tax in ((Basis.TARIFF, tax_then), (Basis.NEW_TAX, tax_today)):
+    taxes = {Basis.TARIFF: tax_then}
+    if tax_today != tax_then:
+        taxes[Basis.NEW_TAX] = tax_today
+    for basis, tax in taxes.items():
         bill = _with_amount(invoice, unchanged, with_tax(draft, tax), document, on)
         if not any(_say_the_same(bill, other) for other in found.bills.values()):
             found.bills[basis] = bill

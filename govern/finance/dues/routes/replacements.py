@@ -10,6 +10,7 @@ from govern.extensions import db
 from govern.finance.dues.actions.replacing import MOST_AT_ONCE, correct_invoice, correct_together, keep_invoices
 from govern.finance.dues.forms.invoices import IssueForm, ReasonForm, ReplacementForm
 from govern.finance.dues.models import YearToCorrect
+from govern.finance.dues.queries.asking import payer_of
 from govern.finance.dues.queries.differences import list_differences
 from govern.finance.dues.queries.discounts import find_earned_offer
 from govern.finance.dues.queries.replacements import Basis, Replacements, check_correctable, plan_replacements, sum_open
@@ -22,6 +23,7 @@ from govern.finance.dues.rules.billing import AMOUNTS_CHANGED, time_to_pay
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.invoices import get_invoice, is_cancelled
 from govern.finance.invoices.queries.papers import party_of
+from govern.finance.invoices.queries.payers import contacts_of
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.people.members.actions.register import change_member
 from govern.people.members.queries.register import get_member
@@ -52,7 +54,7 @@ def correct(invoice: Invoice) -> Response:
             seen=request.form.getlist("seen"),
         )
 
-    if is_cancelled(invoice):
+    if form.is_submitted() and is_cancelled(invoice):
         form.reason.validators = []  # its credit note has given one
     if form.validate_on_submit() and (result := attempt(form, act)):
         say_sent([result])
@@ -86,6 +88,7 @@ def _preview(invoice: Invoice, correction: ReplacementForm, sent: FlaskForm) -> 
         return page("dues/correct.html", form=sent, invoice=invoice, refusal=str(refused))
     today = today_here()
     planned = plan_replacements(invoice, today)
+    payer_id = payer_of(invoice.member_id, today)
     paid_minor = 0
     if unchanged := planned.bills.get(Basis.SAME):
         paid_minor = unchanged.draft.amount_minor - sum_open(invoice, today)
@@ -100,6 +103,7 @@ def _preview(invoice: Invoice, correction: ReplacementForm, sent: FlaskForm) -> 
         invoice=invoice,
         refusal="",
         planned=planned,
+        contacts=contacts_of([payer_id], today).get(payer_id, []),
         paid_minor=paid_minor,
         party=party_of(invoice.member_id),
         earned=None if Basis.SAME in planned.bills else find_earned_offer(invoice),
