@@ -13,9 +13,11 @@ from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.small_amount import find_small_amount, most_to_write_off_alone
 from govern.finance.dues.queries.totals import open_figures
 from govern.finance.dunning.actions.exclusions import propose_exclusions
+from govern.finance.dunning.mails import ReminderText
 from govern.finance.dunning.models import ExclusionProposal
-from govern.finance.dunning.queries import preview
+from govern.finance.dunning.queries import list_cases, preview
 from govern.kernel.actor import SYSTEM, Capacity, Role
+from govern.kernel.messages import shown
 from govern.people.accounts.models import User
 from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import today_here
@@ -41,6 +43,21 @@ def test_the_whole_overdue_sum_decides_everywhere_and_only_from_its_day(office, 
     assert open_figures(today).suspended_members == 3 + counts
     assert len(preview(today, "EUR").due) == 3 + counts
     assert len(db.session.scalars(select(ExclusionProposal)).all()) == 3 + counts
+
+
+def test_old_small_change_does_not_make_a_new_debt_very_late(office):
+    today = today_here()
+    record_payment(SYSTEM, get_member(1), received_on=date(2026, 2, 1), amount_minor=1545_00)
+    charge_costs(SYSTEM, get_member(1), amount_minor=900_00, text="Fair", issued_on=today - timedelta(days=31))
+    set_small_amount(20_00)
+    office.save("/reminders/")  # nothing since
+    propose_exclusions()
+    assert [standing_of(1, today + timedelta(days=days)).good for days in (0, 89, 90)] == [True, True, False]
+    assert "vote suspended" not in text_in(office.get("/dues/?q=M001"), "list")
+    assert open_figures(today).suspended_members == 3
+    assert 1 not in db.session.scalars(select(ExclusionProposal.member_id)).all()
+    (case,) = list_cases(today, 1)
+    assert shown(today + timedelta(days=89)) in ReminderText(case, level=3, fee=None, language="en", on=today).subject
 
 
 def test_one_person_writes_off_that_much_a_year_and_never_for_her_own_member(office):

@@ -3,9 +3,9 @@
 from datetime import date, timedelta
 
 from govern.finance.dues.mails import next_payment_parts
-from govern.finance.dues.queries.accounts import standing_of
+from govern.finance.dues.queries.accounts import get_policy, standing_of
 from govern.finance.dues.queries.asking import ask_account, ask_invoice
-from govern.finance.dues.queries.tariffs import find_tariff
+from govern.finance.dues.rules.standing import Standing
 from govern.finance.dunning.queries import find_text
 from govern.finance.dunning.rules.schedule import Case, LateInstalment
 from govern.finance.dunning.rules.texts import SUSPENDED, default_text, text_of
@@ -31,14 +31,15 @@ class ReminderText:
     def __init__(self, case: Case, *, level: int, fee: Invoice | None, language: str, on: date) -> None:
         self.case = case
         self.on = on
-        self.values = _values(case, fee.amount_minor if fee else 0, on)
+        standing = standing_of(case.member_id, on)
+        self.values = _values(case, standing, fee.amount_minor if fee else 0, on)
         subject, body = find_text(level, language)
         self.is_ours = (subject, body) == default_text(level)
         may_vote = any(not why_no_vote(member) for member in list_roll(on, [case.member_id]))
         if not may_vote and "{suspended_on}" in f"{subject} {body}":
             # The cluster's own words warn of losing a vote that this member does not have.
             self.is_ours = True
-        is_suspended = may_vote and not standing_of(case.member_id, on).good
+        is_suspended = may_vote and not standing.good
         if self.is_ours:
             subject, body = default_text(level, is_suspended=is_suspended, may_vote=may_vote)
         self.subject = text_of(str(subject), self.values)
@@ -77,12 +78,12 @@ class ReminderText:
         return {"subject": self.subject, "text": text, "button": (_("Pay, or ask for instalments"), address)}
 
 
-def _values(case: Case, fee_minor: int, on: date) -> dict[str, str]:
+def _values(case: Case, standing: Standing, fee_minor: int, on: date) -> dict[str, str]:
     cluster = get_cluster()
-    tariff = find_tariff(on.year)
     oldest = min(part.due_on for part in case.parts)
     numbers = dict.fromkeys(part.number for part in case.parts)
-    suspended = oldest + timedelta(days=tariff.suspend_after_days if tariff is not None else 90)
+    counts_from = standing.counts_from or oldest
+    suspended = counts_from + timedelta(days=get_policy(on).suspend_after_days)
     return {
         "member": case.name,
         "amount": shown(Money(case.total, cluster.currency)),

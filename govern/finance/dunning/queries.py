@@ -17,7 +17,7 @@ from govern.extensions import db
 from govern.finance.banking.queries.accounts import list_bank_days
 from govern.finance.banking.queries.lines import count_received
 from govern.finance.dues.models import OpenItem
-from govern.finance.dues.queries.accounts import exceeds_small_amount, open_on, small_amount_on
+from govern.finance.dues.queries.accounts import arrears_count_from, open_on, small_amount_on
 from govern.finance.dues.queries.invoices import is_overdue
 from govern.finance.dues.queries.tariffs import find_tariff
 from govern.finance.dues.rules.standing import DAYS_TO_PAY
@@ -284,7 +284,7 @@ def oldest_late(on: date, days: int) -> list[OpenItem]:
     late = (
         select(OpenItem).join(OpenItem.member).where(open_on(on), is_overdue(on - timedelta(days=days)), ~OpenItem.held)
     )
-    late = late.where(exceeds_small_amount(OpenItem.member_id, on))
+    late = late.where(OpenItem.due_on >= arrears_count_from(OpenItem.member_id, on))
     items = db.session.scalars(late.order_by(Member.code, OpenItem.due_on, OpenItem.instalment_id))
     return [next(own) for _member_id, own in groupby(items, key=attrgetter("member_id"))]
 

@@ -114,20 +114,22 @@ def get_policy(day: date) -> Policy:
     return Policy(get_cluster().currency, days, small_minor or 0)
 
 
-def exceeds_small_amount(member_id: Any, day: date) -> ColumnElement[bool]:
-    """Condition: the member's whole overdue sum is more than the small amount, as ``standing`` compares them."""
+def arrears_count_from(member_id: Any, day: date) -> ColumnElement[date]:
+    """Select a member's ``Standing.counts_from`` on a day; NULL while all that it has to pay is small change."""
     item = aliased(OpenItem)
-    overdue = select(func.coalesce(func.sum(item.to_pay_minor), 0))
-    overdue = overdue.where(item.member_id == member_id, open_on(day, item), item.due_on < day)
-    return overdue.correlate_except(item).scalar_subquery() > func.coalesce(small_amount_on(day), 0)
+    earlier = aliased(OpenItem)
+    so_far = select(func.sum(earlier.to_pay_minor))
+    so_far = so_far.where(earlier.member_id == item.member_id, open_on(day, earlier), earlier.due_on <= item.due_on)
+    is_beyond = so_far.correlate(item).scalar_subquery() > func.coalesce(small_amount_on(day), 0)
+    first = select(func.min(item.due_on)).where(item.member_id == member_id, open_on(day, item), is_beyond)
+    return first.correlate_except(item).scalar_subquery()
 
 
 def last_voting_day(found: Standing, on: date) -> date | None:
     """Return the day after which what is to pay suspends the vote of whoever owes it; None if it never does."""
-    policy = get_policy(on)
-    if found.next_on is None or found.owed_minor <= policy.small_minor:
+    if found.counts_from is None:
         return None
-    return found.next_on + timedelta(days=policy.suspend_after_days)
+    return found.counts_from + timedelta(days=get_policy(on).suspend_after_days)
 
 
 def warn_of_deferral(found: Standing, on: date) -> str:

@@ -11,7 +11,7 @@ from sqlalchemy import ColumnElement, Select, Subquery, and_, case, exists, func
 from govern.database.statements import build_once
 from govern.extensions import db
 from govern.finance.dues.models import Assessment, OpenItem
-from govern.finance.dues.queries.accounts import exceeds_small_amount, open_on, suspension_on
+from govern.finance.dues.queries.accounts import arrears_count_from, open_on, suspension_on
 from govern.finance.dues.queries.discounts import discounted_on
 from govern.finance.dues.queries.invoices import credited_on, has_open, is_overdue, written_off_on
 from govern.finance.dues.rules.access import may_read_ledger
@@ -131,10 +131,11 @@ def open_figures(on: date) -> OpenFigures:
 
     suspend_after_days = db.session.scalars(select(suspension_on(on))).one()
     has_open_item = exists().where(OpenItem.member_id == Member.id, open_on(on))
-    costs_vote = and_(is_overdue(on - timedelta(days=suspend_after_days)), ~OpenItem.held)
+    last_harmless_day = on - timedelta(days=suspend_after_days)
+    costs_vote = and_(is_overdue(last_harmless_day), ~OpenItem.held)
     late = select(Member.id).where(has_open_item.where(is_overdue(on)))
     suspended = select(Member.id).where(
-        has_open_item.where(costs_vote), on_the_roll(on), exceeds_small_amount(Member.id, on)
+        has_open_item.where(costs_vote), on_the_roll(on), arrears_count_from(Member.id, on) < last_harmless_day
     )
 
     # Plan 1 holds the instalments with which an invoice was issued; any later one was agreed.

@@ -51,7 +51,7 @@ class InvoiceState(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Policy:
-    """More than so many days overdue suspend the vote, unless the overdue sum is ``small_minor`` or less."""
+    """More than so many days overdue suspend the vote. They count once the overdue sum exceeds ``small_minor``."""
 
     currency: str
     suspend_after_days: int = 90
@@ -96,6 +96,8 @@ class Standing:
     collect_on: date | None = None
     deferred_due_on: date | None = None
     after_deferral: str = ""
+    counts_from: date | None = None
+    """The due day from which more than the small amount is overdue, or will be."""
 
     @property
     def balance_minor(self) -> int:
@@ -182,7 +184,7 @@ def sum_up(items: Sequence[OpenAmounts], on: date) -> Standing:
 def standing(dues: Sequence[Due], credit_minor: int, policy: Policy, on: date) -> Standing:
     """Return whether a member may vote on a day, what it owes, and the sentences that tell it so.
 
-    ``dues`` are its open instalments, oldest first. The oldest that it has to pay decides.
+    ``dues`` are its open instalments, oldest first. The oldest that takes the sum beyond the small amount decides.
     """
     if not dues and credit_minor:
         return _in_credit(credit_minor, policy)
@@ -198,12 +200,20 @@ def standing(dues: Sequence[Due], credit_minor: int, policy: Policy, on: date) -
 
     due_on = oldest.item.due_on
     days_overdue = max(0, (on - due_on).days)
+    deciding = _first_beyond(dues, policy.small_minor)
+    if deciding:
+        sums = replace(sums, counts_from=deciding.item.due_on)
     if 0 < sums.overdue_minor <= policy.small_minor:
         small = _(
             "%(amount)s is overdue. So small an amount does not affect the vote, unless more becomes overdue.",
             amount=Money(sums.overdue_minor, policy.currency),
         )
         return replace(sums, days_overdue=days_overdue, reason=small)
+    to_quote = oldest.number
+    if deciding and sums.overdue_minor:
+        # Last year's small change must not suspend the vote on the first day that this year's dues are late.
+        oldest = deciding
+        due_on = deciding.item.due_on
     # The vote is lost after MORE than the days of the tariff, so what fell due on this day is still harmless.
     last_harmless_due_day = on - timedelta(days=policy.suspend_after_days)
     is_too_late = due_on < last_harmless_due_day
@@ -215,12 +225,14 @@ def standing(dues: Sequence[Due], credit_minor: int, policy: Policy, on: date) -
         reason: str = _("%(amount)s is due on %(day)s.", amount=Money(sums.next_minor, policy.currency), day=due_on)
     else:
         reason = _reason(oldest, policy, on)
-    suspending_minor = sum(item.to_pay_minor for item in items if item.due_on < last_harmless_due_day)
+    suspending_minor = 0
+    if is_too_late:
+        suspending_minor = sum(item.to_pay_minor for item in items if item.due_on < last_harmless_due_day)
     way_out = _way_out(due_on, sums.overdue_minor, suspending_minor, policy, on)
     has_several = len({item.invoice_id for item in items}) > 1
-    if way_out and oldest.number and (is_too_late or has_several):
+    if way_out and to_quote and (is_too_late or has_several):
         # Money that names a later invoice would leave this one unpaid.
-        way_out = _("%(advice)s When you pay, quote bill %(number)s.", advice=way_out, number=oldest.number)
+        way_out = _("%(advice)s When you pay, quote bill %(number)s.", advice=way_out, number=to_quote)
     return replace(
         sums,
         good=not is_too_late,
@@ -229,6 +241,15 @@ def standing(dues: Sequence[Due], credit_minor: int, policy: Policy, on: date) -
         reason=reason,
         way_out=way_out,
     )
+
+
+def _first_beyond(dues: Sequence[Due], small_minor: int) -> Due | None:
+    total = 0
+    for due in dues:
+        total += due.item.to_pay_minor
+        if total > small_minor:
+            return due
+    return None
 
 
 def after_deferral(found: Standing, suspend_after_days: int) -> str:

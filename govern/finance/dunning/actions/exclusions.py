@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.finance.dues.models import OpenItem
-from govern.finance.dues.queries.accounts import get_policy, list_open_items, list_standing
+from govern.finance.dues.queries.accounts import list_open_items, list_standing
 from govern.finance.dues.queries.tariffs import find_tariff
 from govern.finance.dues.rules.standing import Standing
 from govern.finance.dunning import signals
@@ -67,11 +67,10 @@ def withdraw_exclusions() -> list[tuple[list[int], list[Exclusion]]]:
         return []
     today = today_here()
     standings = list_standing(today)
-    small_minor = get_policy(today).small_minor
     still_to_pay = {
         item.instalment_id: item
         for item in list_open_items(today)
-        if item.to_pay_minor and not item.held and standings[item.member_id].overdue_minor > small_minor
+        if item.to_pay_minor and not item.held and item.due_on >= (standings[item.member_id].counts_from or date.max)
     }
     changed_rounds = []
     for _proposed_at, of_round in groupby(proposals, key=attrgetter("proposed_at")):
