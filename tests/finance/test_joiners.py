@@ -14,7 +14,7 @@ from tests.support import factories
 from tests.support.bills import APRIL, MAY, bill_year, open_parts, submit
 from tests.support.dues import on_day
 from tests.support.mailbox import Mailbox
-from tests.support.pages import text_in, to_do
+from tests.support.pages import leads_to, text_in, to_do
 from tests.support.payers import without_printing
 
 
@@ -55,3 +55,9 @@ def test_home_lists_a_bill_until_it_has_gone_by_email_or_by_post(clerk):
     assert to_do(clerk.get("/"))["/dues/unsent"].startswith("1 ")
     submit(clerk, "/dues/unsent", "unsent", do="posted")
     assert "/dues/unsent" not in to_do(clerk.get("/"))
+
+
+def test_the_year_does_not_bill_a_latecomer_without_a_date_in_full_unasked(clerk):
+    factories.member(get_member(1).category, "M13", joined_on=None)
+    db.session.commit()
+    assert leads_to(clerk.get("/dues/years/2027"), "/dues/joiners/13", within="newcomers")

@@ -161,10 +161,13 @@ def test_the_accountants_number_is_recognised_like_the_bills_own(hotels, is_repl
     db.session.commit()
     assert leads_to(staff.get("/dues/?q=FT 2026/15"), address)
     assert number in staff.get("/search?q=FT 2026/15", follow_redirects=True).text
-    assert "FT 2026/15" in staff.get(address).text
+    assert ("FT 2026/15" in staff.get(address).text) is not is_replaced
     table = csv.DictReader(io.StringIO(staff.get("/dues/export.csv").data.decode("utf-8-sig")))
     row = next(row for row in table if row["invoice"] == number)
-    assert (row["accountant's invoice"], row["address"]) == ("FT 2026/15", "Rua do Mar 7, 8000-001 Faro")
+    assert (row["accountant's invoice"], row["address"]) == (
+        "" if is_replaced else "FT 2026/15",
+        "Rua do Mar 7, 8000-001 Faro",
+    )
     assert row["replaces"] == ("2026-0001" if is_replaced else "")
 
 

@@ -1,5 +1,6 @@
 """*Correct* on a bill, and the list of bills that differ from the fee scale."""
 
+import csv
 from dataclasses import replace
 from datetime import timedelta
 from random import Random
@@ -8,6 +9,7 @@ import pytest
 
 from govern.extensions import db
 from govern.finance.dues.actions.invoicing import cancel_invoice
+from govern.finance.dues.actions.movements import record_withheld
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.differences import list_differences
@@ -23,7 +25,7 @@ from tests.support.bills import APRIL, DUE, JANUARY, MAY, bill_year, fill, open_
 from tests.support.dues import SENDER, on_day, write_off
 from tests.support.mailbox import Mailbox
 from tests.support.online import key_in, press, work
-from tests.support.pages import has, leads_to, refusal, text_in, to_do
+from tests.support.pages import flashed, has, leads_to, refusal, text_in, to_do
 from tests.support.payers import without_printing
 
 DIFFERENCES = "/dues/years/2027/differences"
@@ -70,7 +72,8 @@ def test_readdressing_keeps_order_payment_due_date_and_amount_and_sends_one_emai
     assert "Reforma 1" in paper.party.address
     assert get_paper(paper.replaced.note).party.name == get_member(SMALL).name == "Dental Cañada"
     (mail,) = Mailbox().take()
-    assert len(mail.files) == 2
+    bill, _credit_note = mail.files.values()
+    assert "Dental Cañada" in bill.decode()
     assert mail.facts["Amount"] == "MXN 600.00"
     mail.says("2027-0003", "A slip")
 
@@ -183,3 +186,22 @@ def test_a_member_that_has_paid_the_higher_amount_hears_of_its_credit(clerk):
     assert "is due" not in text_in(clerk.get(f"/dues/invoices/{LARGE}/correct"), "basis")
     correct(clerk, LARGE, basis="tariff")
     Mailbox().one("invoice-sending").says("MXN 3,500.00 too much")
+
+
+def read_export(clerk, address):
+    return list(csv.DictReader(clerk.get(address).data.decode("utf-8-sig").splitlines()))
+
+
+@pytest.mark.parametrize("cluster", [{"sender": replace(SENDER, issues="notices")}], indirect=True)
+@pytest.mark.reads_back("export:dues.payments_file")
+def test_the_accountant_hears_of_a_correction_and_can_tell_money_from_withheld_tax(clerk):
+    clerk.post(f"/dues/invoices/{SMALL}/tax-invoice", data={"number": "A-114"})
+    new_id = correct(clerk, SMALL)
+    assert "A-114" in flashed(clerk.get(f"/dues/invoices/{new_id}"), "warn")
+    (old,) = [row for row in read_export(clerk, "/dues/export.csv?year=all") if row["accountant's invoice"]]
+    assert {"2027-0003", DUE.isoformat()} <= set(old.values())
+    record_payment(SYSTEM, get_member(SMALL), received_on=APRIL, amount_minor=900_00, reference="A-114")
+    record_withheld(SYSTEM, get_member(SMALL), on=APRIL, amount_minor=100_00, reason="ISR")
+    db.session.commit()
+    rows = [(row["kind"], row["amount"], row["bill"]) for row in read_export(clerk, "/dues/payments/file")]
+    assert rows == [("payment", "900.00", "2027-0014"), ("withheld", "100.00", "2027-0014")]

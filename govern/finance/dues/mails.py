@@ -43,7 +43,7 @@ def invoice_words(
         text.append(
             _("The bill is for %(amount)s, of which %(rest)s is outstanding.", amount=whole, rest=_money(open_minor))
         )
-    if replaced and (credit_minor := standing_of(asked.member_id, today_here()).credit_minor):
+    if not open_minor and (credit_minor := standing_of(asked.member_id, today_here()).credit_minor):
         text.append(
             _(
                 "You have paid %(amount)s too much. It will count towards your next bill, unless we refund it.",

@@ -46,6 +46,7 @@ TABLE = {
     "dues.index": ("may_read_ledger", READERS),
     "dues.export": ("may_read_ledger", READERS),
     "dues.export_xlsx": ("may_read_ledger", READERS),
+    "dues.payments_file": ("may_read_ledger", READERS),
     "dues.receivables": ("may_read_ledger", READERS),
     "dues.receivables_file": ("may_read_ledger", READERS),
     "dues.open_items": ("may_read_ledger", READERS),

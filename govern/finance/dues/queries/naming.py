@@ -87,10 +87,12 @@ def _list_replaced() -> dict[int, list[Invoice]]:
     return replaced
 
 
-def list_named(entry_ids: Collection[int]) -> dict[int, Invoice]:
-    """Return by entry the invoice that its money names, or the one that has replaced that."""
+def list_named(entry_ids: Collection[int] | None) -> dict[int, Invoice]:
+    """Return by entry the invoice that its money names, or the one that has replaced that. None means all."""
     statement = select(NamedInvoice.entry_id, Invoice).join(Invoice, Invoice.id == NamedInvoice.invoice_id)
-    named = dict(db.session.execute(statement.where(NamedInvoice.entry_id.in_(entry_ids))).all())
+    if entry_ids is not None:
+        statement = statement.where(NamedInvoice.entry_id.in_(entry_ids))
+    named = dict(db.session.execute(statement).all())
     if not named:
         return {}
     replacements = (

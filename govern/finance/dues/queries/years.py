@@ -31,6 +31,7 @@ from govern.people.members.models import Member, Succession
 from govern.people.members.queries.payers import belongs_in, select_units
 from govern.people.members.queries.register import member_card
 from govern.services.cluster.queries import today_here
+from govern.tariffs import words
 
 
 @dataclass(frozen=True, slots=True)
@@ -119,6 +120,8 @@ class FiscalYear:
     lost: Sequence[int] = ()
     billed_earlier: frozenset[int] = frozenset()
     """The ids of the members that were invoiced for it before Govern."""
+    newcomers: Sequence[engine.Payer] = ()
+    """Those added since the year was billed, for whom billing it again would miss the terms for new members."""
 
     @property
     def to_bill(self) -> list[Projected]:
@@ -209,6 +212,7 @@ def get_year(year: int) -> FiscalYear:
         projected=_project(assessed, dues_before),
         faults=[fault for fault in faults if fault not in faults_with_field],
         missing=missing,
+        newcomers=_list_newcomers(document, members, year) if done else [],
         billed_earlier=earlier,
         # Once the year is billed, what is left to send is compared with the same members only.
         lost=[] if done else lost,
@@ -216,6 +220,17 @@ def get_year(year: int) -> FiscalYear:
         # The page warns when a future year is about to be billed while the year before is not.
         skips=could_bill_year_before and not any(_is_seen_to(row) for row in year_before),
     )
+
+
+def _list_newcomers(document: engine.Tariff, members: Sequence[engine.Payer], year: int) -> list[engine.Payer]:
+    if year != today_here().year:
+        return []
+    has_fee = bool(words.joining_in_words(document.joining, document))
+    is_prorated = bool(words.first_year_in_words(document.proration))
+    undated = [member for member in members if member.joined_on is None]
+    if has_fee:
+        return undated + [member for member in members if member.joined_on and member.joined_on.year == year]
+    return undated if is_prorated else []
 
 
 def list_no_longer_billed(year: int) -> Sequence[Any]:

@@ -15,6 +15,7 @@ from govern.finance.dues.queries.discounts import find_earned_offer
 from govern.finance.dues.queries.forecast import Forecast
 from govern.finance.dues.queries.invoices import InvoiceFilter, list_instalments, list_invoices, sum_movements
 from govern.finance.dues.routes.blueprint import bp
+from govern.finance.dues.routes.sending import remind_of_accountant
 from govern.finance.dues.rules.access import may_manage_dues
 from govern.finance.dues.rules.account import MovementKind
 from govern.finance.invoices.models import Invoice
@@ -132,6 +133,7 @@ def cancel(invoice: Invoice) -> Response:
         flash_message(
             _("The bill has been cancelled by correction %(number)s.", number=note.number) if whole else issued
         )
+        remind_of_accountant([note])
         return _to(note.corrects_id or invoice.id)
     # The page says what is left after earlier credit notes, and what a note would do to the member's vote.
     left = remainder_of(invoice).amount_minor

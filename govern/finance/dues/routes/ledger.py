@@ -13,6 +13,7 @@ from govern.finance.dues.forms.payments import MarkForm
 from govern.finance.dues.queries.accounts import list_open_items, standing_of
 from govern.finance.dues.queries.asking import ask_account
 from govern.finance.dues.queries.invoices import InvoiceFilter, InvoiceRow, list_invoices, list_payments
+from govern.finance.dues.queries.receipts import list_receipts
 from govern.finance.dues.queries.receivables import by_band, list_receivables
 from govern.finance.dues.queries.tariffs import find_share
 from govern.finance.dues.queries.totals import as_read_by, list_year_totals, open_figures, year_figures
@@ -210,6 +211,19 @@ def open_items() -> Response:
 @allow(may_read_ledger)
 def open_items_xlsx() -> Response:
     return _xlsx(*_items())
+
+
+@bp.get("/payments/file")
+@allow(may_read_ledger)
+def payments_file() -> Response:
+    """Export all payments and what was deducted from them, as CSV or as a workbook (``?file=xlsx``)."""
+    currency = get_cluster().currency
+    head = ("date", "member", "name", "kind", "amount", "currency", "bill", "reference")
+    rows: list[list[Cell]] = []
+    for row in list_receipts():
+        amount = amount_cell(row.minor, currency)
+        rows.append([row.on, row.member.code, row.member.name, row.kind, amount, currency, row.number, row.reference])
+    return send_table(f"payments-{today_here()}", head, rows)
 
 
 HEAD = ("member", "name", "not due", "1-30 days", "31-60 days", "61-90 days", "over 90 days", "total", "currency")

@@ -16,7 +16,7 @@ from govern.finance.dues.queries.discounts import find_earned_offer
 from govern.finance.dues.queries.replacements import Basis, Replacements, check_correctable, plan_replacements, sum_open
 from govern.finance.dues.queries.tariffs import engine_of, tariff_of_year
 from govern.finance.dues.routes.blueprint import bp
-from govern.finance.dues.routes.sending import say_sent
+from govern.finance.dues.routes.sending import remind_of_accountant, say_sent
 from govern.finance.dues.routes.years import possible_year
 from govern.finance.dues.rules.access import may_manage_dues
 from govern.finance.dues.rules.billing import AMOUNTS_CHANGED, time_to_pay
@@ -58,6 +58,7 @@ def correct(invoice: Invoice) -> Response:
         form.reason.validators = []  # its credit note has given one
     if form.validate_on_submit() and (result := attempt(form, act)):
         say_sent([result])
+        remind_of_accountant([result])
         return redirect(url_for("dues.invoice", invoice_id=result.id), code=303)
     return _preview(invoice, form, form)
 
@@ -135,6 +136,7 @@ def differences(year: int) -> Response:
             flash_message(_("Saved."))
         else:
             say_sent(results)
+            remind_of_accountant(results)
         endpoint = "dues.differences" if db.session.get(YearToCorrect, year) else "dues.year"
         return redirect(url_for(endpoint, year_id=year), code=303)
 

@@ -13,6 +13,7 @@ from govern.finance.dues.routes.blueprint import bp
 from govern.finance.dues.rules.access import may_manage_dues
 from govern.finance.invoices.actions.sending import note_posted
 from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.queries.accountant import list_outdated_numbers
 from govern.finance.invoices.queries.invoices import list_live
 from govern.finance.invoices.queries.payers import contacts_of
 from govern.services.cluster.queries import today_here
@@ -62,4 +63,11 @@ def say_sent(invoices: Sequence[Invoice]) -> None:
             kind="warn",
             href=url_for("dues.unsent"),
             href_text=_("Bills to print and post"),
+        )
+
+
+def remind_of_accountant(results: Sequence[Invoice]) -> None:
+    if numbers := list_outdated_numbers(results):
+        flash_message(
+            _("Tell your accountant, who may need to correct: %(numbers)s", numbers=", ".join(numbers)), kind="warn"
         )

@@ -6,9 +6,8 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import aliased
 
 from govern.extensions import db
-from govern.finance.invoices.models import Invoice, Replacement
+from govern.finance.invoices.models import AccountantNumber, Invoice, Replacement
 from govern.finance.invoices.queries.invoices import never_cancelled
-from govern.finance.invoices.queries.numbers import ACCOUNTANT_NUMBERS
 from govern.finance.invoices.queries.papers import parties_of
 from govern.finance.invoices.rules.claims import NOTES
 from govern.finance.invoices.rules.references import reference_of
@@ -35,12 +34,12 @@ def list_accountant_cells(invoice_ids: Sequence[int]) -> dict[int, list[str]]:
     corrected = aliased(Invoice)
     replaced = aliased(Invoice)
     statement = (
-        select(Invoice, corrected.number, replaced.number, ACCOUNTANT_NUMBERS.c.number, Member.tax_number)
+        select(Invoice, corrected.number, replaced.number, AccountantNumber.number, Member.tax_number)
         .join(Member, Member.id == Invoice.member_id)
         .outerjoin(corrected, corrected.id == func.coalesce(Invoice.corrects_id, Invoice.cancels_id))
         .outerjoin(Replacement, Replacement.invoice_id == Invoice.id)
         .outerjoin(replaced, replaced.id == Replacement.replaced_id)
-        .outerjoin(ACCOUNTANT_NUMBERS, ACCOUNTANT_NUMBERS.c.invoice_id == Invoice.id)
+        .outerjoin(AccountantNumber, AccountantNumber.invoice_id == Invoice.id)
         .where(Invoice.id.in_(invoice_ids))
     )
     rows = db.session.execute(statement).all()
@@ -73,6 +72,14 @@ def find_next_unnumbered(after: Invoice) -> Invoice | None:
         Invoice.is_notice,
         Invoice.kind.not_in(NOTES),
         never_cancelled(),
-        Invoice.id.not_in(select(ACCOUNTANT_NUMBERS.c.invoice_id)),
+        Invoice.id.not_in(select(AccountantNumber.invoice_id)),
     )
     return db.session.scalar(statement.order_by(Invoice.id).limit(1))
+
+
+def list_outdated_numbers(results: Sequence[Invoice]) -> Sequence[str]:
+    """Return the accountant's invoices for the bills that these have replaced, cancelled or reduced."""
+    replaced = select(Replacement.replaced_id).where(Replacement.invoice_id.in_([result.id for result in results]))
+    answered = [result.corrects_id or result.cancels_id or 0 for result in results]
+    is_outdated = AccountantNumber.invoice_id.in_(replaced) | AccountantNumber.invoice_id.in_(answered)
+    return db.session.scalars(select(AccountantNumber.number).where(is_outdated, AccountantNumber.number != "")).all()

@@ -30,14 +30,14 @@ def _select_accountant_numbers() -> CTE:
 
 
 ACCOUNTANT_NUMBERS = _select_accountant_numbers()
-"""Rows of ``invoice_id`` and ``number``. A replacement has the number of the bill before it, until it gets its own."""
+"""Rows of ``invoice_id`` and ``number``. Until a replacement has its own, payers may quote the one before."""
 
 
 def find_accountant_number(invoice: Invoice) -> str:
+    """Return the number that was entered for this very bill. The invoice for a bill that it replaced may not fit it."""
     if not invoice.is_notice:
         return ""
-    numbers = ACCOUNTANT_NUMBERS.c
-    return db.session.scalar(select(numbers.number).where(numbers.invoice_id == invoice.id)) or ""
+    return db.session.scalar(select(AccountantNumber.number).filter_by(invoice_id=invoice.id)) or ""
 
 
 def has_number(fits: Callable[[Any], ColumnElement[bool]], *, shortest: int = 1) -> ColumnElement[bool]:

@@ -273,6 +273,7 @@ def _party(member: Member, kept: InvoiceParty | None) -> Party:
     return replace(
         _addressed(member.code, kept.name, kept.postal),
         country_now=member.country,
+        member_name=member.name if kept.name == member.billing_name else "",
         reference=kept.buyer_reference,
         order=kept.purchase_order,
         tax_number=kept.tax_number,

@@ -58,6 +58,8 @@ class Party:
     town: str = ""
     tax_number: str = ""
     tax_exemption: str = ""
+    member_name: str = ""
+    """Of the member, where somebody else is billed for it."""
 
     @property
     def country_code(self) -> str:
