@@ -139,7 +139,7 @@ def test_after_the_last_reminder_the_secretariat_reads_what_it_can_do(app, late)
 def test_no_reminder_while_the_bank_is_not_in(late):
     later = TODAY + timedelta(days=10)
     stopped = preview(later, "EUR").stopped
-    assert "end on Thu 19 Nov 2026" in stopped
+    assert "after Thu 19 Nov 2026" in stopped
     assert "Wed 25 Nov 2026" in stopped
     with clock.frozen_at(clock.now() + timedelta(days=10)), pytest.raises(RuleBrokenError, match="Import those up to"):
         ask_sending(SYSTEM)

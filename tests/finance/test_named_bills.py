@@ -93,6 +93,15 @@ def test_a_purchase_order_with_the_exact_amount_is_proposed_and_names_its_bill(o
     assert office.unpaid() == {OLD: 1560}
 
 
+def test_a_purchase_order_with_the_first_instalment_names_its_bill_too(office):
+    db.session.get(InvoiceParty, 5).purchase_order = "PO-7731"
+    parts = [(date(2026, 12, 1), 200_00), (date(2026, 12, 20), 300_00)]
+    approve_relief(OTHER, propose_plan(STAFF, get_invoice(5), parts, document="Letter"))
+    office.line("200.00", "Order PO 7731", day=DAY, name="Shared Services")
+    office.save("/bank/queue")
+    assert office.unpaid() == {OLD: 1560, "2026-0005": 300}
+
+
 def test_the_one_transfer_that_is_asked_for_several_bills_leaves_nothing_overdue(office):
     parts = [(date(2026, 3, 1), 780_00), (date(2026, 12, 20), 780_00)]
     approve_relief(OTHER, propose_plan(STAFF, get_invoice(1), parts, document="Letter"))

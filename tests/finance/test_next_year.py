@@ -1,5 +1,6 @@
 """The year that comes next: nobody forgets to bill it, and nobody who joins or returns falls out of it."""
 
+import json
 from datetime import UTC, date, datetime
 
 import pytest
@@ -10,7 +11,7 @@ from govern.finance.dues.actions.declarations import propose_relief, record_figu
 from govern.finance.dues.actions.invoicing import cancel_invoice, charge_joiner, issue_invoices
 from govern.finance.dues.actions.payments import Received, record_payment, record_payments
 from govern.finance.dues.actions.replacing import correct_invoice
-from govern.finance.dues.actions.tariffs import adopt_tariff
+from govern.finance.dues.actions.tariffs import adopt_document, adopt_tariff
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.replacements import Basis
 from govern.finance.dues.queries.tariffs import find_assessment, list_assessable
@@ -280,3 +281,17 @@ def test_home_shows_an_earlier_year_until_it_is_paid(app, keys):
         home = secretary.get("/")
         assert not has(home, "money")
         assert not leads_to(home, "/reminders/", within="needs")
+
+
+def test_a_count_with_two_names_is_asked_once_and_the_last_one_typed_counts(app, at_d):
+    factories.cluster()
+    member_id = factories.member(factories.category("HOS", unit="bed")).id
+    components = [{"per_unit": "bed", "amount": 1}, {"per_unit": "beds", "amount": 10}]
+    document = {"format": "govern-tariff/1", "name": "Dues", "currency": "EUR", "rules": [{"components": components}]}
+    adopt_document(SYSTEM, json.dumps(document), from_year=2027, adopted_by="Assembly")
+    (figure,) = get_year(2027).missing
+    client = browse(app, factories.staff().id)
+    client.post("/dues/years/2027/figures", data={figure.field: "25"})
+    assert get_year(2027).projected_minor == 275_00
+    client.post(f"/members/{member_id}/units/new", data={"year": 2027, "units": "30"})
+    assert get_year(2027).projected_minor == 330_00

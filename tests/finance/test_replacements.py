@@ -127,6 +127,7 @@ def test_a_discount_for_paying_early_is_not_lost_through_our_mistake(clerk):
     new_id = correct(clerk, SMALL)
     assert open_parts(SMALL) == []
     set_turnover(clerk, SMALL, "9000000")
+    assert "MXN 3,600.00 is due" in text_in(clerk.get(f"/dues/invoices/{new_id}/correct"), "basis")
     correct(clerk, new_id, basis="tariff")
     assert open_parts(SMALL) == [(MAY, 3600_00)]
     record_payment(SYSTEM, get_member(SMALL), received_on=APRIL, amount_minor=3150_00)

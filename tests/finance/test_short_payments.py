@@ -1,6 +1,7 @@
 """A payment that is short is asked about: bank fee, withheld tax, or still owed."""
 
 import re
+from datetime import date
 
 import pytest
 
@@ -8,6 +9,8 @@ from govern.finance.banking.queries.lines import count_open
 from govern.finance.dues.actions.declarations import approve_relief
 from govern.finance.dues.queries.declarations import get_relief
 from govern.finance.dues.queries.invoices import get_payment
+from govern.finance.dues.rules.differences import find_shortfall
+from govern.finance.dues.rules.naming import OpenPart
 from govern.finance.invoices.rules.references import reference_of
 from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.rules.chart import BANK, BANK_CHARGES, TAX_WITHHELD
@@ -84,3 +87,12 @@ def test_the_email_after_a_correction_says_what_was_deducted(office, field, word
     mail = office.mailbox.one("account-notice")
     mail.says(words, "Nothing is owed.")
     mail.never_says("incorrectly")
+
+
+def test_one_transfer_for_an_old_bill_and_a_discounted_new_one_is_not_short():
+    last_day = date(2028, 1, 31)
+    old = OpenPart(1, "2027-0001", date(2027, 6, 30), 900, 900, frozenset(), "", age=(date(2027, 1, 1), 1))
+    new = OpenPart(
+        2, "2028-0001", date(2028, 2, 28), 18000, 18000, frozenset(), "", (date(2028, 1, 1), 2), [(last_day, 800)]
+    )
+    assert [find_shortfall([old, new], "", 18100, day) for day in (last_day, date(2028, 2, 1))] == [0, 800]

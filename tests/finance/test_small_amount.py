@@ -56,6 +56,7 @@ def test_old_small_change_does_not_make_a_new_debt_very_late(office):
     assert "vote suspended" not in text_in(office.get("/dues/?q=M001"), "list")
     assert open_figures(today).suspended_members == 3
     assert 1 not in db.session.scalars(select(ExclusionProposal.member_id)).all()
+    assert len(preview(today, "EUR").due) == 3
     (case,) = list_cases(today, 1)
     assert shown(today + timedelta(days=89)) in ReminderText(case, level=3, fee=None, language="en", on=today).subject
 

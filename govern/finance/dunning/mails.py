@@ -82,12 +82,12 @@ def _values(case: Case, standing: Standing, fee_minor: int, on: date) -> dict[st
     cluster = get_cluster()
     oldest = min(part.due_on for part in case.parts)
     numbers = dict.fromkeys(part.number for part in case.parts)
-    counts_from = standing.counts_from or oldest
+    counts_from = min(standing.counts_from or oldest, on)
     suspended = counts_from + timedelta(days=get_policy(on).suspend_after_days)
     return {
         "member": case.name,
         "amount": shown(Money(case.total, cluster.currency)),
-        "days": str((on - oldest).days),
+        "days": str((on - counts_from).days),
         "items": "\n".join(_line(part) for part in case.parts),
         "references": ", ".join(in_fours(reference_of(number)) for number in numbers),
         "iban": sender_on(on).pay_to or str(_("our account")),

@@ -327,7 +327,7 @@ def _propose(index: _Index, line: Received) -> ProposedBooking | None:
         proposal = _doubt(proposal, _("the number matches two bills"), most=CERTAIN - 1)
     # The word may also be part of the sender's name.
     if _GIFT.search(line.text) and not _GIFT.search(line.name) and not named.invoices:
-        proposal = _doubt(proposal, _("but the text mentions a gift"), most=LIKELY - 1)
+        proposal = _doubt(proposal, _("but the text points to a gift"), most=LIKELY - 1)
     payers = hints["name"] or hints["text"]
     if payers and payers.isdisjoint(member_id for member_id, _minor in proposal.parts):
         # One member may pay for another, but it may also have quoted a wrong number. Only a person can find out.
@@ -404,7 +404,11 @@ def _find_hints(index: _Index, line: Received) -> dict[str, set[int]]:
         ordered = [invoice for key in keys_in(line.text, index.by_order) for invoice in index.by_order[key]]
     return {
         "account": by_account,
-        "order": {invoice.member_id for invoice in ordered if invoice.open_minor == line.amount_minor},
+        "order": {
+            invoice.member_id
+            for invoice in ordered
+            if line.amount_minor in (invoice.open_minor, *invoice.instalments[:1])
+        },
         "code": _find_codes(index, line.text),
         "name": in_sender,
         # A name is one fact, even if the bank writes it in both places.
@@ -441,7 +445,7 @@ def _score(index: _Index, line: Received, member_id: int, named: _Named, hints: 
         reasons.append(_("the payment reference matches %(invoices)s", invoices=numbers))
     elif own_invoices:
         score += BY_NUMBER if named.has_our_shape else BY_OLD_NUMBER
-        reasons.append(_("the text mentions %(invoices)s", invoices=numbers))
+        reasons.append(_("the text points to %(invoices)s", invoices=numbers))
     for hint, points, reason in HINTS:
         if member_id in hints[hint]:
             score += points

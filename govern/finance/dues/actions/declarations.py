@@ -160,6 +160,7 @@ def approve_units(actor: Actor, declaration: UnitDeclaration, *, on: date) -> Un
             evidence=declaration.evidence,
             reported_on=declaration.declared_on,
         )
+        _drop_other_counts(declaration.member_id, declaration.year, card.category.unit, declaration.value)
     # A lasting fact, such as the country, changes the dues of all later years too.
     last_year = LAST_YEAR if declaration.lasts else declaration.year
     _compute_again(actor, declaration.member_id, declaration.year, last_year)
@@ -176,13 +177,18 @@ def _compute_again(actor: Actor, member_id: int, first: int, last: int) -> None:
 
 def follow_register(actor: Actor, member_id: int, year: int, units: int) -> None:
     """Let dues rest on a count that was typed into the register, although another had been declared."""
-    names = engine.names_of_count(get_card(member_id).category.unit)
+    _drop_other_counts(member_id, year, get_card(member_id).category.unit, str(units))
+    _compute_again(actor, member_id, year, year)
+
+
+def _drop_other_counts(member_id: int, year: int, unit: str, value: str) -> None:
+    """Replace what was declared under any name of a count, because a declaration wins over the register."""
+    names = engine.names_of_count(unit)
     approved = select(UnitDeclaration).filter_by(member_id=member_id, year=year, state=DeclarationState.APPROVED)
     for declaration in db.session.scalars(approved).all():
-        if declaration.unit in names and declaration.value != str(units):
+        if declaration.unit in names and declaration.value != value:
             declaration.state = DeclarationState.REPLACED
     db.session.flush()
-    _compute_again(actor, member_id, year, year)
 
 
 def query_units(actor: Actor, declaration: UnitDeclaration, *, remark: str, on: date) -> None:

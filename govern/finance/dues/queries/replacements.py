@@ -25,7 +25,6 @@ from govern.finance.dues.rules.billing import (
     corrected_parts,
     draft_invoice,
     not_before,
-    time_to_pay,
     with_tax,
 )
 from govern.finance.invoices.models import Invoice, Replacement
@@ -161,14 +160,16 @@ def _with_amount(invoice: Invoice, old: Bill, draft: InvoiceDraft, document: eng
     by_tariff = engine.offers_of(document, draft.amount_minor, draft.fiscal_year, invoice.issued_on)
     growth = Fraction(draft.amount_minor, old.draft.amount_minor)
     offers = corrected_offers(old.draft.offers, by_tariff, growth)
-    earned_minor = 0
-    if offers and growth > 1 and (earned := find_earned_offer(invoice)):
-        # The member paid in time all that it was asked for. It keeps the discount if it pays the increase in time too.
-        earned_minor = earned.minor
-        until_on = max(earned.until_on, time_to_pay(on))
-        offers = [(until_on, dict(offers)[earned.until_on])]
-    parts = corrected_parts(old.parts, draft.amount_minor, on, earned_minor=earned_minor)
-    return Bill(replace(draft, offers=offers), parts)
+    earned = find_earned_offer(invoice) if old.draft.offers else None
+    if earned is None:
+        return Bill(replace(draft, offers=offers), corrected_parts(old.parts, draft.amount_minor, on))
+    discount_minor = dict(offers).get(earned.until_on, 0)
+    parts = corrected_parts(old.parts, draft.amount_minor, on, earned_minor=earned.minor)
+    if growth <= 1:
+        return Bill(replace(draft, offers=offers), parts, discount_minor - earned.minor)
+    # The member paid in time all that it was asked for. It keeps the discount if it pays the increase when that is due.
+    last_due_on, _minor = parts[-1]
+    return Bill(replace(draft, offers=[(last_due_on, discount_minor)]), parts, -earned.minor)
 
 
 def sum_open(invoice: Invoice, on: date) -> int:

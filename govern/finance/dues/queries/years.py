@@ -55,7 +55,15 @@ def list_missing(
         document, [member for member in members if not is_spared(granted.get(member.member_id, ()))], year
     )
     last = _last_figures(year) if gaps else {}
-    return [Missing(gap, *last.get((gap.payer.member_id, gap.key), ())) for gap in gaps]
+    missing = []
+    asked: set[tuple[int, str]] = set()
+    for gap in gaps:
+        key = (gap.payer.member_id, gap.key)
+        if key not in asked:
+            missing.append(Missing(gap, *last.get(key, ())))
+        # A tariff may read one count both as "bed" and as "beds". Two fields could contradict each other.
+        asked |= {(gap.payer.member_id, name) for name in engine.names_of_count(gap.key)}
+    return missing
 
 
 def _last_figures(year: int) -> dict[tuple[int, str], tuple[str, int]]:

@@ -83,6 +83,7 @@ def _preview(member: Member, form: YearIssueForm) -> Response:
         missing=[],
         faults=[],
         first=first,
+        today=today,
         contacts=contacts_of([member.id], today).get(member.id, []),
         numbering_year=today.year if awaits_numbering(today.year) else None,
     )

@@ -104,6 +104,7 @@ def _preview(invoice: Invoice, correction: ReplacementForm, sent: FlaskForm) -> 
         invoice=invoice,
         refusal="",
         planned=planned,
+        today=today,
         contacts=contacts_of([payer_id], today).get(payer_id, []),
         paid_minor=paid_minor,
         party=party_of(invoice.member_id),

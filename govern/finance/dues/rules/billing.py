@@ -24,6 +24,8 @@ class Bill:
 
     draft: InvoiceDraft
     parts: Parts
+    discount_change_minor: int = 0
+    """Of a replacement: by how much it changes the discount that has been credited."""
 
     def left_after(self, paid_minor: int) -> Parts:
         return [(day, minor) for day, minor in parts_left(self.parts, paid_minor) if minor]

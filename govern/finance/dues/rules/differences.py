@@ -39,6 +39,10 @@ def find_shortfall(parts: Sequence[OpenPart], text: str, minor: int, on: date) -
     if settling_minor <= minor <= sum(part.open_minor for part in parts if part.invoice_id == first_id):
         return 0
     expected.add(settling_minor)
+    # One transfer may pay the earlier invoices and so earn the discount of the newest.
+    newest = max(parts, key=lambda part: part.age)
+    owed_minor = sum(part.open_minor for part in parts)
+    expected |= {owed_minor - discount for last_day, discount in newest.offers if on <= last_day}
     reached = max((total for total in expected if total <= minor), default=0)
     missing = min((total for total in expected if total >= minor), default=minor) - minor
     return missing if missing < minor - reached else 0

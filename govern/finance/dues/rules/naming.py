@@ -45,11 +45,16 @@ def find_named(parts: Sequence[OpenPart], text: str, minor: int, on: date) -> in
 def _find_ordered(parts: Sequence[OpenPart], text: str, minor: int) -> set[int]:
     """Return the invoices whose purchase order is quoted. One order may serve for years, so the amount must fit."""
     orders = keys_in(text, {part.order for part in parts})
-    open_by_invoice = Counter[int]()
+    so_far = Counter[int]()
+    fitting = set()
     for part in parts:
-        if part.order in orders:
-            open_by_invoice[part.invoice_id] += part.open_minor
-    return {invoice_id for invoice_id, open_minor in open_by_invoice.items() if open_minor == minor}
+        if part.order not in orders:
+            continue
+        # It may pay the first instalments only, or take off a discount.
+        so_far[part.invoice_id] += part.open_minor
+        if so_far[part.invoice_id] - minor in {0, *(discount for _day, discount in part.offers)}:
+            fitting.add(part.invoice_id)
+    return fitting
 
 
 def _is_for_several(parts: Sequence[OpenPart], invoice_id: int, minor: int, on: date) -> bool:

@@ -5,10 +5,11 @@ meanwhile. Paying later counts from the next vote on.
 """
 
 from bisect import bisect_left
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from enum import StrEnum
+from itertools import accumulate
 from typing import Protocol
 
 from govern.finance.dues.rules.account import Item
@@ -200,7 +201,8 @@ def standing(dues: Sequence[Due], credit_minor: int, policy: Policy, on: date) -
 
     due_on = oldest.item.due_on
     days_overdue = max(0, (on - due_on).days)
-    deciding = _first_beyond(dues, policy.small_minor)
+    small_count = count_small((item.to_pay_minor for item in items), policy.small_minor)
+    deciding = dues[small_count] if small_count < len(dues) else None
     if deciding:
         sums = replace(sums, counts_from=deciding.item.due_on)
     if 0 < sums.overdue_minor <= policy.small_minor:
@@ -243,13 +245,9 @@ def standing(dues: Sequence[Due], credit_minor: int, policy: Policy, on: date) -
     )
 
 
-def _first_beyond(dues: Sequence[Due], small_minor: int) -> Due | None:
-    total = 0
-    for due in dues:
-        total += due.item.to_pay_minor
-        if total > small_minor:
-            return due
-    return None
+def count_small(amounts: Iterable[int], small_minor: int) -> int:
+    """Return how many of these debts, which come oldest first, are together no more than the small amount."""
+    return sum(total <= small_minor for total in accumulate(amounts))
 
 
 def after_deferral(found: Standing, suspend_after_days: int) -> str:

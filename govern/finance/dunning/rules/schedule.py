@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 
+from govern.finance.dues.rules.standing import count_small
 from govern.kernel.currency import Money
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
@@ -114,7 +115,7 @@ def why_bank_is_behind(accounts: BankDays, waiting: int, terms: Terms, on: date)
             )
         name, last_day = behind[0]
         return _(
-            "The bank statements for %(account)s end on %(last)s. Import those up to %(day)s before "
+            "Nothing is known about %(account)s after %(last)s. Import its statements up to %(day)s before "
             "you send reminders.",
             account=name,
             last=last_day,
@@ -138,7 +139,9 @@ def decide_step(case: Case, terms: Terms, on: date, currency: str) -> DunningSte
         return DunningStep(case, why_not=_("No reminder for %(amount)s or less.", amount=tolerance))
 
     last_sent_on = max((part.sent_on for part in case.parts if part.sent_on is not None), default=None)
-    with_levels_left = [part for part in case.parts if part.sent < len(terms.levels)]
+    # Old small change is listed in a reminder, but does not bring one forward.
+    small_count = count_small((part.open_minor for part in case.parts), terms.tolerance_minor)
+    with_levels_left = [part for part in case.parts[small_count:] if part.sent < len(terms.levels)]
     if last_sent_on is not None and not with_levels_left:
         return DunningStep(case, why_not=_("The last reminder was sent on %(day)s.", day=last_sent_on), ended=True)
 

@@ -54,7 +54,7 @@ def test_the_next_step(parts, exceptions, level, fee, why_not):
     ("accounts", "waiting", "bank_days", "words"),
     [
         ([("Main", ago(5))], 0, 5, ""),
-        ([("Main", ago(6))], 0, 5, f"for Main end on {shown(ago(6))}. Import those up to {shown(ago(5))}"),
+        ([("Main", ago(6))], 0, 5, f"Main after {shown(ago(6))}. Import its statements up to {shown(ago(5))}"),
         ([("Main", ago(6)), ("Second", None)], 0, 5, f"statements for Second. Import those up to {shown(ago(5))}"),
         ([], 0, 5, ""),
         ([], 0, None, ""),
