@@ -14,7 +14,7 @@ from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.tariffs.cases import Case, Pot, belongs, case_of
 from govern.tariffs.components import Worked, labelled, money
-from govern.tariffs.model import SHARE, Component, Exempt, Formula, Joining, Relief, Rule, Sites, Tariff
+from govern.tariffs.model import SHARE, Component, Exempt, Formula, Joining, Relief, Rule, Sites, Tariff, worth_showing
 from govern.tariffs.payers import Payer, first_day
 from govern.tariffs.rounding import figure
 from govern.tariffs.sharing import portion, pots_of
@@ -164,9 +164,10 @@ def _work_out(case: Case) -> _Steps:
 
 
 def _add_parts(
-    case: Case, steps: _Steps, components: Iterable[Component], year_share: Fraction, *, after: bool = False
+    case: Case, steps: _Steps, components: Sequence[Component], year_share: Fraction, *, after: bool = False
 ) -> None:
     """Add each part of the fee, reduced by the relief and to ``year_share``. ``after`` the cap no relief holds."""
+    shown = worth_showing(components)
     for component in components:
         share = ONE if after else case.relieved(component)
         if share == 0:
@@ -179,7 +180,7 @@ def _add_parts(
                 steps.add(*portion(case, component, share))
             continue
         worked = case.worker.component(component, steps.total)
-        if worked is not None:
+        if worked is not None and component in shown:
             steps.add(*_reduced(case, worked, share))
 
 

@@ -4,7 +4,7 @@ The file format is docs/reference/tariff.md (govern-tariff/1). It holds what pub
 """
 
 from calendar import monthrange
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from fractions import Fraction
@@ -121,6 +121,17 @@ class Component:
     rounding: Rounding | None = None
     indexed: bool = True
     prorated: bool = True
+
+    @property
+    def is_blank(self) -> bool:
+        """Whether it is a price that was left at 0. One with a label is meant to be read."""
+        is_zero = self.amount is not None and self.amount.number == 0
+        return self.kind in ("fixed", "per_unit") and is_zero and not (self.label or self.floor or self.cap)
+
+
+def worth_showing(components: Sequence[Component]) -> Sequence[Component]:
+    """Return the parts of a fee without the blank ones. Where all are blank, the first says that nothing is paid."""
+    return [component for component in components if not component.is_blank] or components[:1]
 
 
 @dataclass(frozen=True, slots=True)

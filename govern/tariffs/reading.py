@@ -14,7 +14,7 @@ from govern.kernel.messages import gettext as _
 from govern.kernel.texts import fold
 from govern.tariffs.aliases import KEYS, LEAP_YEAR, WORDS, kind_of, strict
 from govern.tariffs.model import FORMAT, Formula, Joining, Tariff, Unit, YearDay
-from govern.tariffs.parts import BUILD, Row, tariff_of
+from govern.tariffs.parts import BUILD, PERCENT, Row, tariff_of
 from govern.tariffs.places import Faults, load, read_formula, short, slug
 from govern.tariffs.rounding import Rounding, plain
 
@@ -27,12 +27,20 @@ MANY = ("staff", "personnel")
 """Words that name many already."""
 LONGEST_CODE = 3
 YEAR_DAY = re.compile(r"(\d{1,2})-(\d{1,2})")
+PERCENTAGE = re.compile(r"[-+\d.\s]+%\s*")
+SUMS = {
+    "rule": ("floor", "cap"),
+    "part.fixed": ("fixed",),
+    **dict.fromkeys(("step", "relief", "start_up", "joining", "early"), ("amount",)),
+}
+"""By object, the keys that hold a sum of money. A price per unit is none: it may well be 0.1% of a turnover."""
 
 
 def read_tariff(source: str | Mapping[str, Any], *, adopted: bool = False) -> Tariff:
     """Return the tariff of a JSON text or of a loaded document. Raise InputError with every fault and its place.
 
-    ``adopted``: it is in the books, so a fixed part that older versions took as null goes on charging nothing.
+    ``adopted``: it is in the books, so it goes on charging what older versions made of it: nothing for a fixed part
+    of null, and 0.05 percent for a "percent" of "5%".
     """
     faults = Faults(adopted=adopted)
     document = strict(load(source) if isinstance(source, str) else source, faults=faults)
@@ -68,10 +76,23 @@ class _Reader:
                 continue
             inner_kind, *_other_names = words.split()
             inner_place = f"{place}.{name}" if place else name
+            self.check_percent_sign(value[name], kind, name, inner_place)
             inner = self.value(value[name], inner_kind, inner_place)
             if inner is not None:
                 row[name] = inner
         return row
+
+    def check_percent_sign(self, value: Any, kind: str, name: str, place: str) -> None:
+        """Refuse a "5%" that would be taken for 0.05 percent, or for 5 cents.
+
+        It cannot be given another meaning: the same text must charge the same before and after its adoption.
+        """
+        if self.faults.adopted or not isinstance(value, str):
+            return
+        if name in PERCENT and "%" in value:
+            self.faults.add(place, _("write %(value)s without the percent sign", value=short(value)))
+        elif name in SUMS.get(kind, ()) and PERCENTAGE.fullmatch(value):
+            self.faults.add(place, _("an amount is expected, not the percentage %(value)s", value=short(value)))
 
     def value(self, value: Any, kind: str, place: str) -> Any:
         """Return a value of a kind as KEYS names it; or None, with a fault, when it is not of that kind."""

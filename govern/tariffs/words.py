@@ -1,6 +1,6 @@
 """A tariff as people read it: who pays what, for how long less, and what it gives. Pure."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from fractions import Fraction
@@ -22,6 +22,7 @@ from govern.tariffs.model import (
     Rule,
     Step,
     Tariff,
+    worth_showing,
 )
 from govern.tariffs.places import slug
 from govern.tariffs.reading import unit_called
@@ -36,21 +37,36 @@ PERIODS = {
 
 
 @dataclass(frozen=True, slots=True)
+class PartWords:
+    """A part of a fee, and below it a line for each of its bands or values."""
+
+    text: str
+    lines: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
 class RuleWords:
-    """Who pays, the parts of the fee one by one, and what limits it."""
+    """Who pays, the parts of the fee one by one, and what limits it.
+
+    ``parts`` are all of them as running text, for a motion. ``outline`` is for pages.
+    """
 
     who: str
     name: str
     parts: tuple[str, ...]
     limits: str
+    outline: tuple[PartWords, ...]
 
 
 def rules_in_words(tariff: Tariff, names: Mapping[str, str]) -> list[RuleWords]:
     """Return every rule in words. ``names`` says how each category is called, by its name in small letters."""
-    return [
-        RuleWords(_who(rule.match, names), rule.name, tuple(_rule(rule, tariff)), _limits(rule, tariff))
-        for rule in tariff.rules
-    ]
+    rules = []
+    for rule in tariff.rules:
+        parts = tuple(part.text for part in _rule(rule, tariff, _in_one_line))
+        without_blanks = replace(rule, components=tuple(worth_showing(rule.components)))
+        outline = tuple(_rule(without_blanks, tariff, _in_lines))
+        rules.append(RuleWords(_who(rule.match, names), rule.name, parts, _limits(rule, tariff), outline))
+    return rules
 
 
 def _who(match: Match, names: Mapping[str, str]) -> str:
@@ -77,23 +93,21 @@ def _amount_words(formula: Formula | None, tariff: Tariff) -> Decimal | str:
     return money(formula.number, tariff)
 
 
-def _rule(rule: Rule, tariff: Tariff) -> Iterator[str]:
+def _rule(rule: Rule, tariff: Tariff, write: Callable[[Component, Tariff], PartWords]) -> Iterator[PartWords]:
     """Yield what a rule charges, one phrase for each part, in the order in which they are worked out."""
     if rule.exempt is not None:
         values = {"reason": rule.exempt.reason, "by": rule.exempt.approved_by}
         if rule.exempt.kind == "in_kind":
-            yield _("a contribution in kind: %(reason)s, approved by %(by)s", **values)
+            yield PartWords(_("a contribution in kind: %(reason)s, approved by %(by)s", **values))
         else:
-            yield _("nothing: %(reason)s, approved by %(by)s", **values)
-    yield from (_part(component, tariff) for component in rule.components)
+            yield PartWords(_("nothing: %(reason)s, approved by %(by)s", **values))
+    yield from (write(component, tariff) for component in rule.components)
     if rule.sites is not None:
-        others = figure(rule.sites.others * 100)
-        yield _(
-            "for each of its %(sites)s, those after the first at %(share)s %%",
-            sites=rule.sites.count.text,
-            share=others,
-        )
-    yield from (_("%(part)s, after the cap", part=_part(component, tariff)) for component in rule.after_cap)
+        sites = {"sites": rule.sites.count.text, "share": figure(rule.sites.others * 100)}
+        yield PartWords(_("for each of its %(sites)s, those after the first at %(share)s %%", **sites))
+    for component in rule.after_cap:
+        part = write(component, tariff)
+        yield replace(part, text=_("%(part)s, after the cap", part=part.text))
 
 
 def _limits(rule: Rule, tariff: Tariff) -> str:
@@ -106,9 +120,26 @@ def _limits(rule: Rule, tariff: Tariff) -> str:
     return most if rule.cap else ""
 
 
-def _part(component: Component, tariff: Tariff) -> str:
-    """Return a part of a fee in words, with its multiplier, its limits and its condition."""
+def _in_one_line(component: Component, tariff: Tariff) -> PartWords:
     text = KINDS[component.kind](component, tariff)
+    return PartWords(_with_terms(text, component, tariff))
+
+
+def _in_lines(component: Component, tariff: Tariff) -> PartWords:
+    if component.kind == "bands":
+        unit = _unit(component.by, tariff)
+        lines = [labelled(upper(step), shown(_band_price(component, step, tariff))) for step in component.steps]
+    elif component.kind == "table":
+        unit = _attribute(component)
+        lines = _table_rows(component, tariff)
+    else:
+        return _in_one_line(component, tariff)
+    heading = _("depending on %(unit)s", unit=unit)
+    return PartWords(_with_terms(heading, component, tariff), tuple(lines))
+
+
+def _with_terms(text: str, component: Component, tariff: Tariff) -> str:
+    """Add to the words for a part of a fee its multiplier, its limits, its condition and its label."""
     if component.times is not None:
         text = _("%(part)s, times %(count)s", part=text, count=component.times.text)
     if component.floor is not None:
@@ -170,10 +201,14 @@ def _bands(component: Component, tariff: Tariff) -> str:
 
 
 def _band(part: Component, step: Step, tariff: Tariff) -> str:
-    """Return one band with its flat amount, its rate, or both."""
+    return _("%(band)s %(amount)s", band=upper(step), amount=_band_price(part, step, tariff))
+
+
+def _band_price(part: Component, step: Step, tariff: Tariff) -> Decimal | str:
+    """Return a band's flat amount, its rate, or both."""
     flat = _amount_words(step.amount, tariff)
     if step.rate is None:
-        return _("%(band)s %(amount)s", band=upper(step), amount=flat)
+        return flat
     rate = _amount_words(step.rate, tariff)
     if part.per == 1:
         price = _("%(amount)s each", amount=rate)
@@ -185,7 +220,7 @@ def _band(part: Component, step: Step, tariff: Tariff) -> str:
         price = _("%(amount)s in the slice", amount=price)
     if step.amount.number != 0:
         price = _("%(one)s + %(two)s", one=flat, two=price)
-    return _("%(band)s %(amount)s", band=upper(step), amount=price)
+    return price
 
 
 def upper(step: Step) -> str:
@@ -196,11 +231,19 @@ def upper(step: Step) -> str:
 
 
 def _table(component: Component, tariff: Tariff) -> str:
+    rows = "; ".join(_table_rows(component, tariff))
+    return _("by %(unit)s: %(bands)s", unit=_attribute(component), bands=rows)
+
+
+def _attribute(table: Component) -> str:
+    return table.by.text.replace("_", " ") if table.by else ""
+
+
+def _table_rows(component: Component, tariff: Tariff) -> list[str]:
     rows = [f"{value} {shown(_amount_words(amount, tariff))}" for value, amount in component.rows.items()]
     if component.otherwise is not None:
         rows.append(str(_("all others %(amount)s", amount=_amount_words(component.otherwise, tariff))))
-    what = (component.by.text if component.by else "").replace("_", " ")
-    return _("by %(unit)s: %(bands)s", unit=what, bands="; ".join(rows))
+    return rows
 
 
 def _percent(part: Component, tariff: Tariff) -> str:
@@ -262,7 +305,7 @@ def joining_in_words(joining: Joining | None, tariff: Tariff) -> str:
         terms.append(_("%(fees)s annual fees", fees=figure(joining.annual_fees)))
     if joining.amount:
         terms.append(shown(_amount_words(joining.amount, tariff)))
-    terms += [_part(component, tariff) for component in joining.components]
+    terms += [_in_one_line(component, tariff).text for component in joining.components]
     return " + ".join(map(str, terms))
 
 

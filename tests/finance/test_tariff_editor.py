@@ -57,6 +57,7 @@ def test_a_part_is_added_filled_and_taken_away(page_of):
     number = max(int(one) for one in re.findall(r"rules-1-components-(\d+)-bands\b", added.text))
     name = f"rules-1-components-{number}"
     assert sent["rules-1-cap"] == "9500"
+    sent = fields_of(staff.post(url, data=sent | {"do": f"add {name}-steps"}).text)
     sent |= {f"{name}-bands": "licensed_bed", f"{name}-steps-1-limit": "200", f"{name}-steps-1-amount": "ten"}
     sent |= {f"{name}-steps-2-amount": "500"}
     refused = staff.post(url, data=sent | {f"{name}-steps-1-amount": "ten ("})

@@ -4,15 +4,17 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from govern.kernel.texts import caseless
 from govern.tariffs.aliases import Node
 from govern.tariffs.editing.shape import OPENED, open_row, usual_parts
 from govern.tariffs.places import slug
 
-NEW_PART: dict[str, Node] = {"bands": {"steps": [{}, {}]}, "table": {"amounts": {"": "", " ": ""}}}
+NEW_PART: dict[str, Node] = {"bands": {"steps": [{}]}, "table": {"amounts": {"": "", " ": ""}}}
 """What a new part of a fee shows at once, beside its own field."""
 LISTS = {"rules": "rule", "reliefs": "relief", "steps": "step", "bands": "band", "proration-steps": "share_from"}
 PLACE = re.compile(r"[\w. -]+(?:\[\d+\][\w.\[\]]*)?")
 PART = re.compile(r"rules\[(\d+)\]\.components\[(\d+)\]")
+PARTS_OF_RULE = re.compile(r"(rules-\d+)-components")
 
 
 def field_of(place: str) -> str:
@@ -20,18 +22,26 @@ def field_of(place: str) -> str:
     return re.sub(r"\[(\d+)\]", r"-\1", place).replace(".", "-")
 
 
-def changed(node: Node, command: str) -> str:
+def changed(node: Node, command: str, counts: Mapping[str, str]) -> str:
     """Change the form as a button says, and return the name of the row that was added or opened, or "".
 
     A command is ``add rules``, ``add rules-1-components per_unit``, ``remove rules-2``, ``up rules-2``, or
-    ``more rules-2`` to show all its fields. One for a row that no longer exists does nothing.
+    ``more rules-2`` to show all its fields. One for a row that no longer exists does nothing. ``counts`` says what
+    each category counts, by its code and by its name.
     """
     verb, name, kind, *_rest = [*command.split(), "", ""]
     if verb == "add":
         rows = at(node, name)
         if not isinstance(rows, list):
             return ""
-        rows.append(_new(_list_name(name), kind))
+        row = _new(_list_name(name), kind)
+        if rows and "end" in row:
+            row["end"] = rows[-1].get("end", row["end"])
+        if kind in ("bands", "per_unit") and (place := PARTS_OF_RULE.fullmatch(name)):
+            rule = at(node, place[1])
+            row[kind] = _counted_by(rule, counts)
+            _clear_zeros(rule)
+        rows.append(row)
         return f"{name}-{len(rows)}"
     if verb == "more":
         holder = at(node, name)
@@ -49,6 +59,20 @@ def changed(node: Node, command: str) -> str:
         if verb == "up":
             rows.insert(max(0, index - 1), row)
     return ""
+
+
+def _counted_by(rule: Node, counts: Mapping[str, str]) -> str:
+    """Return the one thing that all members under a rule count, or ""."""
+    chosen = {caseless(category) for category in rule["category"]}
+    units = {slug(unit) for category, unit in counts.items() if not chosen or caseless(category) in chosen}
+    return units.pop() if len(units) == 1 else ""
+
+
+def _clear_zeros(rule: Node) -> None:
+    """Empty the fields that still hold the 0 of a blank tariff, so that members do not vote on "0.00 + 0.00"."""
+    for name in ("fixed", "each"):
+        if rule.get(name) == "0":
+            rule[name] = ""
 
 
 def _is_row_of(rows: list[Any], number: str) -> bool:

@@ -7,6 +7,7 @@ usual parts of a fee are fields of their rule: ``fixed``, and ``each`` per ``uni
 import json
 from collections.abc import Callable, Mapping
 from fractions import Fraction
+from itertools import pairwise
 from typing import Any
 
 from govern.tariffs.aliases import KEYS, WORDS, Node, kind_of, strict
@@ -67,6 +68,8 @@ def _kind_of_key(kind: str, name: str) -> str:
 
 def _open(value: Any, kind: str) -> Any:
     """Return a list, names with values, or an object as the form holds it. ``kind`` is as in KEYS."""
+    if kind in ("[step]", "[band]"):
+        return _open_bands(value or [], kind[1:-1])
     if kind.startswith("["):
         return [_open(row, kind[1:-1]) for row in value or []]
     if kind == "{number}":
@@ -208,6 +211,15 @@ def _close_relief(row: Node) -> Node:
     is_limited = row["for"] or any(row.get(name) for name in ("when", "annual_fees", "months"))
     # The reader refuses a relief that says neither for whom nor for how long it is.
     return row if is_limited else row | {"for": "all"}
+
+
+def _open_bands(rows: list[Any], kind: str) -> list[Node]:
+    """Return bands as fields. One without a limit is ready to end in the same way as the one before."""
+    bands = [_open(row, kind) for row in rows]
+    for before, band in pairwise(bands):
+        if not band["limit"]:
+            band["end"] = before["end"]
+    return bands
 
 
 def _open_band(row: Node) -> Node:

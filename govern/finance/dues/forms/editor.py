@@ -36,6 +36,7 @@ from govern.kernel.messages import gettext as _
 from govern.kernel.texts import caseless
 from govern.services.cluster.queries import country_here, get_cluster
 from govern.tariffs import editing
+from govern.tariffs.parts import PERCENT
 from govern.tariffs.places import load
 from govern.tariffs.reading import unit_called
 from govern.web.amounts import read_number
@@ -379,6 +380,9 @@ class _Walk:
             elif key in TEXTS:
                 holder[key] = typed
             elif holder.get(key) != typed:  # what nobody touched is a number already
+                if key in PERCENT:
+                    # The field counts in percent already. Turkish writes the sign first.
+                    typed = typed.strip("%").strip()
                 try:
                     holder[key] = read_number(typed, get_cluster().currency, is_small=key in SMALL_NUMBERS)
                 except InputError as unclear:

@@ -19,8 +19,11 @@ def read_missing(typed: Sequence[tuple[Missing, str]], year: int) -> list[tuple[
     values = []
     faults = []
     for figure, text in typed:
-        # Last year's figure is proposed as it is stored, which is not how every language writes it.
-        if text == figure.last or figure.gap.key in facts:
+        # A figure that was left as proposed is never unclear, though "760.000" would be if it were typed.
+        if text in (figure.proposed, figure.last):
+            values.append((figure, figure.last))
+            continue
+        if figure.gap.key in facts:
             values.append((figure, text))
             continue
         try:

@@ -26,7 +26,7 @@ from govern.finance.dues.rules.declarations import AT_ASSESSMENT, DeclarationSta
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.invoices import find_live_invoice
 from govern.finance.invoices.rules.claims import DUES
-from govern.kernel.actor import SYSTEM, Actor
+from govern.kernel.actor import SYSTEM
 from govern.people.members.models import Member
 from govern.people.members.queries.categories import list_categories
 from govern.people.members.queries.register import get_card
@@ -39,17 +39,6 @@ SHOWN = 200
 
 def get_declaration(declaration_id: int) -> UnitDeclaration:
     return fetch(UnitDeclaration, declaration_id)
-
-
-def list_declarations(actor: Actor, year: int | None) -> Sequence[UnitDeclaration]:
-    """Return the declarations that wait for an answer, then those of ``year``. A member sees only its own."""
-    waits = case((UnitDeclaration.state == DeclarationState.DECLARED, 0), else_=1)
-    statement = select(UnitDeclaration).options(joinedload(UnitDeclaration.member))
-    if actor.member_id is not None:
-        statement = statement.where(UnitDeclaration.member_id == actor.member_id)
-    if year is not None:
-        statement = statement.where(or_(UnitDeclaration.year == year, waits == 0))
-    return db.session.scalars(statement.order_by(waits, UnitDeclaration.id.desc()).limit(SHOWN)).all()
 
 
 def list_declarable(member_id: int, year: int) -> list[tuple[str, str]]:

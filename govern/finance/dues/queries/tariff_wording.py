@@ -2,6 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
+from difflib import SequenceMatcher
+from itertools import zip_longest
 
 from govern import tariffs as engine
 from govern.finance.dues.models import Tariff, TariffDraft
@@ -120,21 +122,44 @@ def _terms(tariff: Tariff, document: engine.Tariff) -> Iterator[tuple[str, str]]
 
 
 def list_changed_terms(draft: TariffDraft) -> list[tuple[str, str, str]]:
-    """Return (name, before, after) of each line that a draft changes in the tariff of its first year."""
+    """Return (name, before, after) of each band, part or term that a draft changes in the tariff of its first year."""
     tariff = find_tariff(draft.from_year)
     before = _by_name(_words(tariff, engine_of(tariff))) if tariff else {}
     document = read_document(draft.document)
     after = _by_name(_words(terms_in_force(document), document))
-    lines = [(name, before.get(name, ""), after.get(name, "")) for name in before | after]
-    return [(name, old, new) for name, old, new in lines if old != new]
+    changes = []
+    for name in before | after:
+        pairs = _changed_pieces(before.get(name, []), after.get(name, []))
+        changes += [(name, old, new) for old, new in pairs]
+    return changes
 
 
-def _by_name(tariff_words: TariffWords) -> dict[str, str]:
+def _changed_pieces(before: list[str], after: list[str]) -> Iterator[tuple[str, str]]:
+    """Yield (old, new) of the pieces that differ, with "" beside one that comes or goes."""
+    matcher = SequenceMatcher(a=before, b=after, autojunk=False)
+    for change, old_start, old_end, new_start, new_end in matcher.get_opcodes():
+        if change != "equal":
+            yield from zip_longest(before[old_start:old_end], after[new_start:new_end], fillvalue="")
+
+
+def _by_name(tariff_words: TariffWords) -> dict[str, list[str]]:
+    pays = [(rule.who, piece) for rule in tariff_words.rules for piece in _pieces_of(rule)]
     votes = [(_("Votes by dues"), f"{dues}: {count}") for dues, count in tariff_words.votes]
     texts: dict[str, list[str]] = {}
-    for name, text in [*_who_pays_what(tariff_words), *votes, *tariff_words.terms]:
+    for name, text in [*pays, *votes, *tariff_words.terms]:
         texts.setdefault(str(name), []).append(str(text))
-    return {name: "; ".join(pieces) for name, pieces in texts.items()}
+    return texts
+
+
+def _pieces_of(rule: words.RuleWords) -> Iterator[str]:
+    for part in rule.outline:
+        if part.lines:
+            # A band that is shown alone has to say what it counts.
+            yield from (f"{part.text!s}, {line!s}" for line in part.lines)
+        else:
+            yield part.text
+    if rule.limits:
+        yield rule.limits
 
 
 def _who_pays_what(tariff_words: TariffWords) -> list[tuple[str, str]]:

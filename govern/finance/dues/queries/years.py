@@ -11,6 +11,7 @@ from sqlalchemy.orm import aliased
 from govern import tariffs as engine
 from govern.extensions import db
 from govern.finance.dues.models import Assessment, Tariff, TariffDraft, UnitDeclaration
+from govern.finance.dues.queries.figures import with_separators
 from govern.finance.dues.queries.invoices import is_to_send
 from govern.finance.dues.queries.tariffs import (
     engine_of,
@@ -32,6 +33,7 @@ from govern.people.members.queries.payers import belongs_in, select_units
 from govern.people.members.queries.register import member_card
 from govern.services.cluster.queries import today_here
 from govern.tariffs import words
+from govern.tariffs.reading import is_money
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,6 +47,11 @@ class Missing:
     @property
     def field(self) -> str:
         return f"figure-{self.gap.payer.member_id}-{self.gap.key}"
+
+    @property
+    def proposed(self) -> str:
+        """The last figure as it is shown. Only an amount gets separators: another number may be a year or a code."""
+        return with_separators(self.last) if is_money(self.gap.key) else self.last
 
 
 def list_missing(

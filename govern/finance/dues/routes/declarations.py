@@ -21,6 +21,7 @@ from govern.finance.dues.queries import declarations as queries
 from govern.finance.dues.queries.accounts import list_granted, standing_of
 from govern.finance.dues.queries.asking import ask_account
 from govern.finance.dues.queries.declarations import find_last, find_waiting, get_request, list_requests
+from govern.finance.dues.queries.figures import list_figures, with_separators
 from govern.finance.dues.queries.forecast import Effect, Forecast
 from govern.finance.dues.queries.unbilled import OCTOBER, first_unbilled
 from govern.finance.dues.routes.blueprint import bp
@@ -103,7 +104,8 @@ def _units_page(form: UnitsForm, query: QueryForm) -> Response:
         "dues/units.html",
         form=form,
         query=query,
-        rows=queries.list_declarations(who, year),
+        rows=list_figures(who, year, request.args.get("member", "")),
+        with_separators=with_separators,
         declares=declares,
         manages=manages,
         members=list_names() if manages else [],

@@ -133,8 +133,9 @@ def _handle_editor(draft: TariffDraft | None) -> Response:
     for doubt in form.doubts:
         flash_message(doubt, kind="warn")
     if command and not form.unread:
+        counts = {word: category.unit for category in list_categories() for word in (category.code, category.name)}
         # This changes the document in place, so the form is built anew from it. These two are no part of it.
-        focus = changed(form.node, command)
+        focus = changed(form.node, command, counts)
         form = editor(form.node, list_categories()).guard(texts=_guarded_texts(draft))
         form.from_year.process(request.form)
         form.small_amount.process(request.form)

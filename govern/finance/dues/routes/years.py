@@ -90,7 +90,7 @@ def _year_page(fiscal_year: FiscalYear, form: FlaskForm, figures: FlaskForm | No
     names = [entry.member.name for entry in fiscal_year.projected] + [
         row.name for row in (*fiscal_year.unbilled, *fiscal_year.unsent)
     ]
-    proposed = {entry.field: entry.last for entry in fiscal_year.missing}
+    proposed = {entry.field: entry.proposed for entry in fiscal_year.missing}
     sender = sender_on(today_here())
     # Only what is unpaid comes in as an opening balance, so Govern cannot tell who was invoiced. It has to ask.
     is_answered = request.method == "POST" or request.args.get("earlier") == "no"
