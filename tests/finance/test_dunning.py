@@ -141,13 +141,16 @@ def test_no_reminder_while_the_bank_is_not_in(late):
     stopped = preview(later, "EUR").stopped
     assert "after Thu 19 Nov 2026" in stopped
     assert "Wed 25 Nov 2026" in stopped
-    with clock.frozen_at(clock.now() + timedelta(days=10)), pytest.raises(RuleBrokenError, match="Import those up to"):
+    with (
+        clock.frozen_at(clock.now() + timedelta(days=10)),
+        pytest.raises(RuleBrokenError, match="Import its statements up to"),
+    ):
         ask_sending(SYSTEM)
     run = ask_sending(SYSTEM)
     with clock.frozen_at(clock.now() + timedelta(days=10)):  # the worker was late: it asks again
         send_in_worker({"run": run.id})
     assert run.notices == 0
-    assert "Import those up to" in run.outcome
+    assert "Import its statements up to" in run.outcome
     set_terms(SYSTEM, Terms((Level(15),), bank_days=None))
     assert preview(later, "EUR").stopped == ""
 

@@ -327,7 +327,7 @@ def _propose(index: _Index, line: Received) -> ProposedBooking | None:
         proposal = _doubt(proposal, _("the number matches two bills"), most=CERTAIN - 1)
     # The word may also be part of the sender's name.
     if _GIFT.search(line.text) and not _GIFT.search(line.name) and not named.invoices:
-        proposal = _doubt(proposal, _("but the text points to a gift"), most=LIKELY - 1)
+        proposal = _doubt(proposal, _("but the text mentions a gift"), most=LIKELY - 1)
     payers = hints["name"] or hints["text"]
     if payers and payers.isdisjoint(member_id for member_id, _minor in proposal.parts):
         # One member may pay for another, but it may also have quoted a wrong number. Only a person can find out.

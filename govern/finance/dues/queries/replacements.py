@@ -124,7 +124,8 @@ def plan_replacements(invoice: Invoice, on: date) -> Replacements:
 
 
 def _say_the_same(bill: Bill, other: Bill) -> bool:
-    return bill.fingerprint == other.fingerprint and list(bill.draft.lines) == list(other.draft.lines)
+    charged = [line for line in bill.draft.lines if line.minor]
+    return bill.fingerprint == other.fingerprint and charged == [line for line in other.draft.lines if line.minor]
 
 
 def _same_again(invoice: Invoice) -> Bill:
