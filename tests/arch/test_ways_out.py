@@ -43,6 +43,8 @@ EACH = 2
 WHEN_NEEDED = {
     "/votes/earlier-advice": "Home, while advice from an earlier release has not been checked",
     "/bank/comparison": "when more entries are unconfirmed than Bank lists",
+    "/dues/billing/tell": "after the bank account has changed",
+    "/dues/unsent": "Home, while a bill has not been sent",
     "/dues/restore": "to a member that has lost its vote",
     "/dues/totals": "to those who may not read the ledger, which shows the same sums",
     "/interests/confirmation": "when a confirmation is due",

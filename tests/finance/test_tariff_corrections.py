@@ -8,6 +8,7 @@ from sqlalchemy import select, update
 
 from govern.extensions import db
 from govern.finance.dues.actions.tariffs import adopt_decided
+from govern.finance.dues.queries.differences import list_differences
 from govern.finance.dues.queries.tariffs import list_tariffs, weights
 from govern.finance.ledger.actions.periods import close_period
 from govern.kernel.actor import SYSTEM
@@ -137,3 +138,13 @@ def test_an_open_vote_keeps_its_weights_and_the_next_has_the_new_ones(cluster):
     agree_as_chair(cluster)
     open_vote()
     assert db.session.scalars(select(Elector.weight).filter_by(member_id=1).order_by(Elector.vote_id)).all() == [1, 3]
+
+
+def test_bills_that_were_cancelled_over_the_mistake_can_be_issued_again_together(cluster):
+    for invoice_id in (1, 3):
+        press(cluster.secretary, f"/dues/invoices/{invoice_id}/cancel", on=APRIL.isoformat(), reason="Wrong scale")
+    assert list_differences(2027) == []
+    press(cluster.secretary, f"{draft(cluster, high=45000)}/correction", **ASKED)
+    agree_as_chair(cluster)
+    press(cluster.secretary, DIFFERENCES, reason="A slip", bill=[one.fingerprint for one in list_differences(2027)])
+    assert (open_parts(1), open_parts(3)) == ([(MAY, 45000_00)], [(MAY, 1000_00)])

@@ -29,7 +29,7 @@ class Tariff(Model):
     id: Mapped[int] = mapped_column(primary_key=True)
     name: Mapped[str]
     from_year: Mapped[int]
-    # A correction stands beside the tariff that it corrects, with the same first year.
+    # Above 1 for a correction, which stands beside the tariff that it corrects and may have the same first year.
     version: Mapped[int] = mapped_column(default=1, server_default="1")
     currency: Mapped[str]
     adopted_by: Mapped[str] = mapped_column(default="")

@@ -93,7 +93,7 @@ def adopt_document(actor: Actor, text: str, *, from_year: int, adopted_by: str, 
         )
     tariff = terms_in_force(document)
     earlier = find_tariff(from_year)
-    if earlier and earlier.from_year == from_year:
+    if earlier and (years or earlier.from_year == from_year):
         if years or earlier.version > 1 or _is_assessed(earlier):
             tariff.version = earlier.version + 1
         else:

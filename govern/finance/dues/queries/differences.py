@@ -44,13 +44,13 @@ class Difference:
         # A credit note either put the amount right already, or was granted on top of the right amount.
         return self.computation.amount_minor not in (self.billed_minor, self.billed_minor + self.credited_minor)
 
-    @property
-    def is_open(self) -> bool:
+    def is_open(self, *, is_tariff_corrected: bool) -> bool:
         """Whether the secretariat has yet to correct the invoice, or to say that it stays."""
         if self.is_kept:
             return False
         if self.is_cancelled:
-            return self.has_other_amount and self.computation.amount_minor > 0
+            # It may have been cancelled only because the tariff was wrong, even if its own amount was right.
+            return (self.has_other_amount or is_tariff_corrected) and self.computation.amount_minor > 0
         return self.has_other_amount or self.is_due_too_early
 
     @property
@@ -80,7 +80,7 @@ def list_differences(year: int, assessments: Sequence[Assessment] | None = None)
         return []
     calculation = recalculate(engine_of(tariff, text), assessments, year)
     compared = compare_invoices(calculation, due_day_of(tariff, calculation.document, year), _is_newest())
-    return [difference for difference in compared if difference.is_open]
+    return [difference for difference in compared if difference.is_open(is_tariff_corrected=tariff.version > 1)]
 
 
 def _is_newest() -> ColumnElement[bool]:
