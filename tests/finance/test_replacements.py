@@ -130,6 +130,9 @@ def test_a_discount_for_paying_early_is_not_lost_through_our_mistake(clerk):
     assert "MXN 3,600.00 is due" in text_in(clerk.get(f"/dues/invoices/{new_id}/correct"), "basis")
     correct(clerk, new_id, basis="tariff")
     assert open_parts(SMALL) == [(MAY, 3600_00)]
+    mail = Mailbox().take("invoice-sending")[-1]
+    assert mail.facts["Amount"] == "MXN 3,150.00"
+    assert "3,150.00" in mail.subject
     record_payment(SYSTEM, get_member(SMALL), received_on=APRIL, amount_minor=3150_00)
     assert standing_of(SMALL, APRIL).balance_minor == 0
 

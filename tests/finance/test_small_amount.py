@@ -10,7 +10,9 @@ from govern.finance.dues.actions.invoicing import charge_costs
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.models import Relief
 from govern.finance.dues.queries.accounts import standing_of
+from govern.finance.dues.queries.declarations import get_draft
 from govern.finance.dues.queries.small_amount import find_small_amount, most_to_write_off_alone
+from govern.finance.dues.queries.tariff_wording import text_of_draft
 from govern.finance.dues.queries.totals import open_figures
 from govern.finance.dunning.actions.exclusions import propose_exclusions
 from govern.finance.dunning.mails import ReminderText
@@ -79,6 +81,7 @@ def test_only_the_first_fee_scale_brings_it(app, at_d, address):
     client = secretariat()
     draft = save(client, client.get(address)).location
     assert find_small_amount(today_here()) is None
+    assert "20.00" in text_of_draft(get_draft(1))
     client.post(f"{draft}/adopt", data={"adopted_by": "Assembly"})
     page = client.get(address)
     assert "small_amount" not in shown_values(page)

@@ -16,10 +16,11 @@ from govern.people.members.queries.register import get_member
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.rules.roll import BY_WEIGHT
 from govern.voting.votes.models import Elector
+from govern.voting.votes.queries.votes import get_vote_detail
 from tests.support.bills import APRIL, DUE, MAY, bill_year, open_parts, scale, submit
-from tests.support.dues import on_day
+from tests.support.dues import on_day, set_small_amount
 from tests.support.mailbox import Mailbox
-from tests.support.online import adopt_rule, draft_vote, press
+from tests.support.online import adopt_rule, draft_vote, key_in, press
 from tests.support.pages import has, refusal, text_in, to_do
 from tests.support.payers import without_printing
 
@@ -148,3 +149,25 @@ def test_bills_that_were_cancelled_over_the_mistake_can_be_issued_again_together
     agree_as_chair(cluster)
     press(cluster.secretary, DIFFERENCES, reason="A slip", bill=[one.fingerprint for one in list_differences(2027)])
     assert (open_parts(1), open_parts(3)) == ([(MAY, 45000_00)], [(MAY, 1000_00)])
+
+
+def test_the_vote_on_a_correction_says_what_changes(cluster):
+    draft(cluster, high=45000)
+    text = get_vote_detail(key_in(press(cluster.secretary, "/votes/tariffs/1"))).text
+    assert "4500) → " in text
+
+
+def test_billing_warns_of_a_draft_that_is_not_adopted_and_of_fees_within_the_small_amount(cluster):
+    flat = scale(rules=[{"components": [300]}])
+    address = press(cluster.secretary, "/dues/tariffs/drafts/new/text", from_year=2028, document=flat).location
+    press(cluster.secretary, f"{address}/adopt", **ASKED)
+
+    def warnings():
+        page = cluster.secretary.client().get("/dues/years/2028")
+        return has(page, "unadopted"), has(page, "small-fees")
+
+    assert warnings() == (False, False)
+    set_small_amount(300_00)
+    db.session.commit()
+    press(cluster.secretary, "/dues/tariffs/drafts/new/text", from_year=2028, document=scale())
+    assert warnings() == (True, True)

@@ -57,12 +57,22 @@ def invoice_words(
         others = _money(asked.others_minor)
         text.append(_("You owe %(amount)s on other bills.", amount=others))
     role = capacity_key(Capacity.MEMBER, asked.member_id)
+    to_pay_minor = asked.to_pay_minor
+    if asked.payment and _is_discounted_until_due(asked):
+        to_pay_minor = asked.payment.minor
     return {
-        "subject": _invoice_subject(invoice, asked.to_pay_minor),
+        "subject": _invoice_subject(invoice, to_pay_minor),
         "text": text,
         "button": (_("See the bill"), link(f"/dues/invoices/{invoice.id}", role)),
         "small": _("The attached bill is as originally issued. This email shows what is outstanding today."),
     }
+
+
+def _is_discounted_until_due(asked: PaymentRequest) -> bool:
+    """Return whether only paying late would cost the discount, as after raising an invoice that had earned it."""
+    if asked.payment is None or asked.payment.offer is None:
+        return False
+    return all(day == asked.payment.offer.until_on for day, _minor in asked.parts)
 
 
 def _replacement_parts(replaced: Replaced) -> list[Part]:
@@ -201,6 +211,11 @@ def payment_parts(asked: PaymentRequest) -> list[Part]:
     # The amount has a discount for paying early taken off, so the full instalments are listed as the alternative.
     if payment.offer is not None:
         discount = _money(payment.offer.minor)
+        if _is_discounted_until_due(asked):
+            return [
+                *parts,
+                _("A discount of %(amount)s has been deducted. You will lose it if you pay late.", amount=discount),
+            ]
         heading = _(
             "A discount of %(amount)s has been deducted. If you pay later, the amount due will be:", amount=discount
         )

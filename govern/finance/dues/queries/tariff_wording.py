@@ -7,9 +7,11 @@ from itertools import zip_longest
 
 from govern import tariffs as engine
 from govern.finance.dues.models import Tariff, TariffDraft
+from govern.finance.dues.queries.small_amount import find_drafted_amount
 from govern.finance.dues.queries.tariffs import engine_of, find_tariff, read_document
+from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
-from govern.kernel.messages import ngettext
+from govern.kernel.messages import ngettext, shown
 from govern.people.members.queries.categories import list_categories
 from govern.services.cluster.queries import today_here, translated_for
 from govern.tariffs import words
@@ -67,9 +69,25 @@ def text_of_draft(draft: TariffDraft) -> str:
             currency=document.currency,
         )
         pays = _who_pays_what(tariff_words)
-        lists = ((_("Who pays what"), pays), (_("Votes by dues"), tariff_words.votes), (_("Terms"), tariff_words.terms))
+        terms = list(tariff_words.terms)
+        small = find_drafted_amount(draft)
+        if small and small.amount_minor:
+            amount = shown(Money(small.amount_minor, document.currency))
+            terms.append((_("Small amount"), f"{amount}. {_('Arrears up to this total do not affect the vote.')!s}"))
+        lists = ((_("Who pays what"), pays), (_("Votes by dues"), tariff_words.votes), (_("Terms"), terms))
         parts = [f"# {name}\n\n" + "\n".join(f"- {key}: {text}" for key, text in rows) for name, rows in lists if rows]
         return "\n\n".join([str(begins), *parts])
+
+
+def text_of_correction(draft: TariffDraft) -> str:
+    """Write the same for a draft that corrects a tariff, beginning with what it changes."""
+    with translated_for():
+        begins = _(
+            "This corrects the fee scale for dues that have already been calculated. "
+            "Those dues, and any votes that depend on them, will be calculated again."
+        )
+        changes = "\n".join(f"- {name}: {old or '-'} → {new or '-'}" for name, old, new in list_changed_terms(draft))
+        return "\n\n".join(filter(None, [str(begins), changes, text_of_draft(draft)]))
 
 
 def terms_of_draft(draft: TariffDraft) -> Sequence[tuple[str, str]]:

@@ -218,11 +218,13 @@ def open_items_xlsx() -> Response:
 def payments_file() -> Response:
     """Export all payments and what was deducted from them, as CSV or as a workbook (``?file=xlsx``)."""
     currency = get_cluster().currency
-    head = ("date", "member", "name", "kind", "amount", "currency", "bill", "reference")
+    head = ("date", "member", "name", "kind", "amount", "currency", "bill", "reference", "billed to", "tax number")
     rows: list[list[Cell]] = []
     for row in list_receipts():
         amount = amount_cell(row.minor, currency)
-        rows.append([row.on, row.member.code, row.member.name, row.kind, amount, currency, row.number, row.reference])
+        member = row.member
+        payer = [member.billed_name, member.billing_tax_number or member.tax_number]
+        rows.append([row.on, member.code, member.name, row.kind, amount, currency, row.number, row.reference, *payer])
     return send_table(f"payments-{today_here()}", head, rows)
 
 

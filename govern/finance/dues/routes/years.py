@@ -94,8 +94,15 @@ def _year_page(fiscal_year: FiscalYear, form: FlaskForm, figures: FlaskForm | No
     sender = sender_on(today_here())
     # Only what is unpaid comes in as an opening balance, so Govern cannot tell who was invoiced. It has to ask.
     is_answered = request.method == "POST" or request.args.get("earlier") == "no"
+    drafts = []
+    small_minor = 0
+    if fiscal_year.projected and not fiscal_year.done and not fiscal_year.missing:
+        drafts = [draft for draft in list_drafts() if draft.from_year == fiscal_year.year]
+        small_minor = find_small_amount(today_here()) or 0
     return page(
         "dues/year.html",
+        drafts=drafts,
+        small_minor=small_minor,
         asks_earlier=not is_answered and may_be_billed_earlier(fiscal_year.year),
         numbering_year=today_here().year if awaits_numbering(today_here().year) else None,
         form=form,

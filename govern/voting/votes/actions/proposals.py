@@ -7,7 +7,7 @@ from govern.finance.dues.actions.tariffs import fix_draft
 from govern.finance.dues.handlers.decisions import TARIFF
 from govern.finance.dues.models import TariffDraft
 from govern.finance.dues.queries.tariff_corrections import list_corrected_years
-from govern.finance.dues.queries.tariff_wording import text_of_draft
+from govern.finance.dues.queries.tariff_wording import text_of_correction, text_of_draft
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
@@ -54,16 +54,15 @@ def propose_tariff(actor: Actor, draft: TariffDraft) -> Vote:
     if running := _find_running(draft):
         return running
     rule = _get_rule_for_tariffs(today_here())
-    text = text_of_draft(draft)
     if list_corrected_years(draft.from_year):
-        corrects = _(
-            "This corrects the fee scale for dues that have already been calculated. "
-            "Those dues, and any votes that depend on them, will be calculated again."
-        )
-        text = f"{in_cluster_language(corrects)}\n\n{text}"
+        title = _("Correction of the fee scale for %(year)s", year=draft.from_year)
+        text = text_of_correction(draft)
+    else:
+        title = _("Adoption of %(name)s", name=draft.name)
+        text = text_of_draft(draft)
     motion = draft_motion(
         actor,
-        title=in_cluster_language(_("Adoption of %(name)s", name=draft.name)),
+        title=in_cluster_language(title),
         text=text,
         mover="",
         subjects=[SubjectDraft(TARIFF, str(draft.id), draft.name)],
