@@ -19,6 +19,9 @@ _TWO_NUMBERS = re.compile(r"\d\s+(?!\d{3}(?!\d))\d")
 """A blank between digits groups thousands, or it is a slip: 12 5 is not 125."""
 NO_CENTS = re.compile(r"(?<=\d[.,])--?$")
 """The dash of a whole amount, as in the Dutch 10,- and the Swiss 3'000.-. It is no minus."""
+MILLIONS = re.compile(r"(?<=\d)['\u2019\u00b4`](?=\d{3}([.,])\d{3}(?!\d))")
+"""The apostrophe of 10'000.000, which is ten million in Colombia and ten thousand in Switzerland."""
+_WITH_MILLIONS = ("COP", "MXN", "PEN")
 _BLANKS = str.maketrans("", "", " \u00a0\u202f\u2009'\u2019`")
 
 
@@ -36,8 +39,10 @@ class Figure:
 
 
 @lru_cache(maxsize=4096)
-def figure_of(text: str) -> Figure | None:
+def figure_of(text: str, home_currency: str = "") -> Figure | None:
     """Return the sign, the digits and the currency in a cell, or None when it is no amount."""
+    if home_currency in _WITH_MILLIONS:
+        text = MILLIONS.sub(r"\1", text)
     if _TWO_NUMBERS.search(text):
         return None
     plain, currency = _take_currency(text.strip())

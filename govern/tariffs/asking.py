@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from govern.kernel.texts import caseless
 from govern.tariffs.language import COMPARING, Node, names_of
-from govern.tariffs.model import Component, Formula, Match, Rule, Tariff
+from govern.tariffs.model import Formula, Match, Rule, Tariff, components_of, formulas_of
 from govern.tariffs.payers import CALCULATED, FLAGS, FOUNDED
 from govern.tariffs.places import slug
 from govern.tariffs.sharing import VOTES
@@ -20,7 +20,7 @@ def facts_read(tariff: Tariff) -> list[str]:
     names: set[str] = set()
     for condition in _conditions(tariff):
         names.update(_facts(condition.tree, holds=True))
-    for component in _components(tariff):
+    for component in components_of(tariff):
         if component.kind == "table" and component.by is not None and isinstance(component.by.tree.value, str):
             names.add(component.by.tree.value)
     for match in _matches(tariff):
@@ -57,12 +57,6 @@ def _rules_for(tariff: Tariff, category: set[str]) -> Iterator[Rule]:
             return
 
 
-def _components(tariff: Tariff) -> Iterator[Component]:
-    for rule in tariff.rules:
-        yield from rule.components
-        yield from rule.after_cap
-
-
 def _names(formulas: Iterable[Formula]) -> set[str]:
     return {slug(name) for formula in formulas for name in names_of(formula.tree)}
 
@@ -72,7 +66,7 @@ def _matches(tariff: Tariff) -> list[Match]:
 
 
 def _conditions(tariff: Tariff) -> list[Formula]:
-    conditions = [component.when for component in _components(tariff)]
+    conditions = [component.when for component in components_of(tariff)]
     conditions += [match.when for match in _matches(tariff)]
     conditions += [relief.until for relief in tariff.reliefs]
     return [formula for formula in conditions if formula is not None]
@@ -85,20 +79,3 @@ def _facts(tree: Node, *, holds: bool = False) -> Iterator[str]:
     texts = tree.kind in COMPARING and any(part.kind in ("text", "truth") for part in tree.parts)
     for part in tree.parts:
         yield from _facts(part, holds=texts or tree.kind in AND_OR_NOT)
-
-
-def formulas_of(tariff: Tariff) -> list[Formula]:
-    """Return every formula from which an annual fee is computed."""
-    formulas: list[Formula | None] = []
-    for part in _components(tariff):
-        formulas += [part.amount, part.by, part.when, part.times, part.free, part.most]
-        formulas += [part.cap, part.floor, part.otherwise, *part.rows.values()]
-        for step in part.steps:
-            formulas += [step.amount, step.rate]
-    for rule in tariff.rules:
-        formulas += [rule.cap, rule.floor, rule.match.when]
-        if rule.sites:
-            formulas.append(rule.sites.count)
-    for relief in tariff.reliefs:
-        formulas += [relief.amount, relief.until, relief.match.when]
-    return [formula for formula in formulas if formula is not None]

@@ -8,7 +8,7 @@ from govern.tariffs.cases import belongs
 from govern.tariffs.computing import compute_fee
 from govern.tariffs.model import Tariff
 from govern.tariffs.payers import FOUNDED, MissingFigureError, Payer
-from govern.tariffs.reading import unit_called
+from govern.tariffs.reading import unit_of
 from govern.tariffs.sharing import weights_of
 from govern.tariffs.weights import votes_of
 
@@ -21,6 +21,7 @@ class Gap:
     key: str
     words: str
     fault: str
+    is_amount: bool = False
 
 
 def gaps_of(tariff: Tariff, payers: Iterable[Payer], year: int) -> list[Gap]:
@@ -49,8 +50,8 @@ def _gaps(tariff: Tariff, payer: Payer, year: int) -> Iterator[Gap]:
             yield Gap(payer=payer, key=missing.key, words=missing.key.replace("_", " "), fault=fault)
             # A fact chooses the rule, so what else is needed cannot be guessed.
             return
-        unit = tariff.units.get(missing.key) or unit_called(missing.key)
-        yield Gap(payer=payer, key=missing.key, words=unit.plural, fault=fault)
+        unit = unit_of(tariff, missing.key)
+        yield Gap(payer=payer, key=missing.key, words=unit.plural, fault=fault, is_amount=unit.is_amount)
         facts[missing.key] = str(unit.least or 1)
 
 

@@ -4,7 +4,7 @@ The file format is docs/reference/tariff.md (govern-tariff/1). It holds what pub
 """
 
 from calendar import monthrange
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from fractions import Fraction
@@ -71,6 +71,8 @@ class Unit:
     least: Fraction = Fraction(0)
     most: Fraction = Fraction(10**13)
     default: str | None = None
+    is_amount: bool = False
+    """Whether it is written and read like money."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -305,3 +307,28 @@ class Tariff:
     votes: Votes | None = None
     suspend_after: int | None = None
     exclude_after: int | None = None
+    limits: Mapping[str, Fraction] = field(default_factory=dict)
+    """By figure, the highest number that the rules compare it with."""
+
+
+def components_of(tariff: Tariff) -> Iterator[Component]:
+    for rule in tariff.rules:
+        yield from rule.components
+        yield from rule.after_cap
+
+
+def formulas_of(tariff: Tariff) -> list[Formula]:
+    """Return every formula from which an annual fee is computed."""
+    formulas: list[Formula | None] = []
+    for part in components_of(tariff):
+        formulas += [part.amount, part.by, part.when, part.times, part.free, part.most]
+        formulas += [part.cap, part.floor, part.otherwise, *part.rows.values()]
+        for step in part.steps:
+            formulas += [step.amount, step.rate]
+    for rule in tariff.rules:
+        formulas += [rule.cap, rule.floor, rule.match.when]
+        if rule.sites:
+            formulas.append(rule.sites.count)
+    for relief in tariff.reliefs:
+        formulas += [relief.amount, relief.until, relief.match.when]
+    return [formula for formula in formulas if formula is not None]

@@ -15,8 +15,8 @@ from govern.kernel.texts import caseless
 from govern.tariffs.exact import TRUTHS, Known
 from govern.tariffs.model import Match, Tariff, Unit
 from govern.tariffs.places import slug
-from govern.tariffs.reading import is_money, unit_called
-from govern.tariffs.rounding import plain
+from govern.tariffs.reading import unit_of
+from govern.tariffs.rounding import figure, plain
 
 UNKNOWN = frozenset({"", "-", "\u2013", "?", "na", "n/a", "none", "null", "unknown", "-999", "-9999", "nan"})
 NUMBER = re.compile(r"-?(?:\d{1,3}(?:,\d{3})+|\d+)(?:\.\d+)?")
@@ -116,7 +116,7 @@ class Facts:
         return self.calculated(key)
 
     def unit(self, key: str) -> Unit:
-        return self.tariff.units.get(key) or unit_called(key)
+        return unit_of(self.tariff, key)
 
     def declared(self, key: str) -> Known:
         """Return a declared figure or attribute, or its default. Refuse one that is missing, unclear or impossible."""
@@ -127,7 +127,7 @@ class Facts:
                 raise MissingFigureError(key, self.missing(key, text))
             text = default
         is_attribute = key in self.tariff.attributes
-        is_amount = is_money(key) and not is_attribute
+        is_amount = self.unit(key).is_amount and not is_attribute
         if is_amount and CONTINENTAL.fullmatch(text):
             text = with_decimal_point(text)
         # "12.000" is twelve to some and twelve thousand to others. Of money or whole things, neither is guessed.
@@ -177,8 +177,16 @@ class Facts:
             raise InputError(self.whole_only(key, number))
         if not unit.least <= number <= unit.most:
             what = unit.label if number == 1 else unit.plural
-            values = {"number": plain(number), "what": what, "year": self.year, "remedy": WHERE_WRONG}
-            raise InputError(_("%(number)s %(what)s for %(year)s is outside the permitted range. %(remedy)s", **values))
+            values = {"number": figure(number), "what": what, "year": self.year, "remedy": WHERE_WRONG}
+            raise InputError(
+                _(
+                    "%(number)s %(what)s for %(year)s is outside the permitted range of %(least)s to %(most)s. "
+                    "%(remedy)s",
+                    least=figure(unit.least),
+                    most=figure(unit.most),
+                    **values,
+                )
+            )
         return number
 
     def whole_only(self, key: str, number: Fraction) -> str:

@@ -5,6 +5,7 @@
 
 import re
 from collections.abc import Mapping
+from dataclasses import replace
 from datetime import date
 from fractions import Fraction
 from typing import Any
@@ -13,6 +14,7 @@ from govern.kernel.currency import exponent
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import fold
 from govern.tariffs.aliases import KEYS, LEAP_YEAR, WORDS, kind_of, strict
+from govern.tariffs.limits import highest_limits
 from govern.tariffs.model import FORMAT, Formula, Joining, Tariff, Unit, YearDay
 from govern.tariffs.parts import BUILD, PERCENT, Row, tariff_of
 from govern.tariffs.places import Faults, load, read_formula, short, slug
@@ -23,6 +25,8 @@ MONEY_WORDS = re.compile(
     "|facturacion|ingresos|ventas|de_negocio|faturacao|faturamento|receita|vendas|ciro|gelir|hasilat"
 )
 MONEY_MOST = Fraction(10**15)
+MILLION = 1_000_000
+"""A figure with limits from here on is read like an amount, whatever it is called."""
 MANY = ("staff", "personnel")
 """Words that name many already."""
 LONGEST_CODE = 3
@@ -53,11 +57,14 @@ def read_tariff(source: str | Mapping[str, Any], *, adopted: bool = False) -> Ta
     step = Fraction(1, 10 ** exponent(currency))
     row = _Reader(faults, step).row(document, "tariff", "")
     row["currency"] = currency
-    row["units"] = {slug(name): _unit(name, unit) for name, unit in row.get("units", {}).items()}
+    described = {slug(name): unit for name, unit in row.get("units", {}).items()}
+    row["units"] = {}
     row["attributes"] = {slug(name): terms.get("default", "") for name, terms in row.get("attributes", {}).items()}
     made = tariff_of(row, Rounding("half_up", step), faults)
     faults.stop()
-    return made
+    limits = highest_limits(made)
+    units = {name: _unit(name, unit, limits.get(name, 0)) for name, unit in described.items()}
+    return replace(made, units=units, limits=limits)
 
 
 class _Reader:
@@ -214,12 +221,18 @@ def is_money(name: str) -> bool:
     return MONEY_WORDS.search(slug(fold(name))) is not None
 
 
-def unit_called(name: str) -> Unit:
-    """Return a unit that the tariff does not describe, by its English name: counted whole, unless it is money."""
+def unit_of(tariff: Tariff, key: str) -> Unit:
+    """Return a unit of the tariff, whether it describes it or only uses it."""
+    return tariff.units.get(key) or unit_called(key, tariff.limits.get(key, 0))
+
+
+def unit_called(name: str, limit: Fraction | int = 0) -> Unit:
+    """Return a unit that the tariff does not describe, by its English name and the highest ``limit`` set for it."""
     key = slug(name)
     words = key.replace("_", " ")
-    if is_money(key) or "fte" in key:
-        return Unit(name=key, label=words, plural=words, fractions=True, most=MONEY_MOST)
+    is_amount = is_money(key) or limit >= MILLION
+    if is_amount or "fte" in key:
+        return Unit(name=key, label=words, plural=words, fractions=True, most=MONEY_MOST, is_amount=is_amount)
     singular = words
     if words.endswith("s") and not words.endswith("ss"):
         singular = words.removesuffix("s")
@@ -229,9 +242,13 @@ def unit_called(name: str) -> Unit:
     return Unit(name=key, label=singular, plural=plural, fractions=False, most=Fraction(10**9))
 
 
-def _unit(name: str, row: Row) -> Unit:
+def _unit(name: str, row: Row, limit: Fraction | int) -> Unit:
     """Return a unit as the tariff describes it, with what its name suggests for the rest."""
-    usual = unit_called(name)
+    usual = unit_called(name, limit)
+    most = row.get("most", usual.most)
+    if most == MILLION <= limit:
+        # Plain scales give every unit this maximum, and their copies keep it when they get higher bands.
+        most = usual.most
     label = row.get("label", usual.label)
     plural = usual.plural
     if label != usual.label:
@@ -243,6 +260,7 @@ def _unit(name: str, row: Row) -> Unit:
         plural=row.get("plural", plural),
         fractions=row.get("fractions", usual.fractions),
         least=row.get("least", usual.least),
-        most=row.get("most", usual.most),
+        most=most,
+        is_amount=usual.is_amount,
         default=row.get("default"),
     )

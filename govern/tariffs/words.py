@@ -25,7 +25,7 @@ from govern.tariffs.model import (
     worth_showing,
 )
 from govern.tariffs.places import slug
-from govern.tariffs.reading import unit_called
+from govern.tariffs.reading import unit_of
 from govern.tariffs.rounding import figure
 
 PERIODS = {
@@ -158,7 +158,7 @@ def _unit(by: Formula | None, tariff: Tariff, count: int = 2) -> str:
     if by.tree.kind != "name":
         return by.text
     name = slug(str(by.tree.value))
-    unit = tariff.units.get(name) or unit_called(name)
+    unit = unit_of(tariff, name)
     return unit.label if count == 1 else unit.plural
 
 

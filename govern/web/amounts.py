@@ -26,7 +26,7 @@ def read_amounts(typed: Mapping[K, str], currency: str, decimal: str = "") -> tu
     The decimal sign is the one that an amount shows, or else the others, or else the one of the reader's language: a
     page writes 1,000.00 beside what somebody types. ``decimal``: the sign of a file that is known.
     """
-    figures = {key: figure_of(text) for key, text in typed.items() if text.strip()}
+    figures = {key: figure_of(text, currency) for key, text in typed.items() if text.strip()}
     common_sign = decimal or _common_decimal_sign([figure.body for figure in figures.values() if figure])
     amounts: dict[K, int] = {}
     faults: dict[K, str] = {}
@@ -63,7 +63,7 @@ def read_number(text: str, currency: str, *, is_small: bool = False) -> str:
     never in the thousands, such as a percentage. InputError where it could be two numbers.
     """
     minus = "-" if text.startswith("-") else ""
-    figure = figure_of(text.removeprefix("-"))
+    figure = figure_of(text.removeprefix("-"), currency)
     is_name = text.isidentifier() and not text.startswith(currency)
     if figure is None or figure.sign or is_name:
         return text

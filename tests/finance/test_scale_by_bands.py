@@ -1,5 +1,7 @@
 """A fee scale by bands of turnover is typed, read, billed and corrected."""
 
+import re
+
 import pytest
 from lxml import html
 from sqlalchemy import select, update
@@ -147,3 +149,51 @@ def test_last_years_turnover_has_separators_and_is_taken_over_as_it_was(cluster)
 def test_the_headings_of_a_mexican_address_are_known():
     columns = recognise(["Nombre", "Domicilio fiscal", "C.P.", "Ciudad"], {})
     assert columns.index == {"name": 0, "street": 1, "postcode": 2, "town": 3}
+
+
+BY_ASSETS = {"bands": "activos", "steps": [{"to": 20_000_000_000, "amount": 1000}, {"amount": 8000}]}
+
+
+def record(cluster, unit, value):
+    data = {"member": get_member(1).code, "year": 2027, "unit": unit, "value": value, "evidence": "Balance"}
+    return cluster.secretary.client().post("/dues/units/record", data=data)
+
+
+@pytest.mark.parametrize(
+    ("part", "units"),
+    [
+        (BY_ASSETS, {}),
+        (BY_ASSETS, {"activos": {"most": 1_000_000}}),
+        ({"formula": "if(activos < 20000000000, 1000, 8000)"}, {}),
+    ],
+)
+def test_a_draft_is_tried_with_figures_as_large_as_its_limits(cluster, part, units):
+    db.session.execute(update(Category).values(unit="activos"))
+    db.session.commit()
+    save(cluster, rules=[{"components": [part]}], units=units)
+    for typed, stored in (("$ 25.000\u2019000.000", "25000000000"), ("10'000.000,50", "10000000.50")):
+        assert record(cluster, "activos", typed).status_code == 303
+        assert find_payer(1, 2027).facts["activos"] == stored
+    assert "range of 0 to 1,000,000,000,000,000" in refusal(record(cluster, "activos", "-5"))
+
+
+def test_a_fact_that_only_a_draft_reads_lasts(cluster):
+    save(cluster, reliefs=[{"for": {"sector": "86.100"}, "amount": 5}])
+    assert record(cluster, "sector", "86.100").status_code == 303
+    assert find_payer(1, 2028).facts["sector"] == "86.100"
+
+
+@pytest.mark.slow
+def test_every_button_that_adds_or_opens_something_in_the_editor_works(cluster):
+    clerk = cluster.secretary.client()
+    pages = [clerk.get(NEW)]
+    pressed = set()
+    while pages:
+        page = pages.pop()
+        for command in html.fromstring(page.text).xpath("//button[@name='do']/@value"):
+            kind = re.sub(r"-\d+", "", command)
+            if command.startswith(("add ", "more ")) and kind not in pressed:
+                pressed.add(kind)
+                pages.append(send(clerk, page, do=command))
+                assert pages[-1].status_code == 200, command
+    assert {"add units", "add attributes", "add rules-components-steps"} <= pressed

@@ -48,8 +48,8 @@ def table(*cells, heading="Turnover"):
     return "\n".join([f"Name;Category;{heading}", *rows]).encode()
 
 
-def bring_in(content):
-    run = upload_import(SYSTEM, file_name="members.csv", content=content, given={}, today=today_here())
+def bring_in(content, **given):
+    run = upload_import(SYSTEM, file_name="members.csv", content=content, given=given, today=today_here())
     return apply_import(SYSTEM, run, today=today_here())
 
 
@@ -113,3 +113,23 @@ def test_a_year_that_was_billed_by_an_unclear_figure_opens_and_names_it():
     for address in ("/", "/members/1", "/dues/invoices/1", "/dues/units", "/dues/years/2027", "/dues/years/2026"):
         assert staff.get(address).status_code == 200
     assert "Alder: 760.000" in text_in(staff.get("/dues/years/2026"), "unclear")
+
+
+@pytest.mark.parametrize("cell", ["600.000.000", "$ 600\u2019000.000"])
+def test_millions_come_in_whole_under_any_heading(cell):
+    get_cluster().currency = "COP"
+    bring_in(table(cell, "760.000", heading="Activos"), units="Activos")
+    assert reported() == [600_000_000, 760_000]
+
+
+@pytest.mark.parametrize(("heading", "cell"), [("Beds", "600.000.000"), ("Beds", "1'000.000"), ("Sales", "1'000.000")])
+def test_the_last_zeros_of_a_figure_are_never_dropped(heading, cell):
+    with pytest.raises(InputError, match=cell):
+        bring_in(table(cell, heading=heading))
+
+
+def test_amounts_under_an_unknown_heading_never_take_the_place_of_beds():
+    bring_in(table("80", "90", heading="Beds"))
+    plan = bring_in(table("600.000.000", "760.000", heading="Activos"), units="Activos")
+    assert reported() == [80, 90]
+    assert len(plan.warned) == 2

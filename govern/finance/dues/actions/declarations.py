@@ -15,8 +15,8 @@ from govern.finance.dues.actions.notices import has_vote
 from govern.finance.dues.actions.requests import reschedule, tell_granted, tell_refused
 from govern.finance.dues.models import Assessment, DuesRequest, InvoicePlan, Relief, UnitDeclaration
 from govern.finance.dues.queries.accounts import has_waiting_plan, standing_of
-from govern.finance.dues.queries.declarations import first_day_of
-from govern.finance.dues.queries.tariffs import engine_of, find_tariff, found_day
+from govern.finance.dues.queries.declarations import find_document_asking, first_day_of
+from govern.finance.dues.queries.tariffs import found_day
 from govern.finance.dues.queries.years import Missing
 from govern.finance.dues.rules.declarations import AT_ASSESSMENT, DeclarationState, ReliefKind, check_relief
 from govern.finance.dues.second_person import describe_relief
@@ -54,10 +54,10 @@ def declare_units(  # noqa: PLR0913 - the fields of a declaration
     value = ungrouped(value.strip())
     if not name or not value or len(value) > LONGEST:
         raise InputError(_("Enter the figure."))
-    tariff = find_tariff(year)
+    document = find_document_asking(name, year)
     lasts = False
-    if tariff is not None:
-        lasts = _check_declared_value(engine_of(tariff), member, year, name, value)
+    if document is not None:
+        lasts = _check_declared_value(document, member, year, name, value)
     # A number is stored without its separators of thousands.
     if not lasts and is_money(name) and CONTINENTAL.fullmatch(value):
         value = with_decimal_point(value)

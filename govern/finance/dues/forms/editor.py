@@ -468,7 +468,7 @@ class _Walk:
         return ", ".join(conditions) or row.get("name") or _("Everybody else")
 
     def unit(self, name: str) -> str:
-        known = next((one.get("label") for one in self.node["units"] if one["name"] == name), "")
+        known = next((one.get("label") for one in self.node["units"] if name and one.get("name") == name), "")
         return known or (unit_called(name).label if name.isidentifier() else name)
 
 

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from govern import tariffs as engine
+from govern.finance.dues.queries.declarations import find_document_asking
 from govern.finance.dues.queries.tariffs import engine_of, find_tariff
 from govern.finance.dues.queries.years import Missing
 from govern.kernel.errors import InputError
@@ -10,7 +11,9 @@ from govern.people.members.forms.figures import read_figure
 
 
 def read_declared(text: str, name: str, year: int) -> str:
-    return text if engine.slug(name) in _list_facts(year) else read_figure(text)
+    key = engine.slug(name)
+    document = find_document_asking(key, year)
+    return text if document and key in engine.facts_read(document) else read_figure(text)
 
 
 def read_missing(typed: Sequence[tuple[Missing, str]], year: int) -> list[tuple[Missing, str]]:

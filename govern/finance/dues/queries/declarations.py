@@ -1,6 +1,6 @@
 """Declared figures, reliefs, what members asked for, and drafts of tariffs."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from datetime import date
 from typing import Any
 
@@ -57,11 +57,30 @@ def list_declarable(member_id: int, year: int) -> list[tuple[str, str]]:
 
 
 def list_asked(year: int) -> list[tuple[str, str]]:
-    """Return (name, label) of every figure and fact that the tariff of ``year`` reads of any member."""
-    tariff = find_tariff(year)
-    made = engine_of(tariff) if tariff is not None else None
-    names = [*engine.figures_read(made), *engine.facts_read(made)] if made is not None else []
+    """Return (name, label) of every figure and fact that the tariff of ``year``, or an open draft, reads."""
+    names = dict.fromkeys(name for document in _list_documents(year) for name in _names_read(document))
     return [(name, name.replace("_", " ")) for name in names]
+
+
+def find_document_asking(name: str, year: int) -> engine.Tariff | None:
+    """Return the tariff that says what a declared name means: that of ``year``, unless only a draft reads it."""
+    first = None
+    for document in _list_documents(year):
+        if name in _names_read(document):
+            return document
+        first = first or document
+    return first
+
+
+def _list_documents(year: int) -> Iterator[engine.Tariff]:
+    if tariff := find_tariff(year):
+        yield engine_of(tariff)
+    for draft in list_drafts():
+        yield read_document(draft.document)
+
+
+def _names_read(document: engine.Tariff) -> list[str]:
+    return [*engine.figures_read(document), *engine.facts_read(document)]
 
 
 FACTS = ("category", "class", "kind", "country", "start_up", "public_body", "age", "nth", "member_years", "founded")

@@ -33,7 +33,6 @@ from govern.people.members.queries.payers import belongs_in, select_units
 from govern.people.members.queries.register import member_card
 from govern.services.cluster.queries import today_here
 from govern.tariffs import words
-from govern.tariffs.reading import is_money
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,7 +50,7 @@ class Missing:
     @property
     def proposed(self) -> str:
         """The last figure as it is shown. Only an amount gets separators: another number may be a year or a code."""
-        return with_separators(self.last) if is_money(self.gap.key) else self.last
+        return with_separators(self.last) if self.gap.is_amount else self.last
 
 
 def list_missing(

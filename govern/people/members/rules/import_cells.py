@@ -145,9 +145,9 @@ def _read_flag(text: str) -> bool:
 def _read_count(text: str, least: int, most: int) -> int:
     """Read a whole number from ``least`` to ``most``, which may have marks between its thousands."""
     # "12.000" is twelve in one country and twelve thousand in another.
-    if re.fullmatch(r"[1-9]\d{0,2}\.000", text):
+    if re.fullmatch(r"[1-9]\d{0,2}(['\u2019]\d{3})?\.000", text):
         raise InputError(_("“%(text)s” could be read in two ways. Write the number without a full stop", text=text))
-    text = re.sub(r"(?<=\d)\.0+$", "", text)  # spreadsheets write 80 as "80.0"
+    text = re.sub(r"^([^.]*\d)\.0+$", r"\1", text)  # spreadsheets write 80 as "80.0"
     if re.fullmatch(r"\d{1,3}([,.]\d{3})*", text):
         digits = re.sub(r"\D", "", text)
     else:

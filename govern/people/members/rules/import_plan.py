@@ -20,7 +20,7 @@ from govern.people.members.rules.import_columns import (
     with_turnover,
     without_running_numbers,
 )
-from govern.people.members.rules.import_turnover import Amounts, decimal_in
+from govern.people.members.rules.import_turnover import Amounts, decimal_in, has_millions
 from govern.people.members.rules.persons import (
     EMAIL,
     PERSON_FIELDS,
@@ -33,7 +33,7 @@ from govern.people.members.rules.persons import (
     people_in,
     people_in_rows,
 )
-from govern.people.members.rules.units import most_of
+from govern.people.members.rules.units import is_count, most_of
 from govern.tables.days import order_in, rough_day
 from govern.tables.headings import key_of, words_of
 from govern.tables.sheet import Cell, Sheet
@@ -182,8 +182,10 @@ def plan_import(  # noqa: PLR0913 - the file, the register, and what was said ab
     amounts = None
     if (place := columns.index.get("units")) is not None:
         planner.default_unit = counted_in(sheet.headers[place])
+        column = [cells[place] for _row, cells in sheet.rows]
+        planner.has_millions = has_millions(column, currency)
         if planner.may_be_money():
-            decimal = given.get("decimal") or decimal_in(cells[place] for _row, cells in sheet.rows)
+            decimal = given.get("decimal") or decimal_in(column, currency)
             amounts = Amounts(decimal, currency)
     order = given.get("date_order") or _guess_date_order(sheet, columns)
     for line in sheet.left_out:
@@ -329,6 +331,7 @@ class _Planner:
         self.first_row_by_name: dict[str, int] = {}
         self.default_category = ""
         self.default_unit = ""
+        self.has_millions = False
         self.category_units: Mapping[str, str] = {}
         self.has_code_of_other_member = False
         self.old_names: dict[int, str] = {}
@@ -613,8 +616,11 @@ class _Planner:
         self.plan.changed.append(change)
 
     def may_be_money(self) -> bool:
-        """Tell whether the file's figures can be amounts: its heading says so, or a category counts money."""
-        return any(map(is_money, [self.default_unit, *self.category_units.values()]))
+        """Tell whether the file's figures can be amounts: by their size, their heading or what a category counts."""
+        units = [self.default_unit, *self.category_units.values()]
+        if self.has_millions and self.default_unit not in COUNTED and not all(map(is_count, units)):
+            return True
+        return any(map(is_money, units))
 
     def _units(self, row: int, values: Mapping[str, Any], category: str) -> tuple[int, int] | None:
         """Return (year, figure) of the units that the row declares, if it does and its category can keep them."""
@@ -625,7 +631,8 @@ class _Planner:
         counted = self.category_units.get(category, stated)
         is_money_for_count = is_money(stated) and not is_money(counted)
         is_count_for_money = stated in COUNTED and is_money(counted)
-        if is_money_for_count or is_count_for_money or figure > most_of(counted):
+        is_amount_for_count = self.has_millions and not is_count(stated) and is_count(counted)
+        if is_money_for_count or is_amount_for_count or is_count_for_money or figure > most_of(counted):
             why = _(
                 "%(figure)s is left out, because it does not fit what category %(code)s counts. "
                 "To import it, change the category first",

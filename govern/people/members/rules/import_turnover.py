@@ -6,7 +6,7 @@ from contextlib import suppress
 from decimal import Decimal
 from typing import NamedTuple
 
-from govern.bankfiles.cells import decimal_of, digits_of, figure_of
+from govern.bankfiles.cells import GROUP, MILLIONS, decimal_of, digits_of, figure_of
 from govern.bankfiles.currencies import CURRENCIES, same_currency
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
@@ -29,9 +29,15 @@ def turnover_in(heading: str) -> str:
     return found[1] if found else ""
 
 
-def decimal_in(cells: Iterable[object]) -> str:
+def has_millions(cells: Iterable[object], currency: str) -> bool:
+    """Tell whether a column has a number with seven digits or more before its decimals."""
+    bodies = [figure.body for cell in cells if (figure := figure_of(str(cell), currency)) and figure.sign >= 0]
+    return any(re.match(r"\d{7}|\d+[.,]\d{3}[.,]\d{3}", body) for body in bodies)
+
+
+def decimal_in(cells: Iterable[object], currency: str) -> str:
     """Return the decimal mark that the amounts of a column show, or "" where they leave it open or differ."""
-    bodies = [figure.body for cell in cells if (figure := figure_of(str(cell)))]
+    bodies = [figure.body for cell in cells if (figure := figure_of(str(cell), currency))]
     with suppress(InputError):
         return decimal_of(bodies, "")
     return ""
@@ -46,11 +52,12 @@ class Amounts(NamedTuple):
     def read(self, text: str) -> Decimal:
         """Return the amount in a cell; InputError for what is none, or could be two."""
         no_amount = InputError(_("%(text)s is not an amount in %(currency)s.", text=text[:40], currency=self.currency))
-        figure = figure_of(text)
+        figure = figure_of(text, self.currency)
         if figure is None or figure.sign < 0 or not same_currency(figure.currency, self.currency):
             raise no_amount
         whole, decimals = digits_of(figure, decimal_of([figure.body], self.decimal, self.currency), "")
         amount = Decimal(f"{whole}.{decimals}")
-        if amount > MONEY_MOST:
+        may_be_millions = len(decimals) == GROUP and MILLIONS.search(text)
+        if amount > MONEY_MOST or may_be_millions:
             raise no_amount
         return amount

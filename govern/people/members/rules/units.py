@@ -2,6 +2,8 @@
 
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.people.members.rules.import_columns import COUNTED
+from govern.tables.headings import key_of
 from govern.tariffs.reading import MONEY_MOST, is_money
 
 MOST_UNITS = 1_000_000
@@ -10,8 +12,15 @@ FIRST_YEAR = 1900
 LAST_YEAR = 2200
 
 
+def is_count(unit: str) -> bool:
+    """Tell whether a unit has no name, or names things such as beds. Any other word may stand for an amount."""
+    words = key_of(unit).split()
+    things = set(COUNTED).union(*COUNTED.values())
+    return not words or (not is_money(unit) and not things.isdisjoint([key_of(unit), *words]))
+
+
 def most_of(unit: str) -> int:
-    return int(MONEY_MOST) if is_money(unit) else MOST_UNITS
+    return MOST_UNITS if is_count(unit) else int(MONEY_MOST)
 
 
 def check_units(units: int, year: int, unit: str = "") -> None:
