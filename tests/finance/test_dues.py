@@ -142,7 +142,7 @@ def test_standing_of_the_story(billed, at_d):
     )
     assert late.way_out == (
         f"Pay {OWED} or ask for instalments or relief; the right to vote will be restored "
-        "on the day the payment is recorded or the request is agreed."
+        "on the day the payment is recorded or the request is agreed. When you pay, quote bill 2026-0019."
     )
     assert (found["M11"].good, found["M11"].days_overdue) == (True, 65)
     assert (found["M12"].good, found["M12"].overdue_minor, found["M12"].owed_minor) == (True, 0, 40000)

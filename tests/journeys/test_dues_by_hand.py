@@ -57,6 +57,7 @@ def test_the_first_year_takes_45_presses_and_the_second_billing_5(founded, ada):
     ada.type_in(address="Quay 1", iban="PT50000201231234567890154")
     ada.press("Issue and send")
     assert count_mails(house, "Payment notice 2027") == 30
+    ada.wait_for("/dues/?year=2027")
 
     at(house, date(2027, 3, 20))
     ada.come_back()

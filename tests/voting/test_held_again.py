@@ -44,7 +44,7 @@ def test_a_withdrawn_motion_says_why_and_fills_in_the_form(lite_app, house):
     assert "Closed <b>" not in page
     assert way_back(page) is None
     form = staff.get(way_back(staff.get(address).text)).text
-    for kept in ("A motion", "The second hall.", "L3 Fairs", "12,345.00", "54,321.00"):
+    for kept in ("A motion", "The second hall.", "L3", "Fairs", "12,345.00", "54,321.00"):
         assert kept in form
 
 

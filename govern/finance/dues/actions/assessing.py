@@ -22,7 +22,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import today_here
+from govern.services.cluster.queries import find_cluster, today_here
 
 
 def open_year(actor: Actor, year: int) -> list[Assessment]:
@@ -124,6 +124,8 @@ def note_differences(year: int) -> None:
 
 def look_for_differences(_arguments: object = None) -> None:
     """Daily job: find what an import or a change in the register has done to the dues of this year and the next."""
+    if find_cluster() is None:  # not founded yet
+        return
     this_year = today_here().year
     noted = db.session.scalars(select(YearToCorrect.year)).all()
     for year in sorted({this_year, this_year + 1, *noted}):
