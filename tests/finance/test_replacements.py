@@ -8,9 +8,10 @@ from random import Random
 import pytest
 
 from govern.extensions import db
-from govern.finance.dues.actions.invoicing import cancel_invoice
+from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs
 from govern.finance.dues.actions.movements import record_withheld
 from govern.finance.dues.actions.payments import record_payment
+from govern.finance.dues.actions.sending import send_invoice
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.differences import list_differences
 from govern.finance.dues.rules.billing import corrected_parts
@@ -133,6 +134,7 @@ def test_a_discount_for_paying_early_is_not_lost_through_our_mistake(clerk):
     mail = Mailbox().take("invoice-sending")[-1]
     assert mail.facts["Amount"] == "MXN 3,150.00"
     assert "3,150.00" in mail.subject
+    assert 'value="3150.00"' in clerk.get("/dues/payments/new?invoice=2027-0016").text
     record_payment(SYSTEM, get_member(SMALL), received_on=APRIL, amount_minor=3150_00)
     assert standing_of(SMALL, APRIL).balance_minor == 0
 
@@ -209,3 +211,11 @@ def test_the_accountant_hears_of_a_correction_and_can_tell_money_from_withheld_t
     db.session.commit()
     rows = [(row["kind"], row["amount"], row["bill"]) for row in read_export(clerk, "/dues/payments/file")]
     assert rows == [("payment", "900.00", "2027-0014"), ("withheld", "100.00", "2027-0014")]
+
+
+@pytest.mark.parametrize("cluster", [{"early_payment": [{"until": "01-31", "percent": 10}]}], indirect=True)
+def test_a_debtor_is_told_what_the_discount_on_its_bill_depends_on(cluster):
+    with on_day(JANUARY):
+        charge_costs(SYSTEM, get_member(SMALL), amount_minor=5_00, text="Fair", issued_on=JANUARY - timedelta(days=1))
+        send_invoice(SYSTEM, get_invoice(SMALL), on=JANUARY)
+        Mailbox().one("invoice-sending").says("only if earlier bills")

@@ -8,7 +8,7 @@ from govern.finance.dues.queries.asking import NextPayment, PaymentRequest, ask_
 from govern.finance.dues.queries.invoices import asks_refund_back
 from govern.finance.dues.rules.standing import MOVED, Standing
 from govern.finance.invoices.models import Invoice
-from govern.finance.invoices.queries.invoices import Replaced
+from govern.finance.invoices.queries.invoices import Replaced, list_offers
 from govern.finance.invoices.rules.claims import CHARGE
 from govern.kernel.actor import Capacity
 from govern.kernel.currency import Money
@@ -56,6 +56,8 @@ def invoice_words(
     if asked.others_minor:
         others = _money(asked.others_minor)
         text.append(_("You owe %(amount)s on other bills.", amount=others))
+        if asked.payment and not asked.payment.offer and _has_running_offer(invoice):
+            text.append(_("The discount on the attached bill applies only if earlier bills are also paid in time."))
     role = capacity_key(Capacity.MEMBER, asked.member_id)
     to_pay_minor = asked.to_pay_minor
     if asked.payment and _is_discounted_until_due(asked):
@@ -66,6 +68,10 @@ def invoice_words(
         "button": (_("See the bill"), link(f"/dues/invoices/{invoice.id}", role)),
         "small": _("The attached bill is as originally issued. This email shows what is outstanding today."),
     }
+
+
+def _has_running_offer(invoice: Invoice) -> bool:
+    return any(until_on >= today_here() for until_on, _minor in list_offers([invoice.id])[invoice.id])
 
 
 def _is_discounted_until_due(asked: PaymentRequest) -> bool:

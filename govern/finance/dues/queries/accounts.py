@@ -117,12 +117,11 @@ def get_policy(day: date) -> Policy:
 def arrears_count_from(member_id: Any, day: date) -> ColumnElement[date]:
     """Select a member's ``Standing.counts_from`` on a day; NULL while all that it has to pay is small change."""
     item = aliased(OpenItem)
-    earlier = aliased(OpenItem)
-    so_far = select(func.sum(earlier.to_pay_minor))
-    so_far = so_far.where(earlier.member_id == item.member_id, open_on(day, earlier), earlier.due_on <= item.due_on)
-    is_beyond = so_far.correlate(item).scalar_subquery() > func.coalesce(small_amount_on(day), 0)
-    first = select(func.min(item.due_on)).where(item.member_id == member_id, open_on(day, item), is_beyond)
-    return first.correlate_except(item).scalar_subquery()
+    so_far = func.sum(item.to_pay_minor).over(order_by=item.due_on)
+    own = select(item.due_on, so_far.label("so_far")).where(item.member_id == member_id, open_on(day, item))
+    sums = own.correlate_except(item).subquery()
+    is_beyond = sums.c.so_far > func.coalesce(small_amount_on(day), 0)
+    return select(func.min(sums.c.due_on)).where(is_beyond).scalar_subquery()
 
 
 def last_voting_day(found: Standing, on: date) -> date | None:

@@ -11,7 +11,7 @@ from sqlalchemy import ColumnElement, Select, Subquery, and_, case, exists, func
 from govern.database.statements import build_once
 from govern.extensions import db
 from govern.finance.dues.models import Assessment, OpenItem
-from govern.finance.dues.queries.accounts import arrears_count_from, open_on, suspension_on
+from govern.finance.dues.queries.accounts import arrears_count_from, open_on, small_amount_on, suspension_on
 from govern.finance.dues.queries.discounts import discounted_on
 from govern.finance.dues.queries.invoices import credited_on, has_open, is_overdue, written_off_on
 from govern.finance.dues.rules.access import may_read_ledger
@@ -134,9 +134,10 @@ def open_figures(on: date) -> OpenFigures:
     last_harmless_day = on - timedelta(days=suspend_after_days)
     costs_vote = and_(is_overdue(last_harmless_day), ~OpenItem.held)
     late = select(Member.id).where(has_open_item.where(is_overdue(on)))
-    suspended = select(Member.id).where(
-        has_open_item.where(costs_vote), on_the_roll(on), arrears_count_from(Member.id, on) < last_harmless_day
-    )
+    # Nearly always one instalment alone is more than the small amount, which spares adding them up.
+    is_large = OpenItem.to_pay_minor > func.coalesce(small_amount_on(on), 0)
+    adds_up = has_open_item.where(costs_vote) & (arrears_count_from(Member.id, on) < last_harmless_day)
+    suspended = select(Member.id).where(has_open_item.where(costs_vote, is_large) | adds_up, on_the_roll(on))
 
     # Plan 1 holds the instalments with which an invoice was issued; any later one was agreed.
     in_agreed_plan = OpenItem.instalment_id.in_(select(Instalment.id).where(Instalment.plan > 1))

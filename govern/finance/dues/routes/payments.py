@@ -29,7 +29,7 @@ from govern.finance.dues.routes.recoveries import flash_recovery
 from govern.finance.dues.rules.access import may_manage_dues, may_read_dues_of, may_read_ledger
 from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.declarations import ReliefKind
-from govern.finance.dues.rules.differences import find_shortfall
+from govern.finance.dues.rules.differences import find_shortfall, sum_to_settle
 from govern.finance.invoices.queries.invoices import get_invoice
 from govern.finance.invoices.queries.papers import is_billed_by_notice, party_of, sender_on
 from govern.finance.invoices.queries.payers import get_payer
@@ -62,7 +62,8 @@ def new_payment() -> Response:
     if not form.is_submitted() and (row := _row_of(request.args.get("invoice", ""))):
         # The field for the payer also takes the number of an invoice.
         form.member.data = form.reference.data = row.number
-        form.amount.data = major_text(row.to_pay_minor or row.open_minor, row.currency)
+        settling_minor = sum_to_settle(list_open_parts([row.member_id])[row.member_id], row.id, today_here())
+        form.amount.data = major_text(min(row.to_pay_minor or row.open_minor, settling_minor), row.currency)
 
     def act() -> Payment:
         member = get_payer(text_value(form.member))
