@@ -21,6 +21,7 @@ from govern.finance.invoices.actions.issuing import name_order
 from govern.finance.invoices.queries.invoices import get_invoice
 from govern.finance.invoices.queries.papers import get_paper
 from govern.kernel.actor import SYSTEM
+from govern.people.members.actions.register import change_member
 from govern.people.members.queries.register import get_member
 from tests.support.bills import APRIL, DUE, JANUARY, MAY, bill_year, fill, open_parts, submit
 from tests.support.dues import SENDER, on_day, write_off
@@ -219,3 +220,12 @@ def test_a_debtor_is_told_what_the_discount_on_its_bill_depends_on(cluster):
         charge_costs(SYSTEM, get_member(SMALL), amount_minor=5_00, text="Fair", issued_on=JANUARY - timedelta(days=1))
         send_invoice(SYSTEM, get_invoice(SMALL), on=JANUARY)
         Mailbox().one("invoice-sending").says("only if earlier bills")
+
+
+@pytest.mark.parametrize("cluster", [{"sender": replace(SENDER, issues="notices")}], indirect=True)
+def test_a_tax_number_that_is_told_later_is_that_of_whoever_was_billed(clerk):
+    correct(clerk, SMALL, billing_name="Grupo Cañada")
+    change_member(SYSTEM, get_member(SMALL), tax_number="OWN-1", billing_tax_number="GROUP-2")
+    db.session.commit()
+    numbers = {row["billed to"]: row["tax number"] for row in read_export(clerk, "/dues/export.csv?year=all")}
+    assert (numbers["Dental Cañada"], numbers["Grupo Cañada"]) == ("OWN-1", "GROUP-2")

@@ -10,6 +10,7 @@ from govern.finance.dues.actions.invoicing import charge_costs
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.models import Relief
 from govern.finance.dues.queries.accounts import standing_of
+from govern.finance.dues.queries.asking import ask_account
 from govern.finance.dues.queries.declarations import get_draft
 from govern.finance.dues.queries.small_amount import find_small_amount, most_to_write_off_alone
 from govern.finance.dues.queries.tariff_wording import text_of_draft
@@ -59,6 +60,8 @@ def test_old_small_change_does_not_make_a_new_debt_very_late(office):
     assert open_figures(today).suspended_members == 3
     assert 1 not in db.session.scalars(select(ExclusionProposal.member_id)).all()
     assert len(preview(today, "EUR").due) == 3
+    assert ask_account(1, today).payment.has_later_parts
+    assert not ask_account(2, today).payment.has_later_parts
     (case,) = list_cases(today, 1)
     assert shown(today + timedelta(days=89)) in ReminderText(case, level=3, fee=None, language="en", on=today).subject
 

@@ -10,6 +10,7 @@ what is open, asked and under way on a day; that is kept as *open items*, and *s
 States of an invoice, derived: open -> part paid -> paid, or overdue; cancelled; written off. Standing: good, or the
 vote is suspended after more days overdue than the tariff allows (90 unless it says otherwise), unless all that is
 overdue is within the *small amount*. A payment can *name* an invoice, and come short by a *deduction* (fee or tax).
+A wrong invoice gets a *replacement*, and a billed tariff a *correction*: a new version beside it.
 
 The secretariat writes; treasurer and auditors read everything; a member's own people read its own dues, and the
 invoices of members that merged into it.

@@ -246,6 +246,8 @@ def next_payment_parts(payment: NextPayment) -> list[Part]:
         return [_("We will collect the amount from your account. You do not need to pay."), Facts(facts)]
     if payment.offer is not None:
         day = Fact(_("Pay by"), payment.offer.until_on)
+    elif payment.has_later_parts:
+        day = Fact(_("Oldest part due since"), payment.due_on)
     elif payment.is_late:
         day = Fact(_("Due since"), payment.due_on)
     else:

@@ -91,6 +91,10 @@ class Member(Model):
         return self.billing_name or self.name
 
     @property
+    def billed_tax_number(self) -> str:
+        return self.billing_tax_number or self.tax_number
+
+    @property
     def billed_postal(self) -> PostalAddress:
         """Where its invoices and reminders go."""
         if not self.billing_address:

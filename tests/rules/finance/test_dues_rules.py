@@ -9,6 +9,7 @@ from hypothesis import strategies as st
 from govern.finance.dues.rules.access import may_manage_dues, may_read_ledger
 from govern.finance.dues.rules.account import Facts, LiveInstalment, Span, reckon
 from govern.finance.dues.rules.assessment import Computation, lines_of_steps
+from govern.finance.dues.rules.billing import not_before, time_to_pay
 from govern.finance.dues.rules.scales import (
     Band,
     Scale,
@@ -19,7 +20,7 @@ from govern.finance.dues.rules.scales import (
     plural,
     votes_for,
 )
-from govern.finance.dues.rules.standing import due_day, label_of, state_of
+from govern.finance.dues.rules.standing import label_of, state_of
 from govern.finance.invoices.rules.access import may_read_invoice
 from govern.finance.invoices.rules.claims import check_instalments, lines_of
 from govern.kernel.actor import Actor, Capacity, Role
@@ -279,8 +280,9 @@ def test_instalments_are_checked():
 
 
 def test_due_days_and_states():
-    assert due_day(2026, 2, 28, date(2026, 1, 15)) == date(2026, 2, 28)
-    assert due_day(2026, 2, 28, date(2026, 11, 9)) == date(2026, 12, 9)
+    parts = [(date(2026, 2, 28), 100)]
+    assert not_before(parts, time_to_pay(date(2026, 1, 15))) == parts
+    assert not_before(parts, time_to_pay(date(2026, 11, 9))) == [(date(2026, 12, 9), 100)]
     assert [state_of(10, paid, late).value for paid, late in ((0, 0), (4, 0), (4, 6), (10, 0))] == [
         "open",
         "part_paid",

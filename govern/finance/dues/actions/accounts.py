@@ -16,7 +16,7 @@ from govern.finance.dues.queries.asking import payer_of
 from govern.finance.dues.queries.invoices import list_reclaims, sum_movements
 from govern.finance.dues.queries.statements import list_lines
 from govern.finance.dues.rules.account import NEVER, Facts, MovementKind, Span, can_do_without, reckon
-from govern.finance.dues.rules.standing import due_day
+from govern.finance.dues.rules.billing import time_to_pay
 from govern.finance.invoices.actions.issuing import fix_papers, issue_invoice, issue_note
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.rules.claims import CHARGE, InvoiceDraft, Line
@@ -203,8 +203,7 @@ def _reclaim_refund(actor: Actor, member_id: int, facts: Facts, on: date) -> Inv
         amount_minor=missing_minor,
         lines=[Line(translate_text(title), missing_minor)],
     )
-    # 1 January has passed, so this gives the usual 30 days after the issue.
-    due_on = due_day(day.year, month=1, day=1, issued_on=day)
+    due_on = time_to_pay(day)
     invoice = issue_invoice(actor, draft, [(due_on, missing_minor)], issued_on=day)
     # The invoice now asks for the sum. Without this movement the member would owe it twice.
     movement = AccountMovement(

@@ -35,6 +35,8 @@ class NextPayment:
     due_on: date
     is_late: bool
     covers_several: bool
+    has_later_parts: bool
+    """Whether some of what is late fell due after ``due_on``."""
     sender: Sender
     offer: EarlyOffer | None = None
     debit: DirectDebit | None = None
@@ -159,6 +161,7 @@ class _Accounts:
             due_on=first.due_on,
             is_late=bool(figures.overdue_minor),
             covers_several=figures.next_minor > own_minor,
+            has_later_parts=any(item.to_pay_minor and first.due_on < item.due_on < self.on for item in items),
             sender=self.sender,
         )
         if payment.is_late:

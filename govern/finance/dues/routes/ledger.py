@@ -95,8 +95,12 @@ def mine() -> Response:
     standing = standing_of(member_id, today)
     invoices = list_invoices(actor(), InvoiceFilter(member_id=member_id), on=today)
     invoice = find_live_invoice(member_id, today.year)
-    # A corrected tariff changes the assessment at once, but the member owes what its invoice says.
-    explained = invoice or (share.assessment if share else None)
+    lines = []
+    if invoice:
+        # A corrected tariff changes the assessment at once, but the member owes what its invoice says.
+        lines = lines_of(invoice.computation)
+    elif share:
+        lines = lines_of(share.assessment.computation)
     return page(
         "dues/mine.html",
         card=get_card(member_id),
@@ -109,7 +113,7 @@ def mine() -> Response:
         invoice=invoice,
         tax_name=tax_name_of(invoice) if invoice else "",
         merged=standing is MOVED,
-        lines=lines_of(explained.computation) if explained else [],
+        lines=lines,
         currency=get_cluster().currency,
         declares=may_declare_units(actor()),
         left=actor().left_id is not None,
@@ -223,7 +227,7 @@ def payments_file() -> Response:
     for row in list_receipts():
         amount = amount_cell(row.minor, currency)
         member = row.member
-        payer = [member.billed_name, member.billing_tax_number or member.tax_number]
+        payer = [member.billed_name, member.billed_tax_number]
         rows.append([row.on, member.code, member.name, row.kind, amount, currency, row.number, row.reference, *payer])
     return send_table(f"payments-{today_here()}", head, rows)
 

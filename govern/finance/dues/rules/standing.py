@@ -343,11 +343,6 @@ def _way_out(due_on: date, overdue_minor: int, suspending_minor: int, policy: Po
     )
 
 
-def due_day(year: int, month: int, day: int, issued_on: date) -> date:
-    """Return the tariff's due day in ``year``, or a later one if that would leave fewer than 30 days to pay."""
-    return max(date(year, month, day), issued_on + timedelta(days=DAYS_TO_PAY))
-
-
 def state_of(amount_minor: int, paid_minor: int, overdue_minor: int) -> InvoiceState:
     """Return the state of an invoice that is not cancelled, from what of it is paid and what is overdue."""
     if paid_minor >= amount_minor:

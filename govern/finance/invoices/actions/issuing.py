@@ -257,7 +257,7 @@ def _keep_party(invoice: Invoice, purchase_order: str = "", tax_exemption: str =
         postcode=postal.postcode,
         town=postal.town,
         country=postal.country,
-        tax_number=member.billing_tax_number or member.tax_number,
+        tax_number=member.billed_tax_number,
         buyer_reference=member.buyer_reference,
         purchase_order=purchase_order,
         tax_exemption=tax_exemption,

@@ -34,7 +34,7 @@ def list_accountant_cells(invoice_ids: Sequence[int]) -> dict[int, list[str]]:
     corrected = aliased(Invoice)
     replaced = aliased(Invoice)
     statement = (
-        select(Invoice, corrected.number, replaced.number, AccountantNumber.number, Member.tax_number)
+        select(Invoice, corrected.number, replaced.number, AccountantNumber.number, Member)
         .join(Member, Member.id == Invoice.member_id)
         .outerjoin(corrected, corrected.id == func.coalesce(Invoice.corrects_id, Invoice.cancels_id))
         .outerjoin(Replacement, Replacement.invoice_id == Invoice.id)
@@ -45,14 +45,17 @@ def list_accountant_cells(invoice_ids: Sequence[int]) -> dict[int, list[str]]:
     rows = db.session.execute(statement).all()
     parties = parties_of([row.Invoice for row in rows])
     cells = {}
-    for invoice, corrects, replaces, accountant_number, tax_number_now in rows:
+    for invoice, corrects, replaces, accountant_number, member in rows:
         party = parties[invoice.id]
+        tax_number = party.tax_number
+        if invoice.is_notice and not tax_number:
+            # A payer often tells its tax number only when the accountant asks for it.
+            tax_number = member.billed_tax_number if party.name == member.billed_name else member.tax_number
         cells[invoice.id] = [
             party.name,
             ", ".join(party.address.splitlines()),
             party.country,
-            # A member often tells its tax number only when the accountant asks for it.
-            party.tax_number or (tax_number_now if invoice.is_notice else ""),
+            tax_number,
             party.tax_exemption,
             party.reference,
             party.order,
