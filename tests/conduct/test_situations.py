@@ -122,13 +122,13 @@ def test_members_talk_first_and_what_both_call_settled_is_not_published(cluster)
 @pytest.mark.slow
 def test_an_employee_stays_unknown_and_a_name_is_shown_only_with_consent(cluster):
     cluster.client("patient").environ_base["REMOTE_ADDR"] = "203.0.113.9"
-    case = cluster.complain(files=upload(name="Payslip of Rui.pdf"))
+    case = cluster.complain(files=upload(name="Payslip of Bartolomeu.pdf"))
     case.do("office", "write", text="Which ward?", private="y").do("patient", "write", text="Ward Seven", private="y")
     assert all(each in case.page(who).text for each in ("Which ward", "Ward Seven") for who in ("patient", "office"))
     file = cluster.client("office").get(f"/cases/{case.id}/files/{case.row.entries[0].files[0].id}")
-    assert (file.data, "Rui" in file.headers["Content-Disposition"]) == (PDF, False)
+    assert (file.data, "Bartolomeu" in file.headers["Content-Disposition"]) == (PDF, False)
     stored = " ".join(str(db.session.execute(select(table)).all()) for table in db.metadata.tables.values())
-    assert ("Ward Seven" in stored, "Rui" in stored, "203.0.113" in stored) == (True, False, False)
+    assert ("Ward Seven" in stored, "Bartolomeu" in stored, "203.0.113" in stored) == (True, False, False)
     assert token_hash("203.0.113.9")[:32] not in stored
     assert (case.admit(checked="y").row.state, "Ward Seven" in case.page("clinic").text) == ("answer", False)
 

@@ -25,7 +25,7 @@ from govern.voting.votes.rules.reminders import ReminderStage, due_stage
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.factories import ZONE
-from tests.support.mailbox import send_all
+from tests.support.mailbox import send_all, without_tokens
 from tests.support.pages import leads_to
 from tests.support.votes import YES, simple
 
@@ -108,7 +108,7 @@ def test_nobody_recused_is_told_and_nothing_is_told_of_ballots(house):
     (mail,) = mails("last_day").values()
     assert mail.to == address(house.delegates["M03"])
     for word in ("yes", "turnout", "supplier", "M01", "M02", "Delegate M02"):
-        assert word not in mail.text
+        assert word not in without_tokens(mail.text)
 
 
 def test_an_extension_is_reminded_of_anew_and_a_closed_vote_never(house, vote):

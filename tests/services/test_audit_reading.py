@@ -14,10 +14,11 @@ from tests.support import factories
 from tests.support import votes as story
 from tests.support.pages import has
 
+# Each value is too long, or has the wrong signs, to turn up by chance in the hash or a token of a page.
 SECRETS = {
-    "payment.recorded": ("payment", 1, {"amount": "777.00", "member": "M02"}),
+    "payment.recorded": ("payment", 1, {"amount": "777.00", "member": "Harbour Clinic"}),
     "dunning.held": ("member", 2, {"reason": "Talks about instalments"}),
-    "units.reported": ("unit_report", 1, {"beds": 4711}),
+    "units.reported": ("unit_report", 1, {"beds": 471_147_114_711}),
     "application.examined": ("application", 1, {"findings": "A rival"}),
     "session.hat_changed": ("session", 1, {"to": "seat:1"}),
     "invitation.sent": ("user", 9, {"email": "marta@example.org"}),
@@ -70,8 +71,8 @@ def test_whoever_competes_reads_nothing_of_what_its_pages_hide(app, house):
         assert hidden.isdisjoint(names) is keeps, name
         for action, (_kind, _key, after) in SECRETS.items():
             page = client.get(f"/audit/{entry(action)}").text
-            assert all(str(value) in page for value in after.values()) is keeps, (name, action)
-            assert (action in page) is keeps, (name, action)
+            for secret in (action, *after.values()):
+                assert (str(secret) in page) is keeps, (name, action, secret)
 
 
 def test_a_recusal_hides_the_item_in_the_log_too(app, house):

@@ -34,6 +34,11 @@ def plain(text):
     return " ".join(str(text).split())
 
 
+def without_tokens(text):
+    """The text without the random parts of its links, which now and then spell a short word."""
+    return re.sub(r"(?<=[/=])[\w.-]{32,}", "", text)
+
+
 class Received:
     """One message. ``text`` and ``html``: its two parts. ``files``: the content of each enclosure, by its name."""
 
