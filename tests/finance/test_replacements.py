@@ -229,3 +229,22 @@ def test_a_tax_number_that_is_told_later_is_that_of_whoever_was_billed(clerk):
     db.session.commit()
     numbers = {row["billed to"]: row["tax number"] for row in read_export(clerk, "/dues/export.csv?year=all")}
     assert (numbers["Dental Cañada"], numbers["Grupo Cañada"]) == ("OWN-1", "GROUP-2")
+
+
+@pytest.mark.parametrize("cluster", [{"sender": replace(SENDER, issues="notices")}], indirect=True)
+@pytest.mark.parametrize("address", ["/dues/export.csv?year=all", "/dues/payments/file"])
+@pytest.mark.parametrize("known", ["GROUP-2", ""])
+def test_a_new_payer_does_not_change_who_was_billed_before(clerk, address, known):
+    new_id = correct(clerk, SMALL, billing_name="Grupo Cañada", billing_tax_number=known)
+    number = get_invoice(new_id).number
+    record_payment(SYSTEM, get_member(SMALL), received_on=APRIL, amount_minor=900_00, reference=number)
+    change_member(SYSTEM, get_member(SMALL), tax_number="OWN-1", billing_name="Grupo Sur", billing_tax_number="SUR-3")
+    db.session.commit()
+    (row,) = [row for row in read_export(clerk, address) if number in row.values()]
+    assert (row["billed to"], row["tax number"]) == ("Grupo Cañada", known)
+
+
+def test_money_that_names_no_bill_is_exported_without_a_guess_at_who_was_billed(clerk):
+    pay(SMALL, 7_00)
+    (row,) = read_export(clerk, "/dues/payments/file")
+    assert (row["name"], row["bill"], row["billed to"]) == ("Dental Cañada", "", "")

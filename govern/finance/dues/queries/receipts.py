@@ -1,5 +1,6 @@
 """All that has settled bills, told apart for the accountant: money, withheld tax, banks' fees and discounts."""
 
+from collections.abc import Iterator
 from datetime import date
 from typing import NamedTuple
 
@@ -10,11 +11,12 @@ from govern.extensions import db
 from govern.finance.dues.models import AccountMovement, Payment
 from govern.finance.dues.queries.naming import list_named
 from govern.finance.dues.rules.account import MovementKind
+from govern.finance.invoices.queries.accountant import list_billed_parties
 from govern.people.members.models import Member
 
 
 class Receipt(NamedTuple):
-    """``minor`` is below 0 for a refund. ``number``: of the bill that it names, if any."""
+    """``minor`` is below 0 for a refund. The last three are of the bill that it names, if any."""
 
     on: date
     entry_id: int
@@ -23,6 +25,8 @@ class Receipt(NamedTuple):
     minor: int
     reference: str
     number: str = ""
+    billed_to: str = ""
+    tax_number: str = ""
 
 
 def list_receipts() -> list[Receipt]:
@@ -43,6 +47,16 @@ def list_receipts() -> list[Receipt]:
     for movement, member in db.session.execute(movements.where(AccountMovement.kind.in_(kinds))):
         minor = -movement.amount_minor
         receipts.append(Receipt(movement.on, movement.entry_id or 0, member, movement.kind.value, minor, movement.text))
-    numbers = {entry_id: invoice.number for entry_id, invoice in list_named(None).items()}
     receipts.sort(key=lambda receipt: (receipt.on, receipt.entry_id))
-    return [receipt._replace(number=numbers.get(receipt.entry_id, "")) for receipt in receipts]
+    return list(_with_named_bills(receipts))
+
+
+def _with_named_bills(receipts: list[Receipt]) -> Iterator[Receipt]:
+    named = list_named(None)
+    parties = list_billed_parties(list(set(named.values())))
+    for receipt in receipts:
+        if invoice := named.get(receipt.entry_id):
+            party = parties[invoice.id]
+            yield receipt._replace(number=invoice.number, billed_to=party.name, tax_number=party.tax_number)
+        else:
+            yield receipt

@@ -227,7 +227,7 @@ def payments_file() -> Response:
     for row in list_receipts():
         amount = amount_cell(row.minor, currency)
         member = row.member
-        payer = [member.billed_name, member.billed_tax_number]
+        payer = [row.billed_to, row.tax_number]
         rows.append([row.on, member.code, member.name, row.kind, amount, currency, row.number, row.reference, *payer])
     return send_table(f"payments-{today_here()}", head, rows)
 

@@ -1,6 +1,7 @@
 """What the accountant needs to issue tax invoices for payment notices."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from sqlalchemy import func, select
 from sqlalchemy.orm import aliased
@@ -10,6 +11,7 @@ from govern.finance.invoices.models import AccountantNumber, Invoice, Replacemen
 from govern.finance.invoices.queries.invoices import never_cancelled
 from govern.finance.invoices.queries.papers import parties_of
 from govern.finance.invoices.rules.claims import NOTES
+from govern.finance.invoices.rules.einvoice import Party
 from govern.finance.invoices.rules.references import reference_of
 from govern.people.members.models import Member
 
@@ -29,13 +31,25 @@ ACCOUNTANT_HEAD = (
 )
 
 
+def list_billed_parties(invoices: Sequence[Invoice]) -> dict[int, Party]:
+    """Return by bill the payer as it was billed. A notice without a tax number gets the one given since."""
+    parties = parties_of(invoices)
+    # A payer often tells its tax number only when the accountant asks for it.
+    lacking = [invoice.id for invoice in invoices if invoice.is_notice and not parties[invoice.id].tax_number]
+    statement = select(Invoice.id, Member).join(Member, Member.id == Invoice.member_id).where(Invoice.id.in_(lacking))
+    for invoice_id, member in db.session.execute(statement):
+        party = parties[invoice_id]
+        by_name = {member.name: member.tax_number, member.billed_name: member.billed_tax_number}
+        parties[invoice_id] = replace(party, tax_number=by_name.get(party.name, ""))
+    return parties
+
+
 def list_accountant_cells(invoice_ids: Sequence[int]) -> dict[int, list[str]]:
     """Return by bill or note its cells under ``ACCOUNTANT_HEAD``, with the payer as it was billed."""
     corrected = aliased(Invoice)
     replaced = aliased(Invoice)
     statement = (
-        select(Invoice, corrected.number, replaced.number, AccountantNumber.number, Member)
-        .join(Member, Member.id == Invoice.member_id)
+        select(Invoice, corrected.number, replaced.number, AccountantNumber.number)
         .outerjoin(corrected, corrected.id == func.coalesce(Invoice.corrects_id, Invoice.cancels_id))
         .outerjoin(Replacement, Replacement.invoice_id == Invoice.id)
         .outerjoin(replaced, replaced.id == Replacement.replaced_id)
@@ -43,19 +57,15 @@ def list_accountant_cells(invoice_ids: Sequence[int]) -> dict[int, list[str]]:
         .where(Invoice.id.in_(invoice_ids))
     )
     rows = db.session.execute(statement).all()
-    parties = parties_of([row.Invoice for row in rows])
+    parties = list_billed_parties([row.Invoice for row in rows])
     cells = {}
-    for invoice, corrects, replaces, accountant_number, member in rows:
+    for invoice, corrects, replaces, accountant_number in rows:
         party = parties[invoice.id]
-        tax_number = party.tax_number
-        if invoice.is_notice and not tax_number:
-            # A payer often tells its tax number only when the accountant asks for it.
-            tax_number = member.billed_tax_number if party.name == member.billed_name else member.tax_number
         cells[invoice.id] = [
             party.name,
             ", ".join(party.address.splitlines()),
             party.country,
-            tax_number,
+            party.tax_number,
             party.tax_exemption,
             party.reference,
             party.order,
