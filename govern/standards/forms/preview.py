@@ -56,9 +56,7 @@ class PreviewForm(SourceForm):
 
     def is_for(self, text: str) -> bool:
         """Return whether its choices were made for this text. They name paragraphs by their place."""
-        # A page from before an upgrade asked about lists, and not whom they bind.
-        is_outdated = any(name.startswith("list-") or value == "explanation" for name, value in request.form.items())
-        return self.shown.data == texts.hash_of(text) and not is_outdated
+        return self.shown.data == texts.hash_of(text)
 
     def apply_to(self, choices: Mapping[int, Choice], categories: Collection[str]) -> dict[int, Choice]:
         """Return the choices as they were sent. One that cannot be understood becomes a question."""

@@ -62,6 +62,7 @@ from govern.standards.rules.clauses import Basis, Clause, Relation, common_bases
 from govern.standards.rules.codes import free_code, next_code
 from govern.standards.rules.faults import insist, lacks_source, says_opposite, still_open, stray_duties, turned_round
 from govern.standards.rules.levels import Level
+from govern.standards.rules.list_answers import has_list_answers, settle_lists
 from govern.voting.bylaws.rules.access import may_write_bylaws
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.votes import get_motion
@@ -301,12 +302,15 @@ def _save_preview(draft: Draft, form: PreviewForm, blocks: Sequence[Block], *, c
         name_source(actor(), draft, form.basis)
 
 
-def _answered(draft: Draft, form: PreviewForm) -> list[Block]:
+def _answered(draft: Draft, form: PreviewForm, *, confirm: bool = True) -> list[Block]:
     """Return the paragraphs of a draft as its page sent them. Only what was shown can be confirmed."""
     blocks = list(read_blocks(draft.text))
-    if form.shown.data:
-        if not form.is_for(draft.text):
-            raise RuleBrokenError(_("Someone else has changed this draft. Check your answers and submit them again."))
+    was_shown = bool(form.shown.data)
+    if was_shown and not form.is_for(draft.text):
+        raise RuleBrokenError(_("Someone else has changed this draft. Check your answers and submit them again."))
+    if has_list_answers(request.form):
+        blocks = settle_lists(blocks, request.form, confirm=confirm and was_shown, taken=_taken_codes(draft))
+    elif was_shown:
         categories = wording().categories
         offered = list_choices(blocks, categories)
         choices = form.apply_to(offered, categories)
@@ -349,7 +353,7 @@ def set_kind(draft: Draft) -> Response:
         at = _find_paragraph(read_blocks(draft.text), int(place), mark)
 
     def act() -> None:
-        blocks = _with_kind(draft, _answered(draft, form), at, kind)
+        blocks = _with_kind(draft, _answered(draft, form, confirm=False), at, kind)
         _save_preview(draft, form, blocks, confirm=False)
 
     if not accepted(form, act):
