@@ -88,13 +88,13 @@ def test_stored_points_are_edited_and_amended_in_their_own_words(demo_app):
     assert client.get(f"{vote}/discussion").text.partition('id="text"')[2].count(GAP["reason"]) == 1
     stray = _amend(client, vote, "3-adverts/p1", words="Each clinic must name a nurse.")
     assert "Each clinic must name a nurse." in refusal(stray)
-    changed = turned | {"level": "", "text": "b) pay any doctor."}
+    changed = turned | {"level": "", "categories_asked": "", "text": "b) pay any doctor."}
     unsourced = _amend(client, vote, "3.b", **changed)
     assert (unsourced.status_code, "3.b has no source" in unsourced.text) == (422, True)
     source = {f"sources-0-{name}": value for name, value in GAP.items()}
     softened = changed | source | {"level": "MUST NOT", "lead": "Members should not:"}
     asked = _amend(client, vote, "3.b", **softened)
-    assert (asked.status_code, re.findall(r'<option selected value="((?:MUST|SHOULD)[^"]*)', asked.text)) == (422, [])
+    assert (asked.status_code, '<option selected value="SHOULD NOT"' in asked.text) == (422, True)
     assert _amend(client, vote, "3.b", **softened, level_asked="yes").status_code == 303
     proposed = _amend(client, vote, "3.b", **changed, **source, added="c) lie.", added_code="3.c").location
     assert [(each.code, each.level) for each in read_clauses(_newest(Amendment.new_text))] == [
@@ -291,7 +291,7 @@ def test_an_amendment_that_names_other_members_is_asked_about_its_categories(dem
         "Recovery places and clinics must have an agreement with a hospital.",
         "Recovery places must have an agreement with a clinic.",
     ):
-        asked = _amend(client, vote, "1", text=words, **left)
+        asked = _amend(client, vote, "1", text=words, categories_asked="", **left)
         assert "names different members" in refusal(asked)
         assert re.search(r'name="categories_asked"[^>]*value="yes"', asked.text)
     assert _amend(client, vote, "1", text=words, categories_asked="yes", **left).status_code == 303

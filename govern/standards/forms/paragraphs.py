@@ -1,6 +1,6 @@
 """The forms for one paragraph of a standard, and for its source."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, replace
 from typing import Any, Self
 
@@ -21,6 +21,7 @@ from wtforms import (
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length, ValidationError
 
+from govern import texts
 from govern.kernel.errors import InputError
 from govern.standards.forms.commitments import LONGEST
 from govern.standards.rules.audiences import CategoryNames
@@ -29,7 +30,8 @@ from govern.standards.rules.clauses import Basis, Clause, Relation
 from govern.standards.rules.codes import is_code
 from govern.standards.rules.faults import REASONED, insist, says_opposite, turned_round
 from govern.standards.rules.levels import Level
-from govern.standards.rules.suggestions import signs_of_level
+from govern.standards.rules.rewording import needs_level, propose_label, sounds_optional
+from govern.standards.rules.suggestions import signs_of_level, suggest_label, suggest_level
 from govern.texts.markers import read_marker
 from govern.voting.votes.forms.motions import PassageForm
 from govern.web.forms import CheckboxList, EditForm, text_value
@@ -51,6 +53,12 @@ RELATION_NAMES = {
     Relation.EXCEEDS: _l("It requires more than the law does."),
     Relation.GAP: _l("No law requires it."),
 }
+CHECK_LEVEL = _l("Check that the level selected below fits your wording, then submit it again.")
+CHECK_CATEGORIES = _l("The wording names different members. Check the categories selected below, then submit it again.")
+
+
+def value_of_level(level: Level) -> str:
+    return "" if level is Level.AS_WORDED else level.value
 
 
 def as_choices(names: Mapping[Any, Any]) -> list[SelectChoice]:
@@ -61,10 +69,10 @@ def _one_line(field: Field) -> str:
     return " ".join(text_value(field).split())
 
 
-def _ticked(field: CheckboxList, stored: tuple[str, ...]) -> tuple[str, ...]:
+def ticked(field: CheckboxList, stored: tuple[str, ...]) -> tuple[str, ...]:
     """Return the ticked categories. The same ones keep their stored order, or the text would seem to have changed."""
-    ticked = tuple(field.data or ())
-    return stored if set(stored) == set(ticked) else ticked
+    chosen = tuple(field.data or ())
+    return stored if set(stored) == set(chosen) else chosen
 
 
 class SourceFields(Form):
@@ -108,7 +116,11 @@ class SourceForm(FlaskForm, SourceFields):
 
 
 class ParagraphForm(EditForm, PassageForm):
-    """One paragraph of a draft, or the new words that an amendment proposes for it."""
+    """One paragraph of a draft, or the new words that an amendment proposes for it.
+
+    A question is put only to a form that carries its hidden field, so the forms of earlier releases save what they
+    always did. ``asked_about``: the mark of the words for which a level was proposed.
+    """
 
     template = "standards/drafts/paragraph_fields.html"
     block: Block | None = None
@@ -120,6 +132,7 @@ class ParagraphForm(EditForm, PassageForm):
     text = TextAreaField(_l("Words"), [Length(max=LONGEST_PARAGRAPH)])
     code = StringField(_l("Code"))
     level = SelectField(_l("Level"), choices=as_choices(_LEVELS_OR_WORDS), default="")
+    asked_about = HiddenField()
     level_asked = HiddenField()
     categories_asked = HiddenField()
     insisted = BooleanField(_l("This is the level we intend"))
@@ -144,7 +157,7 @@ class ParagraphForm(EditForm, PassageForm):
             data["kind"] = Kind.CLAUSE.value
         if clause := block.clause:
             data |= asdict(clause)
-            data["level"] = "" if clause.level is Level.AS_WORDED else clause.level.value
+            data["level"] = value_of_level(clause.level)
             data["binds"] = list(clause.binds)
             data["partner_categories"] = list(clause.partner_categories)
             data["partner"] = clause.partner and not clause.partner_categories
@@ -160,44 +173,79 @@ class ParagraphForm(EditForm, PassageForm):
             row.form.offer(laws)
         return form
 
-    def validate_level(self, level: SelectField) -> None:
-        """Take away a label that was only left standing beside words that it may no longer fit, and say so."""
-        stored = self.block.clause if self.block and self.block.text else None
-        words = text_value(self.text)
-        if stored is None or not words or self.kind.data != Kind.CLAUSE:
-            return
-        is_left = level.data == stored.level and not self.level_asked.data
-        signs_before = signs_of_level(stored.written or stored.words, stored.lead)
-        if is_left and signs_before != signs_of_level(words, self._lead()):
-            self.level_asked.data = "yes"
-            level.data = ""
-            raise ValidationError(_("The level may not fit the new wording. Choose it again, or go on without one."))
-
     def blocks(self) -> list[Block]:
-        """Return what was typed: nothing where the words were deleted. InputError for a code that cannot be."""
+        """Return what was typed: nothing where the words were deleted. InputError for a wrong code, or a question."""
         words = "\n".join(text_value(self.text).splitlines())
-        found = [self._block(words)] if words else []
+        typed: dict[SelectField, Block] = {}
+        if words:
+            typed[self.level] = self._block(words)
         if added := "\n".join(text_value(self.added).splitlines()):
             lead = self._lead() if read_marker(added) else ""
-            level = Level(self.added_level.data or Level.AS_WORDED)
-            found.append(clause_block(self._clause(self.added_code, level).worded(added, lead)))
-        self._check_categories(found)
+            level = self._read_level(self.added_level, added, lead)
+            typed[self.added_level] = clause_block(self._clause(self.added_code, level).worded(added, lead))
+        clauses = {field: block.clause for field, block in typed.items() if block.clause}
+        if self.block and self.block.clause:
+            stored = self.block.clause
+            if questions := self._ask_levels(stored, clauses) + self._ask_categories(stored, clauses.values()):
+                raise InputError(questions)
+        return self._with_levels_checked(list(typed.values()))
+
+    def _read_level(self, field: SelectField, words: str, lead: str) -> Level:
+        if field.data or self.categories_asked.raw_data:
+            return Level(field.data or Level.AS_WORDED)
+        # In release 1de8ad2 every clause had a level, and an empty field stood for the one that its words name.
+        level = suggest_level(words, lead)
+        if level is None and sounds_optional(f"{lead} {words}"):
+            raise InputError(str(CHECK_LEVEL))
+        return level or Level.AS_WORDED
+
+    def _ask_levels(self, stored: Clause, clauses: Mapping[SelectField, Clause]) -> list[str]:
+        """Select the label that the words propose in each field that may not fit them, and return the question."""
+        mark = texts.hash_of(" ".join(clause.words for clause in clauses.values()))[:12]
+        if self.asked_about.data == mark:
+            return []
+        doubtful = [field for field, clause in clauses.items() if self._doubts_level(field, stored, clause)]
+        if not doubtful:
+            return []
+        for field in doubtful:
+            field.data = value_of_level(propose_label(clauses[field]))
+        self.asked_about.data = mark
+        self.level_asked.data = "yes"
+        return [str(CHECK_LEVEL)]
+
+    def _doubts_level(self, field: SelectField, stored: Clause, clause: Clause) -> bool:
+        if not self.asked_about.raw_data:
+            return field is self.level and self._doubted_level_in_earlier_release(stored, clause)
+        # The words were changed after the question, so a label that was only proposed may no longer fit them.
+        if self.asked_about.data and not clause.level.is_binding:
+            return clause.level is not propose_label(clause)
+        if field is self.added_level:
+            stored = Clause("", Level.AS_WORDED, "")
+        return needs_level(stored, clause)
+
+    def _doubted_level_in_earlier_release(self, stored: Clause, clause: Clause) -> bool:
+        if self.level.data != stored.level or self.level_asked.data:
+            return False
+        suggest = suggest_label if self.categories_asked.raw_data else suggest_level
+        before = signs_of_level(stored.written or stored.words, stored.lead, suggest)
+        return before != signs_of_level(clause.written or clause.words, clause.lead, suggest)
+
+    def _ask_categories(self, stored: Clause, clauses: Iterable[Clause]) -> list[str]:
+        """Ask once where the new words name other members than the boxes that were left as they were."""
+        if self.categories_asked.data or not self.categories_asked.raw_data:
+            return []
+        if not any(self.category_names.names_others(stored, clause) for clause in clauses):
+            return []
+        self.categories_asked.data = "yes"
+        return [str(CHECK_CATEGORIES)]
+
+    def _with_levels_checked(self, found: Sequence[Block]) -> list[Block]:
+        """Refuse a level that says the opposite of its words, unless it is insisted on."""
         turned = turned_round(found)
         if turned and not self.insisted.data:
             self.is_turned = True
             raise InputError([says_opposite(clause) for clause in turned])
         return insist(found, {clause.mark for clause in turned})
-
-    def _check_categories(self, found: Sequence[Block]) -> None:
-        """Ask once where the new words name other members than the boxes that were left as they were."""
-        stored = self.block.clause if self.block else None
-        if stored is None or self.categories_asked.data:
-            return
-        if any(block.clause and self.category_names.names_others(stored, block.clause) for block in found):
-            self.categories_asked.data = "yes"
-            raise InputError(
-                _("The wording names different members. Check the categories selected below, then submit it again.")
-            )
 
     def written(self) -> str:
         return "\n\n".join(block.stored for block in self.blocks())
@@ -220,7 +268,7 @@ class ParagraphForm(EditForm, PassageForm):
         if self.block and not self.block.clause and not self.code.raw_data:
             # The form of a heading or explanation has no details, so the draft asks whom this new clause binds.
             return ask_about(Clause("", Level.AS_WORDED, "").worded(words, lead))
-        level = Level(self.level.data or Level.AS_WORDED)
+        level = self._read_level(self.level, words, lead)
         stored = self.block.clause if self.block else None
         clause = replace(
             self._clause(self.code, level),
@@ -228,7 +276,7 @@ class ParagraphForm(EditForm, PassageForm):
             judged=_one_line(self.judged),
             proof=_one_line(self.proof),
             partner=bool(self.partner.data or self.partner_categories.data),
-            partner_categories=_ticked(self.partner_categories, stored.partner_categories if stored else ()),
+            partner_categories=ticked(self.partner_categories, stored.partner_categories if stored else ()),
             confirmed=stored.confirmed if stored else "",
         )
         if stored and not stored.written and stored.level == level and stored.words == words and not lead:
@@ -242,5 +290,5 @@ class ParagraphForm(EditForm, PassageForm):
             raise InputError(_("Give the clause a code such as C-11 or 4.2."))
         bases = tuple(row.form.basis for row in self.sources if row.form.basis)
         stored = self.block.clause if self.block else None
-        binds = _ticked(self.binds, stored.binds if stored else ())
+        binds = ticked(self.binds, stored.binds if stored else ())
         return Clause(code=text_value(code), level=level, words="", binds=binds, bases=bases)

@@ -12,6 +12,7 @@ from markupsafe import Markup
 from govern import texts
 from govern.people.members.queries.categories import list_categories
 from govern.services.cluster.queries import list_departments, today_here
+from govern.standards.forms.amendments import build_amendment_form
 from govern.standards.forms.paragraphs import ParagraphForm
 from govern.standards.models import Edition
 from govern.standards.queries.editions import Course, find_course, find_earlier, list_courses
@@ -261,7 +262,7 @@ def amendment_form(passage: str) -> ParagraphForm | None:
     block = read_block(passage)
     if not block.clause and not block.is_note:
         return None
-    return ParagraphForm.of(block, wording().categories, wording().laws, sent=request.method == "POST")
+    return build_amendment_form(block, wording().categories, wording().laws)
 
 
 def editor(motion: Motion) -> str | None:

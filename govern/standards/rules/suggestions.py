@@ -5,6 +5,7 @@ for advice and permissions, and to notice a label that contradicts them.
 """
 
 import re
+from collections.abc import Callable
 
 from govern import texts
 from govern.kernel.texts import plain_words
@@ -109,11 +110,18 @@ def is_sentence(point: str) -> bool:
     return words[:1].isupper() and bool(levels_in(first_sentence))
 
 
-def signs_of_level(words: str, lead: str) -> tuple[object, ...]:
+def signs_of_level(
+    words: str, lead: str, suggest: Callable[[str, str], Level | None] = suggest_label
+) -> tuple[object, ...]:
     """Return what must stay the same for a label to outlast a rewording: the lead-in, and the words that show it."""
     suggested = suggest_level(words, lead)
     if suggested is None:
         # Nothing here can tell whether other words say the opposite.
         return lead.split(), plain_words(words)
-    levels, rest = find_levels(without_marker(words))
-    return lead.split(), suggest_label(words, lead), levels, len(_NEGATION.findall(rest))
+    return lead.split(), suggest(words, lead), levels_in(without_marker(words)), count_negations(words)
+
+
+def count_negations(words: str) -> int:
+    """Return how many negations stand outside the words of a level."""
+    _levels, rest = find_levels(without_marker(words))
+    return len(_NEGATION.findall(rest))
