@@ -177,6 +177,16 @@ class Edition(Model):
     keeps_answers: Mapped[bool] = mapped_column(default=True, server_default=false())
 
     standard: Mapped[Standard] = relationship(viewonly=True)
+    revision: Mapped["Revision | None"] = relationship(cascade="all, delete-orphan")
+
+
+class Revision(Model):
+    """The next text of an edition that is a motion already, until the secretariat confirms or discards it."""
+
+    __tablename__ = "standard_revision"
+
+    edition_id: Mapped[int] = mapped_column(ForeignKey("standard_edition.id"), primary_key=True)
+    text: Mapped[str]
 
 
 @certified()
