@@ -13,7 +13,7 @@ from govern.services.notifications.actions.formats import link
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Parts, parts_of
 from govern.standards.queries.editions import list_adopted, list_courses
-from govern.tasks.mails.readers import readers_for_owner
+from govern.tasks.mails.readers import readers_for_member, readers_for_owner
 from govern.tasks.rules import Owner
 from govern.voting.votes.models import Decision
 
@@ -21,12 +21,19 @@ MailText = tuple[str, Parts, str]
 """Subject, text and button of a mail."""
 
 
-def mail_owner(owner: Owner, key: str, path: str, words: Callable[[], MailText], *, but: int = 0) -> None:
+def mail_owner(  # noqa: PLR0913 - a mail and its readers
+    owner: Owner, key: str, path: str, words: Callable[[], MailText], *, but: int = 0, stand_in: bool = True
+) -> None:
     """Email everybody who answers for a member or body, in their language, with a button that leads to ``path``.
 
     Nobody gets the same ``key`` twice. ``but`` is the id of the user who acted, and so needs no email.
+    ``stand_in``: the secretariat gets it for a member for which nobody acts.
     """
-    for reader in readers_for_owner(owner).values():
+    if stand_in or owner.member_id is None:
+        readers = readers_for_owner(owner)
+    else:
+        readers = readers_for_member(owner.member_id)
+    for reader in readers.values():
         user = reader.user
         if user.id != but:
             with translated_for(user):

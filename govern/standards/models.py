@@ -53,6 +53,9 @@ class Evidence(Checked, Model):
     It covers a time, and ends on its own day; a licence has its own. ``ended_at`` without ``confirmed_at``: the other
     member said no, or was not asked any more. ``lapse_told_to``: the side of an agreement that has heard that the
     other one is out of the network.
+
+    Evidence that is offered again gets a row, and so a verdict, of its own; ``original_id`` names its first row.
+    ``member_ends_on`` and ``partner_ends_on``: the last day that each side has set by ending it, and can take back.
     """
 
     __tablename__ = "evidence"
@@ -70,10 +73,16 @@ class Evidence(Checked, Model):
     added_at: Mapped[datetime] = mapped_column(Instant)
     added_by: Mapped[str]
     lapse_told_to: Mapped[int | None] = mapped_column(ForeignKey("member.id"))
+    original_id: Mapped[int | None] = mapped_column(ForeignKey("evidence.id"))
+    member_ends_on: Mapped[date | None]
+    partner_ends_on: Mapped[date | None]
 
     member: Mapped[Member] = relationship(foreign_keys=member_id, viewonly=True)
     licence: Mapped[Licence | None] = relationship(viewonly=True)
     partner: Mapped[Member | None] = relationship(foreign_keys=partner_id, viewonly=True)
+
+    def last_day_set_by(self, member_id: int | None) -> date | None:
+        return self.member_ends_on if member_id == self.member_id else self.partner_ends_on
 
 
 @certified()
@@ -117,6 +126,15 @@ class Gap(Model):
     standard_id: Mapped[int] = mapped_column(ForeignKey("standard.id"), primary_key=True)
     code: Mapped[str] = mapped_column(primary_key=True)
     since: Mapped[date]
+
+
+class Announcement(Model):
+    """An adoption of an edition of which the members have been told. One more row has the day on which that began."""
+
+    __tablename__ = "standard_announcement"
+
+    key: Mapped[str] = mapped_column(primary_key=True)
+    made_on: Mapped[date]
 
 
 @certified()

@@ -128,7 +128,7 @@ def select_agreements(day: date) -> Select[*tuple[Any, ...]]:
             Member.name.label("other_side"),
         )
         .join_from(Evidence, Member, Member.id == other_side_id)
-        .where(or_(handed_it_in, is_partner), in_effect(day))
+        .where(or_(handed_it_in, is_partner), in_effect(day), Evidence.original_id.is_(None))
         .order_by(Evidence.id)
     )
 
@@ -179,7 +179,9 @@ def _returned_evidence(member_id: int, today: date) -> Iterator[PendingItem]:
 def _select_returned(today: date) -> Select[*tuple[Any, ...]]:
     """Select the evidence that was sent back, until the member ends it or hands in something else."""
     later = aliased(Evidence)
-    was_followed = exists().where(later.member_id == Evidence.member_id, later.added_at > Evidence.checked_at)
+    was_followed = exists().where(
+        later.member_id == Evidence.member_id, later.added_at > Evidence.checked_at, later.original_id.is_(None)
+    )
     return (
         select(Evidence.id, Evidence.title)
         .where(

@@ -17,11 +17,19 @@ from govern.services.cluster.queries import has_data
 from govern.services.cluster.rules.settings import Extra
 from govern.services.cluster.signals import extra_data
 from govern.services.jobs.signals import daily_jobs, jobs, slow_jobs
+from govern.standards.actions.announcing import announce
+from govern.standards.actions.answers import recount_outdated, recount_soon
 from govern.standards.actions.editions import enter_adopted
 from govern.standards.actions.evidence import follow_agreements
 from govern.standards.actions.gaps import store_gaps
 from govern.standards.actions.on_paper import EDITION_DRAFT
-from govern.standards.actions.reminders import follow_review, plan_reminders, remind_members, tell_board
+from govern.standards.actions.reminders import (
+    follow_annulment,
+    follow_review,
+    plan_reminders,
+    remind_members,
+    tell_board,
+)
 from govern.standards.actions.review_dates import SOURCE, assign_due_reviews
 from govern.standards.holdings import list_holdings
 from govern.standards.mails import say_in_force
@@ -36,7 +44,7 @@ from govern.standards.routes.notation import NOTATION
 from govern.standards.routes.search import find_clauses
 from govern.standards.rules.access import may_manage_standards, may_read_standards
 from govern.tasks.signals import source_links
-from govern.voting.votes.signals import before_notice, notations, replaced_editions, settled
+from govern.voting.votes.signals import annulled, before_notice, notations, replaced_editions, settled
 from govern.web.navigation import NavEntry
 from govern.web.signals import nav_entries
 
@@ -67,10 +75,18 @@ def register(app: Flask) -> None:
     daily_jobs.fill(
         app, {"standards.follow_commitments": plan_reminders, "standards.assign_reviews": assign_due_reviews}
     )
-    slow_jobs.fill(app, {"standards.remind_members": remind_members})
+    slow_jobs.fill(
+        app,
+        {
+            "standards.remind_members": remind_members,
+            "standards.announce": announce,
+            "standards.recount": recount_outdated,
+        },
+    )
     jobs.fill(app, {"standards.tell_board": tell_board})
     standing_changed.connect(app, follow_agreements, store_gaps)
-    roll_changed.connect(app, store_gaps)
+    roll_changed.connect(app, store_gaps, recount_soon)
+    annulled.connect(app, follow_annulment)
     ended.connect(app, follow_review)
     before_notice.connect(app, find_faults_of_motion)
     draft_kinds.fill(app, {"standard": EDITION_DRAFT})

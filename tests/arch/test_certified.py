@@ -60,6 +60,7 @@ NOT_CERTIFIED = {
         "open_item member_credit search_document engagement"
     ),
     "only remind or propose, and a person decides": "standard_waiting standard_gap account_memory",
+    "only keeps an email from being sent twice": "standard_announcement",
     "preferences, which decide nothing": (
         "mail_opt_out summary_reader calendar_feed saved_mapping setup_skip cluster_logo"
     ),

@@ -14,9 +14,10 @@ from govern.people.members.queries.register import get_member
 from govern.people.members.rules.status import MemberStatus
 from govern.services.jobs.actions.queue import run_due
 from govern.standards.actions.reminders import plan_reminders, remind_members
+from govern.standards.models import Standard
 from tests.support import factories
 from tests.support.cases import Cluster, on, undertaking
-from tests.support.commitments import TODAY, add, client_of, file, say, staff_of, world  # noqa: F401 - a fixture
+from tests.support.commitments import CARE, TODAY, add, adopt, client_of, file, line_of, say, staff_of, world  # noqa: F401 - a fixture
 from tests.support.mailbox import Mailbox
 
 
@@ -47,6 +48,31 @@ def test_an_agreement(world):  # noqa: F811
     with clock.frozen_at(clock.now() + timedelta(days=1)):
         remind_members({"members": [world["lumen"]]})()
         box.one("agreement-missing", to=to_lumen).says("You need an agreement for A-01")
+
+
+@pytest.mark.reads_back("mail:standard-in-force", "mail:agreement-offered", "mail:agreement-resumed")
+def test_an_agreement_under_a_new_edition(world):  # noqa: F811
+    box = Mailbox()
+    lumen, to_lumen, to_sorriso = client_of(world, "lumen"), address_of(world, "lumen"), address_of(world, "sorriso")
+    for code in ("A-01", "C-01"):
+        say(lumen, world, "lumen", code)
+    page = add(lumen, world, "lumen", "A-01", source=f"member-{world['sorriso']}", title="Night cover").location
+    client_of(world, "sorriso").post(f"{page}/confirmation")
+    adopt(db.session.get_one(Standard, world["care"]), "2.0", CARE.replace("after surgery", "after any surgery"), TODAY)
+    plan_reminders()
+    db.session.commit()
+    run_due()
+    mail = box.one("standard-in-force", to=to_lumen)
+    mail.says("Care Standard 2.0", "Fri 20 Nov 2026", "2 clauses by Mon 8 Feb 2027", "1 clause by Thu 18 Feb 2027")
+    mail.says("Night cover", "Sorriso Dental")
+
+    fields = {"evidence": "1", "words": line_of(world, "lumen", "A-01").question.key}
+    lumen.post(f"/standards/commitments/{world['lumen']}/evidence/again", data=fields)
+    box.one("agreement-offered", to=to_sorriso).says("Lumen Eye Clinic", "Night cover", "after any surgery")
+    lumen.post(f"{page}/end", data={"last_day": "2026-12-31"})
+    box.one("agreement-ended", to=to_sorriso).says("Night cover", "Thu 31 Dec 2026")
+    lumen.post(f"{page}/end/undo")
+    box.one("agreement-resumed", to=to_sorriso).says("Night cover", "Lumen Delegate")
 
 
 @pytest.mark.reads_back(

@@ -120,6 +120,7 @@ LEFT_OUT = {
         minutes_upload table_import import_run import_change import_progress saved_mapping past_import past_payment""",
     _("Data that Govern keeps only for internal use, such as the search index."): """
         job submission stuck_work making making_part search_document server_event setup_skip seal_failure roll_block
+        standard_announcement
         standard_waiting standard_gap account_memory system_task last_check deleted_key minutes_notes minutes_page
         year_to_correct standard_revision""",
 }

@@ -2,17 +2,22 @@
 
 from collections.abc import Sequence
 from datetime import date
+from functools import partial
+from uuid import uuid4
 
-from sqlalchemy import delete
+from sqlalchemy import delete, select
 
 from govern.database import upsert_into
+from govern.database.statements import has_rows
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
-from govern.standards.models import Answer, Waiting
-from govern.standards.queries.commitments import count_waiting, find_party, open_book
+from govern.services.jobs.actions.queue import enqueue
+from govern.services.jobs.rules import Finish
+from govern.standards.models import Answer, Standard, Waiting
+from govern.standards.queries.commitments import count_waiting, find_party, list_parties, list_waiting, open_book
 from govern.standards.queries.questions import Question
 from govern.standards.rules.commitments import Choice, check_answer
 
@@ -68,3 +73,20 @@ def recount(*member_ids: int) -> None:
             # Two people of one member may answer at the same time.
             added = upsert_into(Waiting).values(member_id=member.id, standard_id=standard_id, **values)
             db.session.execute(added.on_conflict_do_update(index_elements=["member_id", "standard_id"], set_=values))
+
+
+def recount_soon() -> None:
+    """Queue a count for all members, so that Home does not show yesterday's number after a change of category."""
+    if has_rows(select(Standard.id)):
+        enqueue(f"commitments:count:{uuid4().hex}", "standards.recount", {})
+
+
+def recount_outdated(_arguments: object = None) -> Finish:
+    """Find the members whose stored count is wrong, and return the function that stores it. This is a slow job."""
+    today = today_here()
+    members = list_parties(today)
+    member_ids = [member.id for member in members]
+    book = open_book(today, *member_ids)
+    stored = list_waiting(member_ids)
+    outdated = [member.id for member in members if count_waiting(member, book.lines_of(member)) != stored[member.id]]
+    return partial(recount, *outdated)

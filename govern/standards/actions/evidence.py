@@ -1,4 +1,4 @@
-"""Handing in, confirming and ending evidence and agreements."""
+"""Handing in and confirming evidence and agreements."""
 
 from collections.abc import Callable, Collection, Sequence
 from datetime import date
@@ -16,7 +16,6 @@ from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
-from govern.standards.actions.gaps import store_gaps
 from govern.standards.mails import MailText, mail_owner
 from govern.standards.models import Evidence, EvidenceClause
 from govern.standards.queries.evidence import concerns, in_effect, lock_evidence, out_of_network
@@ -56,15 +55,7 @@ def add_evidence(  # noqa: PLR0913 - the fields of a piece of evidence
     piece = Evidence(member_id=member_id, added_at=clock.now(), added_by=actor.signature, **values)
     db.session.add(piece)
     db.session.flush()
-    for question in questions:
-        served = EvidenceClause(
-            evidence_id=piece.id,
-            standard_id=question.adopted.standard.id,
-            edition_id=question.adopted.edition.id,
-            code=question.clause.code,
-        )
-        db.session.add(served)
-    db.session.flush()
+    link_questions(piece, questions)
     record(actor, "evidence.added", "evidence", piece.id, after={"member": member_id, **values})
     # Evidence that is neither a licence nor an agreement needs a file, and add_papers refuses it without one.
     needs_files = licence_id is None and partner_id is None
@@ -74,8 +65,20 @@ def add_evidence(  # noqa: PLR0913 - the fields of a piece of evidence
             raise InputError(refused)
     if partner_id is not None:
         name = get_member(member_id).name
-        _mail_about_agreement(piece, partner_id, "asked", lambda: _write_request(name, piece.title))
+        mail_about_agreement(piece, partner_id, "asked", lambda: _write_request(name, piece.title))
     return piece
+
+
+def link_questions(piece: Evidence, questions: Collection[Question]) -> None:
+    for question in questions:
+        served = EvidenceClause(
+            evidence_id=piece.id,
+            standard_id=question.adopted.standard.id,
+            edition_id=question.adopted.edition.id,
+            code=question.clause.code,
+        )
+        db.session.add(served)
+    db.session.flush()
 
 
 def _check_partner(partner_id: int, questions: Collection[Question]) -> None:
@@ -98,22 +101,10 @@ def confirm_agreement(actor: Actor, evidence_id: int) -> None:
         raise RuleBrokenError(_("This agreement has already been confirmed."))
     piece.confirmed_at = clock.now()
     record(actor, "evidence.confirmed", "evidence", piece.id)
-    _mail_about_agreement(piece, piece.member_id, "confirmed", lambda: _write_confirmation(actor, piece.title))
+    mail_about_agreement(piece, piece.member_id, "confirmed", lambda: _write_confirmation(actor, piece.title))
 
 
-def withdraw_evidence(actor: Actor, evidence_id: int) -> None:
-    """End evidence, so that it proves nothing any more. A partner who never confirmed it thereby says no."""
-    piece = lock_unended(evidence_id)
-    piece.ended_at = clock.now()
-    piece.ended_by = actor.signature
-    record(actor, "evidence.ended", "evidence", piece.id)
-    if piece.partner_id is not None:
-        store_gaps(piece.member_id)
-        for side in (piece.member_id, piece.partner_id):
-            _mail_about_agreement(piece, side, "ended", lambda: _write_ending(actor, piece), but=actor.user_id)
-
-
-def _mail_about_agreement(
+def mail_about_agreement(
     piece: Evidence, member_id: int, what: str, words: Callable[[], MailText], *, but: int = 0
 ) -> None:
     mail_owner(
@@ -131,13 +122,6 @@ def _write_confirmation(actor: Actor, title: str) -> MailText:
     return _("Your agreement has been confirmed: %(title)s", title=title), text, _("See the agreement")
 
 
-def _write_ending(actor: Actor, piece: Evidence) -> MailText:
-    text = _("%(by)s has ended it. It no longer counts as evidence.", by=actor.signature)
-    if piece.confirmed_at is None:
-        return _("Agreement not confirmed: %(title)s", title=piece.title), text, _("See the agreement")
-    return _("Agreement ended: %(title)s", title=piece.title), text, _("See the agreement")
-
-
 def lock_unended(evidence_id: int) -> Evidence:
     piece = lock_evidence(evidence_id)
     if piece.ended_at is not None:
@@ -152,7 +136,7 @@ def follow_agreements(*member_ids: int) -> None:
     """
     today = today_here()
     statement = select(Evidence).where(concerns(*member_ids), Evidence.confirmed_at.is_not(None), in_effect(today))
-    agreements = db.session.scalars(statement.order_by(Evidence.id)).all()
+    agreements = db.session.scalars(statement.where(Evidence.original_id.is_(None)).order_by(Evidence.id)).all()
     if not agreements:
         return
     out = set(db.session.scalars(out_of_network(today)))
@@ -163,7 +147,7 @@ def follow_agreements(*member_ids: int) -> None:
             gone = piece.member
             if left_alone == piece.member_id and piece.partner:
                 gone = piece.partner
-            _mail_about_agreement(piece, left_alone, f"lapsed-{today}", partial(_write_lapse, gone.name, piece.title))
+            mail_about_agreement(piece, left_alone, f"lapsed-{today}", partial(_write_lapse, gone.name, piece.title))
         # This is cleared when the partner is back, so that a second lapse is told again.
         piece.lapse_told_to = left_alone
 

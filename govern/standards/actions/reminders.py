@@ -5,6 +5,7 @@ from collections.abc import Callable, Mapping, Sequence
 from datetime import date, timedelta
 from functools import partial
 from typing import Any
+from uuid import uuid4
 
 from flask_babel import gettext as _
 from flask_babel import ngettext
@@ -12,7 +13,7 @@ from sqlalchemy import delete, func, select
 
 from govern.database import Folded
 from govern.extensions import db
-from govern.kernel import clock
+from govern.kernel.actor import Actor
 from govern.kernel.messages import shown
 from govern.people.bodies.queries import list_bodies
 from govern.people.bodies.rules import BodyKind
@@ -22,14 +23,17 @@ from govern.services.cluster.queries import find_cluster, today_here
 from govern.services.jobs.actions.queue import enqueue
 from govern.services.jobs.rules import Finish
 from govern.services.notifications.rules.shape import Item, Listing
+from govern.standards.actions.announcing import plan_announcements
 from govern.standards.actions.answers import recount
 from govern.standards.actions.evidence import follow_agreements
 from govern.standards.actions.gaps import store_gaps
 from govern.standards.mails import MailText, mail_owner
 from govern.standards.models import Gap, Standard, Waiting
 from govern.standards.queries.commitments import CommitmentLine, count_waiting, list_parties, list_waiting, open_book
+from govern.standards.queries.editions import list_courses
 from govern.standards.rules.commitments import BOARD_DELAY, GAP_INTERVAL, WARNING_PERIOD, State
 from govern.tasks.rules import Owner
+from govern.voting.votes.models import Decision
 
 MEMBERS_PER_JOB = 3
 """So many members are followed in one job, so that nobody waits long for the write lock."""
@@ -40,14 +44,16 @@ def plan_reminders(_arguments: object = None) -> None:
     # The worker also runs before the cluster is founded.
     if find_cluster() is None:
         return
-    run = clock.now().isoformat()
+    # A job with a known key is dropped, so two runs at the same instant must not share theirs.
+    run = uuid4().hex
     member_ids = [member.id for member in list_parties(today_here())]
     # Nothing waits any more for a member that has left.
     db.session.execute(delete(Waiting).where(Waiting.member_id.not_in(member_ids)))
     store_gaps()
-    for start in range(0, len(member_ids), MEMBERS_PER_JOB):
-        group = member_ids[start : start + MEMBERS_PER_JOB]
-        enqueue(f"commitments:{run}:{start}", "standards.remind_members", {"members": group})
+    groups = [member_ids[start : start + MEMBERS_PER_JOB] for start in range(0, len(member_ids), MEMBERS_PER_JOB)]
+    for number, group in enumerate(groups):
+        enqueue(f"commitments:{run}:{number}", "standards.remind_members", {"members": group})
+    plan_announcements(groups)
     enqueue(f"commitments:{run}:board", "standards.tell_board", {})
 
 
@@ -59,6 +65,13 @@ def count_soon(key: str) -> None:
 def follow_review(review: Review) -> None:
     if review.subject_kind == "standard":
         count_soon(f"review:{review.id}:{review.answer}")
+
+
+def follow_annulment(_actor: Actor, decision: Decision, _reason: str) -> list[str]:
+    """Count again if the decision had adopted an edition, because the one before it is then back."""
+    if any(course.decision is decision for course in list_courses(today_here())):
+        count_soon(f"annulled:{decision.id}")
+    return []
 
 
 def remind_members(arguments: Mapping[str, Any]) -> Finish:
@@ -114,7 +127,7 @@ def _list_warnings(member_id: int, lines: Sequence[CommitmentLine], today: date)
         # The register of members warns of a licence that ends.
         elif proof is not None and not proof.licensed:
             write = partial(_write_proof_ends, proof.title, code, ends_on)
-            mails.append(partial(mail_owner, owner, f"proof-ends:{proof.id}:{ends_on}", path, write))
+            mails.append(partial(mail_owner, owner, f"proof-ends:{proof.original_id}:{ends_on}", path, write))
     return mails
 
 

@@ -45,6 +45,10 @@ class VerdictForm(FlaskForm):
     note = TextAreaField(_l("Note to the member"), validators=[Length(max=LONGEST)])
 
 
+class EndingForm(FlaskForm):
+    last_day = DateField(_l("Last day"), [Optional()], description=_l("Leave it empty to end the agreement now."))
+
+
 class CheckerForm(EditForm):
     """Who checks beside the secretariat; 0 for nobody."""
 

@@ -31,6 +31,7 @@ class CommitmentLine:
     """One question for one member. ``objection``: its last answer, unless that is "we comply".
 
     ``changed``: it answered what was asked before. ``last_proof``: after it nothing proves the clause.
+    ``offers``: what it handed in for the clause in an earlier edition, and can offer again.
     """
 
     question: Question
@@ -39,6 +40,7 @@ class CommitmentLine:
     changed: bool
     proofs: Sequence[Proof]
     last_proof: Proof | None
+    offers: Sequence[Proof]
 
     @property
     def clause(self) -> Clause:
@@ -106,10 +108,10 @@ class CommitmentBook(NamedTuple):
         """Return a line for each question that any standard asks of the member, in their order."""
         lines = []
         for questionnaire in self.catalogue.current:
-            lines += self._lines_of_standard(member, questionnaire)
+            lines += self.lines_of_standard(member, questionnaire)
         return lines
 
-    def _lines_of_standard(self, member: Party, questionnaire: Questionnaire) -> list[CommitmentLine]:
+    def lines_of_standard(self, member: Party, questionnaire: Questionnaire) -> list[CommitmentLine]:
         """Return a line for each question that one standard asks of the member, with its state and proofs."""
         standard_id = questionnaire.adopted.standard.id
         pair = (member.id, standard_id)
@@ -133,6 +135,7 @@ class CommitmentBook(NamedTuple):
                 changed=state is State.OPEN and not answered.isdisjoint(question.earlier),
                 proofs=proofs,
                 last_proof=last_proof(counting, self.catalogue.day),
+                offers=self._list_offers(member, question),
             )
             lines.append(line)
         return lines
@@ -143,14 +146,44 @@ class CommitmentBook(NamedTuple):
         proofs = self.proofs.get((member.id, standard_id), ())
         return [proof for proof in proofs if question.key in proof.serves[standard_id]]
 
+    def _list_offers(self, member: Party, question: Question) -> list[Proof]:
+        left = self._list_left_behind(member, question)
+        return [proof for proof in left if proof.fits(question.clause, member.category_code)]
+
+    def _list_left_behind(self, member: Party, question: Question) -> list[Proof]:
+        """Return the running evidence that serves a clause only as earlier editions asked it."""
+        if not question.earlier:
+            return []
+        standard_id = question.adopted.standard.id
+        # Of evidence that was offered before, the last verdict counts.
+        latest = {}
+        for proof in self.proofs.get((member.id, standard_id), ()):
+            if question.earlier & proof.serves[standard_id]:
+                latest[proof.original_id] = proof
+        for proof in self.proofs_of(member, question):
+            latest.pop(proof.original_id, None)
+        return [proof for proof in latest.values() if proof.counts_from(self.catalogue.day)]
+
+    def list_lost_agreements(self, member: Party, questionnaire: Questionnaire) -> list[Proof]:
+        """Return the member's running agreements that do not count for a clause as this edition has it."""
+        own = self.proofs.get((member.id, questionnaire.adopted.standard.id), ())
+        in_use = {proof.original_id for proof in own if not proof.outdated}
+        lost = [proof for proof in own if proof.original_id not in in_use]
+        for question in questionnaire.of(member.category_code):
+            lost += self._list_left_behind(member, question)
+            serving = self.proofs_of(member, question)
+            lost += [proof for proof in serving if not proof.fits(question.clause, member.category_code)]
+        running = [proof for proof in lost if proof.partner_id and proof.counts_from(self.catalogue.day)]
+        return list({proof.original_id: proof for proof in running}.values())
+
     def with_us(self, member_id: int) -> list[Proof]:
         """Return the agreements with this member that others have handed in and nobody has ended, oldest first."""
-        # An agreement is listed under both sides, and under each standard that it serves.
+        # An agreement is listed under both sides, and under each standard that it serves. Its last offer is shown.
         by_id = {}
         for proofs in self.proofs.values():
             for proof in proofs:
                 if proof.partner_id == member_id and not proof.ended:
-                    by_id[proof.id] = proof
+                    by_id[proof.original_id] = proof
         return [by_id[proof_id] for proof_id in sorted(by_id)]
 
 

@@ -5,7 +5,7 @@ from datetime import date
 from functools import cache, lru_cache
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, and_, case, exists, func, or_, select
+from sqlalchemy import ColumnElement, Select, SQLColumnExpression, and_, case, exists, func, or_, select
 from sqlalchemy.orm import aliased
 
 from govern.extensions import db
@@ -19,6 +19,8 @@ from govern.services.cluster.queries import today_here
 from govern.standards.models import Answer, Evidence, EvidenceClause
 from govern.standards.queries.questions import Catalogue, get_catalogue
 from govern.standards.rules.commitments import Proof
+
+_ORIGINAL_ID = func.coalesce(Evidence.original_id, Evidence.id)
 
 
 def get_proof(evidence_id: int) -> Proof:
@@ -40,6 +42,11 @@ def lock_evidence(evidence_id: int) -> Evidence:
 def concerns(*member_ids: int) -> ColumnElement[bool]:
     """Return the SQL condition that one of these members handed evidence in, or is the other side of it."""
     return or_(Evidence.member_id.in_(member_ids), Evidence.partner_id.in_(member_ids))
+
+
+def is_same_as(proof: Proof) -> ColumnElement[bool]:
+    """Return the SQL condition that a row is this evidence, as it was first handed in or was offered again."""
+    return and_(Evidence.member_id == proof.member_id, proof.original_id == _ORIGINAL_ID)
 
 
 def serves(standard_id: int) -> ColumnElement[bool]:
@@ -65,7 +72,15 @@ def out_of_network(day: date) -> Select[int]:
 def in_effect(day: date) -> ColumnElement[bool]:
     """Return the SQL condition that evidence is not ended or past its last day. A licence may have been renewed."""
     running = or_(Evidence.licence_id.is_not(None), func.coalesce(Evidence.covers_to, day) >= day)
-    return and_(Evidence.ended_at.is_(None), running)
+    return and_(Evidence.ended_at.is_(None), running, func.coalesce(_ENDS_ON, day) >= day)
+
+
+def _earlier(one: SQLColumnExpression[Any], other: SQLColumnExpression[Any]) -> ColumnElement[Any]:
+    """Return the earlier of two days in SQL, where NULL stands for no end."""
+    return case((other < one, other), else_=func.coalesce(one, other))
+
+
+_ENDS_ON = _earlier(Evidence.member_ends_on, Evidence.partner_ends_on)
 
 
 _SAME = aliased(EvidenceClause)
@@ -89,15 +104,19 @@ def list_proofs(catalogue: Catalogue, *wanted: ColumnElement[bool]) -> list[Proo
     # Many members hand in evidence for the same clauses.
     keys_of = cache(catalogue.keys_of)
     served: defaultdict[int, dict[int, frozenset[str]]] = defaultdict(dict)
+    asked = {each.adopted.standard.id: {question.key for question in each.questions} for each in catalogue.current}
+    in_use = set()
     for evidence_id, standard_id, edition_id, codes in db.session.execute(codes_by_standard):
         served[evidence_id][standard_id] = keys_of(standard_id, edition_id, codes)
+        if not served[evidence_id][standard_id].isdisjoint(asked.get(standard_id, ())):
+            in_use.add(evidence_id)
     rows = db.session.execute(_select_proofs(catalogue.day).where(*wanted))
-    return [Proof._make((*row, served[row.id])) for row in rows]
+    return [Proof._make((*row, served[row.id], row.id not in in_use)) for row in rows]
 
 
 @lru_cache(maxsize=2)
 def _select_proofs(day: date) -> Select[*tuple[Any, ...]]:
-    """Select the fields of ``Proof`` in their order, except the last one."""
+    """Select the fields of ``Proof`` in their order, except the last two."""
     owner = aliased(Member)
     partner = aliased(Member)
     owner_category = aliased(Category)
@@ -114,7 +133,7 @@ def _select_proofs(day: date) -> Select[*tuple[Any, ...]]:
         select(Evidence.id, Evidence.member_id, owner.name, Evidence.title)
         .add_columns(
             first_day,
-            last_day,
+            _earlier(last_day, _ENDS_ON),
             is_licence,
             Evidence.partner_id,
             func.coalesce(partner.name, ""),
@@ -124,6 +143,7 @@ def _select_proofs(day: date) -> Select[*tuple[Any, ...]]:
             Evidence.verdict,
             owner_category.code,
             func.coalesce(partner_category.code, ""),
+            _ORIGINAL_ID,
         )
         .join(owner, owner.id == Evidence.member_id)
         .outerjoin(partner, partner.id == Evidence.partner_id)

@@ -131,5 +131,5 @@ def _cover_of(book: CommitmentBook, member: Party, question: Question) -> Cover:
         member=member,
         partner_ids=frozenset(filter(None, partner_ids)),
         ends_on=ends_on,
-        awaits_check=any(not proof.verdict and proof.counts_on(max(day, proof.first)) for proof in fitting),
+        awaits_check=any(not proof.verdict and proof.counts_from(day) for proof in fitting),
     )

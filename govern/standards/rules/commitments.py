@@ -81,7 +81,8 @@ class Proof(NamedTuple):
 
     ``licensed``: by a licence of the register; ``partner``: the member that confirms it, "" where nobody has to.
     ``ended``: one of both sides has ended it, or the partner said no. ``lapsed``: one side of the agreement is out of
-    the network. ``serves``: the keys of the questions, by standard.
+    the network. ``serves``: the keys of the questions, by standard. ``outdated``: none of them is asked any more.
+    ``original_id``: the same for all rows of evidence that was offered again.
     """
 
     id: int
@@ -99,12 +100,18 @@ class Proof(NamedTuple):
     verdict: Verdict | None
     owner_category: str
     partner_category: str
+    original_id: int
     serves: Mapping[int, frozenset[str]]
+    outdated: bool
 
     def counts_on(self, day: date) -> bool:
         """Return whether it covers this day and nothing speaks against it. It need not be accepted yet."""
         stands = self.confirmed and not (self.ended or self.lapsed or self.verdict is Verdict.RETURNED)
         return stands and self.first <= day <= (self.last or day)
+
+    def counts_from(self, day: date) -> bool:
+        """Return whether it counts on this day, or will when it begins."""
+        return self.counts_on(max(day, self.first))
 
     def fits(self, clause: Clause, category: str) -> bool:
         """Return whether it is the kind of proof that the clause asks of its side with this category."""
@@ -119,6 +126,9 @@ class Proof(NamedTuple):
     def other_side(self, member_id: int) -> int | None:
         """Return the id of the member's partner in this agreement. Either of them may have handed it in."""
         return self.partner_id if member_id == self.member_id else self.member_id
+
+    def name_of_other_side(self, member_id: int) -> str:
+        return self.partner if member_id == self.member_id else self.owner
 
 
 class RequiredKeys(NamedTuple):

@@ -37,6 +37,7 @@ TABLE = {
     "standards.commitment": ("may_read_answers", OWNERS | KEEPERS, DUTY),
     "standards.answer": ("may_answer_clauses", OWNERS, DUTY),
     "standards.new_evidence": ("may_answer_clauses", OWNERS, OWN),
+    "standards.offer_evidence": ("may_answer_clauses", OWNERS, OWN),
     "standards.keep_all": ("may_answer_clauses", OWNERS, OWN),
     "standards.checks": ("may_see_checks", OFFICE),
     "standards.checker": ("may_draft_standard", OFFICE, {"standard_id": "CARE"}),
@@ -46,5 +47,6 @@ TABLE = {
     "standards.confirm_evidence": ("may_confirm_agreement", OWNERS, AGREEMENT),
     "standards.matrix": ("may_compare_members", EVERYBODY - {"observer"}),
     "standards.network": ("may_compare_members", EVERYBODY - {"observer"}),
+    "standards.undo_ending": ("may_end_evidence", OWNERS, AGREEMENT),
     "standards.end_evidence": ("may_end_evidence", OWNERS, AGREEMENT),
 }

@@ -205,6 +205,8 @@ ACTIONS = {
     "standard.checker_named": _("Checker appointed for a standard"),
     "evidence.added": _("Evidence added"),
     "evidence.confirmed": _("Evidence confirmed"),
+    "evidence.offered_again": _("Evidence offered again"),
+    "evidence.end_undone": _("End of evidence undone"),
     "evidence.ended": _("Evidence marked as ended"),
     "exclusion.proposed": _("Exclusion for unpaid dues proposed"),
     "exclusion.withdrawn": _("Exclusion proposal withdrawn"),

@@ -1,0 +1,95 @@
+"""Telling each member, once, that an edition is in force and what it has to do."""
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from functools import partial
+from typing import Any
+
+from flask_babel import gettext as _
+from flask_babel import ngettext
+
+from govern.database import upsert_into
+from govern.extensions import db
+from govern.kernel.messages import shown
+from govern.people.members.models import Member
+from govern.services.cluster.queries import today_here
+from govern.services.jobs.actions.queue import enqueue
+from govern.services.jobs.rules import Finish
+from govern.services.notifications.rules.shape import Item, Listing, Part
+from govern.standards.mails import MailText, mail_owner
+from govern.standards.models import Announcement
+from govern.standards.queries.commitments import CommitmentLine, Party, list_parties, open_book
+from govern.standards.queries.editions import AdoptedEdition, in_force
+from govern.standards.rules.commitments import Proof
+from govern.tasks.rules import Owner
+
+FIRST_RUN = "first run"
+
+
+def plan_announcements(groups: Sequence[Sequence[int]]) -> None:
+    """Queue a job for each of these groups of members, for each edition that has newly come into force."""
+    # What was in force before an upgrade brought these emails is no news.
+    _note_once(FIRST_RUN)
+    first_day = db.session.get_one(Announcement, FIRST_RUN).made_on
+    for adopted in in_force(today_here()):
+        key = _key_of(adopted)
+        if adopted.asked_from >= first_day and _note_once(key):
+            for number, group in enumerate(groups):
+                enqueue(f"in-force:{key}:{number}", "standards.announce", {"adoption": key, "members": group})
+
+
+def _key_of(adopted: AdoptedEdition) -> str:
+    return f"{adopted.edition.id}:{adopted.decision_id or 0}"
+
+
+def _note_once(key: str) -> bool:
+    """Store the key, and return whether it is new."""
+    added = upsert_into(Announcement).values(key=key, made_on=today_here())
+    return db.session.scalar(added.on_conflict_do_nothing().returning(Announcement.key)) is not None
+
+
+def announce(arguments: Mapping[str, Any]) -> Finish:
+    """Email some ``members`` about an ``adoption``, unless it was undone meanwhile. This is a slow job."""
+    today = today_here()
+    book = open_book(today, *arguments["members"])
+    mails = []
+    for questionnaire in book.catalogue.current:
+        adopted = questionnaire.adopted
+        if _key_of(adopted) != arguments["adoption"]:
+            continue
+        for member in list_parties(today, Member.id.in_(arguments["members"])):
+            lines = book.lines_of_standard(member, questionnaire)
+            words = partial(_write, adopted, member, lines, book.list_lost_agreements(member, questionnaire))
+            key = f"standard-in-force:{_key_of(adopted)}:{member.id}"
+            path = f"/standards/commitments/{member.id}" if lines else f"/standards/{adopted.standard.code}"
+            # The secretariat knows, and would get an email for each member that has nobody in Govern yet.
+            mails.append(partial(mail_owner, Owner(member_id=member.id), key, path, words, stand_in=False))
+
+    def write() -> None:
+        for send in mails:
+            send()
+
+    return write
+
+
+def _write(adopted: AdoptedEdition, member: Party, lines: Sequence[CommitmentLine], lost: Sequence[Proof]) -> MailText:
+    subject = _("%(title)s is in force", title=f"{adopted.standard.title} {adopted.edition.label}")
+    parts: list[Part] = [_("It applies from %(day)s.", day=shown(adopted.since))]
+    # A clause that was left unanswered in the edition before keeps its earlier date.
+    due = Counter(line.due_on(member.joined_on) for line in lines if line.waits)
+    for due_on, count in sorted(due.items()):
+        sentence = ngettext(
+            "%(name)s must answer %(num)s clause by %(day)s.",
+            "%(name)s must answer %(num)s clauses by %(day)s.",
+            count,
+            name=member.name,
+            day=shown(due_on),
+        )
+        parts.append(sentence)
+    if not due:
+        parts.append(_("%(name)s has no clauses to answer.", name=member.name))
+    agreements = [Item(proof.title, note=proof.name_of_other_side(member.id)) for proof in lost]
+    parts.append(Listing(agreements, _("Agreements that no longer count for the changed clauses")))
+    if any(line.offers for line in lines):
+        parts.append(_("You can offer your earlier evidence again."))
+    return subject, parts, _("Answer") if due else _("View")
