@@ -17,7 +17,7 @@ from govern.budgets.queries.limits import check_opening, check_subjects
 from govern.budgets.queries.plans import list_planned
 from govern.budgets.routes.blueprint import bp
 from govern.budgets.routes.spending import PROOF_HOLDER, list_warnings
-from govern.budgets.routes.wording import NOTATION, describe_limits
+from govern.budgets.routes.wording import NOTATION, describe_limits, find_objection_editor
 from govern.budgets.rules.access import may_manage_budgets, may_read_budgets
 from govern.finance.ledger.signals import Uses, cost_uses
 from govern.kernel.actor import Capacity
@@ -31,7 +31,15 @@ from govern.services.cluster.queries import has_data
 from govern.services.cluster.rules.settings import Extra
 from govern.services.cluster.signals import extra_data
 from govern.tasks.signals import line_titles
-from govern.voting.votes.signals import advised, before_notice, before_opening, before_settling, notations, settled
+from govern.voting.votes.signals import (
+    advised,
+    before_notice,
+    before_opening,
+    before_settling,
+    notations,
+    objection_editor,
+    settled,
+)
 from govern.web.navigation import NavEntry
 from govern.web.signals import nav_entries
 
@@ -60,6 +68,7 @@ def register(app: Flask) -> None:
     settled.connect(app, enter_lines)
     draft_kinds.fill(app, {"budget": BUDGET_DRAFT})
     notations.fill(app, {"budgets": NOTATION})
+    objection_editor.fill(app, find_objection_editor)
     share_limits.connect(app, describe_limits)
     budget_years.fill(app, list_budget_years)
     years_with_shares.fill(app, list_decided_years)

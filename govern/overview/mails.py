@@ -2,6 +2,7 @@
 
 It goes to the voters on the roll, the auditors and the liaisons. Where a decision has consequences for every member,
 it goes to all delegates too. The secretariat gets the results of online votes, which end without it.
+The treasurer gets those on budgets.
 """
 
 from collections import defaultdict
@@ -49,10 +50,12 @@ from govern.voting.votes.queries.advice import stricter_words
 from govern.voting.votes.queries.documents import MotionDocument, list_documents, name_documents
 from govern.voting.votes.queries.reach import VoteReach, reach_of_vote
 from govern.voting.votes.queries.roll import roll_of_prepared
+from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.queries.wording import readable_motion
 from govern.voting.votes.routes.labels import as_advice, outcome_tag
 from govern.voting.votes.rules.decisions import NOT_COUNTED, ONLY_ADVICE
+from govern.voting.votes.rules.figures import BUDGET_LINE
 from govern.voting.votes.rules.results import winners_of
 
 LONGEST_WAIT = timedelta(hours=12)
@@ -191,6 +194,8 @@ def _readers(vote: Vote, *, all_members: bool) -> dict[User, Appointment | None]
     roles = {Role.AUDITOR, Role.LIAISON}
     if vote.room is None and not vote.recorded:
         roles.add(Role.SECRETARIAT)
+    if any(subject.kind == BUDGET_LINE for subject in subjects_of(vote.motion_id)):
+        roles.add(Role.TREASURER)
     if all_members:
         roles.add(Role.DELEGATE)
 

@@ -3,7 +3,6 @@
 import re
 from datetime import UTC, datetime
 
-import lxml.html
 import pytest
 
 from govern.budgets.queries.motions import year_of
@@ -114,11 +113,12 @@ def test_the_money_of_two_departments_is_never_one_sum(app, house):
     assert "18,000" not in said
 
 
-def test_an_objection_leads_to_a_motion_on_its_line_alone(app, house):
+def test_the_form_of_an_earlier_release_takes_up_a_contested_line_alone(app, house):
     budget = adopt(house, "Budget 2027", line("L3", 12, {house.tourism.id: 12}), line("L8", 2))
     (review,) = reviews_of(budget.id)
     tourism = house.tourism.id
-    key, person = review.id, factories.liaison(house.tourism)
+    person = factories.liaison(house.tourism)
+    fields = {"follows": budget.vote_id, "part": "L3", "profile": story.adopt(house, story.simple()).code}
     liaison = factories.actor_of(person, Capacity.LIAISON, Role.LIAISON, department_id=house.tourism.id)
     with clock.frozen_at(budget.declared_at):
         answer_review(
@@ -126,10 +126,6 @@ def test_an_objection_leads_to_a_motion_on_its_line_alone(app, house):
         )
         db.session.commit()
         client = app.test_client().as_user(house.staff_user.id, "staff")
-        link = re.search(r'href="(/votes/new[^"]+)"', client.get(f"/reviews/{key}").text)[1]
-        page = client.get(link.replace("&amp;", "&")).text
-        assert ("L3 Line L3: EUR" in page, "Line L8" in page) == (True, False)
-        (form,) = lxml.html.fromstring(page).xpath("//form[@id='vote-form']")
-        again = client.post("/votes/new", data=dict(form.form_values()) | {"text": "With an open call."})
+        again = client.post("/votes/new", data=fields | {"title": "Fairs", "text": "With an open call."})
     motion_id = db.session.get_one(Vote, int(again.location.rpartition("/")[2])).motion_id
     assert subjects_of(motion_id) == [line("L3", 12, {tourism: 12})]

@@ -24,7 +24,7 @@ from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion
 from tests.support import budgets, factories
 from tests.support import votes as story
-from tests.support.budgets import adopt, form_of, line, sent_back
+from tests.support.budgets import adopt, form_of, line, lowering, sent_back
 from tests.support.pages import figures, figures_in, has, leads_to, refusal, text_in
 from tests.support.reviews import on_day
 from tests.support.sheets import columns, read_sheet
@@ -84,7 +84,7 @@ def test_a_grant_as_a_row_as_shares_or_as_both_gives_one_gap(house, client, seed
         rows += [f"Work {cost}x|{cost}|{share}" for cost, share in zip(costs, placed, strict=True)]
         page = pasted(client, " / ".join([*rows, f"Total costs|{sum(costs)}"]))
         said = answer(page, "tourism", "State aid") if grant and any(placed) else {}
-        sent = sent_back(client, page, profile=house.code, propose="1", **said)
+        sent = sent_back(client, page, profile=house.code, propose="1", **said, **lowering(page))
         assert sent.status_code == 303
         assert gap_of(client.get("/votes/1")) == sum(costs) - dues - sum(shares), (grant, placed)
 
@@ -230,7 +230,7 @@ def test_a_revised_sheet_keeps_the_shares_of_the_lines_that_it_recognises(house,
     db.session.commit()
     page = pasted(client, "Item|Revised budget / Line A|360 / Line B|300 / Line C|400 / Gala|7 / Total|1067")
     assert figures_in(page, "kept-shares") == ["510.00", "720.00"]
-    sent_back(client, page)
+    sent_back(client, page, **lowering(page))
     assert [(each.code, each.own_minor, each.shares) for each in subjects_of(find_draft(2027).id)] == [
         ("B", 150_00, {tourism: 150_00}),
         ("C", 220_00, {tourism: 180_00}),
@@ -239,12 +239,12 @@ def test_a_revised_sheet_keeps_the_shares_of_the_lines_that_it_recognises(house,
     ]
 
 
-def test_a_sheet_keeps_typed_shares_and_not_those_of_last_year(house, client):
+def test_a_sheet_keeps_typed_shares_and_those_of_last_year(house, client):
     adopt(house, "Budget 2026", line("A", 180, {house.tourism_id: 180}))
     db.session.commit()
     column = f"share-{house.tourism_id}"
     page = pasted(client, "Item|Amount / Line A|360 / Total|360")
-    assert figures_in(page, f"total-{column}") == ["0.00"]
+    assert figures_in(page, f"total-{column}") == ["180.00"]
     assert figures_in(sent_back(client, page, own="300", read="1", **{column: "60"}), f"total-{column}") == ["60.00"]
 
 
@@ -270,4 +270,4 @@ def test_a_share_beside_an_untouched_own_share_is_not_saved_without_a_question(h
     page = client.get(DRAFT)
     assert not has(page, "totals")
     for words in (text_in(page, "sums"), _first_words(find_draft(2027))):
-        assert "110.00 of “Grant from the Department of Tourism” that no line uses" in words
+        assert "110.00 of the grant “Grant from the Department of Tourism” that is not assigned" in words

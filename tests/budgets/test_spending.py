@@ -5,6 +5,7 @@ from datetime import timedelta
 
 import pytest
 
+from govern.budgets.queries.motions import find_draft
 from govern.budgets.queries.plans import list_lines
 from govern.budgets.queries.spending import list_costs_without_line, list_usage, offer_lines
 from govern.budgets.queries.statements import get_account
@@ -17,8 +18,8 @@ from govern.services.notifications.models import Mail
 from tests.support import spending as story
 from tests.support.banking import IBAN, bring_in, camt, transaction
 from tests.support.bookings import save
-from tests.support.budgets import line
-from tests.support.pages import has, leads_to, refusal, tags, text_in
+from tests.support.budgets import line, sent_back
+from tests.support.pages import figures_in, has, leads_to, refusal, tags, text_in
 from tests.support.reviews import on_day
 from tests.support.spending import FREE, HELD, booked
 
@@ -302,3 +303,13 @@ def test_a_cost_without_a_line_is_named_until_it_has_one(app, house):
     treasurer.post(address, data={"use": "line:2026-L2"})
     assert not has(treasurer.get("/budgets/2026"), "not-counted")
     assert figures("L2")[2] == 137
+
+
+@pytest.mark.usefixtures("free")
+def test_next_years_draft_shows_the_spending_and_saves_none_of_it(app, house):
+    client = browse(app, house, "treasurer")
+    booked(client, "1,234.56", "line:2026-L2")
+    page = client.get("/budgets/2027/draft")
+    assert figures_in(page, "lines").count("1,234.56") == 2, "beside its line, and in the total"
+    assert sent_back(client, page).status_code == 303
+    assert "1,234.56" not in find_draft(2027).text

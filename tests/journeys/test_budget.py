@@ -22,7 +22,7 @@ Rubrica;Designação;Valor;Department of Tourism;Notas
 TOTAL = re.compile(r"100\s000,00")
 
 
-def test_from_a_sheet_to_an_open_vote_in_six_clicks(house, visitor):
+def test_from_a_sheet_to_an_open_vote_in_seven_clicks(house, visitor):
     petra, miguel = visitor().sign_in("Petra Lund"), visitor(width=390).sign_in("Miguel Sarmento")
     with house.app.app_context():
         database.set_mode(database.WRITE)
@@ -33,12 +33,13 @@ def test_from_a_sheet_to_an_open_vote_in_six_clicks(house, visitor):
     page = petra.goto("/")
     petra.press("Orçamento", role="link", exact=True)
     petra.press("Fazer o rascunho do orçamento", role="link")
-    assert page.locator("#sums .gap").is_visible(), "last year's lines cost more than the dues bring in"
+    assert not page.locator("#sums .gap").count(), "last year's income covers last year's lines"
     page.get_by_label("Um ficheiro CSV, Excel ou ODS").set_input_files(
         {"name": "orçamento.csv", "mimeType": "text/csv", "buffer": SHEET.encode("cp1252")}
     )
     assert len(TOTAL.findall(page.get_by_text("A folha indica").inner_text())) == 2
     petra.check()
+    page.locator("[name=lower_shares]").check()
     petra.press("Pôr à votação")
     page.locator("[name=competition]").check()
     petra.press("Abrir a votação agora")

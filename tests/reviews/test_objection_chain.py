@@ -1,24 +1,29 @@
 """An objection, the new words, the new vote and the new answer are one story that everybody can follow."""
 
-import re
-
 import pytest
+from werkzeug.datastructures import MultiDict
 
+from govern.budgets.actions.drafts import save_draft
+from govern.budgets.queries.motions import find_draft, lines_of
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.reviews.actions.answers import answer_review
 from govern.reviews.queries.reviews import reviews_of
+from govern.reviews.rules.changes import changed_since
 from govern.reviews.rules.clock import Answer, Ground
 from govern.tasks.queries.tasks import tasks_of
 from govern.tasks.rules import TaskState
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.preparing import prepare_vote
+from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.subjects import SubjectDraft
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.budgets import form_of, sent_back
 from tests.support.motions import decide
+from tests.support.pages import leads_to, text_in
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
 
@@ -116,13 +121,42 @@ def test_the_ministry_reads_its_objection_and_the_new_words_before_it_answers(ap
     assert places == sorted(places)
 
 
-def test_the_secretariat_writes_the_line_anew_without_the_others(budget, read):
+@pytest.mark.parametrize(("own", "minor"), [("1.00", 1_00), ("7", 7_00)])
+def test_the_new_vote_starts_from_the_contested_line_and_leaves_another_draft_alone(app, house, budget, own, minor):
     decision, fairs = budget
-    day, earlier, objection = decision.declared_at, decision.vote_id, fairs.id
-    with clock.frozen_at(day):
-        assert f"/votes/new?follows={earlier}&amp;part=L3" in read(f"/reviews/{objection}")
-        form = read(f"/votes/new?follows={earlier}&part=L3")
-        assert re.findall(r"<li>(L\d) ", form) == ["L3"]
+    gala = [SubjectDraft("budget_line", "L9", "Gala", 100)]
+    other_id = save_draft(house.staff, 2027, None, text="A gala.", mover="", subjects=gala).id
+    contested_id = get_vote(decision.vote_id).motion_id
+    address = f"/votes/new?follows={decision.vote_id}&part=L3"
+    db.session.commit()
+    with clock.frozen_at(decision.declared_at):
+        client = app.test_client().as_user(house.staff_user.id, "staff")
+        assert leads_to(client.get(f"/reviews/{fairs.id}"), address)
+        page = client.get(address, follow_redirects=True)
+        assert "An open call" in text_in(page, "objections")
+        assert form_of(page).xpath(".//input[@name='code']/@value")[:3] == ["L3", "L1", "L2"]
+        form = form_of(page)
+        form.get_element_by_id("own-1").value = own
+        saved = client.post(form.action, data=MultiDict(form.form_values()), follow_redirects=True)
+        assert sent_back(client, saved).status_code == 303
+    draft = find_draft(2027)
+    assert (draft.id, draft.follows_id) == (other_id + 1, contested_id)
+    assert [(line.code, line.own_minor, len(line.shares)) for line in lines_of(draft.id)] == [("L3", minor, 1)]
+    assert lines_of(other_id) == gala
+
+
+def test_a_line_is_offered_again_when_its_new_vote_has_failed(house, tourism, budget, read):
+    decision, fairs = budget
+    with clock.frozen_at(decision.declared_at):
+        again = vote_again(house, tourism, decision, story.NO)
+    with clock.frozen_at(again.declared_at):
+        assert "part=L3" in read(f"/reviews/{fairs.id}")
+
+
+def test_the_repeated_income_is_no_change_to_a_contested_line():
+    income = "- Expected income: EUR 9.00\n\n"
+    fairs = "- Budget line L3, Fairs: own share EUR 1.00"
+    assert changed_since(f"{income}{fairs}\n{fairs.replace('L3', 'L4')}", income + fairs, "L3", "L3", str) == []
 
 
 def test_an_objection_leads_to_the_vote_that_answers_it(house, tourism, budget, read):

@@ -52,3 +52,8 @@ def sent_back(client, page, **more):
     form = form_of(page)
     fields = MultiDict((name, value) for name, value in form.form_values() if name not in more)
     return client.post(form.action, data=MultiDict([*fields.items(multi=True), *more.items()]))
+
+
+def lowering(page):
+    """The tick that confirms lower shares, if the page asks for it."""
+    return {"lower_shares": form_of(page).xpath("string(.//input[@name='lower_shares']/@value)")}

@@ -49,7 +49,7 @@ from tests.support.decided import rule_draft
 from tests.support.mailbox import Mailbox
 from tests.support.motions import attached
 from tests.support.moving_in import faults_of_check, stored
-from tests.support.pages import to_do
+from tests.support.pages import leads_to, to_do
 from tests.support.votes import NO, YES
 
 LATER = date(2027, 6, 1)
@@ -229,9 +229,10 @@ def test_a_budget_goes_on_to_one_binding_vote_without_being_retyped(house, clerk
     db.session.commit()
     form = html.fromstring(clerk.get("/votes/new?follows=1").text).get_element_by_id("vote-form")
     assert "text" not in form.fields
+    assert leads_to(clerk.get("/budgets/2027"), "/votes/new?follows=1", "only-advice")
     sent = dict(form.form_values())
     assert clerk.post("/votes/new", data=sent).status_code == 303
-    for address in ("/votes/1", "/decisions/2026-001"):
+    for address in ("/votes/1", "/decisions/2026-001", "/budgets/2027"):
         assert 'href="/votes/2"' in clerk.get(address).text
     assert get_vote_detail(2).text == get_vote_detail(1).text
     assert clerk.post("/votes/new", data={"follows": 1, "profile": sent["profile"]}).status_code == 422

@@ -9,6 +9,7 @@ from govern.budgets.models import Budget
 from govern.budgets.queries.income import list_doubted_payers, list_unchecked_years
 from govern.budgets.queries.limits import breaches_of
 from govern.budgets.queries.motions import year_of
+from govern.budgets.queries.objections import list_objections
 from govern.budgets.queries.plans import list_lines, read_years
 from govern.budgets.queries.spending import list_usage
 from govern.extensions import db
@@ -20,6 +21,7 @@ from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.actions.motions import REVISED, draft_motion, revise_motion
 from govern.voting.votes.models import Decision, Motion, Vote
 from govern.voting.votes.queries.subjects import subjects_of
+from govern.voting.votes.queries.votes import get_motion, get_vote
 from govern.voting.votes.rules.figures import BUDGET_LINE
 from govern.voting.votes.rules.subjects import SubjectDraft
 
@@ -33,14 +35,16 @@ def save_draft(  # noqa: PLR0913 - the fields of a motion
     mover: str,
     subjects: Sequence[SubjectDraft],
     title: str = "",
+    after_vote_id: int | None = None,
 ) -> Motion:
     """Keep the draft of a year's budget as it is, also where it breaks a limit: then it is not put to the vote.
 
-    Each version says why it took the place of the one before.
+    Each version says why it took the place of the one before. ``after_vote_id``: the vote whose objections it answers.
     """
     if draft is None:
+        contested = _find_contested_motion(year, subjects, after_vote_id)
         title = title or in_cluster_language(_("Budget %(year)s", year=year))
-        draft = draft_motion(actor, title=title, text=text, mover=mover, subjects=subjects)
+        draft = draft_motion(actor, title=title, text=text, mover=mover, subjects=subjects, follows=contested)
         db.session.add(Budget(motion_id=draft.id, year=year))
         db.session.flush()
         return draft
@@ -56,6 +60,15 @@ def save_draft(  # noqa: PLR0913 - the fields of a motion
     return revise_motion(
         actor, draft, title=title or draft.title, text=text, mover=mover, subjects=subjects, reason=reason
     )
+
+
+def _find_contested_motion(year: int, subjects: Sequence[SubjectDraft], vote_id: int | None) -> Motion | None:
+    """Return the motion that a draft takes up again, so that a department finds its objection beside the new line."""
+    codes = {subject.code for subject in subjects if subject.kind == BUDGET_LINE}
+    for objection in reversed(list_objections(year)):
+        if objection.review.subject_code in codes and vote_id in {None, objection.vote_id}:
+            return get_motion(get_vote(objection.vote_id).motion_id)
+    return None
 
 
 def keep_year(_decision: Decision, vote: Vote, subjects: Sequence[SubjectDraft]) -> None:

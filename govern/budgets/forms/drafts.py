@@ -25,6 +25,7 @@ class DraftForm(EditForm):
 
     ``marked``: a fingerprint of the cells whose rows the page shows to be marked.
     ``filled_in``: the income that the page wrote into its rows; any other was typed.
+    ``replaced``: the lines with unsaved shares that a sheet has taken the place of.
     """
 
     question = StringField(_l("Question"), [Length(max=LONGEST_TITLE)])
@@ -35,9 +36,10 @@ class DraftForm(EditForm):
     taken = HiddenField()
     marked = HiddenField()
     filled_in = HiddenField()
+    replaced = HiddenField()
     # A draft is saved without a rule, and the page of a prepared vote does not ask for one.
     profile = SelectField(_l("Rule"), [Optional()], default="")
-    dues_hint = ""
+    income_hint = ""
 
     @cached_property
     def workbook(self) -> dict[str, str]:
@@ -101,6 +103,11 @@ class DraftForm(EditForm):
     def asks_about_grants(self) -> bool:
         """Return False for the page of an earlier version, whose one amount of income excludes the shares."""
         return "source" in request.form
+
+    @property
+    def asks_about_shares(self) -> bool:
+        """Return False for the page of an earlier version, which has no box to confirm lower shares."""
+        return "replaced" in request.form
 
     def fill_in_income(self, income: Income | None, currency: str) -> None:
         """Replace the rows of income. Answers about grants stay, and hold as far as their rows do."""

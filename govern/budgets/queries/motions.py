@@ -8,6 +8,7 @@ from typing import Any
 from sqlalchemy import Row, Select, func, or_, select
 
 from govern.budgets.models import Budget
+from govern.budgets.queries.plans import LAST_DECLARED_FIRST
 from govern.extensions import db
 from govern.kernel.clock import local_day
 from govern.services.cluster.queries import get_cluster
@@ -18,6 +19,7 @@ from govern.voting.votes.rules.figures import BUDGET_LINE
 from govern.voting.votes.rules.subjects import SubjectDraft
 
 _OPENED = select(Vote.id).where(Vote.motion_id == Motion.id, Vote.opens_at.is_not(None)).exists()
+_SETS_LINES = select(Subject.id).where(Subject.motion_id == Motion.id, Subject.kind == BUDGET_LINE).exists()
 _YEAR = re.compile(r"\b2\d{3}\b")
 
 
@@ -33,14 +35,41 @@ def find_begun(year: int) -> Motion | None:
     return db.session.scalars(_latest_motion(year).where(or_(~_OPENED, ~adopted.exists()))).first()
 
 
+def find_draft_after(vote_id: int) -> Motion | None:
+    """Return the draft that takes up lines of this vote again, with no vote on it opened; or None."""
+    earlier = select(Vote.motion_id).where(Vote.id == vote_id)
+    statement = select(Motion).where(Motion.follows_id.in_(earlier), _SETS_LINES, ~_OPENED)
+    return db.session.scalars(statement.order_by(Motion.id.desc())).first()
+
+
+def find_last_advice(year: int) -> int | None:
+    """Return the key of the last declared vote on a year's budget if that was only advice, or else None."""
+    statement = (
+        select(Decision)
+        .join(Vote)
+        .join(Budget, Budget.motion_id == Vote.motion_id)
+        .where(Budget.year == year, Decision.numbered, Vote.annulled_at.is_(None))
+    )
+    last = db.session.scalar(statement.order_by(*LAST_DECLARED_FIRST).limit(1))
+    return last.vote_id if last and last.advisory else None
+
+
+def _select_motions(year: int) -> Select[int]:
+    """Select the keys of a year's motions, and of their copies, whose year is stored only when they are saved."""
+    found = select(Budget.motion_id.label("id")).where(Budget.year == year).cte(recursive=True)
+    copies = select(Motion.id).join(found, Motion.follows_id == found.c.id)
+    found = found.union(copies.where(_SETS_LINES, Motion.id.not_in(select(Budget.motion_id))))
+    return select(found.c.id)
+
+
 def list_undecided(year: int) -> Sequence[Row[*tuple[Any, ...]]]:
     """Return the motions on a year's budget that are still to be decided: motion_id, vote_id, opened, editable."""
     statement = (
         select(Motion.id.label("motion_id"), Vote.id.label("vote_id"), Vote.opens_at.is_not(None).label("opened"))
         .add_columns((~_OPENED.correlate(Motion)).label("editable"))
-        .join_from(Motion, Budget, Budget.motion_id == Motion.id)
+        .select_from(Motion)
         .outerjoin(Vote, (Vote.motion_id == Motion.id) & Vote.withdrawn_at.is_(None))
-        .where(Budget.year == year, Vote.declared_at.is_(None))
+        .where(Motion.id.in_(_select_motions(year)), Vote.declared_at.is_(None))
     )
     return [row for row in db.session.execute(statement.order_by(Motion.id)) if row.vote_id or row.editable]
 
@@ -115,5 +144,4 @@ def list_codes() -> Sequence[str]:
 
 def find_editable(motion_id: int) -> Motion | None:
     """Return the motion if it sets budget lines and no vote on it has opened, or else None."""
-    sets = select(Subject.id).where(Subject.motion_id == Motion.id, Subject.kind == BUDGET_LINE).exists()
-    return db.session.scalars(select(Motion).where(Motion.id == motion_id, sets, ~_OPENED)).first()
+    return db.session.scalars(select(Motion).where(Motion.id == motion_id, _SETS_LINES, ~_OPENED)).first()

@@ -1,8 +1,10 @@
 """Drafting a budget, or a change of one: typed in a grid or read from a sheet."""
 
+from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from fractions import Fraction
+from typing import Any
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
@@ -10,39 +12,28 @@ from flask_login import current_user
 from werkzeug.wrappers import Response
 
 from govern.budgets.actions import drafts as draft_actions
+from govern.budgets.forms.drafting import Drafting, find_motion, get_drafting
 from govern.budgets.forms.drafts import DraftForm
-from govern.budgets.forms.grid import (
-    Grid,
-    Row,
-    column_of,
-    keep_shares,
-    list_shortened,
-    payers_of,
-    read_grid,
-    read_typed_grid,
-    sheet_rows,
-    written_rows,
-)
-from govern.budgets.forms.income import IncomeTable, read_income_table, sheet_income
+from govern.budgets.forms.grid import Grid, column_of, keep_shares, list_shortened, sheet_rows, written_rows
+from govern.budgets.forms.income import sheet_income
+from govern.budgets.forms.shares import read_replaced, write_replaced
 from govern.budgets.queries.income import cover_lines, find_adopted_income, find_dues
-from govern.budgets.queries.limits import breaches_of, breaches_with, list_limits
-from govern.budgets.queries.motions import find_begun, find_draft, find_editable, year_of
-from govern.budgets.queries.plans import BudgetLine, overlaid, paid_of, read_years
+from govern.budgets.queries.limits import breaches_of, breaches_with
+from govern.budgets.queries.plans import overlaid, paid_of
 from govern.budgets.queries.spending import list_usage
 from govern.budgets.routes.blueprint import YEAR, bp
 from govern.budgets.rules import columns, marks
 from govern.budgets.rules.access import may_manage_budgets
 from govern.budgets.rules.income import Income, Source, split_income, write_income
-from govern.budgets.rules.limits import AgreedLimit, Costed, list_kinds, total
+from govern.budgets.rules.limits import Costed, list_kinds, total
+from govern.budgets.rules.revisions import list_inherited, match_lines
 from govern.budgets.rules.sheet_files import Rows, Setting, as_text, find_rows, find_sheets, fit_rows
 from govern.budgets.rules.sheets import Reading, read_budget
 from govern.database import start_writing
 from govern.kernel import clock, messages
-from govern.kernel.errors import InputError, NotFoundError
+from govern.kernel.errors import InputError
 from govern.overview.rules.costs import percent
-from govern.services.attachments.queries import LARGEST_KEY
 from govern.services.cluster.actions import add_payer
-from govern.services.cluster.models import Department
 from govern.services.cluster.queries import country_here, in_cluster_language, list_payers, today_here
 from govern.tables.sheet import WORKBOOKS
 from govern.voting.bylaws.queries.profiles import find_profile_for
@@ -57,102 +48,20 @@ from govern.voting.votes.rules.access import may_manage_votes
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
 from govern.voting.votes.rules.subjects import SubjectDraft
 from govern.web.access import actor, allow
-from govern.web.amounts import readers_decimal_sign
 from govern.web.forms import attempt, flash_message, text_value
 from govern.web.pages import page
 from govern.web.shell import wants_fragment
 from govern.web.transaction import reads_first
-
-
-@dataclass(frozen=True, slots=True)
-class Drafting:
-    """What a draft is written beside. ``motion``: the draft so far; ``plan``: the lines adopted for its year."""
-
-    year: int
-    motion: Motion | None
-    subjects: Sequence[SubjectDraft]
-    plan: Sequence[BudgetLine]
-    last_year: Sequence[BudgetLine]
-    payers: Sequence[Department]
-    limits: Sequence[AgreedLimit]
-
-    @property
-    def saved(self) -> list[SubjectDraft]:
-        return [subject for subject in self.subjects if subject.kind == figures.BUDGET_LINE]
-
-    @property
-    def columns(self) -> dict[str, str]:
-        return payers_of(self.payers, [*self.plan, *self.saved, *self.last_year])
-
-    @property
-    def taken(self) -> list[str]:
-        return [line.code for line in overlaid(self.last_year, self.plan)]
-
-    def grid(self, rows: Sequence[Row]) -> Grid:
-        """Read rows that Govern has written, in the reader's language."""
-        return read_grid(rows, self.columns, list_kinds(self.limits), self.taken, readers_decimal_sign())
-
-    def typed(self) -> Grid:
-        return read_typed_grid(request.form, self.columns, list_kinds(self.limits), self.taken)
-
-    def income_table(self, form: DraftForm, grid: Grid) -> IncomeTable:
-        sharing = {payer_id for line in grid.lines for payer_id in line.shares}
-        payers = [payer for payer in self.payers if column_of(payer.id) in self.columns]
-        return read_income_table(form.entered, payers, sharing, current_user.cluster.currency)
-
-    def changes(self, lines: Sequence[SubjectDraft]) -> list[SubjectDraft]:
-        """Return what must be voted on so that the year has just ``lines``: an adopted one that is gone gets nothing.
-
-        A line that the draft moves again as it is, as after an objection, stays in it.
-        """
-        adopted = {
-            line.code: SubjectDraft(figures.BUDGET_LINE, line.code, line.title, line.own_minor, line.shares, line.cost)
-            for line in self.plan
-        }
-        codes = {line.code for line in lines}
-        gone = [replace(line, own_minor=0, shares={}) for code, line in adopted.items() if code not in codes]
-        return [line for line in (*lines, *gone) if line != adopted.get(line.code) or line in self.saved]
-
 
 NEW_PUBLIC = "new-public"
 NEW_PRIVATE = "new-private"
 """Roles of a sheet's column that add a payer for it."""
 
 
-def _get_drafting(year: int) -> Drafting:
-    motion = _find_named_motion(year) or find_begun(year)
-    lines = read_years({year - 1, year}, today_here(), reviewed=False)
-    payers = list_payers(ended=True)
-    subjects = subjects_of(motion.id) if motion else []
-    return Drafting(
-        year=year,
-        motion=motion,
-        subjects=subjects,
-        plan=lines[year],
-        last_year=lines[year - 1],
-        payers=payers,
-        limits=list_limits(year, payers),
-    )
-
-
-def _find_named_motion(year: int) -> Motion | None:
-    """Return the draft that ``?motion=`` chooses among several, or None. Answer 404 for one that cannot be edited."""
-    motion_id = request.args.get("motion", type=int)
-    if motion_id is None:
-        return None
-    if not 0 < motion_id <= LARGEST_KEY:
-        raise NotFoundError
-    motion = find_editable(motion_id)
-    if motion is None or year_of(motion) != year:
-        raise NotFoundError
-    return motion
-
-
 @bp.get(f"/{YEAR}/draft")
 @allow(may_manage_budgets)
 def draft(year: int) -> Response:
-    """Show the year's lines with the saved draft laid over them; where there is neither, last year's lines."""
-    drafting = _get_drafting(year)
+    drafting = get_drafting(year)
     currency = current_user.cluster.currency
     if drafting.motion:
         title = drafting.motion.title
@@ -164,19 +73,27 @@ def draft(year: int) -> Response:
         mover = ""
     form = DraftForm(formdata=None, question=title, text=text, mover=mover, profile=_usual_rule_code())
     _begin_income(drafting, form)
-    lines = overlaid(drafting.plan, drafting.saved) or [line for line in drafting.last_year if line.minor]
-    grid = drafting.grid(written_rows(lines, currency))
+    grid = drafting.grid(written_rows(drafting.start, currency))
     return _draft_page(drafting, _guard(form, drafting.motion), grid)
 
 
 def _begin_income(drafting: Drafting, form: DraftForm) -> None:
-    """Fill in the income that holds without a sheet: that of the saved draft, the adopted one, or else the dues."""
-    currency = current_user.cluster.currency
+    """Fill in the income that holds without a sheet: that of the saved draft, the adopted one, or else a proposal."""
     income = _find_stored_income(drafting)
-    if income is None and drafting.motion is None and (dues := find_dues(drafting.year)):
+    if income is None and drafting.motion is None and not drafting.objections:
+        income, form.income_hint = _propose_income(drafting)
+    form.fill_in_income(income, current_user.cluster.currency)
+
+
+def _propose_income(drafting: Drafting) -> tuple[Income | None, str]:
+    """Return last year's income or else the dues, and a sentence on where it comes from."""
+    last_year = drafting.year - 1
+    if not drafting.plan and (income := find_adopted_income(last_year)):
+        return income, _("This is the income in the %(year)s budget. Check each amount.", year=str(last_year))
+    if dues := find_dues(drafting.year):
         income = Income((Source(in_cluster_language(messages.gettext("Membership dues")), dues.minor),))
-        form.dues_hint = _("These are the dues for %(year)s. Add any other income.", year=str(dues.year))
-    form.fill_in_income(income, currency)
+        return income, _("These are the dues for %(year)s. Add any other income.", year=str(dues.year))
+    return None, ""
 
 
 def _find_stored_income(drafting: Drafting) -> Income | None:
@@ -210,7 +127,7 @@ def _first_words(drafting: Drafting) -> tuple[messages.Message, messages.Message
 @reads_first
 def save_draft(year: int) -> Response:
     """Show the lines of a new sheet; or save the grid, and put it to the vote where that is asked and allowed."""
-    drafting = _get_drafting(year)
+    drafting = get_drafting(year)
     form = _guard(DraftForm().offer(offered_rules({"budget"})), drafting.motion)
     content = form.new_sheet()
     if content is not None:
@@ -248,7 +165,7 @@ def save_draft(year: int) -> Response:
         flash_message(
             _("The rule is not saved with a draft. Choose it again when you put the draft to the vote."), kind="warn"
         )
-    return redirect(_draft_address(year), code=303)
+    return redirect(_address("budgets.draft", year), code=303)
 
 
 def _usual_rule_code() -> str:
@@ -260,12 +177,14 @@ def _usual_rule_code() -> str:
 @allow(may_manage_budgets)
 def draft_sums(year: int) -> Response:
     """Show the sums of what is typed, and the limits that it breaks. Nothing is saved."""
-    drafting = _get_drafting(year)
+    drafting = get_drafting(year)
     return _draft_page(drafting, DraftForm(), drafting.typed(), fragment="sums")
 
 
-def _draft_address(year: int) -> str:
-    return url_for("budgets.draft", year=year, motion=request.args.get("motion", type=int))
+def _address(endpoint: str, year: int) -> str:
+    """Return an address that names the same draft as this request does."""
+    motion_id = request.args.get("motion", type=int)
+    return url_for(endpoint, year=year, motion=motion_id, follows=request.args.get("follows", type=int))
 
 
 def _find_prepared_vote(motion: Motion | None) -> Vote | None:
@@ -291,8 +210,11 @@ def _guard(form: DraftForm, begun: Motion | None) -> DraftForm:
 def _save(drafting: Drafting, form: DraftForm, grid: Grid) -> Motion:
     start_writing()
     # The draft was read without the write lock, so somebody may have saved or opened it meanwhile.
-    motion = _find_named_motion(drafting.year) or find_draft(drafting.year)
-    _guard(form, motion or find_begun(drafting.year)).check_seen()
+    begun = find_motion(drafting.year, drafting.objections)
+    _guard(form, begun).check_seen()
+    motion = begun
+    if begun and any(vote.opens_at for vote in votes_of(begun.id)):
+        motion = None
     if not grid.check():
         raise InputError(_("Enter at least one line."))
     currency = current_user.cluster.currency
@@ -303,6 +225,8 @@ def _save(drafting: Drafting, form: DraftForm, grid: Grid) -> Motion:
         lines = [min(grid.lines, key=lambda line: len(line.shares))]
     if not lines:
         raise InputError(_("These are the adopted lines. Change at least one of them."))
+    if form.asks_about_shares:
+        drafting.shares_question(form, grid).check()
     other_subjects = [subject for subject in drafting.subjects if subject.kind != figures.BUDGET_LINE]
     return draft_actions.save_draft(
         actor(),
@@ -312,6 +236,7 @@ def _save(drafting: Drafting, form: DraftForm, grid: Grid) -> Motion:
         title=text_value(form.question),
         text=write_income(text_value(form.text), income, currency),
         mover=text_value(form.mover),
+        after_vote_id=drafting.objections[0].vote_id if drafting.objections else None,
     )
 
 
@@ -365,20 +290,35 @@ def _preview(drafting: Drafting, form: DraftForm, content: bytes) -> Response:
         form.taken.data = ""
         return _draft_page(drafting, form, drafting.typed(), reading)
     form.taken.data = form.fingerprint(reading.marks)
-    lines = keep_shares(reading, overlaid(drafting.plan, drafting.saved), _list_typed_lines(drafting))
+    typed = drafting.typed().lines
+    _note_replaced(drafting, form, typed)
+    stored = drafting.start
+    if not request.form.get("marked"):
+        # No sheet has been read before this one, so what the grid holds was typed.
+        stored = overlaid(stored, typed)
+    lines = keep_shares(reading, stored, typed)
     grid_rows = sheet_rows(lines, known, list_kinds(drafting.limits), setting.currency)
     return _draft_page(drafting, form, drafting.grid(grid_rows), reading)
 
 
-def _list_typed_lines(drafting: Drafting) -> list[SubjectDraft]:
-    """Return the lines in the grid, but for those copied from last year: no payer has been asked for these yet."""
-    copied = [(line.code, line.shares) for line in drafting.last_year]
-    return [line for line in drafting.typed().lines if (line.code, line.shares) not in copied]
+def _note_replaced(drafting: Drafting, form: DraftForm, typed: Sequence[SubjectDraft]) -> None:
+    """Let the page carry the shares that were not saved yet, so that it can ask if a sheet loses one."""
+    stored = [(line.code, line.shares) for line in drafting.start]
+    # A share without a title cannot be named in the question.
+    unsaved = [line for line in typed if line.title and line.shares and (line.code, line.shares) not in stored]
+    by_title = {line.title: line for line in unsaved}
+    for line in read_replaced(text_value(form.replaced), drafting.payers):
+        later = by_title.get(line.title, line)
+        highest = Counter(line.shares) | Counter(later.shares)
+        by_title[line.title] = replace(later, shares=dict(highest))
+    # Codes that were never saved are given anew with each sheet, so they must not pair anything.
+    lines = [replace(line, code=f"unsaved-{number}") for number, line in enumerate(by_title.values())]
+    form.replaced.data = write_replaced(lines, drafting.payers)
 
 
 def _compare_shares(drafting: Drafting, grid: Grid) -> list[tuple[str, int, int]]:
     """Return the name of each payer with its shares before and after a sheet was read."""
-    before = dict(paid_of(overlaid(drafting.plan, drafting.saved) or drafting.typed().lines, drafting.payers))
+    before = dict(paid_of(drafting.start or drafting.typed().lines, drafting.payers))
     after = dict(paid_of(grid.lines, drafting.payers))
     return [(payer.name, minor, after.get(payer, 0)) for payer, minor in before.items()]
 
@@ -467,6 +407,21 @@ def _marks() -> dict[str, str]:
     }
 
 
+def _describe_earlier(drafting: Drafting, grid: Grid) -> dict[str, Any]:
+    """Return the last column of the grid: the adopted lines or else last year's, and what was spent of them."""
+    if drafting.plan:
+        return {
+            "beside": _("Adopted"),
+            "before": {line.code: line for line in drafting.plan},
+            "usage": list_usage(drafting.year, drafting.plan),
+        }
+    return {
+        "beside": drafting.year - 1,
+        "before": match_lines(grid.lines, drafting.last_year),
+        "usage": list_usage(drafting.year - 1, drafting.last_year),
+    }
+
+
 def _draft_page(
     drafting: Drafting, form: DraftForm, grid: Grid, reading: Reading | None = None, fragment: str = "draft"
 ) -> Response:
@@ -475,11 +430,10 @@ def _draft_page(
     public_share = ""
     if public_minor:
         public_share = percent(Fraction(public_minor, grid.sums["total"]))
+    beside = _describe_earlier(drafting, grid)
     used = {}
-    compared_with: str | int = drafting.year - 1
     if drafting.plan:
-        used = {code: usage.used for code, usage in list_usage(drafting.year, drafting.plan).items()}
-        compared_with = _("Adopted")
+        used = {code: usage.used for code, usage in beside["usage"].items()}
     breaches = []
     gone = []
     # An empty grid would otherwise be reported as striking out every line.
@@ -496,7 +450,12 @@ def _draft_page(
         swap=wants_fragment() and fragment == "sums",
         form=form.offer(offered_rules({"budget"})),
         year=drafting.year,
-        motion_id=request.args.get("motion", type=int),
+        save_url=_address("budgets.save_draft", drafting.year),
+        sums_url=_address("budgets.draft_sums", drafting.year),
+        objections=drafting.objections,
+        shares=drafting.shares_question(form, grid),
+        payers={payer.id: payer for payer in drafting.payers},
+        inherited=list_inherited(grid.lines, drafting.start) if reading else [],
         grid=grid,
         reading=reading,
         chosen=chosen,
@@ -510,8 +469,7 @@ def _draft_page(
         breaches=breaches,
         gone=gone,
         cut=[(line, used[line.code]) for line in changes if total(line) < used.get(line.code, 0)],
-        beside=compared_with,
-        before={line.code: line.minor for line in drafting.plan or drafting.last_year},
+        **beside,
         may_record=may_manage_votes(actor()),
         is_prepared=_find_prepared_vote(drafting.motion) is not None,
         currency=current_user.cluster.currency,

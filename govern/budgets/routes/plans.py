@@ -12,13 +12,14 @@ from werkzeug.wrappers import Response
 
 from govern.budgets.actions.drafts import confirm_income
 from govern.budgets.queries.income import cover_lines, find_adopted_income, list_unchecked_years
-from govern.budgets.queries.motions import list_undecided
+from govern.budgets.queries.motions import find_last_advice, list_undecided
 from govern.budgets.queries.plans import list_planned, list_years, paid_of, read_years
 from govern.budgets.queries.spending import list_costs_without_line, list_usage
 from govern.budgets.routes.blueprint import YEAR, bp
 from govern.budgets.rules.access import may_manage_budgets, may_read_budgets
 from govern.budgets.rules.groups import group_lines
 from govern.budgets.rules.limits import name_of_kind
+from govern.budgets.rules.revisions import match_lines
 from govern.budgets.rules.spending import add_up_usage
 from govern.finance.ledger.rules.access import may_read_books
 from govern.kernel.actor import Role
@@ -86,11 +87,13 @@ def _plan_page(year: int, years: Sequence[int]) -> Response:
         drafts=_years_to_draft(year, today, is_adopted=bool(lines)),
         lines=lines,
         groups=group_lines(lines),
-        before={line.code: line for line in lines_by_year[year - 1]},
+        before=match_lines(lines, lines_by_year[year - 1]),
+        last_total=sum(line.minor for line in lines_by_year[year - 1]),
         payers=paid_of(lines, payers),
         name_of_kind=name_of_kind,
         may_manage=manages,
         undecided=undecided,
+        advice_id=find_last_advice(year) if manages and not undecided else None,
         opens_votes=may_manage_votes(actor()),
         currency=current_user.cluster.currency,
         usage=usage,

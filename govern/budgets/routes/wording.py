@@ -12,11 +12,13 @@ from govern.budgets.forms.grid import Grid, payers_of, read_grid, read_typed_gri
 from govern.budgets.queries.income import cover_lines
 from govern.budgets.queries.limits import list_limits, measure_reviewed
 from govern.budgets.queries.motions import find_budget, find_editable, find_standing, lines_of, list_codes, year_of
+from govern.budgets.queries.objections import list_objections
 from govern.budgets.queries.plans import BudgetLine, list_later_numbers, overlaid, paid_of, read_years
 from govern.budgets.queries.spending import list_usage
 from govern.budgets.rules.groups import group_lines, split_title
 from govern.budgets.rules.income import BEGINNINGS, Cover, Income, read_income, split_income
 from govern.budgets.rules.limits import AgreedLimit, Costed, list_kinds, measure, name_of_kind, total
+from govern.budgets.rules.revisions import match_lines
 from govern.kernel.errors import InputError
 from govern.overview.rules.costs import percent
 from govern.reviews.queries.reviews import ReviewLine
@@ -158,7 +160,11 @@ def _say_cover(cover: Cover, currency: str) -> Iterator[str]:
     yield _say_gap(cover.gap, currency)
     for grant in cover.unused:
         amount = money(grant.minor, currency)
-        yield _("This counts %(amount)s of “%(name)s” that no line uses.", amount=amount, name=grant.name)
+        yield _(
+            "The income includes %(amount)s of the grant “%(name)s” that is not assigned to any cost yet.",
+            amount=amount,
+            name=grant.name,
+        )
     if is_whole and cover.in_doubt:
         yield _("Money from these payers may be counted twice: %(names)s.", names=", ".join(cover.in_doubt))
 
@@ -186,8 +192,8 @@ def draw(text: str, motion_id: int | None, level: int) -> Markup | None:
     is_undecided = declared_on is None
     lines_by_year = read_years({year, year - 1}, declared_on or today_here(), reviewed=False, before=motion_id)
     plan = {line.code: line for line in lines_by_year[year]}
-    last_year = {line.code: line.minor for line in lines_by_year[year - 1]}
     whole = overlaid(plan.values(), lines)
+    last_year = {code: line.minor for code, line in match_lines(whole, lines_by_year[year - 1]).items()}
     # Limits and spending are those of today. They help to decide, and would mislead beside an old decision.
     limits = []
     cut = []
@@ -207,6 +213,7 @@ def draw(text: str, motion_id: int | None, level: int) -> Markup | None:
         "is_undecided": is_undecided,
         "old": plan,
         "last_year": last_year,
+        "last_total": sum(line.minor for line in lines_by_year[year - 1]),
         "cut": cut,
         "columns": paid_of([*lines, *replaced], _payers()),
         "currency": get_cluster().currency,
@@ -276,6 +283,17 @@ def _editor(motion: Motion) -> str | None:
     if find_editable(motion.id) is None:
         return None
     return url_for("budgets.draft", year=year_of(motion), motion=motion.id)
+
+
+def find_objection_editor(vote_id: int, code: str) -> str | None:
+    """Return the address of the draft that takes up a line of this vote, while an objection blocks that line."""
+    budget = find_budget(vote_id)
+    if budget is None:
+        return None
+    for objection in list_objections(budget.year):
+        if (objection.vote_id, objection.review.subject_code) == (vote_id, code):
+            return url_for("budgets.draft", year=budget.year, follows=vote_id)
+    return None
 
 
 def _list_later_decisions(text: str, motion_id: int) -> list[str] | None:

@@ -37,6 +37,7 @@ from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.motions import read_motion
 from govern.voting.votes.queries.votes import VoteDetail, get_any_vote_detail
 from govern.voting.votes.queries.wording import readable
+from govern.voting.votes.routes.drafting import find_objection_editor
 from govern.web.access import actor, allow, reader
 from govern.web.forms import attempt, flash_message
 from govern.web.pages import page
@@ -222,6 +223,9 @@ def _review_page(line: ReviewLine, tried: FlaskForm | None = None) -> Response:
     objected = line.state is ReviewState.OBJECTED
     chain = read_motion(detail.motion.id).chain if objected else []
     is_taken_up = any(step.later for step in chain)
+    if is_taken_up and may_reply_to_question(me):
+        # The later vote may have failed, or have been about other lines of the budget.
+        is_taken_up = find_objection_editor(line.vote_id, line.review.subject_code) is None
     late = late_of(line.id) if line.state in CERTIFIED else ()
     limits: list[tuple[str, str]] = []
     for of_feature in signals.share_limits.send(line):

@@ -10,7 +10,12 @@ from govern.voting.votes.rules import figures
 
 def changed_since(old: str, new: str, code: str, new_code: str, readable: Callable[[str], str]) -> Sequence[Change]:
     """Return the clauses about a subject that differ between two texts, in which it has ``code`` and ``new_code``."""
-    changes = texts.compare(readable(_clauses_about(old, code)), readable(_clauses_about(new, new_code)))
+    before = _clauses_about(old, code)
+    after = _clauses_about(new, new_code)
+    # A vote on one line repeats the income of its budget, which is nothing new.
+    left_out = set(old.splitlines()) - set(before.splitlines()) - {""}
+    after = "\n".join(row for row in after.split("\n") if row not in left_out)
+    changes = texts.compare(readable(before), readable(after))
     return [change for change in changes if change.changed]
 
 

@@ -20,6 +20,7 @@ from govern.services.cluster.queries import list_departments, today_here
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import find_profile_in_force, terms_of
 from govern.voting.bylaws.rules.calls import NO_QUORUM
+from govern.voting.votes import signals
 from govern.voting.votes.actions import proposals
 from govern.voting.votes.actions.motions import draft_motion, revise_motion, set_concerned_member
 from govern.voting.votes.actions.preparing import change_profile, prepare_vote, set_confidential
@@ -57,6 +58,8 @@ def new() -> Response:
     if request.method == "POST":
         form = _make_form(earlier)
     elif earlier:
+        if editor := find_objection_editor(earlier.vote.id, request.args.get("part", "")):
+            return redirect(editor, code=303)
         form = _make_form(earlier, _data_to_take_up(earlier))
     else:
         form = _make_form(source=None, data={})
@@ -78,6 +81,14 @@ def new() -> Response:
         )
         return redirect(url_for("votes.show", vote_id=vote.id), code=303)
     return redirect(url_for("votes.opening", vote_id=vote.id, closes_on=form.closes_on.data), code=303)
+
+
+def find_objection_editor(vote_id: int, code: str) -> str | None:
+    """Return the address at which a feature drafts a subject again that an objection still blocks."""
+    find = signals.objection_editor.find()
+    if find is None or not code:
+        return None
+    return find(vote_id, code)
 
 
 def _data_to_take_up(earlier: VoteDetail) -> dict[str, Any]:

@@ -1,0 +1,110 @@
+"""Next year's budget starts from this year's, and loses no share without a question."""
+
+import pytest
+
+from govern.budgets.queries.motions import find_draft, lines_of
+from govern.budgets.rules.income import split_income
+from govern.extensions import db
+from govern.kernel.actor import Role
+from govern.voting.votes.actions.declaring import declare
+from tests.support import budgets, factories
+from tests.support import votes as story
+from tests.support.budgets import adopt, line, lowering, sent_back
+from tests.support.mailbox import Mailbox
+from tests.support.online import work
+from tests.support.pages import figures_in, has, refusal, text_in
+
+house = budgets.house
+DRAFT = "/budgets/2027/draft"
+TEXT = """Yes.
+
+- Source of income, Dues: EUR 700.00
+- Source of income, State aid: EUR 300.00; includes the shares of tourism"""
+
+
+@pytest.fixture
+def client(app, house):
+    house.payer = house.tourism.id
+    lines = [line("L1", 100, {house.payer: 300}), line("L2", 600)]
+    vote = story.prepare(house, story.adopt(house, story.simple()), title="Budget 2026", text=TEXT, subjects=lines)
+    story.cast_all(house, story.open_now(house, vote), story.YES)
+    with story.after_closing(vote):
+        declare(house.staff, vote)
+    treasurer = factories.officer(Role.TREASURER).id
+    db.session.commit()
+    return app.test_client().as_user(treasurer, "office")
+
+
+def pasted(client, sheet, **typed):
+    return sent_back(client, client.get(DRAFT), cells=sheet.replace(" / ", "\n").replace("|", "\t"), **typed)
+
+
+@pytest.mark.parametrize(
+    "sheet",
+    [
+        "",
+        "Item|Amount / Line L1|450 / Line L2|610 / Total|1060",
+        "Code|Item|Amount / L2|Line L1|450 / L1|Line L2|610 / |Total|1060",
+    ],
+)
+def test_income_and_shares_carry_over(house, client, sheet):
+    page = pasted(client, sheet) if sheet else client.get(DRAFT)
+    assert sent_back(client, page).status_code == 303
+    draft = find_draft(2027)
+    assert split_income(draft.text, "EUR").income == split_income(TEXT, "EUR").income
+    assert {each.title: each.shares for each in lines_of(draft.id)} == {"Line L1": {house.payer: 300_00}, "Line L2": {}}
+    beside = figures_in(client.get(DRAFT), "lines")
+    assert beside.index("400.00") < beside.index("600.00"), "last year's amounts follow the titles"
+
+
+@pytest.mark.parametrize(
+    ("sheet", "share"),
+    [
+        ("Item|Amount / Fairs|400 / Line L2|600 / Total|1000", 0),
+        ("Item|Amount / Line L2|600 / Total|600", 0),
+        ("Item|Amount / Line L1|200 / Line L2|600 / Total|800", 150),
+        ("Item|Own share / Line L1|400 / Line L2|600 / Total|1000", 0),
+        ("Item|Amount|tourism / Line L1|400|0 / Line L2|600|300 / Total|1000|300", 0),
+    ],
+    ids=["renamed", "missing", "cut", "all its own", "moved"],
+)
+def test_a_sheet_lowers_a_share_only_after_a_question(client, sheet, share):
+    page = pasted(client, sheet)
+    assert figures_in(page, "lost-shares")[-2:] == [f"{share}.00", "300.00"]
+    asked = sent_back(client, page)
+    assert ("lower than before" in refusal(asked), find_draft(2027)) == (True, None)
+    assert sent_back(client, asked, **lowering(asked)).status_code == 303
+    assert not has(client.get(DRAFT), "lost-shares")
+
+
+def test_a_tick_holds_only_for_the_shares_beside_it(house, client):
+    column = f"share-{house.payer}"
+    asked = sent_back(client, client.get(DRAFT), title="Line L1", own="150", **{column: "250"})
+    assert "lower than before" in refusal(sent_back(client, asked, own="400", **{column: ""}, **lowering(asked)))
+    assert sent_back(client, asked, **lowering(asked)).status_code == 303
+
+
+def test_a_share_that_was_typed_and_not_saved_is_asked_about_too(house, client):
+    typed = {"code": "", "title": "Gala: food; wine", "own": "5", f"share-{house.payer}": "77"}
+    page = pasted(client, "Item|Amount / Line L1|400 / Party|82 / Total|482", **typed)
+    asked = sent_back(client, sent_back(client, page, read="1"))
+    assert (asked.status_code, figures_in(asked, "lost-shares")) == (422, ["0.00", "77.00"])
+
+
+def test_a_share_that_follows_only_a_code_is_pointed_out(client):
+    page = pasted(client, "Code|Item|Amount / L1|Salaries|450 / L2|Line L2|600 / |Total|1050")
+    assert "Salaries" in text_in(page, "inherited")
+
+
+def test_the_form_of_an_earlier_release_is_not_asked(client):
+    assert client.post(DRAFT, data={"text": "Yes.", "code": "L1", "title": "Line L1", "own": "9"}).status_code == 303
+
+
+@pytest.mark.parametrize("lines", [[], [line("L1", 900)]])
+def test_the_treasurer_is_told_the_result_of_a_budget_and_no_other(house, lines):
+    address = factories.officer(Role.TREASURER).email
+    adopt(house, "Plans for 2027", *lines)
+    work()
+    box = Mailbox()
+    assert len(box.take("results", to=address)) == len(lines)
+    box.one("results", to=house.staff_user.email).says("Plans for 2027")
