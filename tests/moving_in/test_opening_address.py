@@ -76,6 +76,10 @@ def test_nothing_is_booked_from_a_table_with_errors(app, house):
     wrong = "member,due,amount\nM99,2026-03-31,10\nM01,03/04/2026,10\nM01,2026-03-31,1.250\n"
     client = browse(app, house)
     assert client.post("/dues/opening", data={"step": "write", "on": "2026-11-20", "text": wrong}).status_code == 422
+    refused = client.post(
+        "/dues/opening", data={"step": "write", "on": "2026-11-20", "text": f"{FILE}M99,2026-03-31,10,"}
+    )
+    assert (refused.status_code, set(re.findall(r"Row (\d+): ", refused.text))) == (422, {"4"})
     assert db.session.scalar(select(func.count()).select_from(Invoice)) == 0
 
 

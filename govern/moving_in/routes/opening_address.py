@@ -3,6 +3,7 @@
 import json
 
 from flask import Blueprint, redirect, request, url_for
+from flask_babel import gettext as _
 from flask_babel import ngettext
 from werkzeug.wrappers import Response
 
@@ -44,9 +45,17 @@ def take() -> Response:
         actions.map_columns(upload, given)
     if not writes:
         return preview_page(upload, form)
+    _check_rows(upload)
     actions.import_table(actor(), upload, {"on": form.on.data, ASKS_LAST_NUMBER: False})
     flash_message(ngettext("%(num)s row imported.", "%(num)s rows imported.", upload.run.row_count))
     return redirect(url_for("dues.index", year="all"), code=303)
+
+
+def _check_rows(upload: Upload) -> None:
+    """Refuse a table with the row of each fault, since no preview has shown them."""
+    plan = queries.plan_upload(actor(), upload, queries.read_upload(upload))
+    if plan.faults:
+        raise InputError([_("Row %(row)s: %(fault)s", row=fault.row, fault=fault.why) for fault in plan.faults])
 
 
 def _read_mapping() -> dict[str, str]:
