@@ -3,7 +3,6 @@
 from dataclasses import replace
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from flask_wtf.file import FileField
 from wtforms import BooleanField, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
@@ -11,6 +10,7 @@ from wtforms.validators import Length, Optional
 
 from govern.paper_decisions.rules import LONGEST_NUMBER, LONGEST_TEXT, LONGEST_TITLE, NewDecision
 from govern.people.bodies.queries import list_bodies
+from govern.voting.votes.forms.competition import CompetitionForm
 from govern.web.dates import DateField
 from govern.web.forms import Required, choices_to_pick, date_value, text_value
 
@@ -19,7 +19,7 @@ def _list_body_choices() -> list[SelectChoice]:
     return choices_to_pick(_l("Choose"), [(str(body.id), body.name) for body in list_bodies()])
 
 
-class AdoptionForm(FlaskForm):
+class AdoptionForm(CompetitionForm):
     """For a decision whose words are those of the draft that it puts in force."""
 
     body = SelectField(_l("Decided by"), [Required()], choices=_list_body_choices)
@@ -37,6 +37,12 @@ class DecisionForm(AdoptionForm):
     text = TextAreaField(_l("What was decided"), [Optional(), Length(max=LONGEST_TEXT)])
     rejected = BooleanField(_l("The proposal was rejected"))
     confidential = BooleanField(_l("Closed to others"))
+
+    def __init__(self) -> None:
+        super().__init__()
+        if self.rejected.data:
+            # The register must be able to show that the members turned down a price floor.
+            self.competition_asked.data = False
 
     def decision(self) -> NewDecision:
         return replace(

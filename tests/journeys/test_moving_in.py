@@ -129,6 +129,7 @@ class Mover(Visitor):
         self.choose("Decided by", "General assembly")
         self.page.get_by_label("Date of the decision").fill(day)
         self.page.get_by_label("Number").fill(number)
+        self.page.locator("[name=competition]").check()
         self.press("Send for confirmation")
 
 

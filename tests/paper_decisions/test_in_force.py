@@ -4,6 +4,7 @@ import json
 import random
 from datetime import date, timedelta
 
+import lxml.html
 import pytest
 
 from govern.budgets.actions.drafts import save_draft
@@ -12,8 +13,9 @@ from govern.extensions import db
 from govern.finance.dues.actions import tariffs
 from govern.finance.dues.models import Tariff
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM
+from govern.kernel.actor import SYSTEM, Role
 from govern.reviews.models import Review
+from govern.services.audit.models import AuditEntry
 from govern.services.cluster.queries import list_departments
 from govern.standards.actions.editions import draft_edition, revise_edition
 from govern.standards.actions.standards import found_standard
@@ -24,9 +26,10 @@ from govern.voting.bylaws.queries.profiles import find_profile_in_force, rule_da
 from govern.voting.votes.models import Decision
 from tests.support import factories
 from tests.support.budgets import line
+from tests.support.mailbox import Mailbox
 from tests.support.motions import fields_of
 from tests.support.moving_in import faults_of_check, mails_after_work, stored
-from tests.support.pages import refusal, text_in
+from tests.support.pages import refusal, text_in, wrong_fields
 from tests.support.paper import enter, press, record, undo
 from tests.support.spending import booked
 
@@ -156,3 +159,32 @@ def test_rows_and_budgets_of_the_same_decisions_come_and_go_in_any_order(clerk, 
         assert planned().get("L1") == max((each for kind, each in pages if kind == "budget"), default=None)
         assert clerk.get("/budgets/2026").status_code == 200
     assert faults_of_check() == []
+
+
+def test_a_text_adopted_on_paper_needs_the_confirmation_about_competition(clerk, second, standard):
+    def marks(page):
+        fields = lxml.html.fromstring(page.text).xpath("//input[@name='competition_asked' or @name='words_seen']")
+        return {field.name: field.value for field in fields}
+
+    first = marks(clerk.get("/votes/on-paper/new", query_string=standard))
+    assert "competition" in wrong_fields(enter(clerk, **standard, **first))
+    floor = TEXT.replace("Keep the lift clean", "Charge a minimum price")
+    revise_edition(SYSTEM, stored(Edition)[0], label="1", text=floor, from_on=None, months=None)
+    changed = enter(clerk, **standard, **first, competition="y")
+    assert "competition" in wrong_fields(changed)
+    page = enter(clerk, **standard, **marks(changed), competition="y").location
+    for warned in (changed, second.get(page)):
+        assert "price" in text_in(warned, "sensitive")
+    [logged] = [entry for entry in stored(AuditEntry) if entry.action == "paper_vote.entered"]
+    assert b"competition_confirmed_by" in logged.payload
+
+
+def test_only_a_rejected_proposal_is_recorded_without_that_confirmation(clerk):
+    assert "competition" in wrong_fields(enter(clerk, competition_asked="y"))
+    assert enter(clerk, competition_asked="y", rejected="y").status_code == 303
+
+
+def test_the_treasurer_is_told_of_a_budget_adopted_on_paper(clerk, second):
+    address = factories.officer(Role.TREASURER).email
+    record(clerk, second, **budget(line("L1", 100)), **NOW)
+    Mailbox().one("paper-vote", to=address).says("100.00")

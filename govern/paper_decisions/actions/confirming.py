@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from govern.kernel.actor import Actor
+from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.paper_decisions.actions.entering import lock_numbers, pass_numbers
@@ -11,6 +11,7 @@ from govern.paper_decisions.queries import find_keeping_body, get_draft_kind, li
 from govern.paper_decisions.second_person import describe_paper_request
 from govern.paper_decisions.signals import taken_back
 from govern.people.accounts.actions.requests import tell_asker_of_agreement, tell_asker_of_refusal
+from govern.people.accounts.queries.people import list_holders
 from govern.reviews.actions.clocks import start_reviews
 from govern.services.attachments.actions import copy_papers
 from govern.services.attachments.queries import find_place, papers_of
@@ -32,8 +33,10 @@ def confirm(actor: Actor, paper_vote: PaperVote, *, seen: str = "") -> None:
     check_reads_all(actor, paper_vote)
     # Once it is confirmed, this would describe a request to undo it.
     request = describe_paper_request(paper_vote)
-    paper_votes.confirm(actor, paper_vote, seen=seen, kept_by=find_keeping_body(paper_vote))
     entries = list_entries(paper_vote)
+    is_budget = any(entry.draft_kind == "budget" for entry in entries)
+    treasurers = list_holders({Role.TREASURER}, today_here()) if is_budget else []
+    paper_votes.confirm(actor, paper_vote, seen=seen, kept_by=find_keeping_body(paper_vote), also_told=treasurers)
     # Again, because the numbering may have been set back since they were entered.
     pass_numbers(actor, entries)
     rules = list_in_force(today_here())

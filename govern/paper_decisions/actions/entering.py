@@ -27,7 +27,7 @@ def lock_numbers() -> None:
     db.session.refresh(get_cluster(), ["name"], with_for_update=True)
 
 
-def enter_decision(actor: Actor, decision: NewDecision) -> PaperVote:
+def enter_decision(actor: Actor, decision: NewDecision, *, competition_confirmed: bool = False) -> PaperVote:
     """Let one decision wait for the second person. One that puts a draft in force takes its words from that."""
     lock_numbers()
     if decision.draft_kind:
@@ -51,7 +51,7 @@ def enter_decision(actor: Actor, decision: NewDecision) -> PaperVote:
     source = _(
         "%(body)s, %(day)s, decision %(number)s", body=body.name, day=decision.decided_on, number=numbered.number
     )
-    paper_votes.enter(actor, paper_vote, in_cluster_language(source))
+    paper_votes.enter(actor, paper_vote, in_cluster_language(source), competition_confirmed=competition_confirmed)
     [entry] = _store_entries(actor, paper_vote, [numbered])
     if entry.draft_kind:
         get_draft_kind(entry.draft_kind).check(entry)

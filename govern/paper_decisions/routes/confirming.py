@@ -1,11 +1,14 @@
 """Votes that were held on paper: their page, with the minutes and the buttons of the second person."""
 
+from collections.abc import Sequence
+
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.kernel import messages
 from govern.kernel.actor import Actor
+from govern.meetings.rules.competition import sensitive_words
 from govern.paper_decisions.actions import confirming, undoing
 from govern.paper_decisions.actions.entering import ask_with_minutes
 from govern.paper_decisions.queries import find_keeping_body, get_entry, list_closed_entries, list_entries, list_waiting
@@ -29,6 +32,7 @@ from govern.voting.bylaws.rules.access import (
 )
 from govern.voting.votes.models import PaperDecision
 from govern.voting.votes.routes.labels import OUTCOMES
+from govern.voting.votes.rules.decisions import TAKES_EFFECT
 from govern.web import acting
 from govern.web.access import actor, allow
 from govern.web.forms import run_and_flash
@@ -52,6 +56,16 @@ MINUTES = Holder(
     href=lambda vote: url_for("paper_votes.show", paper_vote_id=vote.id),
     on_first_paper=ask_with_minutes,
 )
+
+
+@bp.app_template_global()
+def list_sensitive_words(entries: Sequence[PaperDecision]) -> tuple[str, ...]:
+    """Return the words in adopted decisions that suggest a matter which competitors must decide independently."""
+    texts = []
+    for entry in entries:
+        if entry.outcome in TAKES_EFFECT:
+            texts += [entry.title, entry.text]
+    return sensitive_words(*texts)
 
 
 @bp.get("/<int:paper_vote_id>")

@@ -10,6 +10,7 @@ from govern.finance.dues.forms.drafts import DecisionForm as TariffSourceForm
 from govern.finance.dues.models import TariffDraft
 from govern.finance.dues.queries.declarations import get_draft
 from govern.kernel.errors import InputError, NotFoundError
+from govern.meetings.rules.competition import sensitive_words
 from govern.paper_decisions.actions.entering import enter_decision
 from govern.paper_decisions.forms import AdoptionForm, DecisionForm
 from govern.paper_decisions.queries import find_waiting_for, get_draft_kind, list_waiting
@@ -42,12 +43,16 @@ def new() -> Response:
             return redirect(url_for(".show", paper_vote_id=waiting.id), code=303)
         wording = get_draft_kind(kind).describe(draft_id)
     form = AdoptionForm() if kind else DecisionForm()
+    if wording:
+        form.covering(wording)
+    words = wording or (request.form.get("title", ""), request.form.get("text", ""))
 
     def enter() -> PaperVote:
         file = form.document.data
         uploads = [Upload(file.filename, file.read())] if file else []
         start_writing()
-        paper_vote = enter_decision(actor(), replace(form.decision(), draft_kind=kind, draft_id=draft_id))
+        decision = replace(form.decision(), draft_kind=kind, draft_id=draft_id)
+        paper_vote = enter_decision(actor(), decision, competition_confirmed=form.competition.data)
         if uploads:
             add_papers(actor(), find_place(paper_votes.MINUTES, paper_vote.id), uploads)
         return paper_vote
@@ -60,6 +65,7 @@ def new() -> Response:
         kind=kind,
         draft_id=draft_id,
         wording=wording,
+        sensitive=sensitive_words(*words),
         set_up_on=get_set_up_day(),
         waiting=list_waiting(),
     )

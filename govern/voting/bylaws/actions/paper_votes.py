@@ -69,7 +69,7 @@ def enter_tariff(actor: Actor, draft: TariffDraft, *, source: str) -> PaperVote:
     return db.session.scalar(waiting) or enter(actor, entered, source)
 
 
-def enter(actor: Actor, vote: PaperVote, source: str) -> PaperVote:
+def enter(actor: Actor, vote: PaperVote, source: str, *, competition_confirmed: bool = False) -> PaperVote:
     """Let a vote wait for the second person. ``source`` says where it was held."""
     if not source.strip():
         raise InputError(_("Enter where this was decided: the meeting, its date and the item."))
@@ -79,7 +79,10 @@ def enter(actor: Actor, vote: PaperVote, source: str) -> PaperVote:
     vote.entered_by = actor.signature
     db.session.add(vote)
     db.session.flush()
-    record(actor, "paper_vote.entered", "paper_vote", vote.id, after={"title": vote.title, "source": vote.source})
+    after = {"title": vote.title, "source": vote.source}
+    if competition_confirmed:
+        after["competition_confirmed_by"] = actor.signature
+    record(actor, "paper_vote.entered", "paper_vote", vote.id, after=after)
     return vote
 
 
@@ -88,7 +91,9 @@ def minutes_mark(vote: PaperVote) -> str:
     return digest(describe_papers(MINUTES, vote.id))
 
 
-def confirm(actor: Actor, vote: PaperVote, *, seen: str = "", kept_by: Body | None = None) -> None:
+def confirm(
+    actor: Actor, vote: PaperVote, *, seen: str = "", kept_by: Body | None = None, also_told: Sequence[User] = ()
+) -> None:
     """Bring what was entered into force, as the second person, and tell the members.
 
     ``seen``: a ``minutes_mark``. ``kept_by``: the body that keeps the decision to itself; only its people are told.
@@ -110,7 +115,7 @@ def confirm(actor: Actor, vote: PaperVote, *, seen: str = "", kept_by: Body | No
         put_in_force(SYSTEM, db.session.get_one(TariffDraft, vote.tariff_draft_id), adopted_by=vote.source)
     record(actor, "paper_vote.confirmed", "paper_vote", vote.id, after={"title": vote.title, "papers": minutes})
     if not vote.earlier:
-        _tell_members(vote, kept_by)
+        _tell_members(vote, kept_by, also_told)
 
 
 def refuse(actor: Actor, vote: PaperVote) -> None:
@@ -163,8 +168,11 @@ def list_people_to_tell(kept_by: Body | None) -> list[Reader]:
     return list(readers.values())
 
 
-def _tell_members(vote: PaperVote, kept_by: Body | None) -> None:
-    for reader in list_people_to_tell(kept_by):
+def _tell_members(vote: PaperVote, kept_by: Body | None, also_told: Sequence[User]) -> None:
+    readers = {reader.user: reader for reader in list_people_to_tell(kept_by)}
+    for user in also_told:
+        readers.setdefault(user, Reader(user, None))
+    for reader in readers.values():
         user = reader.user
         with translated_for(user):
             message = _(
