@@ -27,8 +27,8 @@ def announce(petra):
 
 
 def give_notice(petra):
-    petra.press("Give notice", role="link")
-    petra.press("Give notice")
+    petra.press("Ask for comments", role="link")
+    petra.press("Ask for comments")
 
 
 def propose(member, vote, place, old, new):

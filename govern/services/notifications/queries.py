@@ -91,6 +91,11 @@ def list_queued(keys: Collection[str]) -> set[str]:
     return set(db.session.scalars(select(Mail.key).where(Mail.key.in_(keys))))
 
 
+def was_queued(key_start: str) -> bool:
+    """Return whether any mail was queued under a key that begins so, sent or not."""
+    return bool(db.session.scalar(select(exists().where(Mail.key.startswith(key_start, autoescape=True)))))
+
+
 def find_pause() -> Pause | None:
     """Return why and since when the whole queue waits; None unless it does in a way that people should know of."""
     waiting_count = select(func.count()).where(waits_in_pause()).correlate(None).scalar_subquery()

@@ -7,7 +7,7 @@ from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
 from govern.voting.discussion.actions.amendments import reopen_amendment, settle_by_vote
 from govern.voting.discussion.actions.annulling import undo_amendment
-from govern.voting.discussion.actions.consultation import tell_departments
+from govern.voting.discussion.actions.consultation import tell_departments, tell_departments_of_withdrawal
 from govern.voting.discussion.actions.rewording import follow_text
 from govern.voting.discussion.handlers import AMENDMENTS
 from govern.voting.discussion.pending import list_pending_items
@@ -31,6 +31,7 @@ from govern.voting.votes.signals import (
     reworded,
     title_links,
     withdrawn,
+    withdrawn_by_hand,
 )
 
 pages = bp
@@ -42,6 +43,7 @@ def register(app: Flask) -> None:
     announced.connect(app, tell_departments)
     reworded.connect(app, follow_text)
     withdrawn.connect(app, reopen_amendment)
+    withdrawn_by_hand.connect(app, tell_departments_of_withdrawal)
     before_opening.connect(app, check_discussed)
     amendments.fill(app, AMENDMENTS)
     amendment_decided.connect(app, settle_by_vote)

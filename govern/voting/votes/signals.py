@@ -56,6 +56,8 @@ followed: Signal[[Actor, Vote, Vote], None] = Signal()
 """A vote is prepared on the matter of the second one: to amend its text, or to ask again."""
 withdrawn: Signal[[Vote], None] = Signal()
 """A vote is withdrawn."""
+withdrawn_by_hand: Signal[[Vote, str], None] = Signal()
+"""Follows ``withdrawn`` where a person took the vote back, with the reason that they gave."""
 before_opening: Signal[[Vote, Opening], None] = Signal()
 """A vote is about to open; a receiver raises RuleBrokenError if something must happen first."""
 opened: Signal[[Actor, Vote, Opening, str], None] = Signal()

@@ -14,8 +14,9 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.people.accounts.queries.people import list_holders
 from govern.people.accounts.rules.appointments import capacity_key
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import today_here
+from govern.services.cluster.queries import list_departments, today_here
 from govern.services.notifications.actions.formats import closing_text
+from govern.services.notifications.queries import was_queued
 from govern.voting.bylaws.queries.profiles import get_profile, terms_of
 from govern.voting.discussion.models import Discussion
 from govern.voting.discussion.queries.forum import Forum, find_window, list_concerned
@@ -76,6 +77,27 @@ def _write_consultation(department: str, codes: Collection[str], until: str, *, 
     if vacant:
         sentences.append(_("The department currently has no representative. Name one."))
     return mails.Letter(subject, " ".join(sentences), _("Read and discuss the text"))
+
+
+def tell_departments_of_withdrawal(vote: Vote, reason: str) -> None:
+    """Tell the liaisons of each department that was invited to comment, even if the text no longer concerns it."""
+    if vote.room is not None:
+        # The chair takes back one round of voting, and the text stays on the agenda.
+        return
+    if vote.confidential:
+        # It has been closed to the departments since they were asked.
+        return
+
+    def write() -> mails.Letter:
+        message = _("Your department was asked to comment on this text. The vote on it has been withdrawn.")
+        reason_line = _("Reason: %(reason)s", reason=reason)
+        return mails.Letter(_("Vote withdrawn"), message, inside=reason_line if reason else "")
+
+    for department in list_departments():
+        if was_queued(f"vote-{vote.id}-consulted-{department.id}-"):
+            liaisons = list_holders({Role.LIAISON}, today_here(), department_id=department.id)
+            readers = [(user, capacity_key(Capacity.LIAISON, department.id)) for user in liaisons]
+            mails.tell(vote, readers, f"vote-{vote.id}-withdrawn-{department.id}", write)
 
 
 def set_window(actor: Actor, forum: Forum, *, closes_at: datetime | None, grace_days: int) -> None:

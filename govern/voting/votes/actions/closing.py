@@ -49,6 +49,7 @@ def withdraw_vote(actor: Actor, vote: Vote, *, reason: str = "", to_correct: boo
     check_withdrawing(state_of(vote, clock.now()), sealed=is_sealed(vote))
     why = reason.strip()
     end_undecided(actor, vote, why)
+    signals.withdrawn_by_hand.send(vote, why)
     if to_correct:
         run_at = clock.now() + TIME_TO_CORRECT
         enqueue(f"{TELL_WITHDRAWAL}:{vote.id}", TELL_WITHDRAWAL, {"vote": vote.id}, run_at=run_at)
@@ -68,16 +69,21 @@ def tell_withdrawal_late(arguments: Mapping[str, Any]) -> None:
     _tell_withdrawal(vote, find_withdrawal(vote.id), without=written_to)
 
 
+def say_withdrawn(vote: Vote) -> str:
+    if vote.opens_at is None:
+        return _("The vote was withdrawn before it opened.")
+    return _("The vote has been withdrawn. Its ballots will not be counted.")
+
+
 def _tell_withdrawal(vote: Vote, why: str, *, without: Collection[str] = ()) -> None:
     def write() -> mails.Letter:
-        message = _("The vote has been withdrawn. Its ballots will not be counted.")
         reason_line = _("Reason: %(reason)s", reason=why)
-        return mails.Letter(_("Vote withdrawn"), message, inside=reason_line if why else "")
+        return mails.Letter(_("Vote withdrawn"), say_withdrawn(vote), inside=reason_line if why else "")
 
     # A vote in a meeting (``room``) needs no mail, nor does one that nobody has had notice of.
     if vote.opens_at is not None and vote.room is None:
         mails.tell_roll(vote, "withdrawn", write, without=without)
-    elif vote.opens_at is None and vote.announced_at is not None:
+    elif vote.opens_at is None and (vote.announced_at or vote.lapsed_notice_at):
         mails.tell_expected(vote, "withdrawn", write)
 
 

@@ -10,6 +10,7 @@ from werkzeug.wrappers import Response
 from govern.kernel.errors import NotFoundError
 from govern.services.deletions.routes import deletion_page
 from govern.voting.bylaws.queries.profiles import terms_of
+from govern.voting.votes import signals
 from govern.voting.votes.actions import closing, declaring
 from govern.voting.votes.actions.annulling import annul_decision
 from govern.voting.votes.actions.closing import extend_vote, withdraw_vote
@@ -17,6 +18,7 @@ from govern.voting.votes.actions.deleting import delete_draft, deletion_of_draft
 from govern.voting.votes.actions.preparing import announce_vote
 from govern.voting.votes.actions.proposals import copy_to_correct
 from govern.voting.votes.forms.lifecycle import ExtensionForm, NoticeForm, ReasonForm, WithdrawalForm
+from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.advice import is_advice
 from govern.voting.votes.queries.certificates import hash_verdict
 from govern.voting.votes.queries.counting import verdict_of
@@ -43,6 +45,14 @@ from govern.voting.votes.rules.results import steps_of
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, flash_message, submitted
 from govern.web.pages import page
+
+
+@bp.app_template_filter()
+def notice_label(vote: Vote) -> str:
+    """Name the step that gives notice. Only a motion can be commented on, and only where Govern has discussions."""
+    if vote.kind is VoteKind.MOTION and vote.amends_id is None and signals.amendments.find():
+        return str(_("Ask for comments"))
+    return str(_("Give notice"))
 
 
 @bp.route("/<int:vote_id>/notice", methods=["GET", "POST"])
@@ -149,7 +159,7 @@ def withdraw(vote: VoteDetail) -> Response:
         return page("votes/withdraw.html", form=form, vote=vote, may_correct=may_correct)
     to_correct = may_correct and form.again.data
     withdraw_vote(actor(), vote.vote, reason=form.reason.data or "", to_correct=to_correct)
-    flash_message(_("The vote has been withdrawn. Its ballots will not be counted."))
+    flash_message(closing.say_withdrawn(vote.vote))
     if not to_correct:
         return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
     copy = copy_to_correct(actor(), get_vote_detail(vote.vote.id))
