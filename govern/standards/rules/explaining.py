@@ -5,9 +5,9 @@ from collections.abc import Sequence
 
 from govern import texts
 from govern.kernel.texts import plain_words
-from govern.standards.rules.blocks import Block, Kind, ends_in_colon
+from govern.standards.rules.blocks import Block, Kind, ends_in_colon, sounds_binding
 from govern.standards.rules.levels import Level, levels_in
-from govern.texts.markers import read_marker
+from govern.texts.markers import read_marker, without_marker
 from govern.texts.outline import LONGEST_HEADING
 
 _SUBJECTS = (
@@ -25,17 +25,33 @@ _REMARK = re.compile(
     r"[^.]{0,90}\d.{0,40}$"
 )
 _DEFINES = re.compile(r"(?i)\bshall mean\b|^.{0,300}\bto be interpreted as described\b")
+_GLOSSARY = re.compile(r"\b(?:definitions|glossary|definicoes|glossario|definiciones|tanimlar)\b")
+_MEANS = r"(?:means|refers to|significa)\b"
+_ENTRY = re.compile(rf"(?P<term>[^.:]{{1,80}}?)(?::| [-\u2013\u2014] | {_MEANS})")
+_MARKED_TERM = re.compile(rf"[*_\"“«]+[^*_\"”»]{{1,80}}[*_\"”»]+ {_MEANS}")
 
 
 def is_explanation(block: Block, heading: str) -> bool:
     """Return whether a paragraph is a preface, a definition, a note, a date or a label, and asks nothing of anybody."""
     words, definitions = _DEFINES.subn("", block.words)
+    if (definitions or _is_definition(block, heading)) and not sounds_binding(words):
+        return True
     if any(level is not Level.MAY for level in levels_in(words)):
         return False
-    if definitions or _HEADING.fullmatch(" ".join(plain_words(heading))):
+    if _HEADING.fullmatch(" ".join(plain_words(heading))):
         return True
     is_label = ends_in_colon(words) and "\n" not in block.text
     return is_label or bool(_REMARK.match(words)) or not any(sign.isalpha() for sign in words)
+
+
+def _is_definition(block: Block, heading: str) -> bool:
+    """Return whether a paragraph begins with a term and says what it means. A "should" in that advises nobody."""
+    if _MARKED_TERM.match(without_marker(block.text.strip())):
+        return True
+    entry = _ENTRY.match(block.words)
+    if entry is None or levels_in(entry["term"]):
+        return False
+    return _GLOSSARY.search(" ".join(plain_words(heading))) is not None
 
 
 def find_start(blocks: Sequence[Block]) -> int:

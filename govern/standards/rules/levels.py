@@ -76,6 +76,9 @@ WORDS = (
         r"|(?:recommended|advised) (?:not to|against)",
         rf"{_NAO} (?:deveriam?|convem|(?:{_E} )?(?:recomend|aconselh)\w+)|{_NINGUEM} deveriam?|desaconselh\w+"
         r"|recomenda-se (?:que )?nao",
+        r"(?:no|nunca)(?: se)? (?:deberian?|recomiendan?|aconsejan?)|se desaconsejan?|se recomienda no"
+        r"|(?:ningun[oa]?|nadie)\b[^.;:]{0,120}? deberian?|no es (?:recomendable|aconsejable)",
+        r"onerilmez|tavsiye edilmez",
     ),
     (
         Level.MUST,
@@ -83,17 +86,27 @@ WORDS = (
         rf"{_DEVE}|(?:so|apenas) {_PODE}|(?:tem|tera|terao) (?:de|que)|(?:obrigam?|comprometem?)-se|obrigad[oa]s? a"
         r"|obrigatori\w+|(?:e|constitui) (?:dever|obrigacao)"
         r"|(?:sao|constituem) (?:ainda )?(?:deveres|obrigacoes)",
-        rf"{_DEBE}|se (?:obligan?|comprometen) a|(?<!no )(?:estan? obligad[oa]s? a|es obligatori[oa])",
+        rf"{_DEBE}|(?:solo|solamente|unicamente)(?: se)? {_PUEDE}"
+        r"|se (?:obligan?|comprometen) a|(?<!no )(?:estan? obligad[oa]s? a|es obligatori[oa])",
         r"(?:zorunludur|zorundadir|yukumludur|\w{2,}m[ae]lidir)(?:l[ae]r)?",
     ),
     (
         Level.SHOULD,
         rf"should|ought to|{_IS} (?:recommended|encouraged|advised)",
         rf"deveriam?|convem|(?:recomenda|aconselha)m?-se|{_E} (?:recomend|aconselh)\w+",
+        r"deberian?|se (?:recomiendan?|aconsejan?)|es (?:recomendable|aconsejable)",
+        r"onerilir|tavsiye (?:edilir|olunur)",
     ),
-    (Level.MAY, rf"may|{_IS} (?:allowed|permitted|optional)", rf"{_PODE}|{_E} (?:permitid|facultad)[oa]s?"),
+    (
+        Level.MAY,
+        rf"may|{_IS} (?:allowed|permitted|optional)",
+        rf"{_PODE}|{_E} (?:permitid|facultad)[oa]s?",
+        _PUEDE,
+        # Within a sentence, the same ending makes an adjective.
+        r"\w+[ae]bilir(?:ler)?(?=[.;:]|$)",
+    ),
 )
-"""Level, English, Portuguese and, for duties and bans, Spanish and Turkish, in small letters without accents.
+"""Level, English, Portuguese, Spanish and Turkish, in small letters without accents.
 
 Negations come first, and use their words up.
 """

@@ -32,7 +32,9 @@ LONGEST_STORED = 1_000_000
 SHORTEST_LINE = 40
 """Signs that the lines of the longest text have on average."""
 MOST_PARAGRAPHS = 5000
-_EDITION = re.compile(r"\b(?:version|edition|versão|edição)\b\W{0,3}(\d+(?:\.\d+)*)", re.IGNORECASE)
+_EDITION = re.compile(
+    r"\b(?:version|edition|versão|edição|versión|edición|sürüm|versiyon)\b\W{0,3}(\d+(?:\.\d+)*)", re.IGNORECASE
+)
 _HEAD = re.compile(r"---[ \t]*\n((?:[\w-]+:.*\n)(?:.*\n){0,98}?)(?:---|\.\.\.)[ \t]*(?:\n|$)")
 _HEAD_FIELD = re.compile(r"^(title|code|edition|version):[ \t]*(.+)$", re.IGNORECASE | re.MULTILINE)
 _SOURCE = re.compile(r"\[(?P<relation>[^\[\]:]+)(?=[:\]])[^\[\]]*\](?!\()")
@@ -45,15 +47,20 @@ class Reading:
     """What was understood. ``refused``: line and reason of what is unclear in a file written in the notation.
 
     ``passages``: the paragraphs as they would be if the proposals were confirmed for every member.
+    ``stated_edition``: the version that the text names, "" if it names none.
     """
 
     title: str
     code: str
-    edition: str
+    stated_edition: str
     blocks: Sequence[Block]
     asides: Sequence[Aside] = ()
     passages: list[dict[str, Any]] = field(default_factory=list)
     refused: list[dict[str, Any]] = field(default_factory=list)
+
+    @property
+    def edition(self) -> str:
+        return self.stated_edition or "1.0"
 
     @property
     def text(self) -> str:
@@ -97,18 +104,18 @@ def read_standard(brought: Brought | str) -> Reading:
     # A file with a code was exported from here, and the notation makes it longer than its text.
     longest = LONGEST_STORED if "code" in fields else LONGEST
     if refusal := _check_length(text, longest):
-        return Reading(title=fields.get("title", ""), code="", edition="1.0", blocks=[], refused=[refusal])
+        return Reading(title=fields.get("title", ""), code="", stated_edition="", blocks=[], refused=[refusal])
 
     outline, page_feet = read_outline(text, states_level)
     if refusal := _check_outline(outline):
-        return Reading(title=fields.get("title", ""), code="", edition="1.0", blocks=[], refused=[refusal])
+        return Reading(title=fields.get("title", ""), code="", stated_edition="", blocks=[], refused=[refusal])
     is_exported = "code" in fields and any(paragraph.is_stored for paragraph in outline)
     found = divide(outline, is_exported=is_exported)
     refused = [*_notation_refusals(outline), *_size_refusals(found, asides)]
     return Reading(
         title=fields.get("title") or _find_title(outline),
         code=fields.get("code", ""),
-        edition=fields.get("edition") or fields.get("version") or _find_edition(front_matter, outline),
+        stated_edition=fields.get("edition") or fields.get("version") or _find_edition(front_matter, outline),
         blocks=found,
         asides=[*asides, *page_feet],
         passages=_report_passages(found),
@@ -186,10 +193,10 @@ def _find_title(outline: Sequence[Paragraph]) -> str:
 
 
 def _find_edition(front_matter: str, outline: Sequence[Paragraph]) -> str:
-    """Return the number after "Version" or "Edition" at the top of the text, or "1.0". Clauses do not count."""
+    """Return the number after "Version" or "Edition" at the top of the text, or "". Clauses do not count."""
     top = [paragraph.text for paragraph in outline[:3] if not paragraph.marker and not levels_in(paragraph.text)]
     found = _EDITION.search("\n".join([front_matter, *top]))
-    return found[1] if found else "1.0"
+    return found[1] if found else ""
 
 
 def write_standard(title: str, code: str, edition: str, text: str) -> str:

@@ -28,15 +28,30 @@ _BRACKETS = re.compile(r"\([^()]*\)")
 _SENTENCE_END = re.compile(r"(?<=[a-z)]{3})[.!?]\s+(?=\S)")
 _CONDITION = re.compile(
     r"(?i)\b(?:only|if|unless|except|provided|providing|subject to|long as|after|once|when|with|but|up to|at most"
-    r"|só|apenas|somente|se|salvo|desde que|após|mediante|com|mas|até)\b"
+    r"|só|apenas|somente|se|salvo|desde que|após|mediante|com|mas|até"
+    r"|terms|conditions?|condiç\w+|condici\w+"
+    r"|s[oó]lo|solamente|únicamente|si|siempre que|excepto|previ[oa]|tras|cuando|con|pero|hasta|máximo"
+    r"|yaln\wz(?:ca)?|sadece|ancak|h[aâ]linde|durumunda|takdirde|sonra|kadar|en (?:fazla|çok)|ile)\b"
 )
-_POSSIBILITY = re.compile(r"(?i)\b(?:may|pode\w*) (?:also )?(?:be|result|lead|include|have|face|ser|resultar|levar)\b")
+_POSSIBILITY = re.compile(
+    r"(?i)\b(?:may|pode\w*|pueden?|podrán?) (?:also )?"
+    r"(?:be|result|lead|include|have|face|ser|resultar|l?levar|dar lugar)\b|\b(?:ol|aç)abilir\b"
+)
+# Spanish and Turkish rules give orders in the plain future or present, and Turkish puts conditions into endings.
+_SPANISH = re.compile(r"(?i)\b(?:pueden?|podrán?|deberían?|recomiendan?|aconsejan?|recomendable|aconsejable)\b")
+_SPANISH_DOUBT = re.compile(r"(?i)\b(?:(?!podrá)\w+rán?|no|ni|tampoco|jamás|han? de|tienen? que)\b|;")
+_NEGATED_ADVICE = re.compile(r"(?i)\bno (?=debería|se recomienda|se aconseja|es recomendable)")
+_TURKISH = re.compile(r"(?i)[ae]bilir|önerilir|önerilmez|tavsiye")
+_TURKISH_DOUBT = re.compile(r"(?i)\w(?<!l[ae])[rz](?:l[ae]r)?(?:,| ve\b)|\w(?:[rzy]s[ae]|l[ae]|[ae]r[ae]k)\b|;")
+_POINT_AS_SENTENCE = re.compile(r"(?m)^\s*\S+\s+[A-Z][a-z].*\.$")
 _SHOULD_AS_IF = re.compile(r"(?i)(?:^|[.,;] )should\b|\bshould (?:an?|the|any|you|they|it|there|this)\b")
 
 
 def suggest_label(words: str, lead: str = "") -> Level | None:
     """Return advice or permission if the whole paragraph plainly is that. Any other binds as it is worded."""
     level = suggest_level(words, lead)
+    if level is None and not lead:
+        level = _level_above_list(words)
     if level is None or level.is_binding:
         return None
     whole = f"{without_marker(lead)} {without_marker(words)}".strip()
@@ -51,6 +66,17 @@ def suggest_label(words: str, lead: str = "") -> Level | None:
     return level if all("_" in sentence for sentence in _SENTENCE_END.split(marked)) else None
 
 
+def _level_above_list(words: str) -> Level | None:
+    """Return the level of a sentence that its list only completes, as in "Members may use software, such as:"."""
+    first_line, _break, points = words.partition("\n")
+    # Points that are sentences of their own may be orders.
+    if not first_line.endswith(":") or _POINT_AS_SENTENCE.search(points):
+        return None
+    if levels_in(words) != levels_in(first_line) or is_two_sided(words):
+        return None
+    return suggest_level(first_line)
+
+
 def suggest_level(words: str, lead: str = "") -> Level | None:
     """Return the level that a paragraph names beyond doubt, or None. ``lead`` are the words that lead to it."""
     whole = without_marker(words)
@@ -58,7 +84,7 @@ def suggest_level(words: str, lead: str = "") -> Level | None:
         # A heading leads to its points as if it ended in a colon.
         whole = f"{without_marker(lead).removesuffix(':')}: {whole}"
     levels, rest = find_levels(whole)
-    if not levels or is_two_sided(whole):
+    if not levels or is_two_sided(whole) or _may_hide_order(whole):
         return None
     strictest = levels[0]
     if levels_in(lead):
@@ -73,6 +99,15 @@ def suggest_level(words: str, lead: str = "") -> Level | None:
     if strictest is Level.MAY:
         return strictest if all(named_in) else None
     return strictest if strictest is Level.MUST or named_in[0] else None
+
+
+def _may_hide_order(words: str) -> bool:
+    """Return whether Spanish or Turkish advice or permission has words beside it that may demand or forbid."""
+    if any(level.is_binding for level in levels_in(words)):
+        return False
+    if _SPANISH.search(words):
+        return _SPANISH_DOUBT.search(_NEGATED_ADVICE.sub("", words)) is not None
+    return bool(_TURKISH.search(words) and _TURKISH_DOUBT.search(words))
 
 
 def _has_doubtful_lead(words: str) -> bool:
