@@ -41,10 +41,12 @@ from govern.standards.queries.laws import CHANGED
 from govern.standards.routes.blueprint import bp
 from govern.standards.routes.evidence import PAPERS
 from govern.standards.routes.notation import NOTATION
+from govern.standards.routes.revision import describe_amended_explanations
 from govern.standards.routes.search import find_clauses
 from govern.standards.rules.access import may_manage_standards, may_read_standards
 from govern.tasks.signals import source_links
-from govern.voting.votes.signals import annulled, before_notice, notations, replaced_editions, settled
+from govern.voting.votes.routes.page_parts import PagePart
+from govern.voting.votes.signals import annulled, before_notice, notations, opening_parts, replaced_editions, settled
 from govern.web.navigation import NavEntry
 from govern.web.signals import nav_entries
 
@@ -91,6 +93,7 @@ def register(app: Flask) -> None:
     before_notice.connect(app, find_faults_of_motion)
     draft_kinds.fill(app, {"standard": EDITION_DRAFT})
     notations.fill(app, {"standards": NOTATION})
+    opening_parts.fill(app, {"standards": PagePart("standards/before_opening.html", describe_amended_explanations)})
     replaced_editions.fill(app, list_replaced)
     settled.connect(app, enter_adopted)
     consequences.connect(app, say_in_force)

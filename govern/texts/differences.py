@@ -16,11 +16,19 @@ class Difference(NamedTuple):
 
     @property
     def before(self) -> str:
-        return " ".join(words.strip() for kind, words in self.parts if kind != "added").strip()
+        return self._without("added")
 
     @property
     def after(self) -> str:
-        return " ".join(words.strip() for kind, words in self.parts if kind != "removed").strip()
+        return self._without("removed")
+
+    def _without(self, left_out: str) -> str:
+        text = ""
+        for kind, words in self.parts:
+            if kind != left_out:
+                gap = "" if words.startswith(tuple(".,;:!?)")) else " "
+                text += gap + words.strip()
+        return text.strip()
 
 
 def list_differences(old: str, new: str) -> list[Difference]:
@@ -32,7 +40,7 @@ def list_differences(old: str, new: str) -> list[Difference]:
         before = "\n".join(old_lines[old_start:old_end])
         after = "\n".join(new_lines[new_start:new_end])
         if change != "equal" and before.split() != after.split():
-            differences.append(Difference([_shorten(part) for part in diff_words(before, after)]))
+            differences.append(Difference([shorten_part(part) for part in diff_words(before, after)]))
     return differences
 
 
@@ -40,9 +48,10 @@ def _list_lines(text: str) -> list[str]:
     return [" ".join(line.split()) for line in text.splitlines() if line.strip()]
 
 
-def _shorten(part: Part) -> Part:
+def shorten_part(part: Part, words_around: int = WORDS_AROUND) -> Part:
+    """Leave out the middle of a long run of words that have not changed."""
     kind, text = part
     words = text.split(" ")
-    if kind != "same" or len(words) <= 3 * WORDS_AROUND:
+    if kind != "same" or len(words) <= 3 * words_around:
         return part
-    return kind, " ".join([*words[:WORDS_AROUND], "…", *words[-WORDS_AROUND:]])
+    return kind, " ".join([*words[:words_around], "…", *words[-words_around:]])

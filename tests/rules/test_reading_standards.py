@@ -270,7 +270,9 @@ def test_a_new_file_keeps_codes_and_sources_of_the_clauses_that_stay():
         (None, "C-3"),
         ("C-2", None),
     ]
-    assert [(block.clause.code, code) for block, code in lost_references(changes, text)] == [("C-3", "C-2")]
+    assert [(block.clause.code, code) for block, code in lost_references(changes, read_blocks(text))] == [
+        ("C-3", "C-2")
+    ]
 
 
 @pytest.mark.parametrize("day", ["1. desember", "17. mai", "31. März", "1. okt", "1. dez."])

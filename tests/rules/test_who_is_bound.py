@@ -7,10 +7,10 @@ import pytest
 
 from govern.standards.rules.audiences import EVERY_MEMBER, NOBODY, Audience, CategoryNames
 from govern.standards.rules.blocks import explanation, put_block, read_blocks, write_blocks
-from govern.standards.rules.changes import follow_clauses
 from govern.standards.rules.choices import TEXT, list_choices, list_questions
 from govern.standards.rules.clauses import read_clauses
 from govern.standards.rules.faults import faults_in_blocks, insist, turned_round
+from govern.standards.rules.pairing import follow_clauses
 from govern.standards.rules.reading import read_standard
 from govern.standards.rules.suggestions import signs_of_level
 from tests.support.standards import confirmed

@@ -16,6 +16,7 @@ from govern.standards.queries.faults import check_editions
 from govern.standards.rules.clauses import read_clauses
 from govern.voting.discussion.models import Amendment
 from govern.voting.votes.models import Motion
+from tests.support.bills import submit
 from tests.support.factories import actor_of
 from tests.support.pages import refusal, text_in
 from tests.support.standards import edition_without_decision, preview
@@ -109,6 +110,7 @@ def test_stored_points_are_edited_and_amended_in_their_own_words(demo_app):
     edit = client.get(f"{vote}/edit").text
     assert (f'href="{draft}"' in edit, 'name="text"' in edit) == (True, False)
     assert client.post(f"{draft}/clause?code=3.c", data={"text": ""}).status_code == 303
+    submit(client, draft, "source-form", **{f"amendment-{_newest(Amendment.id)}": "undo"})
     assert [each.code for each in read_clauses(_newest(Motion.text))] == ["3.a", "3.b"]
 
 
@@ -169,11 +171,6 @@ def test_a_new_edition_shows_first_what_changes(demo_app):
     for address in (vote, f"{vote}/discussion", f"{vote}/versions"):
         page = client.get(address).text
         assert re.findall(r'data-change="([^"]*)"', page) == ["C-01", "C-07", "C-09"], address
-        assert re.findall(r"C-\d+", page.partition('class="changed-codes"')[2].partition("</p>")[0]) == [
-            "C-09",
-            "C-01",
-            "C-07",
-        ]
         assert "C-07 refers to C-09" in page
     assert [vote in client.get(f"/standards/CARE/{code}").text for code in ("C-09", "C-02")] == [True, False]
 

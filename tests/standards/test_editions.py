@@ -9,6 +9,7 @@ from govern.reviews.models import Review
 from govern.services.cluster.queries import get_cluster
 from govern.standards.models import Edition
 from govern.standards.rules.clauses import read_clauses
+from govern.standards.rules.revision_notes import without_notes
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.models import Vote
 from tests.support import factories
@@ -122,7 +123,7 @@ def test_the_text_in_force_is_unchanged_after_a_wrong_file(house, staff, is_conf
         if is_confirmed:
             assert send(staff, draft, "sources", binds="all").status_code == 303
         replace_text(staff, draft, TEXT)
-    assert newest(Edition).text == adopted
+    assert without_notes(newest(Edition).text) == adopted
 
 
 def test_a_decision_says_that_a_later_edition_has_replaced_it(house, staff):

@@ -310,7 +310,7 @@ def test_an_admission_is_not_reworded_into_another(house, admission):
     other = {"title": motion.title, "text": "Nobody is admitted.", "mover": ""}
     with pytest.raises(RuleBrokenError, match="cannot be changed"):
         revise_motion(house.staff, motion, **other, subjects=subjects_of(motion.id))
-    keep_version(house.staff, motion, other["text"], reason="By an earlier version of Govern")
+    keep_version(house.staff, motion, other["text"], reason="By an earlier version of Govern", successors={})
     with pytest.raises(RuleBrokenError, match="does not match what would come into force"):
         story.open_now(house, get_vote(admission))
 

@@ -1,12 +1,10 @@
 """Drafting the editions of a standard, and putting them to the vote."""
 
 import re
-from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 
-from govern import texts
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor
@@ -14,27 +12,21 @@ from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.bodies.queries import get_body_by_id
-from govern.people.members.queries.categories import list_categories
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_department_by_id, in_cluster_language, today_here
 from govern.standards.actions.reminders import count_soon
 from govern.standards.actions.standards import found_standard
 from govern.standards.models import Edition, Standard
-from govern.standards.queries.editions import Draft, list_courses, list_reviewer_ids
+from govern.standards.queries.amendments import list_threatened
+from govern.standards.queries.editions import list_courses, list_reviewer_ids
 from govern.standards.queries.faults import faults_of
 from govern.standards.queries.laws import list_instruments
-from govern.standards.rules.blocks import (
-    Block,
-    clause_block,
-    open_block,
-    read_asides,
-    read_blocks,
-    without_asides,
-    write_blocks,
-)
-from govern.standards.rules.clauses import Basis, common_bases, read_clauses, spell_out
+from govern.standards.queries.revisions import text_to_store
+from govern.standards.rules.blocks import read_blocks, without_asides
+from govern.standards.rules.clauses import read_clauses
 from govern.standards.rules.codes import parts_of
 from govern.standards.rules.faults import lacks_source
+from govern.standards.rules.revision_notes import without_notes
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries.profiles import find_assembly_profile, find_profile_for, find_profile_in_force
 from govern.voting.votes.actions.motions import draft_motion, revise_motion
@@ -60,7 +52,7 @@ def draft_edition(  # noqa: PLR0913 - the fields of an edition
     edition = Edition(
         standard_id=standard.id,
         label=label,
-        text=_text_to_store(text),
+        text=text_to_store(without_notes(text)),
         from_on=from_on,
         months=months,
         made_at=clock.now(),
@@ -70,12 +62,6 @@ def draft_edition(  # noqa: PLR0913 - the fields of an edition
     db.session.flush()
     record(actor, "edition.drafted", "edition", edition.id, after=_audit_values(edition))
     return edition
-
-
-def _text_to_store(text: str) -> str:
-    """Return the text with a legend of its codes, because whoever reads it on paper has no list of them."""
-    names = {category.code: category.name for category in list_categories()}
-    return spell_out(texts.tidy(text), names | {code: law.title for code, law in list_instruments().items()})
 
 
 def _check_label(standard_id: int, label: str, besides: int = 0) -> None:
@@ -89,52 +75,23 @@ def revise_edition(  # noqa: PLR0913 - the fields of an edition
 ) -> None:
     """Change a draft; RuleBrokenError once it was moved."""
     _check_draft(edition)
+    describe_edition(actor, edition, label=label, text=text_to_store(text), from_on=from_on, months=months)
+
+
+def describe_edition(  # noqa: PLR0913 - the fields of an edition
+    actor: Actor, edition: Edition, *, label: str, text: str, from_on: date | None, months: int | None
+) -> None:
+    """Store and log the fields of an edition whose vote has not opened."""
     _check_label(edition.standard_id, label, edition.id)
     if from_on is not None and months is not None:
         raise InputError(_("Enter the start date or the number of months after adoption, not both."))
     before = _audit_values(edition)
     edition.label = label
-    edition.text = _text_to_store(text)
+    edition.text = text
     edition.from_on = from_on
     edition.months = months
     db.session.flush()
     record(actor, "edition.revised", "edition", edition.id, before=before, after=_audit_values(edition))
-
-
-def write_draft(actor: Actor, draft: Draft, blocks: Sequence[Block]) -> None:
-    """Replace the paragraphs of a draft. If it is a motion already, notice of it must then be given again."""
-    counts = Counter(block.clause.code for block in blocks if block.clause)
-    counts_before = Counter(clause.code for clause in read_clauses(draft.text))
-    for code, count in counts.items():
-        # A code that was there twice before is let through, or such a text could not be edited at all.
-        if count > 1 and count > counts_before[code]:
-            raise InputError(_("The code %(code)s is already in use. Choose another one.", code=code))
-    edition = draft.edition
-    motion = draft.motion
-    if motion is None:
-        text = write_blocks(blocks, read_asides(edition.text))
-        revise_edition(actor, edition, label=edition.label, text=text, from_on=edition.from_on, months=edition.months)
-    else:
-        text = _text_to_store(write_blocks(blocks))
-        subjects = subjects_of(motion.id)
-        revise_motion(actor, motion, title=motion.title, text=text, mover=motion.mover, subjects=subjects)
-
-
-def name_source(actor: Actor, draft: Draft, basis: Basis) -> None:
-    """Make ``basis`` the source of every clause of a draft, except those that have a source of their own."""
-    common = common_bases([block.point for block in read_blocks(draft.text) if block.point])
-    blocks = []
-    for block in read_blocks(draft.text):
-        clause = block.clause
-        if clause and (not clause.bases or clause.bases == common):
-            blocks.append(clause_block(replace(clause, bases=(basis,))))
-        elif block.pending and (not block.pending.bases or block.pending.bases == common):
-            blocks.append(open_block(replace(block.pending, bases=(basis,)), block.suggested))
-        else:
-            blocks.append(block)
-    # Notice of a motion has to be given again after any change, so none is made without need.
-    if write_blocks(blocks) != write_blocks(read_blocks(draft.text)):
-        write_draft(actor, draft, blocks)
 
 
 def _check_draft(edition: Edition) -> None:
@@ -145,7 +102,10 @@ def _check_draft(edition: Edition) -> None:
 def check_ready(edition: Edition, *, without_clauses: bool, on_paper: bool = False) -> None:
     """Refuse an edition that cannot be adopted as it is."""
     _check_draft(edition)
-    faults = faults_of(edition.text, edition.standard.code, list_instruments(), list_courses(today_here()))
+    courses = list_courses(today_here())
+    faults = faults_of(edition.text, edition.standard.code, list_instruments(), courses)
+    for threatened in list_threatened(courses, edition, edition.text):
+        faults.append(_("Choose whether to keep or undo amendment %(number)s.", number=threatened.name.number))
     if on_paper:
         # A text that has been adopted without sources must not be made to name some.
         excused = {lacks_source(clause) for clause in read_clauses(edition.text)}
@@ -192,17 +152,21 @@ def title_of_motion(edition: Edition) -> str:
     return in_cluster_language(title)
 
 
+def name_subject(edition: Edition, subject: SubjectDraft) -> SubjectDraft:
+    standard = edition.standard
+    return replace(subject, code=f"{standard.code}-{edition.label}", title=f"{standard.title} {edition.label}")
+
+
 def move_edition(actor: Actor, standard: Standard, edition: Edition, *, mover: str) -> Motion:
     """Make the draft a motion: from now on its text is discussed, amended and voted on as that of any other."""
     _check_draft(edition)
-    name = f"{standard.title} {edition.label}"
     shares = dict.fromkeys(list_reviewer_ids(standard), 0)
     motion = draft_motion(
         actor,
         title=title_of_motion(edition),
         text=without_asides(edition.text),
         mover=mover,
-        subjects=[SubjectDraft(kind="standard", code=f"{standard.code}-{edition.label}", title=name, shares=shares)],
+        subjects=[name_subject(edition, SubjectDraft(kind="standard", code="", title="", shares=shares))],
     )
     edition.motion_id = motion.id
     db.session.flush()

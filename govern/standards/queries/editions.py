@@ -21,7 +21,9 @@ from govern.services.cluster.queries import get_cluster, today_here
 from govern.standards.models import Edition, Standard, StandardReviewer
 from govern.standards.rules.clauses import Clause, read_clauses
 from govern.standards.rules.editions import starts_on
+from govern.standards.rules.revision_notes import read_notes
 from govern.voting.votes.models import Decision, Motion, Vote
+from govern.voting.votes.queries.attempts import has_settled_nothing
 from govern.voting.votes.queries.register import has_act_in_force
 from govern.voting.votes.queries.votes import get_motion
 from govern.voting.votes.rules.decisions import PRECEDENCE
@@ -83,7 +85,14 @@ class Draft:
         return None if self.motion else self.standard.body_id
 
     @property
+    def is_waiting(self) -> bool:
+        """Whether its text is a revision that the motion does not have yet."""
+        return bool(self.motion and self.edition.revision)
+
+    @property
     def text(self) -> str:
+        if self.motion and self.edition.revision:
+            return self.edition.revision.text
         if self.motion:
             return split(self.motion.text).words
         return self.edition.text
@@ -122,6 +131,8 @@ class Course:
     vote: Vote | None
     decision: Decision | None
     adoptions: Sequence[AdoptedEdition]
+    motion_ids: Sequence[int]
+    """Its first motion and those that took it up again."""
 
     @property
     def is_draft(self) -> bool:
@@ -142,6 +153,11 @@ class Course:
         if self.decision and self.decision.takes_effect:
             return False
         return not (self.adoptions or self.is_draft or self.is_ahead)
+
+    @property
+    def is_left_undecided(self) -> bool:
+        """Whether it was given up without being rejected."""
+        return self.is_given_up and self.vote is not None and has_settled_nothing(self.vote, self.decision)
 
     @property
     def is_ahead(self) -> bool:
@@ -165,7 +181,10 @@ def list_courses(day: date) -> list[Course]:
     courses = []
     for _edition_id, votes in groupby(rows, key=lambda row: row.Edition.id):
         adoptions: list[AdoptedEdition] = []
+        motion_ids = []
         for row in votes:
+            if row.Motion:
+                motion_ids.append(row.Motion.id)
             # Once the text has come into force, a later motion is about the edition and not another text of it,
             # unless that adoption was annulled.
             can_be_adopted = not adoptions or adoptions[-1].until is not None
@@ -173,7 +192,12 @@ def list_courses(day: date) -> list[Course]:
                 adoptions.append(adopted)
         # The last row has the newest vote.
         course = Course(
-            standard=row.Standard, edition=row.Edition, vote=row.Vote, decision=row.Decision, adoptions=adoptions
+            standard=row.Standard,
+            edition=row.Edition,
+            vote=row.Vote,
+            decision=row.Decision,
+            adoptions=adoptions,
+            motion_ids=motion_ids,
         )
         courses.append(course)
     return courses
@@ -195,11 +219,27 @@ def list_stranded(courses: Sequence[Course]) -> list[Course]:
 
 
 def find_course(courses: Sequence[Course], motion_id: int) -> Course | None:
-    """Return the edition that this motion moved first or is the latest to take up again, or None."""
+    """Return the edition that this motion moved or took up again, or None."""
+    return next((course for course in courses if motion_id in course.motion_ids), None)
+
+
+def list_attempts(courses: Sequence[Course], edition: Edition) -> list[int]:
+    """Return the ids of an edition's motions, after those of the editions that were left undecided just before it."""
+    attempts: list[int] = []
     for course in courses:
-        if course.edition.motion_id == motion_id or (course.vote and course.vote.motion_id == motion_id):
-            return course
-    return None
+        if course.standard.id != edition.standard_id or course.edition.id > edition.id:
+            continue
+        if course.edition.id == edition.id or course.is_left_undecided:
+            attempts += course.motion_ids
+        elif course.adoptions or course.decision:
+            attempts = []
+    return attempts
+
+
+def find_followed(editions: Sequence[AdoptedEdition], edition: Edition, text: str) -> AdoptedEdition | None:
+    """Return the edition to which the notes of a text refer, or None if it has none."""
+    wanted = (edition.standard_id, read_notes(text).follows)
+    return next((each for each in reversed(editions) if (each.standard.id, each.edition.label) == wanted), None)
 
 
 def find_earlier(courses: Sequence[Course], edition: Edition) -> AdoptedEdition | None:

@@ -12,11 +12,12 @@ from govern.people.members.queries.categories import list_categories
 from govern.services.audit.queries.payloads import compare_with_entries, read_afterwards
 from govern.services.cluster.queries import today_here
 from govern.standards.models import Edition
-from govern.standards.queries.editions import Course, in_force, list_adopted, list_courses
+from govern.standards.queries.editions import Course, find_course, find_earlier, in_force, list_adopted, list_courses
 from govern.standards.queries.laws import list_instruments
 from govern.standards.rules.blocks import read_blocks
 from govern.standards.rules.clauses import read_clauses
 from govern.standards.rules.faults import faults_in, faults_in_blocks, turned_round
+from govern.standards.rules.revision_notes import read_notes
 from govern.voting.votes.models import Motion
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.rules.figures import split
@@ -32,11 +33,27 @@ def find_faults_of_motion(motion: Motion) -> Sequence[str]:
     if drafted is None and not read_clauses(motion.text):
         return []
     standard_code, _dash, _label = subject.code.partition("-")
-    faults = faults_of(split(motion.text).words, standard_code, list_instruments(), list_courses(today_here()))
+    courses = list_courses(today_here())
+    faults = faults_of(split(motion.text).words, standard_code, list_instruments(), courses)
+    faults += _find_unfinished(courses, motion)
     # Only a text that was put to the vote without clauses has the drafter's word that it needs none.
     if drafted and read_clauses(drafted) and not read_clauses(motion.text):
         faults.append(_("The text has no clauses left."))
     return faults
+
+
+def _find_unfinished(courses: Sequence[Course], motion: Motion) -> list[str]:
+    """Return what the secretariat has yet to confirm on the page of the edition."""
+    course = find_course(courses, motion.id)
+    if course is None or not course.is_editable:
+        return []
+    if course.edition.revision:
+        return [_("A revised text is waiting. Choose “Edit the text”, then confirm it or discard it.")]
+    earlier = find_earlier(courses, course.edition)
+    follows = read_notes(motion.text).follows
+    if follows and (earlier is None or earlier.edition.label != follows):
+        return [_("This text now replaces a different edition. Choose “Edit the text”, check the changes and save.")]
+    return []
 
 
 def faults_of(text: str, standard_code: str, instruments: Collection[str], courses: Sequence[Course]) -> list[str]:

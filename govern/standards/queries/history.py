@@ -6,8 +6,9 @@ from dataclasses import dataclass, replace
 from govern import texts
 from govern.services.cluster.queries import today_here
 from govern.standards.queries.editions import AdoptedEdition, Course, in_force, list_adopted
-from govern.standards.rules.changes import follow_clauses
 from govern.standards.rules.clauses import Clause, read_clauses
+from govern.standards.rules.pairing import follow_clauses
+from govern.standards.rules.revision_notes import read_notes
 from govern.voting.votes.queries.votes import get_motion
 
 
@@ -46,7 +47,7 @@ def history_of(courses: Sequence[Course], code: str) -> list[ClauseVersion]:
     for direction in (range(start - 1, -1, -1), range(start + 1, len(editions))):
         last = start
         for index in direction:
-            if same := follow_clauses(editions[last].text, editions[index].text).get(clauses[last].code):
+            if same := _find_again(clauses[last].code, editions[last], editions[index]):
                 clauses[index] = same
                 last = index
     versions = []
@@ -58,6 +59,21 @@ def history_of(courses: Sequence[Course], code: str) -> list[ClauseVersion]:
         versions.append(ClauseVersion(adopted=adopted, clause=clause, parts=parts, holds=holds))
         words_before = clause.words
     return versions
+
+
+def _find_again(code: str, own: AdoptedEdition, other: AdoptedEdition) -> Clause | None:
+    """Return a clause as another edition has it. Its words count only where the later one has no notes."""
+    own_notes = read_notes(own.text)
+    other_notes = read_notes(other.text)
+    if own_notes.follows == other.edition.label:
+        codes = {now: origin.was for now, origin in own_notes.origins.items()}
+    elif other_notes.follows == own.edition.label:
+        codes = {origin.was: now for now, origin in other_notes.origins.items()}
+    elif (own_notes if own.since > other.since else other_notes).follows:
+        return None
+    else:
+        return follow_clauses(own.text, other.text).get(code)
+    return next((clause for clause in other.clauses if clause.code == codes.get(code)), None)
 
 
 def list_proposed(courses: Sequence[Course], clause: Clause) -> list[Course]:

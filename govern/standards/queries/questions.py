@@ -1,17 +1,25 @@
-"""What the standards ask of members. A question is a clause's words, test and proof, whatever its code."""
+"""What the standards ask of members. A question lasts, whatever its code, until an edition says to answer again."""
 
-import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import date
+from datetime import date, timedelta
 from functools import lru_cache
 
 from govern.kernel.canonical import canonical_text, sha256_hex
-from govern.standards.queries.editions import AdoptedEdition, in_force, list_adopted, list_courses
-from govern.standards.rules.changes import follow_clauses
+from govern.standards.queries.editions import (
+    AdoptedEdition,
+    Course,
+    find_followed,
+    in_force,
+    list_adopted,
+    list_courses,
+)
 from govern.standards.rules.clauses import Clause, read_clauses
 from govern.standards.rules.commitments import RequiredKeys
+from govern.standards.rules.marks import substance_of
+from govern.standards.rules.pairing import follow_clauses
+from govern.standards.rules.revision_notes import Origin, read_notes
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,6 +71,7 @@ class Catalogue:
     day: date
     current: Sequence[Questionnaire]
     keys: Mapping[tuple[int, int | None], Sequence[Mapping[str, str]]]
+    by_edition: Mapping[int, Questionnaire]
 
     def keys_of(self, standard_id: int, edition_id: int | None, codes: str) -> frozenset[str]:
         """Return the keys of the questions that had these codes (one a line) in the edition that evidence names."""
@@ -73,9 +82,10 @@ class Catalogue:
         return frozenset(keys)
 
 
-def get_catalogue(day: date) -> Catalogue:
+def get_catalogue(day: date, courses: Sequence[Course] | None = None) -> Catalogue:
     """Return what the standards in force on ``day`` ask, with each clause followed through the earlier editions."""
-    courses = list_courses(day)
+    if courses is None:
+        courses = list_courses(day)
     editions = list_adopted(courses)
     # Answers once named a question by its words alone. Such a question keeps that key, so that they stay valid.
     old_keys = {}
@@ -86,9 +96,13 @@ def get_catalogue(day: date) -> Catalogue:
     latest_questions: dict[int, Sequence[Question]] = {}
     by_edition: dict[int, Questionnaire] = {}
     keys: defaultdict[tuple[int, int | None], list[Mapping[str, str]]] = defaultdict(list)
-    for adopted in editions:
+    for adopted in _followed_first(editions):
         standard_id = adopted.standard.id
-        questions = _list_questions(adopted, latest_questions.get(standard_id, ()), old_keys)
+        followed = find_followed(editions, adopted.edition, adopted.text)
+        if followed and followed.edition.id in by_edition:
+            questions = _list_marked_questions(adopted, by_edition[followed.edition.id].questions)
+        else:
+            questions = _list_questions(adopted, latest_questions.get(standard_id, ()), old_keys)
         latest_questions[standard_id] = questions
         by_edition[adopted.edition.id] = Questionnaire(adopted, questions)
         by_code = {question.clause.code: question.key for question in questions}
@@ -97,22 +111,56 @@ def get_catalogue(day: date) -> Catalogue:
         if adopted.edition.asks_by_words:
             keys[standard_id, None].append(by_code)
     current = [by_edition[adopted.edition.id] for adopted in in_force(day, courses)]
-    return Catalogue(day, current, keys)
+    return Catalogue(day, current, keys, by_edition)
+
+
+def _followed_first(editions: Sequence[AdoptedEdition]) -> list[AdoptedEdition]:
+    """Keep the order of first days, but let no edition come before the one that it follows, which may begin later."""
+    starts: dict[int, date] = {}
+    places = []
+    for adopted in sorted(editions, key=lambda each: (each.adopted_on, each.decision_id or 0)):
+        start = adopted.since
+        followed = find_followed(editions, adopted.edition, adopted.text)
+        if followed and followed.edition.id in starts:
+            start = max(start, starts[followed.edition.id] + timedelta(days=1))
+        starts[adopted.edition.id] = start
+        places.append(((start, adopted.edition.id), adopted))
+    return [adopted for _place, adopted in sorted(places, key=lambda each: each[0])]
+
+
+def _list_marked_questions(adopted: AdoptedEdition, before: Sequence[Question]) -> list[Question]:
+    """Return the questions of an edition whose notes say which of those ``before`` go on."""
+    origins = read_notes(adopted.text).origins
+    by_code = {question.clause.code: question for question in before}
+    questions = []
+    for clause, _words_hash, full_hash in _hash_clauses(adopted.text):
+        origin = origins.get(clause.code, Origin())
+        old = by_code.get(origin.was)
+        # The same words may have been answered before, when they meant something else.
+        key = sha256_hex(f"{full_hash} {adopted.edition.label}".encode())
+        since = adopted.asked_from
+        if old and origin.keeps_answers:
+            key = old.key
+            if set(old.clause.binds) == set(clause.binds):
+                since = min(old.since, since)
+        earlier_keys = (old.earlier | {old.key}) - {key} if old else frozenset()
+        questions.append(Question(adopted=adopted, clause=clause, key=key, since=since, earlier=earlier_keys))
+    return questions
 
 
 def _list_questions(adopted: AdoptedEdition, before: Sequence[Question], old_keys: Mapping[str, str]) -> list[Question]:
-    """Return the questions of an edition, each linked to its predecessor among those of the edition ``before``."""
+    """Return the questions of an edition without notes. Only their words link them to those ``before``."""
     # A question that goes on unchanged, for the same categories, keeps its first day.
     first_days = {(question.key, question.clause.binds): question.since for question in before}
     by_code = {question.clause.code: question for question in before}
     earlier_clauses = follow_clauses(adopted.text, before[0].adopted.text) if before else {}
-    by_substance = {_substance(question.clause): question.key for question in before}
+    by_substance = {substance_of(question.clause): question.key for question in before}
     keys_before = {question.key for question in before}
     questions = []
     for clause, _words_hash, full_hash in _hash_clauses(adopted.text):
         key = old_keys.get(full_hash, full_hash)
         if before and adopted.edition.keeps_answers and key not in keys_before:
-            key = by_substance.get(_substance(clause), key)
+            key = by_substance.get(substance_of(clause), key)
         since = first_days.get((key, clause.binds), adopted.asked_from)
         earlier_keys: frozenset[str] = frozenset()
         earlier = earlier_clauses.get(clause.code)
@@ -132,10 +180,3 @@ def _hash_clauses(text: str) -> tuple[tuple[Clause, str, str], ...]:
             question = canonical_text([clause.hash, clause.judged, clause.proof, clause.partner])
             hashed.append((clause, clause.hash, sha256_hex(question.encode())))
     return tuple(hashed)
-
-
-@lru_cache(maxsize=10_000)
-def _substance(clause: Clause) -> tuple[object, ...]:
-    """Return what a clause asks, whichever stops end its sentences and points. A comma within it can matter."""
-    words = re.sub(r"[.;](?=\s)", ".", clause.words).rstrip(".;,")
-    return clause.nearest_level, words, clause.judged, clause.proof, clause.partner

@@ -1,52 +1,40 @@
 """Drafting the next edition of a standard, paragraph by paragraph, and putting it to the vote."""
 
 from collections.abc import Sequence
-from dataclasses import asdict
 from functools import partial
-from typing import Any
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern import texts
 from govern.database import start_writing
 from govern.extensions import db
 from govern.kernel.errors import InputError, NotFoundError, RuleBrokenError
-from govern.services.cluster.queries import today_here, translated_for
+from govern.services.cluster.queries import today_here
 from govern.services.deletions.routes import deletion_page
-from govern.standards.actions.editions import (
-    check_ready,
-    draft_edition,
-    name_source,
-    put_to_vote,
-    revise_edition,
-    write_draft,
-)
+from govern.standards.actions.editions import check_ready, draft_edition, put_to_vote
+from govern.standards.actions.revising import bring_text, discard_revision, set_number_and_start, write_draft
 from govern.standards.actions.standards import delete_edition, deletion_of_edition, name_standard
 from govern.standards.forms.editions import EditionForm
 from govern.standards.forms.paragraphs import ParagraphForm
-from govern.standards.forms.preview import EDIT, PreviewForm, name_of, value_of
+from govern.standards.forms.preview import EDIT, PreviewForm
+from govern.standards.forms.revision import read_decisions
 from govern.standards.models import Standard
 from govern.standards.queries.editions import (
     Course,
     Draft,
-    find_course,
     get_by_code,
     get_draft,
     get_draft_to_show,
-    has_namesake,
-    in_force,
-    is_unused,
     list_adopted,
     list_courses,
+    list_stranded,
 )
-from govern.standards.queries.faults import faults_of
-from govern.standards.routes import labels
 from govern.standards.routes.blueprint import bp
+from govern.standards.routes.draft_page import asks_name, draft_page, find_default_source, guarded, taken_codes
 from govern.standards.routes.notation import wording
 from govern.standards.rules.access import may_draft_standard, may_manage_standards
-from govern.standards.rules.audiences import EVERY_MEMBER, CategoryNames
+from govern.standards.rules.audiences import EVERY_MEMBER
 from govern.standards.rules.blocks import (
     Block,
     Kind,
@@ -54,22 +42,23 @@ from govern.standards.rules.blocks import (
     clause_block,
     heading,
     put_block,
-    read_asides,
     read_blocks,
+    with_source,
 )
-from govern.standards.rules.choices import TEXT, list_choices, list_questions, resolve, settle
-from govern.standards.rules.clauses import Basis, Clause, Relation, common_bases, read_clauses
+from govern.standards.rules.choices import list_choices, list_questions, resolve, settle
+from govern.standards.rules.clauses import Clause, common_bases, read_clauses
 from govern.standards.rules.codes import free_code, next_code
-from govern.standards.rules.faults import insist, lacks_source, says_opposite, still_open, stray_duties, turned_round
+from govern.standards.rules.faults import insist
 from govern.standards.rules.levels import Level
 from govern.standards.rules.list_answers import has_list_answers, settle_lists
 from govern.voting.bylaws.rules.access import may_write_bylaws
+from govern.voting.votes.actions.proposals import copy_to_correct
 from govern.voting.votes.models import Vote
-from govern.voting.votes.queries.votes import get_motion
+from govern.voting.votes.queries.votes import get_motion, get_vote_detail
 from govern.voting.votes.routes.drafting import to_notice_or_opening
 from govern.voting.votes.rules import figures
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, flash_message, text_value
+from govern.web.forms import accepted, attempt, flash_message, run_and_flash, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first
 
@@ -77,20 +66,28 @@ from govern.web.transaction import reads_first
 @bp.post("/<string:standard_id>/drafts")
 @allow(may_draft_standard, standard=get_by_code)
 def draft(standard: Standard) -> Response:
-    """Go on with the draft of the standard or, if there is none, begin a new edition."""
+    """Go on with the draft of the standard, take up an edition that was given up, or else begin a new edition."""
     courses = [course for course in list_courses(today_here()) if course.standard.id == standard.id]
     for course in courses:
         if course.is_draft and course.vote is None:
             return redirect(url_for(".edition", draft_id=course.edition.id), code=303)
+    latest = courses[-1] if courses else None
+    if latest and latest.vote and may_manage_standards(actor()):
+        if latest.is_given_up and ("again" in request.form or list_stranded(courses)):
+            copy_to_correct(actor(), get_vote_detail(latest.vote.id))
+            return redirect(url_for(".edition", draft_id=latest.edition.id), code=303)
+        if latest.is_editable and "again" in request.form:
+            return redirect(url_for(".edition", draft_id=latest.edition.id), code=303)
     label = next_code(course.edition.label for course in courses) or "1.0"
     begun = draft_edition(actor(), standard, label=label, text=_text_to_begin_with(courses))
     return redirect(url_for(".edition", draft_id=begun.id), code=303)
 
 
 def _text_to_begin_with(courses: Sequence[Course]) -> str:
-    """Return the text for a standard's next edition: the one in force, else the last one moved, else none."""
-    if current := in_force(today_here(), courses):
-        return current[0].text
+    """Return the text for a standard's next edition: the one that it would replace, else the last one moved."""
+    standing = [adopted for adopted in list_adopted(courses) if adopted.until is None and not adopted.ended]
+    if standing:
+        return max(standing, key=lambda adopted: (adopted.adopted_on, adopted.edition.id)).text
     for course in reversed(courses):
         if course.vote:
             return figures.split(get_motion(course.vote.motion_id).text).words
@@ -106,153 +103,43 @@ def edition(draft: Draft) -> Response:
     return draft_page(draft)
 
 
-def _guarded(form: EditionForm, draft: Draft) -> EditionForm:
-    """Make the form notice if somebody else changes the draft between its being shown and sent."""
-    stored = EditionForm(None, obj=draft.edition)
-    whole = "\n\n".join(map(wording().markdown, read_blocks(draft.text)))
-    return form.guard([stored.label, stored.from_on, stored.months], {_("Text"): whole})
-
-
-def draft_page(draft: Draft, whole: EditionForm | None = None, source: PreviewForm | None = None) -> Response:
-    """Show a draft. ``whole`` or ``source`` is the form that was just refused, so that what was typed stays."""
-    refused_form = whole or source
-    clause_wording = wording()
-    edition = draft.edition
-    text = draft.text
-    blocks = read_blocks(text)
-    clauses = read_clauses(text)
-    common = common_bases([block.point for block in blocks if block.point])
-    if whole is None:
-        stored = {"label": edition.label, "from_on": edition.from_on, "months": edition.months}
-        whole = _guarded(EditionForm(None, data=stored), draft)
-    default_source = None if common else _find_default_source()
-    if source is None:
-        # The form has room for one source only.
-        basis = asdict(common[0]) if len(common) == 1 else {}
-        if default_source:
-            basis = asdict(default_source)
-        source = PreviewForm(None, data=basis | {"title": draft.standard.title})
-    source.offer(clause_wording.laws)
-    # The page asks for a missing source once for the whole text, and whom it binds beside its paragraphs.
-    unsourced = [clause for clause in clauses if clause.level.is_binding and not clause.bases]
-    unsettled = still_open(blocks)
-    turned = turned_round(blocks)
-    names = CategoryNames(clause_wording.categories)
-    asked_elsewhere = {unsettled, *map(lacks_source, unsourced), *map(says_opposite, turned)}
-    all_faults = faults_of(text, draft.standard.code, clause_wording.laws, clause_wording.courses)
-    course = None
-    if draft.motion:
-        course = find_course(clause_wording.courses, draft.motion.id)
-    return page(
-        "standards/drafts/show.html",
-        form=refused_form,
-        whole=whole,
-        source=source,
-        text_hash=texts.hash_of(text),
-        draft=draft,
-        blocks=blocks,
-        clauses=clauses,
-        common=common,
-        unsourced=unsourced,
-        has_default_source=default_source is not None and source.basis == default_source,
-        unsettled=unsettled,
-        turned=turned,
-        without_partner=[at for at, block in enumerate(blocks) if block.point and names.lacks_partner(block.point)],
-        asks_source=bool(unsourced or common or unsettled),
-        is_ready=bool(clauses) and not all_faults,
-        faults=[fault for fault in all_faults if fault not in asked_elsewhere],
-        strays={block.stored for block in stray_duties(blocks)},
-        asides=read_asides(text),
-        course=course,
-        may_record=may_write_bylaws(actor()),
-        may_add_law=may_manage_standards(actor()),
-        clause_wording=clause_wording,
-        standard_labels=labels,
-        **_naming(draft),
-        **_choices(draft, source),
-        **clause_wording.changes(edition, text),
-    )
-
-
-def _find_default_source() -> Basis | None:
-    """Return the source that a text is given unasked: in a cluster that has entered no law, it can rest on none."""
-    if wording().laws:
-        return None
-    with translated_for():
-        reason = str(_("the members have set this rule themselves"))
-    return Basis(Relation.GAP, reason=reason)
-
-
-def _asks_name(draft: Draft) -> bool:
-    """Return whether the preview asks for the name. It does until the standard is first put to the vote."""
-    return may_manage_standards(actor()) and is_unused(draft.standard)
-
-
-def _naming(draft: Draft) -> dict[str, Any]:
-    """Return what the page needs to ask for the name."""
-    if not _asks_name(draft):
-        return {"asks_name": False}
-    hint = _("Check this. The first line of a text is often the organisation's name, or only half the title.")
-    if has_namesake(draft.standard, draft.standard.title):
-        hint = _("Another standard has this name. If this text replaces it, draft a new edition of that one instead.")
-    return {"asks_name": True, "name_hint": hint}
-
-
-def _choices(draft: Draft, form: PreviewForm) -> dict[str, Any]:
-    """Return what the page needs to ask whom the text binds. Choices that were just refused are shown again."""
-    blocks = read_blocks(draft.text)
-    choices = list_choices(blocks, wording().categories)
-    levels = {}
-    if form.is_for(draft.text):
-        choices = form.apply_to(choices, wording().categories)
-        levels = form.read_levels(blocks)
-    return {
-        "choices": choices,
-        "audiences": resolve(choices),
-        "levels": levels,
-        "questions": list_questions(choices),
-        "whole_text": TEXT,
-        "name_of": name_of,
-        "value_of": value_of,
-    }
-
-
 @bp.post("/editions/<int:draft_id>")
 @allow(may_draft_standard, draft=get_draft)
 @reads_first
 def revise(draft: Draft) -> Response:
     """Replace the text of a draft. One that somebody else has changed meanwhile is replaced only when asked again."""
-    form = _guarded(EditionForm(), draft)
+    form = guarded(EditionForm(), draft)
 
     def act() -> None:
         reading = form.read()
         start_writing()
         # The file was read without the lock, so the draft may have changed since the form was checked.
-        db.session.refresh(draft.edition)
-        _guarded(form, draft).check_seen()
-        text = draft.text
-        if reading:
-            text = reading.following(text, _text_in_force(draft.standard)).text
+        db.session.expire_all()
+        get_draft(draft.edition.id)
+        guarded(form, draft).check_seen()
         values = {name: form[name].data for name in ("label", "from_on", "months")}
-        revise_edition(actor(), draft.edition, text=text, **values)
+        set_number_and_start(actor(), draft, **values)
+        if reading:
+            bring_text(actor(), draft, reading)
 
     if form.validate_on_submit() and accepted(form, act):
         return redirect_to_draft(draft)
     return draft_page(draft, form)
 
 
-def _text_in_force(standard: Standard) -> str:
-    for adopted in in_force(today_here()):
-        if adopted.standard.id == standard.id:
-            return adopted.text
-    return ""
+@bp.post("/editions/<int:draft_id>/discard")
+@allow(may_draft_standard, draft=get_draft)
+def discard(draft: Draft) -> Response:
+    run_and_flash(lambda: discard_revision(actor(), draft), _("The revised text has been discarded."))
+    return redirect(_url_of(draft, None), code=303)
 
 
 def redirect_to_draft(draft: Draft, at: int | None = None) -> Response:
     """Return to the draft after saving it, at the paragraph with index ``at`` if one was edited."""
     if draft.motion:
-        flash_message(_("The text of the motion has been changed. If notice has already been given, give it again."))
-    elif at is None:
+        # The top of the page says whether it waits to be confirmed, or needs notice again.
+        at = None
+    if at is None and not draft.is_waiting:
         flash_message(_("The draft has been saved."))
     return redirect(_url_of(draft, at), code=303)
 
@@ -273,33 +160,26 @@ def _find_paragraph(blocks: tuple[Block, ...], at: int, mark: str) -> int:
 
 
 def _free_code(draft: Draft) -> str:
-    return free_code(_taken_codes(draft))
+    return free_code(taken_codes(draft))
 
 
-def _taken_codes(draft: Draft) -> set[str]:
-    """Return the codes that the draft, or any adopted edition of its standard, has used."""
-    taken = {block.point.code for block in read_blocks(draft.text) if block.point}
-    for adopted in list_adopted(wording().courses):
-        if adopted.standard.id == draft.standard.id:
-            taken.update(clause.code for clause in adopted.clauses)
-    return taken
-
-
-def _save_preview(draft: Draft, form: PreviewForm, blocks: Sequence[Block], *, confirm: bool) -> None:
+def _save_preview(
+    draft: Draft, form: PreviewForm, blocks: Sequence[Block], *, confirm: bool, for_vote: bool = False
+) -> None:
     """Store the paragraphs, with the name and source that the preview sent. ``confirm`` checks any name."""
     is_renamed = text_value(form.title) != draft.standard.title
-    if form.title.raw_data and _asks_name(draft) and (confirm or is_renamed):
+    if form.title.raw_data and asks_name(draft) and (confirm or is_renamed):
         name_standard(actor(), draft.standard, text_value(form.title))
-    is_changed = list(blocks) != list(read_blocks(draft.text))
-    if is_changed:
-        write_draft(actor(), draft, blocks)
     # The form comes filled with the common source, which a press on one paragraph must not hand to others.
     common = common_bases([block.point for block in blocks if block.point])
-    # The default is stored only for a vote. A text that was adopted on paper must not be made to name a source.
-    if not common and form.basis == _find_default_source():
-        return
-    if form.basis and (confirm or (form.basis,) != common):
-        name_source(actor(), draft, form.basis)
+    is_named = confirm or (form.basis,) != common
+    if not common and form.basis == find_default_source():
+        # The default is stored only for a vote. A text that was adopted on paper must not be made to name a source.
+        is_named = for_vote or draft.motion is not None
+    if form.basis and is_named:
+        blocks = with_source(blocks, form.basis)
+    decisions = read_decisions(blocks, confirmed=confirm) if form.is_for(draft.text) else None
+    write_draft(actor(), draft, blocks, decisions)
 
 
 def _answered(draft: Draft, form: PreviewForm, *, confirm: bool = True) -> list[Block]:
@@ -309,14 +189,14 @@ def _answered(draft: Draft, form: PreviewForm, *, confirm: bool = True) -> list[
     if was_shown and not form.is_for(draft.text):
         raise RuleBrokenError(_("Someone else has changed this draft. Check your answers and submit them again."))
     if has_list_answers(request.form):
-        blocks = settle_lists(blocks, request.form, confirm=confirm and was_shown, taken=_taken_codes(draft))
+        blocks = settle_lists(blocks, request.form, confirm=confirm and was_shown, taken=taken_codes(draft))
     elif was_shown:
         categories = wording().categories
         offered = list_choices(blocks, categories)
         choices = form.apply_to(offered, categories)
         if any(choices[place] != offered[place] for place in list_questions(choices)):
             raise InputError(_("Where you choose several categories, tick at least one."))
-        blocks = settle(blocks, resolve(choices), levels=form.read_levels(blocks), taken=_taken_codes(draft))
+        blocks = settle(blocks, resolve(choices), levels=form.read_levels(blocks), taken=taken_codes(draft))
     return insist(blocks, text_value(form.insisted).split())
 
 
@@ -329,7 +209,7 @@ def _with_kind(draft: Draft, blocks: Sequence[Block], at: int, kind: str) -> lis
         result[at] = as_explanation(blocks[at])
     elif kind == Kind.CLAUSE and not blocks[at].point:
         result[at] = as_explanation(blocks[at])
-        result = settle(result, {at: EVERY_MEMBER}, levels={}, taken=_taken_codes(draft))
+        result = settle(result, {at: EVERY_MEMBER}, levels={}, taken=taken_codes(draft))
     return result
 
 
@@ -426,6 +306,8 @@ def add_source(draft: Draft) -> Response:
         _save_preview(draft, form, _answered(draft, form), confirm=True)
 
     if form.validate_on_submit() and accepted(form, act):
+        if draft.is_waiting:
+            flash_message(_("The text has not been replaced yet. Check the points below and confirm it."), kind="warn")
         return redirect_to_draft(draft)
     return draft_page(draft, source=form)
 
@@ -443,9 +325,7 @@ def move(draft: Draft) -> Response:
     form = _source_form()
 
     def act() -> Vote:
-        _save_preview(draft, form, _answered(draft, form), confirm=True)
-        if form.basis and form.basis == _find_default_source():
-            name_source(actor(), draft, form.basis)
+        _save_preview(draft, form, _answered(draft, form), confirm=True, for_vote=True)
         return put_to_vote(actor(), draft.standard, draft.edition, without_clauses=bool(form.without_clauses.data))
 
     vote = attempt(form, act) if form.validate_on_submit() else None

@@ -3,12 +3,15 @@
 from flask import url_for
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
+from flask_babel import ngettext
 
 from govern.standards.forms.paragraphs import LEVEL_NAMES, RELATION_NAMES
 from govern.standards.queries.editions import AdoptedEdition, Course
+from govern.standards.queries.stakes import Stake
 from govern.standards.rules.clauses import Clause
 from govern.standards.rules.laws import Reach
 from govern.standards.rules.levels import Level
+from govern.standards.rules.marks import Substantial
 from govern.texts.asides import Why
 from govern.voting.votes.routes.labels import Tag, outcome_tag, tag_of
 
@@ -30,6 +33,12 @@ ASIDES = {
     Why.DELETED: lazy("Deleted, struck through or hidden in the file, left out"),
     Why.HYPHEN: lazy("Broken at the end of a line. Check the spelling"),
     Why.INSERTED: lazy("Inserted as a tracked change, and now in the text"),
+}
+SUBSTANTIAL = {
+    Substantial.LEVEL: lazy("Its level has changed."),
+    Substantial.FIGURE: lazy("A figure or period has changed."),
+    Substantial.PROOF: lazy("How it is proved has changed."),
+    Substantial.PARTNER: lazy("The partner that it needs has changed."),
 }
 REACHES = {Reach.NATIONAL: lazy("National"), Reach.REGIONAL: lazy("Regional"), Reach.CITY: lazy("City")}
 
@@ -69,3 +78,15 @@ def level(clause_level: Level) -> Tag:
     """Return the tag that says how far a clause binds."""
     tone, word, icon = LEVELS[clause_level]
     return Tag(tone, str(word), icon)
+
+
+def stake(counted: Stake) -> str:
+    """Return what rests on clauses, as in "3 answers, 1 agreement"."""
+    parts = []
+    if counted.answers:
+        parts.append(ngettext("%(num)s answer", "%(num)s answers", counted.answers))
+    if counted.evidence:
+        parts.append(ngettext("%(num)s piece of evidence", "%(num)s pieces of evidence", len(counted.evidence)))
+    if counted.agreements:
+        parts.append(ngettext("%(num)s agreement", "%(num)s agreements", len(counted.agreements)))
+    return ", ".join(parts)

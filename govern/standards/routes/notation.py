@@ -2,8 +2,8 @@
 
 import re
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import cached_property, lru_cache
-from typing import Any
 
 from flask import has_request_context, render_template, request, url_for
 from flask_babel import gettext as _
@@ -12,23 +12,29 @@ from markupsafe import Markup
 from govern import texts
 from govern.people.members.queries.categories import list_categories
 from govern.services.cluster.queries import list_departments, today_here
+from govern.services.notifications.rules.shape import Part
 from govern.standards.forms.amendments import build_amendment_form
 from govern.standards.forms.paragraphs import ParagraphForm
-from govern.standards.models import Edition
-from govern.standards.queries.editions import Course, find_course, find_earlier, list_courses
+from govern.standards.queries.editions import Course, find_course, list_courses
 from govern.standards.queries.laws import list_instruments
+from govern.standards.queries.revisions import annotate_amended, compare_motion
 from govern.standards.routes import labels
+from govern.standards.routes.change_mails import describe_changes
 from govern.standards.rules.blocks import Block, read_block, read_blocks
-from govern.standards.rules.changes import list_changes, lost_references
+from govern.standards.rules.changes import Change, spell_links
 from govern.standards.rules.clauses import CODES, Basis, Clause, common_bases, read_clauses
 from govern.standards.rules.faults import turned_round
 from govern.standards.rules.levels import Level
+from govern.standards.rules.revision_notes import NOTES, read_notes, without_notes
+from govern.texts.differences import shorten_part
 from govern.voting.votes.models import Motion
 from govern.voting.votes.routes.wording import Notation
-from govern.voting.votes.rules import figures
 
 _REVIEWED = re.compile(r"- Standard [^,\n]+, (?P<title>.+): (?P<shares>reviewed by [\w-]+(?:; reviewed by [\w-]+)*)")
-_STORED = re.compile(rf"\b(?:MUST|SHOULD|MAY|BINDS|NOTE|ASK)\b|^- Standard |^{CODES}", re.MULTILINE)
+_STORED = re.compile(rf"\b(?:MUST|SHOULD|MAY|BINDS|NOTE|ASK)\b|^- Standard |^{CODES}|^{NOTES}", re.MULTILINE)
+_TABLE_RULE = re.compile(r"^[ \t]*\|[-:| \t]*$\n?", re.MULTILINE)
+_TABLE_ROW = re.compile(r"^[ \t]*\|(.*)$", re.MULTILINE)
+WORDS_AROUND_CHANGE = 15
 
 
 class Wording:
@@ -123,20 +129,35 @@ class Wording:
                 lines.append(f"*{name}:* {value}")
         return "\n".join(lines)
 
-    def sides(self, old: Block | None, new: Block | None) -> list[texts.Part]:
-        """Compare two versions of a paragraph word by word. Most details appear only if they are new or changed."""
+    def sides(self, change: Change, *, with_audience: bool = False) -> list[texts.Part]:
+        """Compare two versions of a paragraph word by word. Details appear only if they are new or changed."""
+        old = change.old
+        new = change.new
         unchanged = []
         if old and old.clause:
             unchanged = self.details(old.clause)
         if new and new.clause:
             unchanged = [detail for detail in self.details(new.clause) if detail in unchanged]
-        # Voters need to see who is bound, and to whom, beside any new words.
-        always = {str(_("Applies to")), str(_("Needs an agreement with"))}
-        if new and new.clause:
-            unchanged = [(name, value) for name, value in unchanged if str(name) not in always]
-        old_words = texts.plain(self.markdown(old, unchanged)) if old else ""
-        new_words = texts.plain(self.markdown(new, unchanged)) if new else ""
-        return texts.diff_words(old_words, new_words)
+            if old is None:
+                unchanged = [(_("Source"), self.source(new.clause.bases))]
+            if with_audience:
+                always = {str(_("Applies to")), str(_("Needs an agreement with"))}
+                unchanged = [(name, value) for name, value in unchanged if str(name) not in always]
+        return texts.diff_words(self._plain(old, unchanged), self._plain(new, unchanged))
+
+    def in_brief(self, change: Change) -> list[texts.Part]:
+        """Return a change for a page. Voters need to see who is bound, and to whom, beside any new words."""
+        return [shorten_part(part, WORDS_AROUND_CHANGE) for part in self.sides(change, with_audience=True)]
+
+    def _plain(self, block: Block | None, without: Sequence[tuple[str, str]]) -> str:
+        """Return a paragraph without markup, but with the addresses of its links and a line for each row of a table."""
+        if block is None:
+            return ""
+        if block.clause and block.clause.written:
+            written = spell_links(block.text).removeprefix(f"{block.clause.code} ")
+            block = replace(block, clause=block.clause.worded(written, spell_links(block.lead)))
+        words = _TABLE_RULE.sub("", spell_links(self.markdown(block, without)))
+        return texts.plain(_TABLE_ROW.sub(_join_cells, words))
 
     def passage(self, passage: str) -> str:
         """Return a stored passage as Markdown for people."""
@@ -149,11 +170,9 @@ class Wording:
             return ""
         return self.markdown(read_block(passage))
 
-    def changes(self, edition: Edition, text: str) -> dict[str, Any]:
-        """Return what standards/changes.html shows of a text, against the edition before it."""
-        earlier = find_earlier(self.courses, edition)
-        found = list_changes(earlier.text, text) if earlier else ()
-        return {"earlier": earlier, "changes": found, "lost": list(lost_references(found, text))}
+
+def _join_cells(row: re.Match[str]) -> str:
+    return " · ".join(cell.strip() for cell in row[1].removesuffix("|").split("|"))
 
 
 def wording() -> Wording:
@@ -168,6 +187,7 @@ def readable(text: str) -> str:
     """Return a text as Markdown for people, with each passage of the notation put into words."""
     if not _STORED.search(text):
         return text
+    text = without_notes(text)
     clause_wording = wording().knowing(text)
     parts = []
     position = 0
@@ -209,13 +229,11 @@ def draw(text: str, motion_id: int | None, level: int) -> Markup | None:
     If it is the text of a motion that proposes a new edition, what that changes comes first.
     """
     clauses = read_clauses(text)
-    if not clauses:
+    if not _is_standard(text):
         return None
     clause_wording = wording().knowing(text)
     blocks = read_blocks(text)
-    changes = {}
-    if motion_id and (course := find_course(clause_wording.courses, motion_id)):
-        changes = clause_wording.changes(course.edition, figures.split(text).words)
+    comparison = compare_motion(clause_wording.courses, motion_id, text) if motion_id else None
     common = common_bases(clauses) if len(clauses) > 1 else ()
     html = render_template(
         "standards/text.html",
@@ -225,24 +243,33 @@ def draw(text: str, motion_id: int | None, level: int) -> Markup | None:
         level=level,
         clause_wording=clause_wording,
         standard_labels=labels,
-        **changes,
+        comparison=comparison,
+        notes=read_notes(text),
     )
     return Markup(html)  # noqa: S704 - a template has escaped it
 
 
+def _is_standard(text: str) -> bool:
+    return bool(read_clauses(text)) or without_notes(text) != text
+
+
 def draw_changes(text: str, motion_id: int) -> Markup | None:
-    """Render what a motion changes in its standard, or return None if it replaces no earlier edition."""
+    """Render what a motion changes in its standard, or return None if it replaces no earlier edition or draft."""
     clause_wording = wording().knowing(text)
-    if not read_clauses(text):
+    comparison = compare_motion(clause_wording.courses, motion_id, text) if _is_standard(text) else None
+    if not comparison:
         return None
-    course = find_course(clause_wording.courses, motion_id)
-    if course is None:
-        return None
-    changes = clause_wording.changes(course.edition, figures.split(text).words)
-    if not changes["earlier"]:
-        return None
-    html = render_template("standards/changes.html", clause_wording=clause_wording, **changes)
+    html = render_template("standards/changes.html", clause_wording=clause_wording, comparison=comparison)
     return Markup(html)  # noqa: S704 - a template has escaped it
+
+
+def tell_changes(motion: Motion, is_held_again: bool) -> list[Part]:  # noqa: FBT001 - a hook has no keywords
+    """Return the same for an email."""
+    if not _is_standard(motion.text):
+        return []
+    clause_wording = wording().knowing(motion.text)
+    comparison = compare_motion(clause_wording.courses, motion.id, motion.text)
+    return describe_changes(comparison, clause_wording.sides, is_held_again=is_held_again) if comparison else []
 
 
 def _parts(blocks: Sequence[Block]) -> list[Clause | str]:
@@ -274,5 +301,12 @@ def editor(motion: Motion) -> str | None:
 
 
 NOTATION = Notation(
-    readable=readable, draw=draw, changes=draw_changes, form=amendment_form, editor=editor, within=within
+    readable=readable,
+    draw=draw,
+    changes=draw_changes,
+    form=amendment_form,
+    editor=editor,
+    within=within,
+    told=tell_changes,
+    amended=annotate_amended,
 )

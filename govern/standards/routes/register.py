@@ -22,6 +22,7 @@ from govern.standards.rules.access import may_draft_standard, may_manage_standar
 from govern.standards.rules.blocks import read_blocks
 from govern.standards.rules.faults import turned_round
 from govern.standards.rules.reading import write_standard
+from govern.standards.rules.revision_notes import without_notes
 from govern.web.access import actor, allow, any_role
 from govern.web.forms import flash_message
 from govern.web.markdown import as_file
@@ -88,6 +89,7 @@ def show(standard: Standard) -> Response:
         may_draft=drafts,
         courses=[course for course in courses if drafts or course.adoptions or course.is_ahead],
         now=now[0] if now else None,
+        latest=courses[-1] if courses else None,
         is_stranded=bool(list_stranded(courses)),
         may_change=may_manage_standards(actor()),
         standard_labels=labels,
@@ -101,7 +103,7 @@ def text_file(standard: Standard) -> Response:
     adopted = next((adopted for adopted in in_force(today_here()) if adopted.standard.id == standard.id), None)
     if adopted is None:
         raise NotFoundError
-    written = write_standard(standard.title, standard.code, adopted.edition.label, adopted.text)
+    written = write_standard(standard.title, standard.code, adopted.edition.label, without_notes(adopted.text))
     return as_file(written, f"{standard.code}-{adopted.edition.label}")
 
 

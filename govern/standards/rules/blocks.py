@@ -7,8 +7,9 @@ from enum import StrEnum
 from functools import lru_cache
 
 from govern import texts
-from govern.standards.rules.clauses import CODES, Clause, quote, read_clause, unquote, write_clause
+from govern.standards.rules.clauses import CODES, Basis, Clause, common_bases, quote, read_clause, unquote, write_clause
 from govern.standards.rules.levels import Level, levels_in
+from govern.standards.rules.revision_notes import NOTES, without_notes
 from govern.standards.rules.suggestions import is_sentence, suggest_label
 from govern.texts.asides import Aside, Why
 from govern.texts.markers import ARTICLE, DOTTED, read_marker, without_marker
@@ -125,7 +126,7 @@ def explanation(words: str, *, confirmed: bool = False) -> Block:
     """Return a paragraph that binds nobody. ``confirmed`` says that the drafter insists on that, however it sounds."""
     passages = texts.split(words)
     looks_like_notation = any(
-        texts.is_coded(passage.text) or passage.text.startswith(("NOTE", "ASIDE", "ASK ", CODES))
+        texts.is_coded(passage.text) or passage.text.startswith(("NOTE", "ASIDE", "ASK ", CODES, NOTES))
         for passage in passages
     )
     # Quoted as a note, it is neither read back as notation nor reported as a stray duty or an idle lead-in.
@@ -154,7 +155,7 @@ def read_block(passage: str, section: str = "") -> Block:
 @lru_cache(maxsize=64)
 def read_blocks(text: str) -> tuple[Block, ...]:
     """Return the paragraphs of a stored text. A lead-in becomes one wherever its point would stand below another."""
-    text = without_asides(text)
+    text = without_asides(without_notes(text))
     blocks = []
     in_sight: set[str] = set()
     for passage in texts.split(text):
@@ -273,4 +274,18 @@ def put_block(blocks: Sequence[Block], at: int, new: Sequence[Block]) -> list[Bl
             break
         if block.point and block.lead == old_lead:
             result[index] = ask_about(block.point.worded(block.text, new_lead))
+    return result
+
+
+def with_source(blocks: Sequence[Block], basis: Basis) -> list[Block]:
+    """Make ``basis`` the source of every clause, except those that have a source of their own."""
+    replaced = {(), common_bases([block.point for block in blocks if block.point])} - {(basis,)}
+    result = []
+    for block in blocks:
+        if block.clause and block.clause.bases in replaced:
+            result.append(clause_block(replace(block.clause, bases=(basis,))))
+        elif block.pending and block.pending.bases in replaced:
+            result.append(open_block(replace(block.pending, bases=(basis,)), block.suggested))
+        else:
+            result.append(block)
     return result

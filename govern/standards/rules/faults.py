@@ -42,8 +42,8 @@ def _clause_faults(
 ) -> Iterator[str]:
     """Yield a sentence for each fault of one clause: in its code, its sources and its categories."""
     code = clause.code
-    # A dropped clause may come back under its code, but no other one may take it.
-    if retired.get(code, clause.hash) != clause.hash:
+    # A dropped clause may come back under its code, but no other one may take it. An author's numbers only count.
+    if code[0].isalpha() and retired.get(code, clause.hash) != clause.hash:
         yield _("%(code)s was used for a different clause in an earlier edition. Choose a new code.", code=code)
     if clause.level.is_binding and not clause.bases:
         yield lacks_source(clause)

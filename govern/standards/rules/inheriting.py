@@ -7,9 +7,9 @@ from typing import NamedTuple
 
 from govern.standards.rules.audiences import list_subjects
 from govern.standards.rules.blocks import Block, Kind, ask_about, clause_block, explanation, open_block
-from govern.standards.rules.changes import code_of_block, pair
 from govern.standards.rules.clauses import Clause
 from govern.standards.rules.faults import turned_round
+from govern.standards.rules.pairing import code_of_block, pair
 from govern.standards.rules.sections import with_codes
 from govern.standards.rules.suggestions import signs_of_level, suggest_level
 from govern.texts.markers import without_marker

@@ -35,7 +35,7 @@ from govern.voting.votes.queries.motions import count_versions
 from govern.voting.votes.queries.proposals import check_free_words
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import lock_motion, lock_vote, votes_of
-from govern.voting.votes.queries.wording import check_amended, check_subjects_allowed, read_text, tidy_amounts
+from govern.voting.votes.queries.wording import check_amended, check_subjects_allowed, read_text, readable, tidy_amounts
 from govern.voting.votes.rules import figures
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
 
@@ -63,8 +63,11 @@ def propose_amendment(  # noqa: PLR0913 - the fields of an amendment
         raise RuleBrokenError(_("This vote has opened. Its text can no longer be changed."))
     check_free_words(motion)
     clause = texts.find_clause(texts.split(motion.text), clause_key, seen)
-    if clause is None:
+    if clause is None or not readable(clause.text):
         raise InputError(CLAUSE_GONE)
+    # What a feature stores in the text is not shown, so nobody could see what such an amendment does.
+    if not all(readable(passage.text) for passage in texts.split(texts.tidy(new_text))):
+        raise InputError(_("Part of this wording would not be shown to voters. Write it in your own words."))
     figures.check_line(clause.text, new_text)
     new_text = tidy_amounts(new_text)
     check_change(clause.text, new_text)

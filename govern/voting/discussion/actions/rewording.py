@@ -8,7 +8,7 @@ from govern.voting.discussion.actions.settling import settle
 from govern.voting.discussion.models import Amendment
 from govern.voting.discussion.queries.amendments import list_amendments
 from govern.voting.discussion.queries.comments import list_comments
-from govern.voting.discussion.rules.amendments import UNDECIDED, AmendmentState, carry_over
+from govern.voting.discussion.rules.amendments import UNDECIDED, AmendmentState, carry_over, still_fits
 from govern.voting.votes.actions.motions import Rewording
 from govern.voting.votes.models import Motion
 
@@ -36,7 +36,7 @@ def follow_text(actor: Actor, motion: Motion, rewording: Rewording) -> None:
 def _follow_clause(actor: Actor, amendment: Amendment, clause: Clause | None, number: int, reason: str) -> None:
     """Apply an amendment to its clause as it reads in version ``number``, or let it lapse if that cannot be done."""
     words = carry_over(amendment, clause.text) if clause else None
-    if clause is not None and words is not None and texts.tidy(words) != clause.text:
+    if clause is not None and words is not None and still_fits(amendment, clause):
         amendment.version = number
         amendment.clause_key = clause.key
         amendment.old_text = clause.text

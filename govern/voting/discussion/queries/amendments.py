@@ -1,17 +1,19 @@
 """The amendments to a motion."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from sqlalchemy import select
 
+from govern import texts
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import NotFoundError
 from govern.voting.discussion.models import Amendment
 from govern.voting.discussion.queries.comments import MOST_SHOWN
-from govern.voting.discussion.rules.amendments import AmendmentState
-from govern.voting.votes.models import Vote
+from govern.voting.discussion.rules.amendments import UNDECIDED, AmendmentState, still_fits
+from govern.voting.votes.models import Motion, Vote
 from govern.voting.votes.queries.votes import get_vote
+from govern.voting.votes.rules import figures
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
 
 
@@ -44,3 +46,16 @@ def find_last_try(amendment: Amendment) -> Vote | None:
     """Return the last vote on an amendment that was opened, or None."""
     statement = select(Vote).where(Vote.amendment_id == amendment.id, Vote.opens_at.is_not(None))
     return db.session.scalar(statement.order_by(Vote.id.desc()).limit(1))
+
+
+def list_stranded_by(motion: Motion, successors: Mapping[str, texts.Clause]) -> list[Amendment]:
+    """Return the undecided amendments to a motion's words that would lapse. ``successors``: new clauses by old key."""
+    clauses = texts.split(motion.text)
+    stranded = []
+    for amendment in list_amendments(motion.id, limit=None):
+        if amendment.state not in UNDECIDED or figures.is_line(amendment.old_text):
+            continue
+        old = texts.find_clause(clauses, amendment.clause_key, amendment.old_hash)
+        if old is None or not still_fits(amendment, successors.get(old.key)):
+            stranded.append(amendment)
+    return stranded

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 
-from sqlalchemy import func, select
+from sqlalchemy import exists, func, select
 
 from govern.database import Folded
 from govern.extensions import db
@@ -19,8 +19,9 @@ from govern.voting.discussion.models import Amendment, Comment, Discussion
 from govern.voting.discussion.queries.comments import IS_UNANSWERED
 from govern.voting.discussion.rules.amendments import UNDECIDED
 from govern.voting.discussion.rules.comments import Window, check_ready, window_of
-from govern.voting.votes.models import Subject, SubjectShare, Vote
+from govern.voting.votes.models import Motion, Subject, SubjectShare, Vote
 from govern.voting.votes.queries.access import barred_for
+from govern.voting.votes.queries.motions import votes_taken_up
 from govern.voting.votes.queries.roll import Opening
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail, terms_of_vote
 from govern.voting.votes.rules.lifecycle import VoteKind
@@ -66,6 +67,16 @@ def get_forum(vote_id: int) -> Forum:
     return Forum(
         vote=detail.vote, motion=detail.motion, profile=detail.profile, body=detail.body, decision=detail.decision
     )
+
+
+def list_earlier_forums(motion: Motion) -> list[Forum]:
+    """Return the votes that a motion takes up again and that had comments or amendments, oldest first."""
+    if motion.follows_id is None:
+        return []
+    has_comments = exists().where(Comment.motion_id == Vote.motion_id)
+    has_amendments = exists().where(Amendment.motion_id == Vote.motion_id)
+    statement = votes_taken_up(motion.id).where(has_comments | has_amendments).order_by(Vote.id)
+    return [get_forum(vote_id) for vote_id in db.session.scalars(statement)]
 
 
 def find_discussion(motion_id: int) -> Discussion | None:

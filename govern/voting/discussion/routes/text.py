@@ -12,7 +12,7 @@ from govern.kernel.errors import NotFoundError
 from govern.texts import Clause
 from govern.voting.discussion.queries.amendments import list_amendments
 from govern.voting.discussion.queries.comments import list_comments_with_papers
-from govern.voting.discussion.queries.forum import Forum, find_window, get_forum
+from govern.voting.discussion.queries.forum import Forum, find_window, get_forum, list_earlier_forums
 from govern.voting.discussion.routes import labels
 from govern.voting.discussion.routes.blueprint import bp
 from govern.voting.discussion.rules.access import (
@@ -65,6 +65,7 @@ def index(vote: Forum) -> Response:
         "discussion/index.html",
         **_part_of(clauses),
         whole=whole,
+        earlier=[forum for forum in list_earlier_forums(vote.motion) if may_read_discussion(me, forum)],
         posted=request.args.get("posted", type=int),
         late=late,
         papers=papers,

@@ -9,6 +9,7 @@ from govern import texts
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.texts.markers import without_marker
 from govern.voting.votes.rules import figures
 
 
@@ -102,11 +103,27 @@ def carry_over(amendment: StoredAmendment, now_reads: str) -> str | None:
     return _merge(amendment.old_text, now_reads, amendment.new_text)
 
 
+def still_fits(amendment: StoredAmendment, clause: texts.Clause | None) -> bool:
+    """Return whether an amendment can be applied to what has become of its clause, and would still change it."""
+    if clause is None:
+        return False
+    words = carry_over(amendment, clause.text)
+    return words is not None and texts.tidy(words) != clause.text
+
+
 def _merge(base: str, first: str, second: str) -> str | None:
     """Return the clause ``base`` with two changes to it combined, or None if they touch the same words."""
     # A line of figures, or a clause with a code, changes only as a whole. Merged word by word, it could add up to an
     # amount, or state a duty, that nobody proposed.
     changes_as_whole = figures.is_line(base) or texts.is_coded(base)
-    if changes_as_whole and texts.hash_of(first) not in {texts.hash_of(base), texts.hash_of(second)}:
+    if changes_as_whole and _hash_unnumbered(first) not in {_hash_unnumbered(base), _hash_unnumbered(second)}:
         return None
+    if changes_as_whole and not second:
+        return ""
     return texts.carry(base, first, second)
+
+
+def _hash_unnumbered(passage: str) -> str:
+    """Return the hash of a passage without its code, and without the number with which its author's words begin."""
+    head, sign, words = passage.partition("\n> ")
+    return texts.hash_of(head + sign + without_marker(words))

@@ -25,7 +25,7 @@ from govern.voting.votes.actions.mails import closing_of, may_read_words
 from govern.voting.votes.models import Elector, Motion, Vote
 from govern.voting.votes.queries.advice import is_advice, stricter_words
 from govern.voting.votes.queries.premises import premise_of_silence, premise_of_vote
-from govern.voting.votes.queries.wording import readable_motion
+from govern.voting.votes.queries.wording import readable_motion, tell_changes
 from govern.voting.votes.rules.decisions import ONLY_ADVICE
 from govern.voting.votes.rules.reminders import ReminderStage, may_be_switched_off
 
@@ -74,7 +74,8 @@ def queue_reminder(reminder: Reminder, elector: Elector, appointment: Appointmen
     # A matter that is kept from somebody is quoted only to a confirmed address, and to nobody with a conflict.
     if not reminder.guarded or (appointment.awaits is None and may_read_words(user, vote)):
         facts.append(Fact(_("Proposed by"), reminder.motion.mover, wraps=True))
-        more.append(Quote(_first_words(reminder.motion)))
+        changes = tell_changes(reminder.motion, is_held_again=is_call and reminder.replaced is not None)
+        more += changes or [Quote(_first_words(reminder.motion))]
         if is_call and reminder.replaced:
             text += describe_correction(reminder.replaced)
     text.append(ONLY_ADVICE if is_advice(vote) else stricter_words(vote))

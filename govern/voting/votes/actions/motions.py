@@ -36,11 +36,11 @@ class Rewording:
     now: Mapping[str, Clause]
 
 
-def keep_version(actor: Actor, motion: Motion, text: str, *, reason: str, rewritten: Clause | None = None) -> int:
+def keep_version(actor: Actor, motion: Motion, text: str, *, reason: str, successors: Mapping[str, Clause]) -> int:
     """Store ``text`` as the next version of a motion's text, and return its number. The caller then changes the motion.
 
     Other packages are told where each old clause is now, so that what is attached to one can move with it.
-    ``rewritten`` is the clause that an amendment has reworded, which could not be recognised by its words.
+    ``successors`` has that, by the key of the old clause.
     """
     if db.session.scalar(db.select(TextVersion.id).where(TextVersion.motion_id == motion.id).limit(1)) is None:
         # A motion that was never changed has no stored version, so its first words are stored now.
@@ -57,9 +57,7 @@ def keep_version(actor: Actor, motion: Motion, text: str, *, reason: str, rewrit
     )
     db.session.add(version)
     clauses = texts.split(motion.text)
-    rewording = Rewording(
-        number=number, reason=reason, clauses=clauses, now=texts.follow(clauses, texts.split(text), rewritten)
-    )
+    rewording = Rewording(number=number, reason=reason, clauses=clauses, now=successors)
     signals.reworded.send(actor, motion, rewording)
     db.session.flush()
     return number
@@ -76,7 +74,8 @@ def adopt_text(  # noqa: PLR0913 - a text with its figures
     # A motion whose words are generated from a rule, a tariff or an application cannot be reworded.
     check_free_words(motion)
     before = sha256_hex(motion.text.encode())
-    number = keep_version(actor, motion, text, reason=reason, rewritten=rewritten)
+    successors = texts.follow(texts.split(motion.text), texts.split(text), rewritten)
+    number = keep_version(actor, motion, text, reason=reason, successors=successors)
     motion.text = text
     store_subjects(motion, subjects)
     after = {"text_hash": sha256_hex(text.encode()), "version": number, "reason": reason}
@@ -149,8 +148,12 @@ def revise_motion(  # noqa: PLR0913 - the fields of a motion
     mover: str,
     subjects: Sequence[SubjectDraft],
     reason: str = REVISED,
+    successors: Mapping[str, Clause] | None = None,
 ) -> Motion:
-    """Change a draft; RuleBrokenError once a vote on it has opened, because its text is fixed from then on."""
+    """Change a draft; RuleBrokenError once a vote on it has opened, because its text is fixed from then on.
+
+    ``successors`` has, by their old keys, the clauses that the caller recognises though their words have changed.
+    """
     motion = lock_motion(motion.id)
     votes = votes_of(motion.id)
     _check_unopened(votes)
@@ -167,7 +170,8 @@ def revise_motion(  # noqa: PLR0913 - the fields of a motion
         # A motion whose words are generated from a rule, a tariff or an application cannot be reworded.
         check_free_words(motion)
     if new_text != motion.text:
-        keep_version(actor, motion, new_text, reason=in_cluster_language(reason))
+        followed = {**texts.follow(texts.split(motion.text), texts.split(new_text)), **(successors or {})}
+        keep_version(actor, motion, new_text, reason=in_cluster_language(reason), successors=followed)
     motion.title = new_title
     motion.text = new_text
     motion.mover = mover.strip()

@@ -24,7 +24,7 @@ from govern.voting.votes.queries.reach import notice_topic
 from govern.voting.votes.queries.rule_choice import check_rule
 from govern.voting.votes.queries.subjects import subjects_of
 from govern.voting.votes.queries.votes import get_motion, get_vote, lock_motion, lock_vote, votes_of
-from govern.voting.votes.queries.wording import check_subjects_allowed, check_wording
+from govern.voting.votes.queries.wording import check_subjects_allowed, check_wording, tell_changes
 from govern.voting.votes.rules.lifecycle import VoteKind, VoteState, state_of
 from govern.voting.votes.rules.subjects import check_confidential
 
@@ -168,6 +168,7 @@ def announce_vote(
         if replaced is not None:
             said.append(_("This vote is being held again. Earlier votes on it do not count."))
             inside += describe_correction(replaced)
+        inside += tell_changes(motion, is_held_again=replaced is not None)
         return mails.Letter(_("Notice of a vote"), said, button_text, inside=inside, perishable=True)
 
     mails.send_notice(vote, write)

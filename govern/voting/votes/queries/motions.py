@@ -21,6 +21,11 @@ def list_versions_of(motion: Motion) -> list[TextVersion]:
     return list(db.session.scalars(statement)) or [first_version(motion)]
 
 
+def get_version_text(motion_id: int, number: int) -> str:
+    statement = select(TextVersion.text).where(TextVersion.motion_id == motion_id, TextVersion.number == number)
+    return db.session.scalar(statement) or get_motion(motion_id).text
+
+
 def first_version(motion: Motion) -> TextVersion:
     """Return the words as they were drafted, as a row that is not stored yet."""
     return TextVersion(

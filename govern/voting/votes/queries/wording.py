@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from govern.kernel.errors import InputError
 from govern.services.cluster.queries import get_cluster, list_payers
+from govern.services.notifications.rules.shape import Part
 from govern.voting.votes import signals
 from govern.voting.votes.models import Motion
 from govern.voting.votes.queries.subjects import subjects_of
@@ -23,6 +24,11 @@ def readable_motion(text: str, motion_id: int) -> str:
     for notation in signals.notations.all().values():
         text = notation.summed_up(text, motion_id) or text
     return readable(text)
+
+
+def tell_changes(motion: Motion, *, is_held_again: bool = False) -> list[Part]:
+    """Return the parts of a mail that say what the motion changes, in the language now in force."""
+    return [part for notation in signals.notations.all().values() for part in notation.told(motion, is_held_again)]
 
 
 def check_subjects_allowed(
@@ -56,9 +62,11 @@ def tidy_amounts(text: str) -> str:
 def read_text(motion: Motion, text: str) -> tuple[str, list[SubjectDraft]]:
     """Return an amended text as it will be stored, with the subjects that its figures name; InputError if unclear."""
     words, lines = figures.split(text)
+    for notation in signals.notations.all().values():
+        words = notation.amended(motion, words)
     stored = subjects_of(motion.id)
     if not lines and not figures.split(motion.text).lines:
-        return text, stored
+        return words, stored
     # Subjects without figures are not in the text, so an amendment leaves them as they are.
     subjects = [subject for subject in stored if not figures.has_figures(subject)]
     subjects += figures.read(lines, get_cluster().currency, _department_codes())

@@ -11,6 +11,7 @@ from flask import Flask
 from markupsafe import Markup
 
 from govern import texts
+from govern.services.notifications.rules.shape import Part
 from govern.voting.votes import signals
 from govern.voting.votes.forms.motions import PassageForm
 from govern.voting.votes.models import Motion
@@ -30,6 +31,8 @@ class Notation:
     ``form``: the form in which one passage is amended, filled from the request or else from the passage.
     ``editor``: the address at which the text of a motion is changed, in the place of the general form.
     ``changed_by``: the numbers of the later decisions that change what a motion has set.
+    ``told``: what a mail says of the changes that a motion makes, given whether its vote is held again; [] if nothing.
+    ``amended``: the amended words of a motion, with whatever the feature derives from them brought up to date.
     ``is_partial``: a text may hold only what changes, so that even a record cannot draw it without its motion.
     """
 
@@ -42,6 +45,8 @@ class Notation:
     summed_up: Callable[[str, int], str | None] = lambda _text, _motion_id: None
     changed_by: Callable[[str, int], list[str] | None] = lambda _text, _motion_id: None
     is_partial: bool = False
+    told: Callable[[Motion, bool], list[Part]] = lambda _motion, _is_held_again: []
+    amended: Callable[[Motion, str], str] = lambda _motion, words: words
 
 
 def motion_text(text: str, motion_id: int | None, level: int = 3) -> Markup:

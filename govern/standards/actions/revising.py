@@ -1,0 +1,188 @@
+"""Revising the text of an edition: as a draft, during its discussion, and after its vote was given up.
+
+A motion takes a revised text only once nothing about it is left to ask. Until then the text waits beside the edition,
+and members go on discussing the one that they know.
+"""
+
+from collections import Counter
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date
+
+from govern.extensions import db
+from govern.kernel.actor import Actor
+from govern.kernel.canonical import sha256_hex
+from govern.kernel.errors import InputError
+from govern.kernel.messages import gettext as _
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import today_here
+from govern.standards.actions.editions import describe_edition, name_subject, revise_edition, title_of_motion
+from govern.standards.models import Revision
+from govern.standards.queries.amendments import list_lapsing, list_threatened, read_last_moved
+from govern.standards.queries.editions import Draft, find_earlier, list_courses
+from govern.standards.queries.revisions import (
+    annotate,
+    find_last_seen,
+    propose_origins,
+    text_to_store,
+    words_of_version,
+)
+from govern.standards.rules.blocks import Block, read_asides, read_blocks, without_asides, write_blocks
+from govern.standards.rules.clauses import read_clauses
+from govern.standards.rules.faults import still_open
+from govern.standards.rules.lineage import Correction, hand_on_proofs
+from govern.standards.rules.pairing import follow_passages
+from govern.standards.rules.reading import Reading
+from govern.standards.rules.revision_notes import read_notes, with_notes
+from govern.voting.votes.actions.motions import revise_motion
+from govern.voting.votes.models import Motion
+from govern.voting.votes.queries.subjects import subjects_of
+from govern.voting.votes.queries.votes import lock_motion
+from govern.voting.votes.rules.figures import split
+
+
+@dataclass(frozen=True, slots=True)
+class Decisions:
+    """What the drafter has answered on the page of a revision. Amendments are named by id.
+
+    ``lapsing`` are the undecided ones of which the page said that they would lapse.
+    """
+
+    corrections: Mapping[str, Correction] = field(default_factory=dict)
+    keep: Collection[int] = ()
+    undo: Collection[int] = ()
+    lapsing: Collection[int] = ()
+    confirmed: bool = False
+
+
+def bring_text(actor: Actor, draft: Draft, reading: Reading) -> None:
+    """Put a whole new text in the place of the draft's. That of a motion waits to be confirmed."""
+    # This supplies the sources and proofs that a wrong file has put out of the draft.
+    fallback = ""
+    if draft.motion and draft.is_waiting:
+        fallback = split(draft.motion.text).words
+    elif earlier := find_earlier(list_courses(today_here()), draft.edition):
+        fallback = earlier.text
+    text = reading.following(draft.text, fallback).text
+    _store(actor, draft, annotate(draft.edition, text, draft.text))
+
+
+def write_draft(actor: Actor, draft: Draft, blocks: Sequence[Block], decisions: Decisions | None = None) -> None:
+    """Replace the paragraphs of a draft. If that changes a motion, notice of it must be given again."""
+    decisions = decisions or Decisions()
+    _check_codes(draft, blocks)
+    blocks = _with_proofs_handed_on(draft, blocks, decisions)
+    text = draft.text
+    # The same paragraphs may be laid out differently when they are written anew, which would be a change.
+    if [block.stored for block in blocks] != [block.stored for block in read_blocks(text)]:
+        text = text_to_store(write_blocks(blocks, read_asides(text)))
+    text = annotate(draft.edition, text, draft.text, decisions.corrections)
+    if draft.motion:
+        lock_motion(draft.motion.id)
+    text = _settle_amendments(draft, text, decisions)
+    if draft.motion and _is_ready(draft, text, decisions):
+        _publish(actor, draft.motion, without_asides(text))
+        draft.edition.revision = None
+        db.session.flush()
+    elif text != draft.text:
+        _store(actor, draft, text)
+
+
+def _check_codes(draft: Draft, blocks: Sequence[Block]) -> None:
+    counts = Counter(block.clause.code for block in blocks if block.clause)
+    counts_before = Counter(clause.code for clause in read_clauses(draft.text))
+    for code, count in counts.items():
+        # A code that was there twice before is let through, or such a text could not be edited at all.
+        if count > 1 and count > counts_before[code]:
+            raise InputError(_("The code %(code)s is already in use. Choose another one.", code=code))
+
+
+def _with_proofs_handed_on(draft: Draft, blocks: Sequence[Block], decisions: Decisions) -> Sequence[Block]:
+    earlier = find_earlier(list_courses(today_here()), draft.edition)
+    if earlier is None or not decisions.corrections:
+        return blocks
+    paired = {}
+    for code, proposed in propose_origins(earlier, blocks, draft.text).items():
+        was = decisions.corrections.get(code, Correction()).was
+        if was and was != proposed.was:
+            paired[code] = was
+    return hand_on_proofs(read_blocks(earlier.text), blocks, paired)
+
+
+def _settle_amendments(draft: Draft, text: str, decisions: Decisions) -> str:
+    """Return the text with the amendments put back that are to be kept, and a note of those that it undoes."""
+    courses = list_courses(today_here())
+    for threatened in list_threatened(courses, draft.edition, text):
+        is_kept = threatened.amendment.id in decisions.keep
+        if is_kept:
+            blocks = threatened.amended.restore(read_blocks(text), read_last_moved(courses, draft.edition))
+            text = annotate(draft.edition, text_to_store(write_blocks(blocks, read_asides(text))), text)
+        elif threatened.amendment.id in decisions.undo:
+            notes = read_notes(text)
+            text = with_notes(text, replace(notes, undone=notes.undone | {threatened.name}))
+    return text
+
+
+def _is_ready(draft: Draft, text: str, decisions: Decisions) -> bool:
+    """Return whether a motion can take this text without a further question."""
+    if draft.is_waiting and not decisions.confirmed:
+        return False
+    if still_open(read_blocks(text)) or list_threatened(list_courses(today_here()), draft.edition, text):
+        return False
+    return all(amendment.id in decisions.lapsing for amendment in list_lapsing(draft.motion, text))
+
+
+def _store(actor: Actor, draft: Draft, text: str) -> None:
+    """Keep a text where only those who draft it can see it."""
+    edition = draft.edition
+    if draft.motion is None:
+        revise_edition(actor, edition, label=edition.label, text=text, from_on=edition.from_on, months=edition.months)
+        return
+    revision = edition.revision or Revision()
+    revision.text = text_to_store(text)
+    edition.revision = revision
+    db.session.flush()
+    after = {"text_hash": sha256_hex(revision.text.encode())}
+    record(actor, "edition.revision_drafted", "edition", edition.id, after=after)
+
+
+def _publish(actor: Actor, motion: Motion, text: str) -> None:
+    """Make the text the next version of the motion. Comments and undecided amendments move with their clauses."""
+    current = split(motion.text).words
+    if seen := find_last_seen(motion):
+        notes = replace(read_notes(text), seen=seen)
+        text = with_notes(text, notes)
+        seen_text = words_of_version(seen)
+        # The text that went out is put back to the letter, so that its notice holds again.
+        if read_blocks(text) == read_blocks(seen_text) and notes == replace(read_notes(seen_text), seen=seen):
+            text = seen_text
+    if text != current:
+        revise_motion(
+            actor,
+            motion,
+            title=motion.title,
+            text=text,
+            mover=motion.mover,
+            subjects=subjects_of(motion.id),
+            successors=follow_passages(current, text),
+        )
+
+
+def discard_revision(actor: Actor, draft: Draft) -> None:
+    """Drop the revised text that waits beside a motion, if there is one."""
+    if draft.is_waiting:
+        draft.edition.revision = None
+        db.session.flush()
+        record(actor, "edition.revision_discarded", "edition", draft.edition.id)
+
+
+def set_number_and_start(actor: Actor, draft: Draft, *, label: str, from_on: date | None, months: int | None) -> None:
+    """Change what the title of an edition's motion says. Notice of it must then be given again."""
+    edition = draft.edition
+    if (label, from_on, months) == (edition.label, edition.from_on, edition.months):
+        return
+    describe_edition(actor, edition, label=label, text=edition.text, from_on=from_on, months=months)
+    if motion := draft.motion:
+        subjects = [name_subject(edition, each) if each.kind == "standard" else each for each in subjects_of(motion.id)]
+        words = split(motion.text).words
+        revise_motion(actor, motion, title=title_of_motion(edition), text=words, mover=motion.mover, subjects=subjects)

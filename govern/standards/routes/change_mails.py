@@ -1,0 +1,57 @@
+"""What an email about the vote on a standard says of its changes."""
+
+from collections.abc import Callable, Sequence
+
+from flask_babel import gettext as _
+from flask_babel import ngettext
+
+from govern import texts
+from govern.services.notifications.actions.changes import quote_difference
+from govern.services.notifications.rules.shape import Item, Listing, Part
+from govern.standards.queries.revisions import Comparison
+from govern.standards.rules.changes import Change
+from govern.standards.rules.revision_notes import Mark
+from govern.texts.differences import Difference, shorten_part
+
+MOST_QUOTED = 3
+Sides = Callable[[Change], Sequence[texts.Part]]
+
+
+def describe_changes(comparison: Comparison, sides: Sides, *, is_held_again: bool) -> list[Part]:
+    """Count the changes and quote the first. A vote that is held again says itself how it differs from the last."""
+    parts: list[Part] = []
+    for undone in comparison.undone:
+        parts.append(_("This text undoes amendment %(number)s, which had been adopted.", number=undone.name.number))
+    if comparison.since_draft and not is_held_again:
+        count = len(comparison.since_draft)
+        heading = ngettext("%(num)s change since the previous draft", "%(num)s changes since the previous draft", count)
+        parts.append(Listing(_quote(comparison.since_draft, sides), heading))
+    if comparison.earlier and comparison.changes:
+        heading = ngettext(
+            "%(num)s change from edition %(label)s",
+            "%(num)s changes from edition %(label)s",
+            len(comparison.changes),
+            label=comparison.earlier.edition.label,
+        )
+        parts.append(Listing(_quote(comparison.changes, sides), heading))
+    return parts
+
+
+def _quote(changes: Sequence[Change], sides: Sides) -> list[Item]:
+    items = []
+    for change in sorted(changes, key=_rank)[:MOST_QUOTED]:
+        difference = Difference([shorten_part(part) for part in sides(change)])
+        if change.is_reworded or change.numbers:
+            items.append(quote_difference(difference))
+        else:
+            what = _("Answer again") if change.is_asked_again else _("Moved")
+            items.append(Item(difference.after, note=what))
+    if others := len(changes) - len(items):
+        items.append(Item(ngettext("and %(num)s more", "and %(num)s more", others)))
+    return items
+
+
+def _rank(change: Change) -> tuple[bool, ...]:
+    """Put first what changes a duty, since a text often begins with its own number and date."""
+    is_wording = change.origin is not None and change.origin.mark is Mark.WORDING
+    return not change.is_reworded, is_wording, change.block.clause is None

@@ -1,0 +1,155 @@
+"""The one page on which a text is checked, whether it is new or revised."""
+
+from dataclasses import asdict, replace
+from typing import Any
+
+from flask_babel import gettext as _
+from werkzeug.wrappers import Response
+
+from govern import texts
+from govern.services.cluster.queries import translated_for
+from govern.standards.forms.editions import EditionForm
+from govern.standards.forms.preview import PreviewForm, name_of, value_of
+from govern.standards.queries.editions import Draft, find_course, has_namesake, is_unused, list_adopted
+from govern.standards.queries.faults import faults_of
+from govern.standards.routes import labels
+from govern.standards.routes.notation import wording
+from govern.standards.routes.revision import describe_revision
+from govern.standards.rules.access import may_manage_standards
+from govern.standards.rules.audiences import CategoryNames
+from govern.standards.rules.blocks import Block, read_asides, read_blocks, with_source
+from govern.standards.rules.choices import TEXT, list_choices, list_questions, resolve, settle
+from govern.standards.rules.clauses import Basis, Relation, common_bases, read_clauses
+from govern.standards.rules.faults import lacks_source, says_opposite, still_open, stray_duties, turned_round
+from govern.voting.bylaws.rules.access import may_write_bylaws
+from govern.web.access import actor
+from govern.web.pages import page
+
+
+def guarded(form: EditionForm, draft: Draft) -> EditionForm:
+    """Make the form notice if somebody else changes the draft between its being shown and sent."""
+    stored = EditionForm(None, obj=draft.edition)
+    whole = "\n\n".join(map(wording().markdown, read_blocks(draft.text)))
+    return form.guard([stored.label, stored.from_on, stored.months], {_("Text"): whole})
+
+
+def draft_page(draft: Draft, whole: EditionForm | None = None, source: PreviewForm | None = None) -> Response:
+    """Show a draft. ``whole`` or ``source`` is the form that was just refused, so that what was typed stays."""
+    refused_form = whole or source
+    clause_wording = wording()
+    edition = draft.edition
+    text = draft.text
+    blocks = read_blocks(text)
+    clauses = read_clauses(text)
+    common = common_bases([block.point for block in blocks if block.point])
+    if whole is None:
+        stored = {"label": edition.label, "from_on": edition.from_on, "months": edition.months}
+        whole = guarded(EditionForm(None, data=stored), draft)
+    default_source = None if common else find_default_source()
+    if source is None:
+        # The form has room for one source only.
+        basis = asdict(common[0]) if len(common) == 1 else {}
+        if default_source:
+            basis = asdict(default_source)
+        source = PreviewForm(None, data=basis | {"title": draft.standard.title})
+    source.offer(clause_wording.laws)
+    # The page asks for a missing source once for the whole text, and whom it binds beside its paragraphs.
+    unsourced = [clause for clause in clauses if clause.level.is_binding and not clause.bases]
+    unsettled = still_open(blocks)
+    turned = turned_round(blocks)
+    names = CategoryNames(clause_wording.categories)
+    asked_elsewhere = {unsettled, *map(lacks_source, unsourced), *map(says_opposite, turned)}
+    all_faults = faults_of(text, draft.standard.code, clause_wording.laws, clause_wording.courses)
+    course = None
+    if draft.motion:
+        course = find_course(clause_wording.courses, draft.motion.id)
+    return page(
+        "standards/drafts/show.html",
+        form=refused_form,
+        whole=whole,
+        source=source,
+        text_hash=texts.hash_of(text),
+        draft=draft,
+        blocks=blocks,
+        clauses=clauses,
+        common=common,
+        unsourced=unsourced,
+        has_default_source=default_source is not None and source.basis == default_source,
+        unsettled=unsettled,
+        turned=turned,
+        without_partner=[at for at, block in enumerate(blocks) if block.point and names.lacks_partner(block.point)],
+        asks_source=bool(unsourced or common or unsettled),
+        is_ready=bool(clauses) and not all_faults,
+        faults=[fault for fault in all_faults if fault not in asked_elsewhere],
+        strays={block.stored for block in stray_duties(blocks)},
+        asides=read_asides(text),
+        course=course,
+        may_record=may_write_bylaws(actor()),
+        may_add_law=may_manage_standards(actor()),
+        clause_wording=clause_wording,
+        standard_labels=labels,
+        **_naming(draft),
+        **_choices(draft, source),
+        **describe_revision(clause_wording.courses, draft, _as_proposed(draft, source), was_sent=source.is_for(text)),
+    )
+
+
+def _as_proposed(draft: Draft, form: PreviewForm) -> list[Block]:
+    """Return the paragraphs as they would be if the page were confirmed, which is how their changes are shown."""
+    blocks = read_blocks(draft.text)
+    offered = resolve(list_choices(blocks, wording().categories))
+    audiences = {at: replace(audience, doubt="") for at, audience in offered.items()}
+    settled = settle(blocks, audiences, levels={}, taken=taken_codes(draft))
+    return with_source(settled, form.basis) if not form.errors and form.basis else settled
+
+
+def find_default_source() -> Basis | None:
+    """Return the source that a text is given unasked: in a cluster that has entered no law, it can rest on none."""
+    if wording().laws:
+        return None
+    with translated_for():
+        reason = str(_("the members have set this rule themselves"))
+    return Basis(Relation.GAP, reason=reason)
+
+
+def asks_name(draft: Draft) -> bool:
+    """Return whether the preview asks for the name. It does until the standard is first put to the vote."""
+    return may_manage_standards(actor()) and is_unused(draft.standard)
+
+
+def _naming(draft: Draft) -> dict[str, Any]:
+    """Return what the page needs to ask for the name."""
+    if not asks_name(draft):
+        return {"asks_name": False}
+    hint = _("Check this. The first line of a text is often the organisation's name, or only half the title.")
+    if has_namesake(draft.standard, draft.standard.title):
+        hint = _("Another standard has this name. If this text replaces it, draft a new edition of that one instead.")
+    return {"asks_name": True, "name_hint": hint}
+
+
+def _choices(draft: Draft, form: PreviewForm) -> dict[str, Any]:
+    """Return what the page needs to ask whom the text binds. Choices that were just refused are shown again."""
+    blocks = read_blocks(draft.text)
+    choices = list_choices(blocks, wording().categories)
+    levels = {}
+    if form.is_for(draft.text):
+        choices = form.apply_to(choices, wording().categories)
+        levels = form.read_levels(blocks)
+    return {
+        "choices": choices,
+        "audiences": resolve(choices),
+        "levels": levels,
+        "questions": list_questions(choices),
+        "whole_text": TEXT,
+        "name_of": name_of,
+        "value_of": value_of,
+    }
+
+
+def taken_codes(draft: Draft) -> set[str]:
+    """Return the codes that the draft, or any adopted edition of its standard, has used."""
+    taken = {block.point.code for block in read_blocks(draft.text) if block.point}
+    for adopted in list_adopted(wording().courses):
+        if adopted.standard.id == draft.standard.id:
+            taken.update(clause.code for clause in adopted.clauses)
+    return taken
