@@ -38,6 +38,7 @@ def clause(words):
     [
         ("Have a written agreement.", "Have a signed written agreement.", None),
         ("Staff shall follow clause 2.3.", "Staff must follow clause 2.4.", None),
+        ("Keep:\n    a) a log", "Keep:\n    1. a log", None),
         ("Call on the third day.", "Call on the second day.", "figure"),
         ("Reply in 3 days.", "Reply in 3 weeks.", "figure"),
         ("Reply in 3 days.", "Reply in 3 working days.", "figure"),

@@ -132,3 +132,13 @@ def test_an_amendment_cannot_write_the_notes(story):
     story.announce()
     forged = f'"Handover Period" means 7 hours.\n\n{NOTES}\nClause 1.1 was 1.1: answers stay'
     assert story.propose("3-definitions/p1", forged).status_code == 422
+
+
+def test_a_new_edition_takes_the_number_that_its_file_names(story):
+    submit(story.office, story.draft, "edition-form", label="1.7")
+    story.adopt()
+    story.begin_edition()
+    story.upload(FIRST.replace("Code", "Code\n\nVersion 2.0.5"))
+    story.adopt()
+    story.begin_edition()
+    assert story.course.edition.label == "2.0.6"

@@ -201,7 +201,7 @@ class Machine:
             assert (amendment.state, amendment.clause_key) == ("proposed", self.code_of(subject))
 
 
-@pytest.mark.slow
+@pytest.mark.ci
 @pytest.mark.parametrize("seed", range(2))
 def test_nothing_is_lost_on_the_way(lite_app, at_d, seed):
     with ExitStack() as stack:

@@ -1,6 +1,5 @@
 """Drafting the editions of a standard, and putting them to the vote."""
 
-import re
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
@@ -18,7 +17,7 @@ from govern.standards.actions.reminders import count_soon
 from govern.standards.actions.standards import found_standard
 from govern.standards.models import Edition, Standard
 from govern.standards.queries.amendments import list_threatened
-from govern.standards.queries.editions import list_courses, list_reviewer_ids
+from govern.standards.queries.editions import is_free_label, list_courses, list_reviewer_ids
 from govern.standards.queries.faults import faults_of
 from govern.standards.queries.laws import list_instruments
 from govern.standards.queries.revisions import text_to_store
@@ -65,8 +64,7 @@ def draft_edition(  # noqa: PLR0913 - the fields of an edition
 
 
 def _check_label(standard_id: int, label: str, besides: int = 0) -> None:
-    taken = db.select(Edition.id).where(Edition.standard_id == standard_id, Edition.label == label)
-    if not re.fullmatch(r"[\w.-]+", label) or db.session.scalar(taken.where(Edition.id != besides)) is not None:
+    if not is_free_label(standard_id, label, besides):
         raise InputError(_("Give the edition a number that no other edition has, such as 1.1."))
 
 

@@ -1,5 +1,6 @@
 """Every edition and what became of it, derived from votes, reviews, the register of decisions and the clock."""
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
@@ -368,3 +369,9 @@ def has_namesake(standard: Standard, title: str) -> bool:
     """Return whether a standard besides this one has this title, in whatever letter case."""
     others = db.session.scalars(db.select(Standard.title).where(Standard.id != standard.id))
     return any(caseless(other) == caseless(title) for other in others)
+
+
+def is_free_label(standard_id: int, label: str, besides: int = 0) -> bool:
+    """Return whether this can be the number of an edition, and none of the standard but ``besides`` has it."""
+    taken = select(Edition.id).where(Edition.standard_id == standard_id, Edition.label == label, Edition.id != besides)
+    return bool(re.fullmatch(r"[\w.-]+", label)) and db.session.scalar(taken) is None

@@ -26,6 +26,7 @@ from govern.standards.queries.editions import (
     get_by_code,
     get_draft,
     get_draft_to_show,
+    is_free_label,
     list_adopted,
     list_courses,
     list_stranded,
@@ -47,7 +48,7 @@ from govern.standards.rules.blocks import (
 )
 from govern.standards.rules.choices import list_choices, list_questions, resolve, settle
 from govern.standards.rules.clauses import Clause, common_bases, read_clauses
-from govern.standards.rules.codes import free_code, next_code
+from govern.standards.rules.codes import free_code, next_label
 from govern.standards.rules.faults import insist
 from govern.standards.rules.levels import Level
 from govern.standards.rules.list_answers import has_list_answers, settle_lists
@@ -78,7 +79,7 @@ def draft(standard: Standard) -> Response:
             return redirect(url_for(".edition", draft_id=latest.edition.id), code=303)
         if latest.is_editable and "again" in request.form:
             return redirect(url_for(".edition", draft_id=latest.edition.id), code=303)
-    label = next_code(course.edition.label for course in courses) or "1.0"
+    label = next_label([course.edition.label for course in courses])
     begun = draft_edition(actor(), standard, label=label, text=_text_to_begin_with(courses))
     return redirect(url_for(".edition", draft_id=begun.id), code=303)
 
@@ -118,6 +119,8 @@ def revise(draft: Draft) -> Response:
         get_draft(draft.edition.id)
         guarded(form, draft).check_seen()
         values = {name: form[name].data for name in ("label", "from_on", "months")}
+        if reading and values["label"] == draft.edition.label:
+            values["label"] = _propose_label(draft, reading.stated_edition)
         set_number_and_start(actor(), draft, **values)
         if reading:
             bring_text(actor(), draft, reading)
@@ -125,6 +128,13 @@ def revise(draft: Draft) -> Response:
     if form.validate_on_submit() and accepted(form, act):
         return redirect_to_draft(draft)
     return draft_page(draft, form)
+
+
+def _propose_label(draft: Draft, stated: str) -> str:
+    """Return the number that the file gives itself, unless that is taken or the edition is a motion already."""
+    if draft.motion is None and is_free_label(draft.standard.id, stated):
+        return stated
+    return draft.edition.label
 
 
 @bp.post("/editions/<int:draft_id>/discard")

@@ -1,7 +1,7 @@
 """The codes of standards, editions and clauses."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from govern import texts
 from govern.kernel.errors import InputError
@@ -26,6 +26,14 @@ def next_code(taken: Iterable[str]) -> str:
     highest = max(numbered, key=lambda match: int(match["digits"]))
     following = str(int(highest["digits"]) + 1)
     return highest["prefix"] + following.zfill(len(highest["digits"]))
+
+
+def next_label(labels: Sequence[str]) -> str:
+    """Return a free number for the edition after the last of these: 2.1 after 1.7 and 2.0."""
+    label = next_code(labels[-1:]) or "1.0"
+    while label in labels:
+        label = next_code([label])
+    return label
 
 
 CODE = re.compile(r"[A-Z][A-Z0-9]{1,11}")

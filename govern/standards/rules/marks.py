@@ -9,6 +9,7 @@ from govern.kernel.texts import fold
 from govern.standards.rules.clauses import Clause
 from govern.standards.rules.levels import levels_in
 from govern.standards.rules.suggestions import count_negations
+from govern.texts.markers import without_marker
 
 WORD_FOR_CLAUSE = (
     r"(?i:clauses?|sections?|points?|rules?|articles?|cláusulas?|pontos?|artigos?|artículos?|apartados?|madde"
@@ -54,7 +55,7 @@ def find_substantial(old: Clause, new: Clause) -> Substantial | None:
         return Substantial.PROOF
     if _force_of(old) != _force_of(new):
         return Substantial.LEVEL
-    if _list_figures(old.words) != _list_figures(new.words):
+    if _list_figures(old) != _list_figures(new):
         return Substantial.FIGURE
     return None
 
@@ -64,8 +65,10 @@ def _force_of(clause: Clause) -> tuple[object, ...]:
     return clause.nearest_level, levels_in(clause.words), count_negations(clause.words)
 
 
-def _list_figures(words: str) -> list[str]:
-    """Return the numbers and units in their order. A reference to a clause changes with any renumbering, so is none."""
+def _list_figures(clause: Clause) -> list[str]:
+    """Return the numbers and units in their order. References and the numbers of its points are none."""
+    first, *points = clause.quotation.splitlines() or [""]
+    words = " ".join([first, *(without_marker(point.strip()) for point in points)])
     tokens = _TOKEN.findall(fold(_REFERENCE.sub("", words)))
     figures = []
     for token, following in pairwise([*tokens, ""]):

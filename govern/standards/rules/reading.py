@@ -20,6 +20,7 @@ from govern.standards.rules.dividing import divide, read_stored
 from govern.standards.rules.inheriting import inherit
 from govern.standards.rules.levels import levels_in, states_level
 from govern.standards.rules.proposals import list_audiences
+from govern.standards.rules.revision_notes import without_notes
 from govern.standards.rules.sections import codes_by_place
 from govern.texts.asides import Aside, Brought, Why
 from govern.texts.limits import too_long, too_many_paragraphs
@@ -96,6 +97,8 @@ def read_standard(brought: Brought | str) -> Reading:
         brought = Brought(brought)
     text = normalize("NFC", brought.text).removeprefix("\ufeff")
     text = "\n".join(text.splitlines()).rstrip()
+    # A version of a motion may be downloaded and brought back. Its notes are written anew.
+    text = without_notes(text)
     front_matter, text = _cut_front_matter(text)
     fields = {name.lower(): value.strip("\"' ") for name, value in _HEAD_FIELD.findall(front_matter)}
     asides = list(brought.asides)

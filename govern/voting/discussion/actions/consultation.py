@@ -23,7 +23,8 @@ from govern.voting.discussion.queries.forum import Forum, find_window, list_conc
 from govern.voting.discussion.rules.comments import MOST_GRACE
 from govern.voting.votes.actions import mails
 from govern.voting.votes.models import Vote
-from govern.voting.votes.queries.votes import lock_vote
+from govern.voting.votes.queries.votes import get_motion, lock_vote
+from govern.voting.votes.queries.wording import tell_changes
 from govern.voting.votes.rules.lifecycle import VoteKind, VoteState
 
 
@@ -56,10 +57,12 @@ def tell_departments(vote: Vote, by_mail: bool) -> None:  # noqa: FBT001 - the s
             until = closing_text(end)
         # The time is part of the key, so that a second notice is sent again.
         key = f"vote-{vote.id}-consulted-{department_id}-{vote.announced_at:%Y%m%d%H%M%S}"
-        mails.tell(vote, readers, key, partial(_write_consultation, name, codes, until, vacant=not liaisons))
+        mails.tell(vote, readers, key, partial(_write_consultation, vote, name, codes, until, vacant=not liaisons))
 
 
-def _write_consultation(department: str, codes: Collection[str], until: str, *, vacant: bool) -> mails.Letter:
+def _write_consultation(
+    vote: Vote, department: str, codes: Collection[str], until: str, *, vacant: bool
+) -> mails.Letter:
     will_review = ngettext(
         "The %(department)s will review %(codes)s if this text is adopted.",
         "The %(department)s will review %(codes)s if this text is adopted.",
@@ -76,7 +79,8 @@ def _write_consultation(department: str, codes: Collection[str], until: str, *, 
         sentences.append(_("The department may comment until the vote opens."))
     if vacant:
         sentences.append(_("The department currently has no representative. Name one."))
-    return mails.Letter(subject, " ".join(sentences), _("Read and discuss the text"))
+    changes = tell_changes(get_motion(vote.motion_id))
+    return mails.Letter(subject, " ".join(sentences), _("Read and discuss the text"), inside=changes)
 
 
 def tell_departments_of_withdrawal(vote: Vote, reason: str) -> None:

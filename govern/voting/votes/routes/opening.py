@@ -233,7 +233,9 @@ def _check_page_values(planned: Opening, vote: VoteDetail) -> dict[str, Any]:
     if kind:
         bylaw = kind.explain(planned.asked, bylaw)
     # Standards and budgets come here straight from their draft, so the words that were found stand beside the box.
-    warnings = {name: part for name, part in signals.opening_parts.all().items() if name == "competition"}
+    warnings = {
+        name: part for name, part in signals.opening_parts.all().items() if name in {"competition", "standards"}
+    }
     return {
         **values_of_parts(warnings, vote),
         "planned": planned,

@@ -112,6 +112,7 @@ def add_filters(app: Flask) -> None:
     app.add_template_filter(motion_text)
     app.add_template_filter(recorded_text)
     app.add_template_filter(changed_by)
+    app.add_template_filter(find_editor)
     app.add_template_filter(motion_changes)
     app.add_template_filter(passage_text)
     app.add_template_filter(passage_within)
