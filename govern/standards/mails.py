@@ -13,7 +13,7 @@ from govern.services.notifications.actions.formats import link
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules.shape import Parts, parts_of
 from govern.standards.queries.editions import list_adopted, list_courses
-from govern.tasks.mails.readers import readers_for_member, readers_for_owner
+from govern.tasks.mails.readers import readers_for_owner
 from govern.tasks.rules import Owner
 from govern.voting.votes.models import Decision
 
@@ -29,17 +29,14 @@ def mail_owner(  # noqa: PLR0913 - a mail and its readers
     Nobody gets the same ``key`` twice. ``but`` is the id of the user who acted, and so needs no email.
     ``stand_in``: the secretariat gets it for a member for which nobody acts.
     """
-    if stand_in or owner.member_id is None:
-        readers = readers_for_owner(owner)
-    else:
-        readers = readers_for_member(owner.member_id)
-    for reader in readers.values():
+    for reader in readers_for_owner(owner).values():
         user = reader.user
-        if user.id != but:
+        stands_in = owner.member_id is not None and reader.role != capacity_key(Capacity.MEMBER, owner.member_id)
+        if user.id != but and (stand_in or not stands_in):
             with translated_for(user):
                 subject, text, button = words()
                 parts = [subject, *parts_of(text)]  # the text goes on from the subject
-                if owner.member_id is not None and reader.role != capacity_key(Capacity.MEMBER, owner.member_id):
+                if stands_in and owner.member_id:
                     # The words address the member, so the secretariat must learn for whom it stands in.
                     name = get_member(owner.member_id).name
                     subject = f"{name}: {subject}"

@@ -88,8 +88,10 @@ def test_paper_is_no_way_around_the_departments(clerk, second, standard, ministr
     assert "not counted" in text_in(clerk.get("/reviews/2"), "decision")
     assert clerk.get("/votes/new?follows=2&part=L1").status_code == 200
     assert "a review" in undo(clerk, second, page)
+    assert not any(key.startswith("standard-in-force") for key in mails_after_work())
     with clock.frozen_at(at_d + timedelta(days=17)):
         mails_after_work()
+        assert any(key.startswith("standard-in-force") for key in mails_after_work())
         assert (len(in_force(date(2026, 12, 7))), planned()) == (1, {"L1": 150, "L2": 70})
         assert faults_of_check() == []
 

@@ -11,10 +11,13 @@ from govern.kernel.actor import Capacity, Role
 from govern.people.accounts.models import Appointment, User
 from govern.people.bodies.models import Body, Seat
 from govern.people.members.models import Member
+from govern.reviews.actions.clocks import record_deemings
 from govern.reviews.models import Review
 from govern.reviews.rules.clock import Answer, Ground
 from govern.services.cluster.queries import today_here
+from govern.services.jobs.actions.queue import run_due
 from govern.services.jobs.models import Job
+from govern.services.notifications.models import Mail
 from govern.standards.actions.editions import draft_edition, move_edition
 from govern.standards.models import Standard, StandardReviewer
 from govern.standards.queries.editions import get_by_code, in_force, list_courses
@@ -304,6 +307,24 @@ def test_a_standard_has_the_day_of_its_decision_and_binds_once_that_is_declared(
         declare(house.staff, vote)
         (held,) = in_force(today_here())
         assert (held.adopted_on, held.since) == (today_here() - timedelta(2), today_here())
+
+
+@pytest.mark.parametrize("is_reviewed", [False, True])
+def test_members_hear_of_an_adopted_standard_once_it_is_in_force(house, is_reviewed):  # noqa: F811
+    def is_told():
+        db.session.commit()
+        while run_due():
+            pass
+        return bool(db.session.scalar(db.select(Mail.id).where(Mail.key.startswith("standard-in-force"))))
+
+    shares = {house.tourism.id: 0} if is_reviewed else {}
+    decision = adopt(house, "Safe Transfers", SubjectDraft("standard", "safe-1.0", "Safe Transfers", shares=shares))
+    declared_at = decision.declared_at
+    with clock.frozen_at(declared_at):
+        assert is_told() is not is_reviewed
+    with clock.frozen_at(declared_at + timedelta(60)):
+        record_deemings()
+        assert is_told()
 
 
 def test_only_a_department_that_reviews_standards_is_asked_for_changes_of_law(app):

@@ -8,11 +8,12 @@ from typing import Any
 from flask_babel import gettext as _
 from flask_babel import ngettext
 
+from govern import texts
 from govern.database import upsert_into
 from govern.extensions import db
 from govern.kernel.messages import shown
 from govern.people.members.models import Member
-from govern.services.cluster.queries import today_here
+from govern.services.cluster.queries import get_set_up_day, today_here
 from govern.services.jobs.actions.queue import enqueue
 from govern.services.jobs.rules import Finish
 from govern.services.notifications.rules.shape import Item, Listing, Part
@@ -32,6 +33,9 @@ def plan_announcements(groups: Sequence[Sequence[int]]) -> None:
     _note_once(FIRST_RUN)
     first_day = db.session.get_one(Announcement, FIRST_RUN).made_on
     for adopted in in_force(today_here()):
+        # Moving in promises to email nobody about what applied before the cluster had Govern.
+        if adopted.recorded_on and adopted.since < get_set_up_day():
+            continue
         key = _key_of(adopted)
         if adopted.asked_from >= first_day and _note_once(key):
             for number, group in enumerate(groups):
@@ -39,7 +43,8 @@ def plan_announcements(groups: Sequence[Sequence[int]]) -> None:
 
 
 def _key_of(adopted: AdoptedEdition) -> str:
-    return f"{adopted.edition.id}:{adopted.decision_id or 0}"
+    # A decision on paper can be undone, and recorded again with a corrected text under the same ids.
+    return f"{adopted.edition.id}:{adopted.decision_id or 0}:{texts.hash_of(adopted.text)[:12]}"
 
 
 def _note_once(key: str) -> bool:

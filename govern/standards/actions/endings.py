@@ -38,7 +38,7 @@ def end_evidence(actor: Actor, proof: Proof, last_day: date | None = None) -> No
             piece.ended_at = clock.now()
             piece.ended_by = actor.signature
         record(actor, "evidence.ended", "evidence", piece.id, after={"last_day": last_day})
-    _tell_sides(actor, original, "ended", lambda: _write_ending(actor, original, last_day))
+    _tell_sides(actor, proof, "ended", lambda: _write_ending(actor, original, last_day))
 
 
 def undo_ending(actor: Actor, proof: Proof) -> None:
@@ -54,7 +54,7 @@ def undo_ending(actor: Actor, proof: Proof) -> None:
             piece.ended_at = None
             piece.ended_by = ""
         record(actor, "evidence.end_undone", "evidence", piece.id)
-    _tell_sides(actor, original, "resumed", lambda: _write_undoing(actor, original))
+    _tell_sides(actor, proof, "resumed", lambda: _write_undoing(actor, original))
 
 
 def _list_rows(proof: Proof) -> Sequence[Evidence]:
@@ -68,7 +68,8 @@ def _set_last_day(actor: Actor, piece: Evidence, day: date | None) -> None:
         piece.partner_ends_on = day
 
 
-def _tell_sides(actor: Actor, piece: Evidence, what: str, words: Callable[[], MailText]) -> None:
+def _tell_sides(actor: Actor, proof: Proof, what: str, words: Callable[[], MailText]) -> None:
+    piece = _list_rows(proof)[-1]
     if piece.partner_id is None:
         return
     store_gaps(piece.member_id)

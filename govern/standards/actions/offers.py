@@ -41,7 +41,7 @@ def offer_again(actor: Actor, member: Party, *, evidence_ids: Collection[str], k
     """Have this evidence checked for the questions with these keys, and say "we comply" to those that wait."""
     # The other side may be offering or ending the same agreement.
     db.session.execute(select(Evidence.id).where(concerns(member.id)).order_by(Evidence.id).with_for_update())
-    proofs = {}
+    proofs: dict[str, Proof] = {}
     lines = []
     for line in open_book(today_here(), member.id).lines_of(member):
         chosen = {str(proof.id): proof for proof in line.offers if str(proof.id) in evidence_ids}

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from flask import request
 
-from govern.kernel.errors import InputError
+from govern.kernel.errors import QuestionError
 from govern.standards.forms.paragraphs import CHECK_CATEGORIES, CHECK_LEVEL, ParagraphForm, ticked, value_of_level
 from govern.standards.rules.blocks import Block, clause_block
 from govern.standards.rules.clauses import Clause
@@ -59,7 +59,7 @@ class RewordingForm(ParagraphForm):
             questions.append(str(CHECK_LEVEL))
         if self.asked - {"level"}:
             questions.append(str(CHECK_CATEGORIES))
-        raise InputError(questions)
+        raise QuestionError(questions)
 
     def _with_answers(self, clause: Clause) -> Clause:
         if "level" in self.asked:

@@ -22,7 +22,7 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from wtforms.validators import Length, ValidationError
 
 from govern import texts
-from govern.kernel.errors import InputError
+from govern.kernel.errors import InputError, QuestionError
 from govern.standards.forms.commitments import LONGEST
 from govern.standards.rules.audiences import CategoryNames
 from govern.standards.rules.blocks import Block, Kind, ask_about, clause_block, explanation, heading
@@ -187,7 +187,7 @@ class ParagraphForm(EditForm, PassageForm):
         if self.block and self.block.clause:
             stored = self.block.clause
             if questions := self._ask_levels(stored, clauses) + self._ask_categories(stored, clauses.values()):
-                raise InputError(questions)
+                raise QuestionError(questions)
         return self._with_levels_checked(list(typed.values()))
 
     def _read_level(self, field: SelectField, words: str, lead: str) -> Level:
@@ -196,7 +196,7 @@ class ParagraphForm(EditForm, PassageForm):
         # In release 1de8ad2 every clause had a level, and an empty field stood for the one that its words name.
         level = suggest_level(words, lead)
         if level is None and sounds_optional(f"{lead} {words}"):
-            raise InputError(str(CHECK_LEVEL))
+            raise QuestionError(str(CHECK_LEVEL))
         return level or Level.AS_WORDED
 
     def _ask_levels(self, stored: Clause, clauses: Mapping[SelectField, Clause]) -> list[str]:

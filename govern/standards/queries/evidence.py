@@ -20,8 +20,6 @@ from govern.standards.models import Answer, Evidence, EvidenceClause
 from govern.standards.queries.questions import Catalogue, get_catalogue
 from govern.standards.rules.commitments import Proof
 
-_ORIGINAL_ID = func.coalesce(Evidence.original_id, Evidence.id)
-
 
 def get_proof(evidence_id: int) -> Proof:
     """Return the piece of evidence, or raise NotFoundError."""
@@ -46,7 +44,8 @@ def concerns(*member_ids: int) -> ColumnElement[bool]:
 
 def is_same_as(proof: Proof) -> ColumnElement[bool]:
     """Return the SQL condition that a row is this evidence, as it was first handed in or was offered again."""
-    return and_(Evidence.member_id == proof.member_id, proof.original_id == _ORIGINAL_ID)
+    is_related = or_(Evidence.id == proof.original_id, Evidence.original_id == proof.original_id)
+    return and_(Evidence.member_id == proof.member_id, is_related)
 
 
 def serves(standard_id: int) -> ColumnElement[bool]:
@@ -143,7 +142,7 @@ def _select_proofs(day: date) -> Select[*tuple[Any, ...]]:
             Evidence.verdict,
             owner_category.code,
             func.coalesce(partner_category.code, ""),
-            _ORIGINAL_ID,
+            func.coalesce(Evidence.original_id, Evidence.id),
         )
         .join(owner, owner.id == Evidence.member_id)
         .outerjoin(partner, partner.id == Evidence.partner_id)
