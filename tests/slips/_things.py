@@ -324,7 +324,15 @@ THINGS = {
     "bylaws.new": draft(Way("/votes/rules/new", name=TYPO, adoption="motion", source="Statutes")),
     "paper_votes.new": Thing(
         "paper_vote",
-        Way("/votes/on-paper/new", body="1", decided_on=PAST, title=TYPO, text="It opens.", document="A"),
+        Way(
+            "/votes/on-paper/new",
+            body="1",
+            decided_on=PAST,
+            title=TYPO,
+            text="It opens.",
+            document="A",
+            competition="y",
+        ),
         "/votes/on-paper/{id}",
         Way("/votes/on-paper/{id}/refuse"),
     ),
