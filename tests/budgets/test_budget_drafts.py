@@ -360,6 +360,20 @@ def test_a_line_is_amended_in_its_grid(house):
     assert "own share EUR" not in index + house.client.get(proposed.location).text
 
 
+def test_an_amendment_drops_a_share_only_after_a_question(house):
+    lines = [line("L1", 100, {house.tourism: 40})]
+    announce_vote(house.staff, story.prepare(house, house.rule, title="Budget 2027", subjects=lines))
+    db.session.commit()
+    index = house.client.get("/votes/1/discussion").text
+    address = html.unescape(re.findall(r'href="([^"]*amendments/new[^"]*)"', index)[-1])
+    (form,) = lxml.html.fromstring(house.client.get(address).text).xpath("//form[.//*[@name='own']]")
+    data = MultiDict(form.form_values()).to_dict() | {"own": "140", f"share-{house.tourism}": "", "reason": "We pay"}
+    asked = house.client.post(form.action, data=data)
+    assert (asked.status_code, figures_in(asked, "lost-shares")[-2:]) == (422, ["0.00", "40.00"])
+    tick = lxml.html.fromstring(asked.text).get_element_by_id("lower_shares").get("value")
+    assert house.client.post(form.action, data=data | {"lower_shares": tick}).status_code == 303
+
+
 def test_sums_follow_what_is_typed_and_nothing_is_kept(house):
     page = house.client.post(
         "/budgets/2027/draft/sums", data=typed(house, FIRST), headers={"HX-Request": "true", "HX-Target": "sums"}

@@ -104,11 +104,6 @@ class DraftForm(EditForm):
         """Return False for the page of an earlier version, whose one amount of income excludes the shares."""
         return "source" in request.form
 
-    @property
-    def asks_about_shares(self) -> bool:
-        """Return False for the page of an earlier version, which has no box to confirm lower shares."""
-        return "replaced" in request.form
-
     def fill_in_income(self, income: Income | None, currency: str) -> None:
         """Replace the rows of income. Answers about grants stay, and hold as far as their rows do."""
         written = written_income(income, currency)

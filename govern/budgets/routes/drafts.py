@@ -225,8 +225,7 @@ def _save(drafting: Drafting, form: DraftForm, grid: Grid) -> Motion:
         lines = [min(grid.lines, key=lambda line: len(line.shares))]
     if not lines:
         raise InputError(_("These are the adopted lines. Change at least one of them."))
-    if form.asks_about_shares:
-        drafting.shares_question(form, grid).check()
+    drafting.shares_question(form, grid).check()
     other_subjects = [subject for subject in drafting.subjects if subject.kind != figures.BUDGET_LINE]
     return draft_actions.save_draft(
         actor(),

@@ -9,6 +9,7 @@ from flask_babel import gettext as _
 from markupsafe import Markup
 
 from govern.budgets.forms.grid import Grid, payers_of, read_grid, read_typed_grid, written_rows
+from govern.budgets.forms.shares import SharesQuestion, ask_about_shares
 from govern.budgets.queries.income import cover_lines
 from govern.budgets.queries.limits import list_limits, measure_reviewed
 from govern.budgets.queries.motions import find_budget, find_editable, find_standing, lines_of, list_codes, year_of
@@ -256,10 +257,14 @@ def _who_pays(lines: Sequence[Costed], limits: Sequence[AgreedLimit]) -> dict[st
 class LineForm(PassageForm):
     template = "budgets/amendment.html"
     grid: Grid
+    shares: SharesQuestion
+    payers: Mapping[int, Department]
     currency: str
 
     def written(self) -> str:
-        return figures.write("", self.grid.check(), self.currency, _codes())
+        lines = self.grid.check()
+        self.shares.check()
+        return figures.write("", lines, self.currency, _codes())
 
 
 def _amendment_form(passage: str) -> LineForm | None:
@@ -275,6 +280,8 @@ def _amendment_form(passage: str) -> LineForm | None:
         form.grid = read_typed_grid(request.form, payers, kinds, list_codes())
     else:
         form.grid = read_grid(written_rows([line], form.currency), payers, kinds, (), readers_decimal_sign())
+    form.shares = ask_about_shares(request.form, form.grid.lines, [line], replaced=())
+    form.payers = {payer.id: payer for payer in _payers()}
     return form
 
 
