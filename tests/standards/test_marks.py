@@ -41,7 +41,7 @@ def test_one_added_word_keeps_the_network_and_a_changed_definition_ends_the_evid
     mailbox.take()
     second.open()
     work()
-    [call] = mailbox.take(to=second.delegate.email)
+    [call] = [mail for mail in mailbox.take(to=second.delegate.email) if "ballot-link" in mail.text]
     call.says("5 changes", "12 hours", "bed linen daily.", "signed", "2 more")
     ballot = second.member.get(second.vote)
     rows = rows_of(ballot, "since-edition")
@@ -76,7 +76,7 @@ def test_an_amendment_resets_the_marks_that_it_touches(second):
     second.amend("3-definitions/p1", '"Handover Period" means 6 hours after discharge.')
     marks = {code: origin.mark for code, origin in read_notes(second.motion.text).origins.items()}
     assert marks == {"1.1": "answer again", "1.2": "wording only", "2.1": "answer again", "2.2": "answers stay"}
-    assert has(second.office.get(f"{second.vote}/opening?closes_on=2026-12-28"), "check-marks")
+    assert has(second.office.post(f"{second.vote}/check", data={"closes_on": "2026-12-28"}), "check-marks")
 
 
 def test_a_clause_paired_by_hand_keeps_its_agreement_and_its_history(second):

@@ -52,7 +52,7 @@ def count_stakes(catalogue: Catalogue, earlier: AdoptedEdition, heirs: Mapping[s
             stake = Stake(answers=int(question.key in answered))
             for proof in book.proofs_of(member, question):
                 pieces = stake.evidence if proof.partner_id is None else stake.agreements
-                pieces.add(proof.id)
+                pieces.add(proof.original_id)
             by_code[question.clause.code].add(stake)
             heir = heirs.get(question.clause.code)
             if heir is None or not heir.binds_category(member.category_code):
