@@ -4,6 +4,7 @@ import time
 from collections.abc import Iterator
 from contextvars import Context
 from statistics import median
+from typing import Any
 
 from flask.testing import FlaskClient
 from lxml import html
@@ -71,7 +72,8 @@ def _time_pages(client: FlaskClient, draft: str, duties: list[str]) -> float:
 
 
 def _read_form(page: str, form_id: str) -> MultiDict[str, str]:
-    return MultiDict(html.fromstring(page).get_element_by_id(form_id).form_values())
+    form: Any = html.fromstring(page).find(f".//form[@id='{form_id}']")
+    return MultiDict(form.form_values())
 
 
 def _begin_second_edition(code: str, duties: list[str]) -> int:

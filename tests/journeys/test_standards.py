@@ -40,7 +40,7 @@ def test_from_a_word_file_of_forty_clauses_to_an_open_vote_in_ten_clicks(house, 
     page.get_by_label("Motivo").fill("A lei não trata do acolhimento")
     petra.press("Confirmar e pôr à votação")
     vote = re.search(r"/votes/(\d+)", page.url)[1]
-    petra.press("Anunciar a votação")
+    petra.press("Pedir comentários")
     clicks = page.evaluate("Number(localStorage.clicks)")
 
     house.ahead += timedelta(days=61)  # the demo's rule for standards asks for sixty days of notice

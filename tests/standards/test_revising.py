@@ -8,7 +8,7 @@ from govern.standards.rules.revision_notes import NOTES
 from govern.voting.discussion.models import Amendment, Comment
 from tests.support.bills import fill, submit
 from tests.support.mailbox import Mailbox
-from tests.support.online import work
+from tests.support.online import vote_yes, work
 from tests.support.pages import has, leads_to
 from tests.support.revisions import FIRST, LOWER_COVER, WITH_LINEN, newest, rows_of
 
@@ -142,3 +142,17 @@ def test_a_new_edition_takes_the_number_that_its_file_names(story):
     story.adopt()
     story.begin_edition()
     assert story.course.edition.label == "2.0.6"
+
+
+def test_an_edition_that_a_review_holds_up_hands_on_its_amendments(story):
+    submit(story.office, "/standards/CARE/edit", "standard-form", reviewers=story.cluster.ministry_id)
+    story.announce()
+    question = f"amendment-{story.amend('2.2', LOWER_COVER)}"
+    story.open()
+    vote_yes(story.cluster.delegates, story.course.vote.id)
+    story.wait(days=16)
+    work()
+    assert (story.course.decision.takes_effect, story.course.adoptions) == (True, [])
+    story.begin_edition()
+    story.upload(FIRST)
+    assert f'name="{question}"' in story.page().text

@@ -157,7 +157,9 @@ class Course:
 
     @property
     def is_left_undecided(self) -> bool:
-        """Whether it was given up without being rejected."""
+        """Whether it was given up without being rejected, or a department has not let it pass."""
+        if self.decision and self.decision.takes_effect:
+            return not self.adoptions
         return self.is_given_up and self.vote is not None and has_settled_nothing(self.vote, self.decision)
 
     @property
