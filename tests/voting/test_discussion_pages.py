@@ -13,8 +13,10 @@ from govern.voting.discussion.actions import comments as discussion
 from govern.voting.discussion.rules.comments import Disposition
 from govern.voting.votes.actions.casting import cast_ballot, cast_by_key
 from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.actions.motions import revise_motion
 from govern.voting.votes.actions.preparing import announce_vote
 from govern.voting.votes.queries import motions
+from govern.voting.votes.queries.votes import get_motion
 from tests.support import contests, edits
 from tests.support import votes as story
 from tests.support.motions import YEAR, announced, opened, propose, sign_in
@@ -32,6 +34,21 @@ def house(lite_app, at_d):
 
 def speaker(house, code):
     return replace(house.delegate(code), name=f"Delegate {code}", label=f"Member {code}")
+
+
+@pytest.mark.parametrize(("notices", "readable"), [((), [6]), ((3, 4, 5, 6), [3, 4, 5, 6])])
+def test_members_read_no_version_from_before_the_first_notice(lite_app, house, notices, readable):
+    vote = story.prepare(house, story.adopt(house, story.simple()), text="Plain.")
+    for number, text in enumerate(["Unpublishable.", "Plain.", "Better.", "Good.", "Final."], start=2):
+        revise_motion(house.staff, get_motion(vote.motion_id), title="A motion", text=text, mover="Board", subjects=[])
+        if number in notices:
+            announce_vote(house.staff, vote)
+    address = f"/votes/{story.open_now(house, vote).id}/versions"
+    member, staff = sign_in(lite_app, house, "M01"), sign_in(lite_app, house, "staff")
+    assert [number for number in range(1, 7) if member.get(f"{address}/{number}.md").status_code == 200] == readable
+    for query in ("?old=2", "?new=2", "?new=3"):
+        assert "Unpublishable" in staff.get(address + query).text
+        assert "Unpublishable" not in member.get(address + query).text
 
 
 def test_an_amendment_whose_vote_was_withdrawn_or_expired_is_decided_anew(lite_app, house):

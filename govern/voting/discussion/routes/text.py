@@ -13,6 +13,7 @@ from govern.texts import Clause
 from govern.voting.discussion.queries.amendments import list_amendments
 from govern.voting.discussion.queries.comments import list_comments_with_papers
 from govern.voting.discussion.queries.forum import Forum, find_window, get_forum, list_earlier_forums
+from govern.voting.discussion.queries.versions import list_readable_versions
 from govern.voting.discussion.routes import labels
 from govern.voting.discussion.routes.blueprint import bp
 from govern.voting.discussion.rules.access import (
@@ -22,7 +23,7 @@ from govern.voting.discussion.rules.access import (
     may_read_discussion,
 )
 from govern.voting.discussion.rules.comments import is_late
-from govern.voting.votes.queries.motions import count_versions, list_versions_of
+from govern.voting.votes.queries.motions import count_versions
 from govern.voting.votes.queries.proposals import find_proposed
 from govern.voting.votes.routes import labels as vote_labels
 from govern.voting.votes.rules.lifecycle import VoteState
@@ -87,8 +88,8 @@ def index(vote: Forum) -> Response:
 @bp.get("/<int:vote_id>/versions")
 @allow(may_read_discussion, vote=get_forum)
 def versions(vote: Forum) -> Response:
-    """List every version of the text, and show two of them side by side."""
-    found = list_versions_of(vote.motion)
+    """List the versions of the text that the reader may see, and show two of them side by side."""
+    found = list_readable_versions(actor(), vote.motion)
     old = request.args.get("old", type=int)
     new = request.args.get("new", type=int)
     compared = labels.compare(found, old, new)
@@ -101,7 +102,7 @@ def versions(vote: Forum) -> Response:
 @allow(may_read_discussion, vote=get_forum)
 def text_file(vote: Forum, number: int) -> Response:
     """Send one version of the text as a Markdown file."""
-    for version in list_versions_of(vote.motion):
+    for version in list_readable_versions(actor(), vote.motion):
         if version.number == number:
             return as_file(version.text, f"vote-{vote.vote.id}-version-{number}")
     raise NotFoundError
